@@ -1,4 +1,5 @@
 import { createRoot } from 'react-dom/client'
+import { followTitle } from './workspace/window-title.ts'
 import '@fontsource-variable/inter/wght.css'
 import '@fontsource-variable/source-serif-4/wght.css'
 import '@fontsource-variable/source-serif-4/wght-italic.css'
@@ -31,6 +32,7 @@ const commands = createCommands(
 sessions.configure([editorExtensions(nonceOfPage()), features.map(({ editor = [] }) => editor)])
 workspace.start()
 followAddress(services)
+followTitle(services)
 for (const feature of features) feature.start?.()
 
 // A browser does not wait for a flush: store the edits for a reload and make it ask the user. The desktop shell asks by itself.

@@ -1,9 +1,7 @@
 import { ChevronLeft, List, PanelLeftOpen } from 'lucide-react'
-import type { ReactNode } from 'react'
-import { useEffect } from 'react'
+import { type ReactNode, useEffect } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
-import type { Commands } from '../commands/commands.ts'
-import { provideCommands, useCommands } from '../commands/commands.ts'
+import { type Commands, provideCommands, useCommands, withKeys } from '../commands/commands.ts'
 import { keysIn, listenForCommands } from '../commands/keys.ts'
 import { DevicesScreen } from '../features/devices/devices-screen.tsx'
 import { ContextMenu } from '../features/list/context-menu.tsx'
@@ -17,11 +15,9 @@ import { OpenDialog } from '../ui/dialogs.tsx'
 import { keepFocus } from '../ui/keep-focus.ts'
 import { NoticeBar } from '../ui/notice.tsx'
 import { useStore } from '../ui/store.ts'
-import type { Feature } from '../workspace/feature.tsx'
-import { provideFeatures, Slot } from '../workspace/feature.tsx'
-import { type Layout, visiblePanes } from '../workspace/layout-store.ts'
+import { type Feature, provideFeatures, Slot } from '../workspace/feature.tsx'
+import { useLayout, visiblePanes } from '../workspace/layout-store.ts'
 import type { Services } from '../workspace/services.ts'
-import { followTitle } from '../workspace/window-title.ts'
 import { usePane } from '../workspace/workspace.ts'
 import { WorkspaceView } from '../workspace/workspace-view.tsx'
 import { providersOf } from './create-services.ts'
@@ -44,7 +40,7 @@ export function App({ services, features, commands }: AppProps) {
     ...providersOf(services),
     ...features.flatMap(({ providers = [] }) => providers),
     provideFeatures(features),
-    provideCommands({ ...commands, keysOf: keysIn(bridge.shell, changes) }),
+    provideCommands(withKeys(commands, keysIn(bridge.shell, changes))),
   ]
   return providers.reduce<ReactNode>(
     (children, provide) => provide(children),
@@ -52,18 +48,8 @@ export function App({ services, features, commands }: AppProps) {
   )
 }
 
-function Frame({
-  bridge,
-  store,
-  browse,
-  layout,
-  sessions,
-  editRecovery,
-  dialogs,
-  notices,
-}: Services) {
+function Frame({ bridge, browse, layout, sessions, editRecovery, dialogs }: Services) {
   useMeasuredFace()
-  useEffect(() => followTitle({ store, browse }), [store, browse])
   useEffect(() => keepFocus(document.body, '[data-pane]'), [])
   const { draft } = useStore(browse)
   // In the narrow layout, a new draft must bring the editor into view.
@@ -73,26 +59,19 @@ function Frame({
 
   const { kind } = useStore(bridge.connection)
   const { screen } = useStore(layout)
-  const beforeMain = <BeforeMain layout={layout} />
   return (
     <>
       <div className="window" inert={kind === 'locked'}>
         <Panes
-          layout={layout}
-          sidebar={<Sidebar layout={layout} />}
-          list={
-            <ListPane
-              before={<BeforeList layout={layout} />}
-              onChosen={() => layout.reveal('main')}
-            />
-          }
+          sidebar={<Sidebar />}
+          list={<ListPane before={<BeforeList />} />}
           main={
             <>
               {screen === 'devices' ? (
-                <DevicesScreen before={beforeMain} />
+                <DevicesScreen before={<BeforeMain />} />
               ) : (
                 <>
-                  <WorkspaceView before={beforeMain} />
+                  <WorkspaceView before={<BeforeMain />} />
                   <FirstRun />
                 </>
               )}
@@ -105,7 +84,7 @@ function Frame({
       </div>
       <Slot name="window" />
       <OpenDialog dialogs={dialogs} />
-      <NoticeBar notices={notices} />
+      <NoticeBar />
       {kind === 'locked' ? <Locked /> : null}
     </>
   )
@@ -122,27 +101,24 @@ function useMeasuredFace(): void {
   }, [editor])
 }
 
-interface BarProps {
-  readonly layout: Layout
-}
-
 /** Buttons before a pane's title that reveal the hidden panes to its left. */
-function BeforeList({ layout }: BarProps) {
-  const state = useStore(layout)
-  if (state.mode === 'narrow') return <Back layout={layout} />
-  return visiblePanes(state).includes('sidebar') ? null : <ShowSidebar layout={layout} />
+function BeforeList() {
+  const state = useStore(useLayout())
+  if (state.mode === 'narrow') return <Back />
+  return visiblePanes(state).includes('sidebar') ? null : <ShowSidebar />
 }
 
-function BeforeMain({ layout }: BarProps) {
+function BeforeMain() {
+  const layout = useLayout()
   const { keysOf } = useCommands()
   const state = useStore(layout)
   const { mode, screen } = state
-  if (mode === 'narrow') return <Back layout={layout} toNotes={screen === 'notes'} />
+  if (mode === 'narrow') return <Back toNotes={screen === 'notes'} />
   const visible = visiblePanes(state)
   if (visible.includes('list')) return null
   return (
     <>
-      {visible.includes('sidebar') ? null : <ShowSidebar layout={layout} />}
+      {visible.includes('sidebar') ? null : <ShowSidebar />}
       {screen === 'notes' ? (
         <IconButton
           label={t('Show the list')}
@@ -156,7 +132,8 @@ function BeforeMain({ layout }: BarProps) {
   )
 }
 
-function ShowSidebar({ layout }: BarProps) {
+function ShowSidebar() {
+  const layout = useLayout()
   const { keysOf } = useCommands()
   return (
     <IconButton
@@ -169,10 +146,10 @@ function ShowSidebar({ layout }: BarProps) {
   )
 }
 
-function Back({ layout, toNotes }: BarProps & { readonly toNotes?: boolean }) {
+function Back({ toNotes }: { readonly toNotes?: boolean }) {
   const label = toNotes ? t('Back to notes') : t('Back to the sidebar')
   return (
-    <IconButton label={label} onClick={() => layout.back()}>
+    <IconButton label={label} onClick={useLayout().back}>
       <ChevronLeft size={20} aria-hidden />
     </IconButton>
   )

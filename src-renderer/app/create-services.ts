@@ -35,33 +35,18 @@ export function createServices(bridge: WindowBridge): Services {
   })
   const router = createRouter(workspace, store, browse)
   const editStorage = editStorageIn(sessionStorage)
+  const base = { bridge, status, notices, sessions, additions, store, browse, selection }
   return {
-    ...{
-      bridge,
-      status,
-      notices,
-      sessions,
-      additions,
-      store,
-      browse,
-      selection,
-      workspace,
-      router,
-    },
+    ...base,
+    workspace,
+    router,
     dialogs: createDialogs(),
-    unconfirmed: followUnconfirmed({ bridge, sessions, status, additions }),
-    editRecovery: preserveUnsentEdits({
-      bridge,
-      sessions,
-      status,
-      notices,
-      editStorage,
-      open: router.open,
-    }),
+    unconfirmed: followUnconfirmed(base),
+    editRecovery: preserveUnsentEdits({ ...base, editStorage, open: router.open }),
     presence: createPresence(bridge),
     organise: createOrganise(store, browse, notices),
     layout: createLayout(),
-    trash: createTrash({ store, browse, selection, workspace, router, notices }),
+    trash: createTrash({ ...base, workspace, router }),
   }
 }
 

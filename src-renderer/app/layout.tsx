@@ -3,11 +3,10 @@ import { t } from '../../src-shared/i18n/translate.ts'
 import { classes } from '../ui/button.tsx'
 import { Splitter } from '../ui/splitter.tsx'
 import { useStore } from '../ui/store.ts'
-import { type Layout, visiblePanes, widths } from '../workspace/layout-store.ts'
+import { useLayout, visiblePanes, widths } from '../workspace/layout-store.ts'
 import './layout.css'
 
 interface PanesProps {
-  readonly layout: Layout
   readonly sidebar: ReactNode
   readonly list: ReactNode
   readonly main: ReactNode
@@ -16,7 +15,8 @@ interface PanesProps {
 }
 
 /** The three panes. Hidden panes stay mounted, so that they keep their state. */
-export function Panes({ layout, sidebar, list, main, children }: PanesProps) {
+export function Panes({ sidebar, list, main, children }: PanesProps) {
+  const layout = useLayout()
   const state = useStore(layout)
   const frame = useRef<HTMLElement>(null)
   const visible = visiblePanes(state)

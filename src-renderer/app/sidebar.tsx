@@ -9,25 +9,20 @@ import {
   Waypoints,
 } from 'lucide-react'
 import { t } from '../../src-shared/i18n/translate.ts'
-import type { CommandId } from '../../src-shared/ipc/commands.ts'
-import { useStatus } from '../bridge/status.ts'
 import { useCommands } from '../commands/commands.ts'
 import { BackupLine, MirrorLine } from '../features/backup/backup-line.tsx'
 import { SidebarNav } from '../features/list/sidebar-nav.tsx'
 import { SidebarRow } from '../features/list/sidebar-row.tsx'
 import { GroupPanel } from '../features/status/group-panel.tsx'
-import { useUnconfirmed } from '../session/unconfirmed.ts'
 import { IconButton } from '../ui/button.tsx'
 import { MenuButton } from '../ui/menu-button.tsx'
 import { useStore } from '../ui/store.ts'
-import type { Layout } from '../workspace/layout-store.ts'
+import { useLayout } from '../workspace/layout-store.ts'
 import './sidebar.css'
 
-export function Sidebar({ layout }: { readonly layout: Layout }) {
-  const { run, labelOf, keysOf } = useCommands()
-  const { mode, screen } = useStore(layout)
-  const unconfirmed = useUnconfirmed()
-  const imports = importCommands.map((id) => ({ key: id, label: labelOf(id), keys: keysOf(id) }))
+export function Sidebar() {
+  const { run, keysOf, menuItem } = useCommands()
+  const { mode } = useStore(useLayout())
   return (
     <>
       <header className="pane-bar sidebar-bar">
@@ -36,7 +31,7 @@ export function Sidebar({ layout }: { readonly layout: Layout }) {
           <IconButton
             label={t('Hide the sidebar')}
             keys={keysOf('view.sidebar')}
-            onClick={() => layout.toggleSidebar()}
+            onClick={() => run('view.sidebar')}
           >
             <PanelLeftClose size={17} aria-hidden />
           </IconButton>
@@ -48,21 +43,17 @@ export function Sidebar({ layout }: { readonly layout: Layout }) {
         tabIndex={0}
         aria-label={t('Devices, notebooks and tags')}
       >
-        <GroupPanel
-          isDevicesVisible={screen === 'devices'}
-          onDevices={() => run('devices.open')}
-          onDetails={() => run('status.details')}
-          notSaved={unconfirmed.notSaved}
-        />
-        <SidebarNav isElsewhere={screen === 'devices'} onChosen={() => layout.showNotes('list')}>
+        <GroupPanel />
+        <SidebarNav>
           <SidebarRow label={t('Today')} icon={CalendarDays} onShow={() => run('go.today')} />
           <SidebarRow label={t('Tasks')} icon={ListChecks} onShow={() => run('go.tasks')} />
           <SidebarRow label={t('Graph')} icon={Waypoints} onShow={() => run('go.graph')} />
         </SidebarNav>
       </section>
-      <SidebarBackup />
+      <MirrorLine />
+      <BackupLine />
       <footer className="sidebar-foot">
-        <MenuButton label={t('Import')} items={imports} onChoose={(id) => run(id as CommandId)}>
+        <MenuButton label={t('Import')} items={importCommands.map(menuItem)}>
           <Upload size={17} aria-hidden />
         </MenuButton>
         <IconButton label={t('Export all notes')} onClick={() => run('files.export')}>
@@ -88,15 +79,3 @@ export function Sidebar({ layout }: { readonly layout: Layout }) {
 }
 
 const importCommands = ['files.import-folder', 'files.import-files', 'files.undo-import'] as const
-
-/** By itself, so that a new status does not draw the whole sidebar again. */
-function SidebarBackup() {
-  const { run } = useCommands()
-  const status = useStatus()
-  return (
-    <>
-      <MirrorLine status={status?.mirror} onOpen={() => run('mirror.open')} />
-      <BackupLine status={status?.backup} onOpen={() => run('backups.open')} />
-    </>
-  )
-}

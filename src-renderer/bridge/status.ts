@@ -1,10 +1,8 @@
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { Status } from '../../src-shared/ipc/status.ts'
 import { createService } from '../ui/service.ts'
-import type { Readable } from '../ui/store.ts'
-import { createMapOf, createStore, useSelected, useStore } from '../ui/store.ts'
-import type { WindowBridge } from './bridge.ts'
-import { whenConnected } from './bridge.ts'
+import { createMapOf, createStore, type Readable, useSelected, useStore } from '../ui/store.ts'
+import { type WindowBridge, whenConnected } from './bridge.ts'
 
 /** The group's status as this device knows it; null until first received. */
 export interface StatusStore extends Readable<Status | null> {

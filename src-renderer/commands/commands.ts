@@ -10,6 +10,7 @@ import {
   neededBy,
 } from '../../src-shared/ipc/commands.ts'
 import type { Notices } from '../ui/announce.ts'
+import type { MenuItem } from '../ui/menu-items.ts'
 import { createService } from '../ui/service.ts'
 
 export interface Command {
@@ -65,6 +66,13 @@ export function createCommands(
 export interface CommandsWithKeys extends Commands {
   /** The shortcut as menus and tooltips show it. */
   keysOf(command: CommandId): string | null
+  menuItem(command: CommandId): MenuItem
+}
+
+export function withKeys(all: Commands, keysOf: CommandsWithKeys['keysOf']): CommandsWithKeys {
+  const { labelOf, run } = all
+  const menuItem = (id: CommandId) => ({ label: labelOf(id), keys: keysOf(id), run: () => run(id) })
+  return { ...all, keysOf, menuItem }
 }
 
 export const [useCommands, provideCommands] = createService<CommandsWithKeys>()

@@ -29,14 +29,12 @@ export function listenForCommands(
   { run, disabledReason }: Commands,
 ): () => void {
   const canRun = (command: CommandId): boolean => disabledReason(command) === null
-  const stops = [
-    listenForKeys(bridge.shell, run, canRun),
-    listenForBackAndForward((command) => canRun(command) && run(command)),
-    bridge.onCommand(run),
-  ]
-  return () => {
-    for (const stop of stops) stop()
-  }
+  const listening = new AbortController()
+  const { signal } = listening
+  listenForKeys(bridge.shell, run, canRun, signal)
+  listenForBackAndForward((command) => canRun(command) && run(command), signal)
+  signal.addEventListener('abort', bridge.onCommand(run))
+  return () => listening.abort()
 }
 
 /**
@@ -47,7 +45,8 @@ function listenForKeys(
   shell: Shell,
   run: (command: CommandId) => void,
   canRun: (command: CommandId) => boolean,
-): () => void {
+  signal: AbortSignal,
+): void {
   const table = shortcutTable(shell, isApple())
   const isChanged = (shortcut: Shortcut): boolean => currentKeys(shortcut) !== shortcut.keys
 
@@ -91,11 +90,8 @@ function listenForKeys(
     else runCommand(event)
   }
 
-  const listening = new AbortController()
-  const { signal } = listening
   addEventListener('keydown', beforeEditor, { capture: true, signal })
   addEventListener('keydown', (event) => event.defaultPrevented || runCommand(event), { signal })
-  return () => listening.abort()
 }
 
 function isOfEditor({ scope }: Shortcut): boolean {
@@ -115,7 +111,7 @@ function editorOf(target: EventTarget | null): EditorView | null {
 const byButton: Readonly<Record<number, CommandId>> = { 3: 'go.back', 4: 'go.forward' }
 
 /** The mouse's side buttons, and Alt with an arrow as in browsers. On macOS those keys move by words. */
-function listenForBackAndForward(run: (command: CommandId) => void): () => void {
+function listenForBackAndForward(run: (command: CommandId) => void, signal: AbortSignal): void {
   const go = (event: Event, command: CommandId | undefined): void => {
     if (command === undefined) return
     event.preventDefault() // or the browser would leave the page
@@ -129,10 +125,8 @@ function listenForBackAndForward(run: (command: CommandId) => void): () => void 
     if (matches('Alt+Left', event)) go(event, 'go.back')
     else if (matches('Alt+Right', event)) go(event, 'go.forward')
   }
-  const listening = new AbortController()
-  addEventListener('mouseup', buttons, { capture: true, signal: listening.signal })
-  addEventListener('keydown', keys, { capture: true, signal: listening.signal })
-  return () => listening.abort()
+  addEventListener('mouseup', buttons, { capture: true, signal })
+  addEventListener('keydown', keys, { capture: true, signal })
 }
 
 function isTyping(target: EventTarget | null): boolean {

@@ -4,8 +4,7 @@ import type { NoteId } from '../../src-shared/base/ids.ts'
 import { after, type WindowBridge, whenConnected } from '../bridge/bridge.ts'
 import { createStore, type Readable } from '../ui/store.ts'
 import { NoteSession } from './session.ts'
-import type { SessionPorts, UnsentEdits } from './session-ports.ts'
-import { isDeleted } from './session-ports.ts'
+import { isDeleted, type SessionPorts, type UnsentEdits } from './session-ports.ts'
 
 /** How many sessions that no tab uses stay cached, with their undo history and selection, when the user switches notes. */
 export const cachedSessionsMax = 12

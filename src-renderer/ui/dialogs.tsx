@@ -1,6 +1,5 @@
 import type { ComponentType } from 'react'
-import type { Readable } from './store.ts'
-import { createStore, useStore } from './store.ts'
+import { createStore, type Readable, useStore } from './store.ts'
 
 export interface DialogProps {
   readonly onClose: () => void

@@ -3,14 +3,14 @@ import { IconButton } from './button.tsx'
 import { Menu } from './menu.tsx'
 import type { MenuProps } from './menu-items.ts'
 
-interface MenuButtonProps extends Pick<MenuProps, 'items' | 'onChoose'> {
+interface MenuButtonProps extends Pick<MenuProps, 'items'> {
   readonly label: string
   readonly heading?: string
   /** The icon. */
   readonly children: ReactNode
 }
 
-export function MenuButton({ label, heading, items, onChoose, children }: MenuButtonProps) {
+export function MenuButton({ label, heading, items, children }: MenuButtonProps) {
   const [at, setAt] = useState<DOMRect | null>(null)
   return (
     <>
@@ -23,13 +23,7 @@ export function MenuButton({ label, heading, items, onChoose, children }: MenuBu
         {children}
       </IconButton>
       {at === null ? null : (
-        <Menu
-          label={heading ?? null}
-          at={at}
-          items={items}
-          onChoose={onChoose}
-          onClose={() => setAt(null)}
-        />
+        <Menu label={heading ?? null} at={at} items={items} onClose={() => setAt(null)} />
       )}
     </>
   )

@@ -1,11 +1,11 @@
 export interface MenuItem {
-  readonly key: string
   readonly label: string
-  readonly keys: string | null
+  readonly keys?: string | null
   /** Present if the items are alternatives. */
   readonly isChecked?: boolean
   /** A line parts it from the item above. */
   readonly startsGroup?: boolean
+  readonly run: () => void
 }
 
 export interface MenuProps {
@@ -14,6 +14,5 @@ export interface MenuProps {
   /** A point or a box in the window, in CSS pixels. */
   readonly at: DOMRectInit
   readonly items: readonly MenuItem[]
-  readonly onChoose: (key: string) => void
   readonly onClose: () => void
 }

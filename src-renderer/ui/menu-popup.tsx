@@ -8,7 +8,7 @@ function focusFirstItem(popup: HTMLElement | null): void {
   popup?.querySelector<HTMLElement>('.menu-item')?.focus({ preventScroll: true })
 }
 
-export function MenuPopup({ label, at, items, onChoose, onClose }: MenuProps) {
+export function MenuPopup({ label, at, items, onClose }: MenuProps) {
   const [container, setContainer] = useState<HTMLElement | null>(null)
   const anchor = useMemo(() => ({ getBoundingClientRect: () => DOMRect.fromRect(at) }), [at])
   // The focus moves in and out at once, not a frame later, so that the next key is never lost.
@@ -46,7 +46,7 @@ export function MenuPopup({ label, at, items, onChoose, onClose }: MenuProps) {
                 </p>
               )}
               {items.map((item) => (
-                <Fragment key={item.key}>
+                <Fragment key={item.label}>
                   {item.startsGroup ? <Menu.Separator className="menu-separator" /> : null}
                   <Menu.Item
                     className="menu-item"
@@ -56,12 +56,12 @@ export function MenuPopup({ label, at, items, onChoose, onClose }: MenuProps) {
                       : { role: 'menuitemradio', 'aria-checked': item.isChecked })}
                     onClick={() => {
                       onClose()
-                      onChoose(item.key)
+                      item.run()
                     }}
                   >
                     {item.label}
                     {item.isChecked ? <Check size={15} aria-hidden /> : null}
-                    {item.keys === null ? null : <kbd>{item.keys}</kbd>}
+                    {item.keys ? <kbd>{item.keys}</kbd> : null}
                   </Menu.Item>
                 </Fragment>
               ))}

@@ -1,5 +1,4 @@
-import type { ComponentType } from 'react'
-import { useState } from 'react'
+import { type ComponentType, useState } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { Button } from './button.tsx'
 import { Dialog, DialogActions, first } from './dialog.tsx'

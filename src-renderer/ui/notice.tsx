@@ -1,7 +1,7 @@
 import { X } from 'lucide-react'
 import { useEffect } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
-import type { Notice, Notices } from './announce.ts'
+import { type Notice, type Notices, useNotices } from './announce.ts'
 import { Button, IconButton } from './button.tsx'
 import { matches } from './keys.ts'
 import { useStore } from './store.ts'
@@ -11,7 +11,8 @@ const noticeMs = 7_000
 /** How often to check whether the pointer or focus has left the notice, in ms. */
 const leftMs = 1_000
 
-export function NoticeBar({ notices }: { readonly notices: Notices }) {
+export function NoticeBar() {
+  const notices = useNotices()
   const notice = useStore(notices)
   useEffect(() => listenForUndo(notices, notice), [notices, notice])
   useEffect(() => (notice === null ? undefined : clearLater(notices)), [notices, notice])

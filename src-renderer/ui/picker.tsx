@@ -10,6 +10,7 @@ export interface PickerItem {
   readonly hint?: ReactNode
   /** Why it cannot be chosen now. */
   readonly blocked?: string | null
+  readonly run: (event: Choosing) => unknown
 }
 
 type Choosing = KeyboardEvent | MouseEvent
@@ -19,12 +20,11 @@ interface PickerProps {
   readonly placeholder: string
   readonly choices: (typed: string) => readonly PickerItem[]
   readonly nothing: (typed: string) => string
-  readonly onChoose: (key: string, typed: string, event: Choosing) => void
   readonly onClose: () => void
 }
 
 /** A dialog with an input and a filtered list, used by the switcher, the palette and other pickers. */
-export function Picker({ title, placeholder, choices, nothing, onChoose, onClose }: PickerProps) {
+export function Picker({ title, placeholder, choices, nothing, onClose }: PickerProps) {
   const [typed, setTyped] = useState('')
   const [active, setActive] = useState<number | null>(null)
   const id = useId()
@@ -40,7 +40,7 @@ export function Picker({ title, placeholder, choices, nothing, onChoose, onClose
     if (choice === undefined || choice.blocked) return
     // Close synchronously, so that the dialog restores the focus before the chosen action moves it.
     flushSync(onClose)
-    onChoose(choice.key, typed, event)
+    choice.run(event)
   }
   const keys = (event: KeyboardEvent): void => {
     if (event.nativeEvent.isComposing) return

@@ -8,7 +8,6 @@ export function showMenu(
   near: Element,
   at: { readonly x: number; readonly y: number },
   items: readonly MenuItem[],
-  onChoose: (key: string) => void,
 ): void {
   const host = document.createElement('div')
   ;(near.closest('[data-pane]') ?? document.body).append(host)
@@ -18,7 +17,5 @@ export function showMenu(
     host.remove()
   }
   // Rendered at once, so that the next key goes to the menu.
-  flushSync(() =>
-    root.render(<Menu label={null} at={at} items={items} onChoose={onChoose} onClose={close} />),
-  )
+  flushSync(() => root.render(<Menu label={null} at={at} items={items} onClose={close} />))
 }

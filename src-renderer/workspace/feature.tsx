@@ -4,8 +4,7 @@ import type { ComponentType, ReactNode } from 'react'
 import type { CommandId } from '../../src-shared/ipc/commands.ts'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
 import type { CommandTable } from '../commands/commands.ts'
-import type { Provider } from '../ui/service.ts'
-import { createService } from '../ui/service.ts'
+import { createService, type Provider } from '../ui/service.ts'
 import type { Page } from './tabs.ts'
 
 /** What a feature adds to the window. Features know each other only through these places, and through commands. */

@@ -1,8 +1,7 @@
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { Command, CommandTable } from '../commands/commands.ts'
 import type { Services } from './services.ts'
-import type { Tab } from './tabs.ts'
-import { activePane, activeTab, allTabs } from './tabs.ts'
+import { activePane, activeTab, allTabs, type Tab } from './tabs.ts'
 
 export function commands({ workspace, layout, router }: Services): CommandTable {
   const tab = (): Tab => activeTab(activePane(workspace.get()))

@@ -1,8 +1,8 @@
 import { escapeBidi } from '../ui/number-format.ts'
 import type { Services } from './services.ts'
 
-/** Keeps the open note's title in the window or tab title. Returns a function that unsubscribes. */
-export function followTitle({ store, browse }: Pick<Services, 'store' | 'browse'>): () => void {
+/** Keeps the open note's title in the window or tab title. */
+export function followTitle({ store, browse }: Pick<Services, 'store' | 'browse'>): void {
   let displayed: string | null = null
   const show = (): void => {
     const title = store.get().byId.get(browse.get().current ?? '')?.title ?? ''
@@ -10,9 +10,7 @@ export function followTitle({ store, browse }: Pick<Services, 'store' | 'browse'
     displayed = title
     document.title = title === '' ? 'Quire' : `${escapeBidi(title)} · Quire`
   }
-  const stops = [store.subscribe(show), browse.subscribe(show)]
+  store.subscribe(show)
+  browse.subscribe(show)
   show()
-  return () => {
-    for (const stop of stops) stop()
-  }
 }

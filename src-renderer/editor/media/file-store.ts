@@ -1,6 +1,5 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import type { Outcome } from '../../../src-shared/base/outcome.ts'
-import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { AddedFile, FileInfo } from '../../../src-shared/ipc/files.ts'
 import { attempt, type WindowBridge, whenConnected } from '../../bridge/bridge.ts'

@@ -1,7 +1,6 @@
 import type { SyntaxNode } from '@lezer/common'
 import { renderAddress } from '../../markdown/links.ts'
-import type { Rendering } from '../../markdown/rendering.ts'
-import { sourceOf } from '../../markdown/rendering.ts'
+import { type Rendering, sourceOf } from '../../markdown/rendering.ts'
 import type { Construct } from './construct.ts'
 import { linkPorts } from './link-ports.ts'
 

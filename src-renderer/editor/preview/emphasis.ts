@@ -1,8 +1,7 @@
 import type { SyntaxNode } from '@lezer/common'
 import { renderInlines } from '../../markdown/content.ts'
 import { element } from '../../markdown/element.ts'
-import type { Rendering } from '../../markdown/rendering.ts'
-import { between } from '../../markdown/rendering.ts'
+import { between, type Rendering } from '../../markdown/rendering.ts'
 import type { Construct, InlineDraw } from './construct.ts'
 
 /** Hides the first and the last child, unless the cursor touches the node. */

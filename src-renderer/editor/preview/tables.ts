@@ -1,8 +1,7 @@
 import type { SyntaxNode } from '@lezer/common'
 import { renderInlines } from '../../markdown/content.ts'
 import { element } from '../../markdown/element.ts'
-import type { Rendering } from '../../markdown/rendering.ts'
-import { childrenOf, sourceOf } from '../../markdown/rendering.ts'
+import { childrenOf, type Rendering, sourceOf } from '../../markdown/rendering.ts'
 import { alignmentOf } from '../tables/table-model.ts'
 import type { Construct } from './construct.ts'
 /** The grid in which a table is edited has its own folder. */

@@ -1,8 +1,7 @@
 import type { SyntaxNode } from '@lezer/common'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { element } from '../../markdown/element.ts'
-import type { Rendering } from '../../markdown/rendering.ts'
-import { sourceOf } from '../../markdown/rendering.ts'
+import { type Rendering, sourceOf } from '../../markdown/rendering.ts'
 import type { Construct } from './construct.ts'
 import { linkPorts } from './link-ports.ts'
 

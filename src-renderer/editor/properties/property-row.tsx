@@ -67,13 +67,11 @@ export function PropertyRow({ view, property, rename, report }: PropertyRowProps
     view.dispatch({ selection: { anchor: valueSpan.to }, effects: setPanel.of({ isSource: true }) })
     view.focus()
   }
-  const choose = (key: string): void => {
-    if (key === 'source') return showSource()
-    if (key === 'remove') {
-      focusText(view)
-      return void edit(removeProperty)
-    }
-    const requested = key as PropertyType
+  const remove = (): void => {
+    focusText(view)
+    edit(removeProperty)
+  }
+  const choose = (requested: PropertyType): void => {
     const error = t('This value can’t be converted to “{type}”. Clear it first.', {
       type: types[requested].label,
     })
@@ -84,15 +82,15 @@ export function PropertyRow({ view, property, rename, report }: PropertyRowProps
   const openMenu = ({ currentTarget }: MouseEvent): void => {
     const { left, bottom } = currentTarget.getBoundingClientRect()
     const choices = Object.entries(type === null ? {} : types).map(([key, { label }]) => ({
-      key,
       label,
       keys: key === type ? '✓' : null,
+      run: () => choose(key as PropertyType),
     }))
     const more = [
-      { key: 'source', label: t('Edit as YAML'), keys: null, startsGroup: type !== null },
-      { key: 'remove', label: t('Remove property'), keys: null },
+      { label: t('Edit as YAML'), run: showSource, startsGroup: type !== null },
+      { label: t('Remove property'), run: remove },
     ]
-    showMenu(view.dom, { x: left, y: bottom }, [...choices, ...more], choose)
+    showMenu(view.dom, { x: left, y: bottom }, [...choices, ...more])
   }
   const Icon = iconOf(property, type)
   const Field = type === null ? null : types[type].Field

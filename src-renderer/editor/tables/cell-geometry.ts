@@ -1,7 +1,6 @@
 /** Positions on the screen within cells. The editor's own methods take a line for one run of text. */
 import type { EditorView } from '@codemirror/view'
-import type { Cell, CellAddress, Table } from './table-model.ts'
-import { rowOf } from './table-model.ts'
+import { type Cell, type CellAddress, rowOf, type Table } from './table-model.ts'
 
 /** Null if the row is not on the screen. */
 export function cellElement(view: EditorView, table: Table, at: CellAddress): HTMLElement | null {

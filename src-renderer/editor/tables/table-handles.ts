@@ -18,10 +18,13 @@ type Point = { readonly x: number; readonly y: number }
 function openMenu(view: EditorView, at: Point, ...groups: TableCommand['group'][]): void {
   const listed = tableCommands.filter(({ group }) => groups.length === 0 || groups.includes(group))
   const items = listed.map((command, index) => ({
-    key: command.label,
     label: command.label,
     keys: currentShortcutLabel(tableShortcut(command, isApple())),
     startsGroup: index > 0 && listed[index - 1]?.group !== command.group,
+    run: () => {
+      view.focus()
+      command.run(view)
+    },
   }))
   // The frame stays, to show which cell the menu is about.
   const handles = view.scrollDOM.querySelector('.grid-handles')
@@ -29,10 +32,7 @@ function openMenu(view: EditorView, at: Point, ...groups: TableCommand['group'][
   view.contentDOM.addEventListener('focus', () => handles?.classList.remove('has-menu'), {
     once: true,
   })
-  showMenu(view.dom, at, items, (label) => {
-    view.focus()
-    listed.find((command) => command.label === label)?.run(view)
-  })
+  showMenu(view.dom, at, items)
 }
 
 const appendRow = tableCommand((table) =>

@@ -3,8 +3,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import { FileInput } from '../../ui/file-input.tsx'
 import type { Feature } from '../../workspace/feature.tsx'
 import type { Services } from '../../workspace/services.ts'
-import type { NoteFiles } from './note-files.ts'
-import { createNoteFiles, provideFiles } from './note-files.ts'
+import { createNoteFiles, type NoteFiles, provideFiles } from './note-files.ts'
 import { PictureDialog } from './picture-dialog.tsx'
 
 export function attachmentsFeature({

@@ -1,18 +1,16 @@
 import { CircleAlert, ShieldCheck } from 'lucide-react'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { BackupStatus, MirrorStatus } from '../../../src-shared/ipc/backup-calls.ts'
+import { useStatus } from '../../bridge/status.ts'
+import { useCommands } from '../../commands/commands.ts'
 import { classes } from '../../ui/button.tsx'
 import { useNow } from '../../ui/time.ts'
 import { summaryOf } from './backup-time.ts'
 import './backup.css'
 
-interface BackupLineProps {
-  readonly status: BackupStatus | undefined
-  readonly onOpen: () => void
-}
-
 /** One line for the sidebar, once backups are in use. */
-export function BackupLine({ status, onOpen }: BackupLineProps) {
+export function BackupLine() {
+  const { run } = useCommands()
+  const status = useStatus()?.backup
   const now = useNow()
   if (status === undefined) return null
   const { folder, error, verifiedAt, isRunning } = status
@@ -23,7 +21,7 @@ export function BackupLine({ status, onOpen }: BackupLineProps) {
     <button
       type="button"
       className={classes('backup-line', needsAttention && 'attention')}
-      onClick={onOpen}
+      onClick={() => run('backups.open')}
     >
       <Icon size={15} aria-hidden />
       <span aria-live="polite">{text}</span>
@@ -31,16 +29,13 @@ export function BackupLine({ status, onOpen }: BackupLineProps) {
   )
 }
 
-interface MirrorLineProps {
-  readonly status: MirrorStatus | null | undefined
-  readonly onOpen: () => void
-}
-
 /** One line for the sidebar, while the mirror needs attention. */
-export function MirrorLine({ status, onOpen }: MirrorLineProps) {
+export function MirrorLine() {
+  const { run } = useCommands()
+  const status = useStatus()?.mirror
   if (!status || (status.error === null && status.skipped.length === 0)) return null
   return (
-    <button type="button" className="backup-line attention" onClick={onOpen}>
+    <button type="button" className="backup-line attention" onClick={() => run('mirror.open')}>
       <CircleAlert size={15} aria-hidden />
       <span>
         {status.error === null ? t('The mirror skipped some files') : t('The mirror is paused')}

@@ -4,7 +4,9 @@ import { errorText, fieldText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { BackupInfo, BackupStatus } from '../../../src-shared/ipc/backup-calls.ts'
 import type { CallError } from '../../../src-shared/ipc/call.ts'
-import { unlessLost, type WindowBridge } from '../../bridge/bridge.ts'
+import { unlessLost } from '../../bridge/bridge.ts'
+import { useBridge } from '../../bridge/bridge-service.ts'
+import { useStatus } from '../../bridge/status.ts'
 import { useCall } from '../../bridge/use-call.ts'
 import { Button, classes } from '../../ui/button.tsx'
 import { useNow } from '../../ui/time.ts'
@@ -14,12 +16,13 @@ import { FolderField } from './folder-field.tsx'
 import { RestoreNotes } from './restore-notes.tsx'
 import './backup.css'
 
-interface BackupSettingsProps {
-  readonly bridge: WindowBridge
-  readonly status: BackupStatus
+export function BackupsPage() {
+  const status = useStatus()?.backup
+  return status === undefined ? <p>{t('Loading…')}</p> : <BackupSettings status={status} />
 }
 
-export function BackupSettings({ bridge, status }: BackupSettingsProps) {
+function BackupSettings({ status }: { readonly status: BackupStatus }) {
+  const bridge = useBridge()
   const [folder, setFolder] = useState(status.folder ?? status.lastFolder ?? '')
   const [restoring, setRestoring] = useState<BackupInfo | null>(null)
   const [result, setResult] = useState<{ text: string; isError: boolean } | null>(null)
@@ -45,9 +48,7 @@ export function BackupSettings({ bridge, status }: BackupSettingsProps) {
   }
 
   if (restoring !== null) {
-    return (
-      <RestoreNotes key={restoring.path} bridge={bridge} backup={restoring} onOpen={setRestoring} />
-    )
+    return <RestoreNotes key={restoring.path} backup={restoring} onOpen={setRestoring} />
   }
   const summary = summaryOf(status, now)
   const noFolder = path === '' ? t('Choose a folder first.') : null
@@ -64,7 +65,7 @@ export function BackupSettings({ bridge, status }: BackupSettingsProps) {
           'A backup contains your notes, their version history and attachments. Quire verifies each backup with a test restore.',
         )}
       </p>
-      <FolderField label={t('Backup folder')} value={folder} bridge={bridge} onChange={setFolder} />
+      <FolderField label={t('Backup folder')} value={folder} onChange={setFolder} />
       <div className="backup-actions">
         <Button
           variant={isScheduled ? 'plain' : 'main'}
@@ -86,7 +87,6 @@ export function BackupSettings({ bridge, status }: BackupSettingsProps) {
         {message?.text}
       </p>
       <EncryptionSettings
-        bridge={bridge}
         isEncrypted={status.isEncrypted}
         plainBackups={backups.filter(({ isEncrypted }) => !isEncrypted).length}
       />

@@ -2,19 +2,20 @@ import { useState } from 'react'
 import { errorText, translateText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { plainWarning, validatePassphrase } from '../../../src-shared/ipc/backup-passphrase.ts'
-import { unlessLost, type WindowBridge } from '../../bridge/bridge.ts'
+import { unlessLost } from '../../bridge/bridge.ts'
+import { useBridge } from '../../bridge/bridge-service.ts'
 import { Button } from '../../ui/button.tsx'
 import { Confirm } from '../../ui/confirm.tsx'
 import { PassphraseField } from './passphrase-field.tsx'
 
 interface EncryptionSettingsProps {
-  readonly bridge: WindowBridge
   readonly isEncrypted: boolean
   /** How many of the listed backups are not encrypted. */
   readonly plainBackups: number
 }
 
-export function EncryptionSettings({ bridge, isEncrypted, plainBackups }: EncryptionSettingsProps) {
+export function EncryptionSettings({ isEncrypted, plainBackups }: EncryptionSettingsProps) {
+  const bridge = useBridge()
   const [step, setStep] = useState<'first' | 'stopping' | 'typing' | 'saving' | 'done'>('first')
   const [error, setError] = useState('')
   const save = (passphrase: string | null): void => {

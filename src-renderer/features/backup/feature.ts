@@ -3,8 +3,8 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import { deferred } from '../../ui/deferred.tsx'
 import type { Feature } from '../../workspace/feature.tsx'
 
-const Backups = deferred(async () => (await import('./settings-pages.tsx')).BackupsPage)
-const Mirror = deferred(async () => (await import('./settings-pages.tsx')).MirrorPage)
+const Backups = deferred(async () => (await import('./backup-settings.tsx')).BackupsPage)
+const Mirror = deferred(async () => (await import('./mirror-settings.tsx')).MirrorPage)
 
 export const backupFeature: Feature = {
   settings: [

@@ -1,22 +1,17 @@
 import { useId } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { WindowBridge } from '../../bridge/bridge.ts'
+import { useBridge } from '../../bridge/bridge-service.ts'
 import { Button } from '../../ui/button.tsx'
 
 interface FolderFieldProps {
   readonly label: string
   readonly value: string
-  readonly bridge: WindowBridge
   readonly onChange: (folder: string) => void
 }
 
 /** A folder on the device. A browser cannot pick one, so there its path is typed. */
-export function FolderField({
-  label,
-  value,
-  bridge: { chooseFolder },
-  onChange,
-}: FolderFieldProps) {
+export function FolderField({ label, value, onChange }: FolderFieldProps) {
+  const { chooseFolder } = useBridge()
   const id = useId()
   return (
     <div className="folder-field">

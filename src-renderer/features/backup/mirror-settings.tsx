@@ -2,17 +2,20 @@ import { useState } from 'react'
 import { errorText, fieldText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { MirrorStatus } from '../../../src-shared/ipc/backup-calls.ts'
-import { unlessLost, type WindowBridge } from '../../bridge/bridge.ts'
+import { unlessLost } from '../../bridge/bridge.ts'
+import { useBridge } from '../../bridge/bridge-service.ts'
+import { useStatus } from '../../bridge/status.ts'
 import { Button, classes } from '../../ui/button.tsx'
 import { FolderField } from './folder-field.tsx'
 import './backup.css'
 
-interface MirrorSettingsProps {
-  readonly bridge: WindowBridge
-  readonly status: MirrorStatus | null
+export function MirrorPage() {
+  const status = useStatus()
+  return status ? <MirrorSettings status={status.mirror ?? null} /> : <p>{t('Loading…')}</p>
 }
 
-export function MirrorSettings({ bridge, status }: MirrorSettingsProps) {
+function MirrorSettings({ status }: { readonly status: MirrorStatus | null }) {
+  const bridge = useBridge()
   const [folder, setFolder] = useState(status?.folder ?? '')
   const [rejection, setRejection] = useState<string | null>(null)
   const path = folder.trim()
@@ -42,7 +45,7 @@ export function MirrorSettings({ bridge, status }: MirrorSettingsProps) {
           'Quire keeps a copy of your notes in this folder as Markdown files, for use with other apps or Git. Files that you add or edit there are imported. Deleting a file doesn’t delete its note.',
         )}
       </p>
-      <FolderField label={t('Mirror folder')} value={folder} bridge={bridge} onChange={setFolder} />
+      <FolderField label={t('Mirror folder')} value={folder} onChange={setFolder} />
       <div className="backup-actions">
         <Button
           variant={isOn ? 'plain' : 'main'}

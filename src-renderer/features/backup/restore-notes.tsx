@@ -7,7 +7,8 @@ import type {
   BackupInfo,
   RestoreError,
 } from '../../../src-shared/ipc/backup-calls.ts'
-import { unlessLost, type WindowBridge } from '../../bridge/bridge.ts'
+import { unlessLost } from '../../bridge/bridge.ts'
+import { useBridge } from '../../bridge/bridge-service.ts'
 import { Button } from '../../ui/button.tsx'
 import { useNow } from '../../ui/time.ts'
 import { backupTime } from './backup-time.ts'
@@ -18,13 +19,13 @@ import { PassphraseField } from './passphrase-field.tsx'
 const visibleMax = 200
 
 interface RestoreNotesProps {
-  readonly bridge: WindowBridge
   readonly backup: BackupInfo
   /** Shows another backup, or with null the list. */
   readonly onOpen: (backup: BackupInfo | null) => void
 }
 
-export function RestoreNotes({ bridge, backup, onOpen }: RestoreNotesProps) {
+export function RestoreNotes({ backup, onOpen }: RestoreNotesProps) {
+  const bridge = useBridge()
   const { path, createdAt } = backup
   const now = useNow()
   const [notes, setNotes] = useState<readonly BackedUpNote[]>([])

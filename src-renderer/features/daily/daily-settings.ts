@@ -4,8 +4,7 @@ import { attempt } from '../../bridge/bridge.ts'
 import { when } from '../../ui/store.ts'
 import { createStoredFlag } from '../../ui/stored.ts'
 import { isPlainStart } from '../../workspace/stored-tabs.ts'
-import type { DailyPorts } from './daily-actions.ts'
-import { openToday } from './daily-actions.ts'
+import { type DailyPorts, openToday } from './daily-actions.ts'
 
 export const opensTodayAtStart = createStoredFlag('quire.today-at-start')
 

@@ -57,8 +57,12 @@ interface TemplatePickerProps extends DialogProps {
 }
 
 function TemplatePicker({ title, onChoose, onClose }: TemplatePickerProps) {
-  const store = useNoteStore()
-  const templates = [...useStore(store).byId.values()].filter(isTemplate)
+  const itemOf = ({ id, title }: NoteSummary) => ({
+    key: id,
+    label: displayTitle(title),
+    run: () => onChoose(id),
+  })
+  const templates = [...useStore(useNoteStore()).byId.values()].filter(isTemplate)
   const matching = (typed: string): readonly NoteSummary[] =>
     typed.trim() === ''
       ? templates.toSorted((a, b) => byName(a.title, b.title))
@@ -67,9 +71,7 @@ function TemplatePicker({ title, onChoose, onClose }: TemplatePickerProps) {
     <Picker
       title={title}
       placeholder={t('Choose a template…')}
-      choices={(typed) =>
-        matching(typed).map((note) => ({ key: note.id, label: displayTitle(note.title) }))
-      }
+      choices={(typed) => matching(typed).map(itemOf)}
       nothing={(typed) =>
         templates.length === 0
           ? t('No templates yet. To create one, add a note to a notebook named “{notebook}”.', {
@@ -77,7 +79,6 @@ function TemplatePicker({ title, onChoose, onClose }: TemplatePickerProps) {
             })
           : t('No templates match “{query}”.', { query: typed.trim() })
       }
-      onChoose={onChoose}
       onClose={onClose}
     />
   )

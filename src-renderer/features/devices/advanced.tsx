@@ -1,18 +1,17 @@
 import { ChevronRight } from 'lucide-react'
 import { useState } from 'react'
-import type { Outcome } from '../../../src-shared/base/outcome.ts'
-import { ok } from '../../../src-shared/base/outcome.ts'
+import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { attempt } from '../../bridge/bridge.ts'
+import { useBridge } from '../../bridge/bridge-service.ts'
+import { useStatus } from '../../bridge/status.ts'
 import { Button } from '../../ui/button.tsx'
-import { useStore } from '../../ui/store.ts'
 import { DestructiveDialog } from './destructive-dialog.tsx'
-import { useDevices } from './devices-store.ts'
 import { JoinerCode } from './joiner-code.tsx'
 
 /** Rarely needed: recovery after devices were lost permanently. */
 export function Advanced() {
-  const { status } = useStore(useDevices())
+  const status = useStatus()
   const [isOpen, setOpen] = useState(false)
   if (status === null) return null
   const others = status.members.filter(({ removed, isSelf }) => !removed && !isSelf)
@@ -42,7 +41,7 @@ export function Advanced() {
 }
 
 export function RecoverDialog({ onClose }: { readonly onClose: () => void }) {
-  const { call } = useDevices()
+  const { call } = useBridge()
   const recover = async (confirm: string): Promise<Outcome<string, string>> => {
     const recovered = await attempt(call('devices/recover', { confirm }))
     if (!recovered.ok) return recovered

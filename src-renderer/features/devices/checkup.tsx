@@ -4,9 +4,9 @@ import { fieldText } from '../../../src-shared/i18n/fields.ts'
 import { t, tIn } from '../../../src-shared/i18n/translate.ts'
 import type { DoctorReport, Finding } from '../../../src-shared/ipc/devices.ts'
 import { errorMessage } from '../../bridge/bridge.ts'
+import { useBridge } from '../../bridge/bridge-service.ts'
 import { Button } from '../../ui/button.tsx'
 import { relativeTimePhrase, useNow } from '../../ui/time.ts'
-import { useDevices } from './devices-store.ts'
 
 const results = {
   good: { Icon: CircleCheck, label: tIn('result', 'OK') },
@@ -16,7 +16,7 @@ const results = {
 
 /** Diagnoses connection problems between this device and the others, on request. */
 export function Checkup() {
-  const { call } = useDevices()
+  const { call } = useBridge()
   const now = useNow()
   const [report, setReport] = useState<DoctorReport | string | null>(null)
   const [isBusy, setBusy] = useState(false)

@@ -7,12 +7,12 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { CallError } from '../../../src-shared/ipc/call.ts'
 import { isCatchingUp } from '../../../src-shared/ipc/catching-up.ts'
 import { errorMessage } from '../../bridge/bridge.ts'
+import { useBridge } from '../../bridge/bridge-service.ts'
+import { useStatus } from '../../bridge/status.ts'
 import { Button } from '../../ui/button.tsx'
 import { Confirm } from '../../ui/confirm.tsx'
 import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
-import { useStore } from '../../ui/store.ts'
 import { CodeField, isWhole } from './code-field.tsx'
-import { useDevices } from './devices-store.ts'
 import { SyncProgress } from './parts.tsx'
 
 /** Whether the device that shows the code is added to this one's group, or this one joins it. */
@@ -34,7 +34,7 @@ type Step =
 
 /** The steps of adding a device: enter its code, decide about its existing notes, wait until it has caught up. */
 export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps) {
-  const { call } = useDevices()
+  const { call } = useBridge()
   const [code, setCode] = useState('')
   const [step, setStep] = useState<Step>({ kind: 'code', problem: null })
   const add = async (bring: boolean): Promise<void> => {
@@ -109,7 +109,7 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
 
 /** Shows the new member catching up. The user may close the dialog meanwhile. */
 function CatchingUp({ id, onClose }: { readonly id: DeviceId; readonly onClose: () => void }) {
-  const { status } = useStore(useDevices())
+  const status = useStatus()
   const member = status?.members.find((candidate) => candidate.id === id)
   const total = status?.notes.total ?? 0
   const holds = member?.holds ?? 0

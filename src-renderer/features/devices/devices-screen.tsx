@@ -1,12 +1,12 @@
-import type { ReactNode } from 'react'
 import { fieldText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { MemberStatus, Status } from '../../../src-shared/ipc/status.ts'
-import { useStore } from '../../ui/store.ts'
+import { useStatus } from '../../bridge/status.ts'
+import type { PageProps } from '../../workspace/feature.tsx'
 import { AddDevice } from './add-device.tsx'
 import { Advanced } from './advanced.tsx'
 import { Checkup } from './checkup.tsx'
-import { changesDisabledReason, useDevices, useNearby } from './devices-store.ts'
+import { changesDisabledReason, useNearby } from './devices-store.ts'
 import { JoinerCode } from './joiner-code.tsx'
 import { MemberCard } from './member-card.tsx'
 import { RemovedPart } from './removed-part.tsx'
@@ -14,15 +14,9 @@ import { VotingPart } from './voting-part.tsx'
 import './adding.css'
 import './devices.css'
 
-interface DevicesScreenProps {
-  /** Layout buttons shown before the title. */
-  readonly before: ReactNode
-}
-
 /** Lists the members, and lets the user add a device or join another group. */
-export function DevicesScreen({ before }: DevicesScreenProps) {
-  const devices = useDevices()
-  const { status } = useStore(devices)
+export function DevicesScreen({ before }: Pick<PageProps, 'before'>) {
+  const status = useStatus()
   useNearby() // from the start, so that the list is there when it is needed
   const members = status?.members.filter((member) => !member.removed) ?? []
   const blocked = changesDisabledReason(status)

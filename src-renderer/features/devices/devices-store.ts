@@ -13,13 +13,7 @@ import { useCall } from '../../bridge/use-call.ts'
 import { createService } from '../../ui/service.ts'
 import { createStore, type Readable } from '../../ui/store.ts'
 
-export interface DevicesState {
-  readonly status: Status | null
-  readonly pairing: PairingState | null
-}
-
-export interface Devices extends Readable<DevicesState> {
-  readonly call: WindowBridge['call']
+export interface Pairing extends Readable<PairingState | null> {
   /** Shows a code here: `open` for joining a group, `host` for adding a new device that cannot be reached. */
   showCode(how: 'open' | 'host'): Promise<ErrorMessage>
   closePairing(): void
@@ -28,24 +22,21 @@ export interface Devices extends Readable<DevicesState> {
 
 const pollMs = 2_500
 
-export function createDevices(bridge: WindowBridge, status: Readable<Status | null>): Devices {
-  const store = createStore<DevicesState>({ status: status.get(), pairing: null })
-  const setPairing = (pairing: PairingState): void => store.merge({ pairing })
-  status.subscribe(() => store.merge({ status: status.get() }))
-  bridge.subscribe('pairing', setPairing)
-  whenConnected(bridge, () => bridge.call('pairing/get', null).then(setPairing))
+export function createPairing(bridge: WindowBridge): Pairing {
+  const store = createStore<PairingState | null>(null)
+  bridge.subscribe('pairing', store.set)
+  whenConnected(bridge, () => bridge.call('pairing/get', null).then(store.set))
   return {
     get: store.get,
     subscribe: store.subscribe,
-    call: bridge.call,
     showCode: async (how) => {
       const opened = await attempt(bridge.call(`pairing/${how}`, null))
-      if (opened.ok) setPairing(opened.value)
+      if (opened.ok) store.set(opened.value)
       return opened.ok ? null : opened.error
     },
-    closePairing: () => void bridge.call('pairing/close', null).then(setPairing, unlessLost),
+    closePairing: () => void bridge.call('pairing/close', null).then(store.set, unlessLost),
     respondToPairing: (welcome) =>
-      void bridge.call('pairing/answer', { welcome }).then(setPairing, unlessLost),
+      void bridge.call('pairing/answer', { welcome }).then(store.set, unlessLost),
   }
 }
 
@@ -64,4 +55,4 @@ export function changesDisabledReason(status: Status | null): string | null {
   return fieldText(status, 'trouble')
 }
 
-export const [useDevices, provideDevices] = createService<Devices>()
+export const [usePairing, providePairing] = createService<Pairing>()

@@ -1,10 +1,10 @@
 import type { Feature } from '../../workspace/feature.tsx'
 import type { Services } from '../../workspace/services.ts'
-import { createDevices, provideDevices } from './devices-store.ts'
+import { createPairing, providePairing } from './devices-store.ts'
 
-export function devicesFeature({ bridge, status, layout }: Services): Feature {
+export function devicesFeature({ bridge, layout }: Services): Feature {
   return {
-    providers: [provideDevices(createDevices(bridge, status))],
+    providers: [providePairing(createPairing(bridge))],
     commands: {
       'devices.open': layout.showDevices,
       'devices.add': () => {

@@ -3,14 +3,14 @@ import { fieldText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { Button } from '../../ui/button.tsx'
 import { useStore } from '../../ui/store.ts'
-import { useDevices } from './devices-store.ts'
+import { usePairing } from './devices-store.ts'
 import { PairingCode, PairingEnded } from './pairing-code.tsx'
 import { Problem } from './parts.tsx'
 
 /** Pairing with a new device that cannot be reached: this device shows the code, the user types it there and confirms here. */
 export function HostCode({ blocked }: { readonly blocked: string | null }) {
-  const devices = useDevices()
-  const { pairing } = useStore(devices)
+  const store = usePairing()
+  const pairing = useStore(store)
   const [problem, setProblem] = useState<string | null>(null)
   if (pairing?.isHost && pairing.state === 'waiting') {
     return (
@@ -25,8 +25,8 @@ export function HostCode({ blocked }: { readonly blocked: string | null }) {
         <p className="pairing-code-status">{fieldText(pairing, 'detail')}</p>
         <p>{t('It will get a copy of all your notes.')}</p>
         <p className="pairing-code-actions">
-          <Button onClick={() => devices.respondToPairing(false)}>{t('Cancel')}</Button>
-          <Button variant="main" onClick={() => devices.respondToPairing(true)}>
+          <Button onClick={() => store.respondToPairing(false)}>{t('Cancel')}</Button>
+          <Button variant="main" onClick={() => store.respondToPairing(true)}>
             {t('Add device')}
           </Button>
         </p>
@@ -38,7 +38,7 @@ export function HostCode({ blocked }: { readonly blocked: string | null }) {
       {pairing?.isHost ? <PairingEnded pairing={pairing} /> : null}
       <p className="host-code">
         {t('Is a firewall blocking the new device?')}{' '}
-        <Button blocked={blocked} onClick={async () => setProblem(await devices.showCode('host'))}>
+        <Button blocked={blocked} onClick={async () => setProblem(await store.showCode('host'))}>
           {t('Show a code here instead')}
         </Button>
       </p>

@@ -8,7 +8,7 @@ import { Button } from '../../ui/button.tsx'
 import { useStore } from '../../ui/store.ts'
 import { useScrollIntoView } from '../../ui/use-scroll-into-view.ts'
 import { JoinByCode } from './add-device.tsx'
-import { useDevices } from './devices-store.ts'
+import { usePairing } from './devices-store.ts'
 import { PairingCode, PairingEnded } from './pairing-code.tsx'
 import { Problem, SyncProgress } from './parts.tsx'
 
@@ -40,12 +40,12 @@ const invitations: Readonly<
 
 /** Pairing as the new device: shows the code that the user types on a member of the group. */
 export function JoinerCode({ reason }: { readonly reason: JoinReason | null }) {
-  const devices = useDevices()
-  const { pairing: current } = useStore(devices)
+  const store = usePairing()
+  const current = useStore(store)
   // `HostCode` shows the pairings that this device hosts.
   const pairing = current?.isHost ? null : current
   const [problem, setProblem] = useState<string | null>(null)
-  const open = async (): Promise<void> => setProblem(await devices.showCode('open'))
+  const open = async (): Promise<void> => setProblem(await store.showCode('open'))
   // An earlier success is not shown if the device has since been removed or left alone.
   const isJoined = pairing?.state === 'joined' && reason === null
   const confirmation = useScrollIntoView<HTMLElement>(isJoined)
@@ -57,7 +57,7 @@ export function JoinerCode({ reason }: { readonly reason: JoinReason | null }) {
           <CircleCheck size={18} aria-hidden />{' '}
           {fieldText(pairing, 'detail') ?? t('This device has joined.')}
         </p>
-        <Button onClick={devices.closePairing}>{t('OK')}</Button>
+        <Button onClick={store.closePairing}>{t('OK')}</Button>
       </section>
     )
   }

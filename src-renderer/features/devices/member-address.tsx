@@ -1,16 +1,15 @@
 import { useState } from 'react'
-import type { Outcome } from '../../../src-shared/base/outcome.ts'
-import { ok } from '../../../src-shared/base/outcome.ts'
+import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { fieldText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { MemberStatus } from '../../../src-shared/ipc/status.ts'
 import { attempt } from '../../bridge/bridge.ts'
-import { useDevices } from './devices-store.ts'
+import { useBridge } from '../../bridge/bridge-service.ts'
 import { InlineForm } from './parts.tsx'
 
 /** Shows a member's last known address. If the member is offline, the user can enter another. */
 export function MemberAddress({ member }: { readonly member: MemberStatus }) {
-  const { call } = useDevices()
+  const { call } = useBridge()
   const [state, setState] = useState<'idle' | 'typing' | 'connecting'>('idle')
   const [result, setResult] = useState<Outcome<string, string> | null>(null)
   const isOnline = member.online === true

@@ -4,12 +4,13 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import { isCatchingUp } from '../../../src-shared/ipc/catching-up.ts'
 import type { MemberStatus } from '../../../src-shared/ipc/status.ts'
 import { errorMessageOf } from '../../bridge/bridge.ts'
+import { useBridge } from '../../bridge/bridge-service.ts'
+import { useStatus } from '../../bridge/status.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { Dot } from '../../ui/dot.tsx'
 import { memberState } from '../../ui/member-state.ts'
-import { useStore } from '../../ui/store.ts'
 import { useNow } from '../../ui/time.ts'
-import { changesDisabledReason, useDevices } from './devices-store.ts'
+import { changesDisabledReason } from './devices-store.ts'
 import { MemberAddress } from './member-address.tsx'
 import { InlineForm, Problem, SyncProgress } from './parts.tsx'
 import { RemoveDialog } from './remove-dialog.tsx'
@@ -21,8 +22,8 @@ interface MemberCardProps {
 }
 
 export function MemberCard({ member, notes }: MemberCardProps) {
-  const devices = useDevices()
-  const { status } = useStore(devices)
+  const bridge = useBridge()
+  const status = useStatus()
   const now = useNow()
   const [state, setState] = useState<'idle' | 'renaming' | 'removing'>('idle')
   const [problem, setProblem] = useState<string | null>(null)
@@ -30,11 +31,11 @@ export function MemberCard({ member, notes }: MemberCardProps) {
   const isBehind = isCatchingUp(member, notes)
   const isAlone = status?.members.every(({ isSelf, removed }) => isSelf || removed)
   const promote = async (call: 'devices/lead' | 'devices/vote'): Promise<void> =>
-    setProblem(await errorMessageOf(devices.call(call, { id: member.id })))
+    setProblem(await errorMessageOf(bridge.call(call, { id: member.id })))
   const rename = async (name: string): Promise<void> => {
     setState('idle')
     if (name === '' || name === member.name) return
-    setProblem(await errorMessageOf(devices.call('devices/rename', { id: member.id, name })))
+    setProblem(await errorMessageOf(bridge.call('devices/rename', { id: member.id, name })))
   }
   return (
     <li className="member-card">

@@ -7,7 +7,7 @@ import { Button } from '../../ui/button.tsx'
 import { richText } from '../../ui/rich-text.tsx'
 import { useSeconds } from '../../ui/time.ts'
 import { useScrollIntoView } from '../../ui/use-scroll-into-view.ts'
-import { useDevices } from './devices-store.ts'
+import { usePairing } from './devices-store.ts'
 
 interface PairingCodeProps {
   readonly pairing: PairingState
@@ -20,7 +20,7 @@ const otherAddressesMax = 2
 
 /** Shows the pairing code, and this device's addresses in case discovery fails. */
 export function PairingCode({ pairing, children }: PairingCodeProps) {
-  const devices = useDevices()
+  const store = usePairing()
   const box = useScrollIntoView<HTMLDivElement>(pairing.detail)
   const now = useSeconds()
   const code = pairing.code ?? ''
@@ -61,7 +61,7 @@ export function PairingCode({ pairing, children }: PairingCodeProps) {
               })}
         </p>
       )}
-      <Button variant="quiet" onClick={devices.closePairing}>
+      <Button variant="quiet" onClick={store.closePairing}>
         {t('Hide code')}
       </Button>
     </div>

@@ -3,13 +3,13 @@ import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { MemberStatus } from '../../../src-shared/ipc/status.ts'
 import { errorMessageOf } from '../../bridge/bridge.ts'
+import { useBridge } from '../../bridge/bridge-service.ts'
+import { useStatus } from '../../bridge/status.ts'
 import { useCall } from '../../bridge/use-call.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
-import { useStore } from '../../ui/store.ts'
 import { RecoverDialog } from './advanced.tsx'
 import { ConsequenceList, consequencesOf, notAllowedReason } from './consequences.tsx'
-import { useDevices } from './devices-store.ts'
 
 interface RemoveDialogProps {
   readonly member: MemberStatus
@@ -19,21 +19,21 @@ interface RemoveDialogProps {
 
 /** Shows the consequences before the user can remove a member. */
 export function RemoveDialog({ member, blocked, onClose }: RemoveDialogProps) {
-  const devices = useDevices()
+  const bridge = useBridge()
   const { id } = member
   const consequences = consequencesOf(useCall('devices/consequences', { id }))
   const [problem, setProblem] = useState<string | null>(null)
   const [isBusy, setBusy] = useState(false)
   const [successor, setSuccessor] = useState<DeviceId | null>(null)
   const [isRecovering, setRecovering] = useState(false)
-  const { status } = useStore(devices)
+  const status = useStatus()
   const learners =
     status?.members.filter(({ role, removed }) => role === 'learner' && !removed) ?? []
   // Without a leader no removal can commit (one of two devices is lost, for example), so offer recovery.
   const leadsToRecover = !member.isSelf && status?.cluster.leaderId === null
   const remove = async (): Promise<void> => {
     setBusy(true)
-    const error = await errorMessageOf(devices.call('devices/remove', { id, successor }))
+    const error = await errorMessageOf(bridge.call('devices/remove', { id, successor }))
     setBusy(false)
     if (error === null) onClose()
     else setProblem(error)

@@ -1,18 +1,17 @@
 import { useState } from 'react'
-import type { Outcome } from '../../../src-shared/base/outcome.ts'
-import { ok } from '../../../src-shared/base/outcome.ts'
+import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { attempt } from '../../bridge/bridge.ts'
+import { useBridge } from '../../bridge/bridge-service.ts'
 import { useCall } from '../../bridge/use-call.ts'
 import { Button } from '../../ui/button.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { DestructiveDialog } from './destructive-dialog.tsx'
-import { useDevices } from './devices-store.ts'
 import { JoinerCode } from './joiner-code.tsx'
 
 /** Shown on a removed device: lists its unsent edits, and offers to rejoin or erase. */
 export function RemovedPart({ sentence }: { readonly sentence: string }) {
-  const { call } = useDevices()
+  const { call } = useBridge()
   const unsent = useCall('devices/unsent', null).data ?? []
   const [isErasing, setErasing] = useState(false)
   const erase = async (confirm: string): Promise<Outcome<string, string>> => {

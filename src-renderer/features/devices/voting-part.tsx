@@ -4,7 +4,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Voting } from '../../../src-shared/ipc/status.ts'
 import type { MaxVoters } from '../../../src-shared/members/member.ts'
 import { errorMessageOf } from '../../bridge/bridge.ts'
-import { useDevices } from './devices-store.ts'
+import { useBridge } from '../../bridge/bridge-service.ts'
 import { Problem } from './parts.tsx'
 
 const choices: readonly (readonly [MaxVoters, string])[] = [
@@ -23,13 +23,13 @@ interface VotingPartProps {
 
 /** Explains which devices vote, and lets the user set the number of voters. */
 export function VotingPart({ voting, hasChoice, blocked }: VotingPartProps) {
-  const devices = useDevices()
+  const bridge = useBridge()
   const [voterLimit, setVoterLimit] = useState<MaxVoters | null>(null)
   const [problem, setProblem] = useState<string | null>(null)
   const choose = async (value: string): Promise<void> => {
     const maxVoters = choices.find(([choice]) => String(choice) === value)?.[0] ?? 3
     setVoterLimit(maxVoters)
-    setProblem(await errorMessageOf(devices.call('devices/voters', { most: maxVoters })))
+    setProblem(await errorMessageOf(bridge.call('devices/voters', { most: maxVoters })))
     setVoterLimit(null)
   }
   return (

@@ -1,7 +1,6 @@
 import type { ChangeSet, Text } from '@codemirror/state'
 import { useId, useState } from 'react'
-import type { Outcome } from '../../../src-shared/base/outcome.ts'
-import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteVersion } from '../../../src-shared/ipc/history.ts'

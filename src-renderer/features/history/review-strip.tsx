@@ -11,8 +11,7 @@ import { Button } from '../../ui/button.tsx'
 import { useStore } from '../../ui/store.ts'
 import { useRouter } from '../../workspace/router.ts'
 import { usePane } from '../../workspace/workspace.ts'
-import type { ResolvedAs } from './review-dialog.tsx'
-import { ReviewDialog } from './review-dialog.tsx'
+import { type ResolvedAs, ReviewDialog } from './review-dialog.tsx'
 import { reviewSentence, useReviews } from './reviews.ts'
 
 /** Tells the user that several devices edited the same place, and offers an optional review. */

@@ -6,8 +6,7 @@ import type { Feature } from '../../workspace/feature.tsx'
 import type { Services } from '../../workspace/services.ts'
 import { exportEndings, fromInput } from './chosen-files.ts'
 import { ImportDialog } from './import-dialog.tsx'
-import type { ImportDropProps } from './import-drop.tsx'
-import { ImportDrop } from './import-drop.tsx'
+import { ImportDrop, type ImportDropProps } from './import-drop.tsx'
 import { createImports, provideImports } from './imports.ts'
 
 const otherEndings = ['.json', '.html', '.htm', '.tgz', '.gz', '.tar']

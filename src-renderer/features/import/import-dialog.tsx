@@ -8,8 +8,7 @@ import { escapeBidi } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { FileList } from './import-lists.tsx'
 import { PreviewDialog } from './import-preview.tsx'
-import type { ImportState, Imports } from './imports.ts'
-import { useImports } from './imports.ts'
+import { type ImportState, type Imports, useImports } from './imports.ts'
 import './import.css'
 
 export function ImportDialog() {

@@ -1,7 +1,6 @@
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { CommandId } from '../../../src-shared/ipc/commands.ts'
-import type { CommandTable } from '../../commands/commands.ts'
-import { useCommands } from '../../commands/commands.ts'
+import { type CommandTable, useCommands } from '../../commands/commands.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
 import type { DialogProps } from '../../ui/dialogs.tsx'

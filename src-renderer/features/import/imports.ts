@@ -1,5 +1,4 @@
-import type { Outcome } from '../../../src-shared/base/outcome.ts'
-import { fail } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome } from '../../../src-shared/base/outcome.ts'
 import { fileBytesMax } from '../../../src-shared/files/file.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'

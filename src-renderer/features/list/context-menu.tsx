@@ -4,8 +4,7 @@ import { useCommands } from '../../commands/commands.ts'
 import { useSelection } from '../../notes/selection.ts'
 import { Menu } from '../../ui/menu.tsx'
 import { createService } from '../../ui/service.ts'
-import type { Store } from '../../ui/store.ts'
-import { useStore } from '../../ui/store.ts'
+import { type Store, useStore } from '../../ui/store.ts'
 
 export interface MenuRequest {
   readonly about: 'note' | 'notebook' | 'tag' | 'search'
@@ -49,7 +48,7 @@ const ofOneNote: ReadonlySet<CommandId> = new Set([
 ])
 
 export function ContextMenu() {
-  const { run, labelOf, keysOf, disabledReason } = useCommands()
+  const { menuItem, disabledReason } = useCommands()
   const opened = useMenu()
   const menu = useStore(opened)
   const picked = useStore(useSelection().picked)
@@ -58,17 +57,13 @@ export function ContextMenu() {
   const items = commands
     .filter(({ id }) => about[menu.about].includes(id) && !(isSeveral && ofOneNote.has(id)))
     .filter(({ id }) => disabledReason(id) === null)
-    .map(({ id }) => ({ key: id, label: labelOf(id), keys: keysOf(id) }))
+    .map(({ id }) => menuItem(id))
+  const label = t('{count, plural, one {# note} other {# notes}}', { count: picked.size })
   return (
     <Menu
-      label={
-        isSeveral
-          ? t('{count, plural, one {# note} other {# notes}}', { count: picked.size })
-          : null
-      }
+      label={isSeveral ? label : null}
       at={menu}
       items={items}
-      onChoose={(key) => run(key as CommandId)}
       onClose={() => opened.set(null)}
     />
   )

@@ -1,5 +1,5 @@
 import { BookmarkPlus, Search, SquarePen, Trash2, X } from 'lucide-react'
-import { type KeyboardEvent, type ReactNode, type Ref, useRef } from 'react'
+import { type KeyboardEvent, type Ref, useRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { SearchResult } from '../../../src-shared/ipc/contract.ts'
 import { hasQuery, queryLengthMax } from '../../../src-shared/notes/query.ts'
@@ -10,22 +10,15 @@ import { useNoteStore } from '../../notes/notes-store.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { createService } from '../../ui/service.ts'
 import { useSelected, useStore } from '../../ui/store.ts'
-import { useRouter } from '../../workspace/router.ts'
+import type { PageProps } from '../../workspace/feature.tsx'
 import { NoteList } from './note-list.tsx'
 import { useSearches } from './saved-searches.ts'
 import { SortButton } from './sort-button.tsx'
 import './list-pane.css'
 
-interface ListPaneProps {
-  /** Layout buttons shown before the title. */
-  readonly before: ReactNode
-  readonly onChosen: () => void
-}
-
 /** The middle pane: title, search field and list of notes. */
-export function ListPane({ before, onChosen }: ListPaneProps) {
+export function ListPane({ before }: Pick<PageProps, 'before'>) {
   const { run, keysOf } = useCommands()
-  const router = useRouter()
   const { filter } = useStore(useBrowse())
   const hasTrash = useSelected(useNoteStore(), ({ byId }) => sidebarCountsOf(byId).trash > 0)
   return (
@@ -34,14 +27,7 @@ export function ListPane({ before, onChosen }: ListPaneProps) {
         {before}
         <h2 className="list-title">{titleOf(filter)}</h2>
         <SortButton />
-        <IconButton
-          label={t('New note')}
-          keys={keysOf('note.new')}
-          onClick={() => {
-            router.newNote()
-            onChosen()
-          }}
-        >
+        <IconButton label={t('New note')} keys={keysOf('note.new')} onClick={() => run('note.new')}>
           <SquarePen size={17} aria-hidden />
         </IconButton>
       </header>
@@ -54,7 +40,7 @@ export function ListPane({ before, onChosen }: ListPaneProps) {
           </Button>
         </div>
       ) : null}
-      <NoteList onChosen={onChosen} />
+      <NoteList />
     </>
   )
 }

@@ -1,8 +1,7 @@
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { CommandTable } from '../../commands/commands.ts'
 import { notebookProblem, tagProblem } from '../../notes/name-problems.ts'
-import type { Naming } from '../../ui/name-dialog.tsx'
-import { nameDialog } from '../../ui/name-dialog.tsx'
+import { type Naming, nameDialog } from '../../ui/name-dialog.tsx'
 import type { Services } from '../../workspace/services.ts'
 
 /** The commands for the notebook or tag that is chosen in the sidebar. */

@@ -11,6 +11,7 @@ import { rowForKey } from '../../ui/keys.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { useNow } from '../../ui/time.ts'
+import { useLayout } from '../../workspace/layout-store.ts'
 import { whereFor } from '../../workspace/open-options.ts'
 import { useRouter } from '../../workspace/router.ts'
 import { useWorkspace } from '../../workspace/workspace.ts'
@@ -27,19 +28,15 @@ const pageRows = 8
 /** The list loads more hits this many rows before its end. */
 const rowsAhead = 20
 
-interface NoteListProps {
-  /** Called when the user chose a note, so that the narrow layout can show the editor. */
-  readonly onChosen: () => void
-}
-
-export function NoteList({ onChosen }: NoteListProps) {
+export function NoteList() {
+  const layout = useLayout()
   const browse = useBrowse()
   const workspace = useWorkspace()
   const router = useRouter()
   const { phase, first, byId } = useStore(useNoteStore())
   const { filter, query, found, resultQuery, current, draft, sort } = useStore(browse)
   const open = useStore(usePresence().open)
-  const picking = usePicking(onChosen)
+  const picking = usePicking()
   const { picked, click } = picking
   const now = useNow()
   const { hits } = found
@@ -87,7 +84,7 @@ export function NoteList({ onChosen }: NoteListProps) {
     const where = event.key === 'Enter' ? whereFor(event) : 'here'
     if (where !== 'here' && at >= 0) {
       event.preventDefault()
-      onChosen()
+      layout.reveal('main')
       return workspace.detach(where)
     }
     if (picking.key(event, rows)) return
@@ -98,7 +95,7 @@ export function NoteList({ onChosen }: NoteListProps) {
     const row = to === undefined ? undefined : rows[to]
     if (row !== undefined) router.open(row.note.id)
     if (!isEnter) return
-    onChosen()
+    layout.reveal('main')
     router.focusText()
   }
   return (

@@ -11,10 +11,6 @@ import { Picker, type PickerItem } from '../../ui/picker.tsx'
 import { useStore } from '../../ui/store.ts'
 import type { Services } from '../../workspace/services.ts'
 
-const noneKey = 'none'
-const makeKey = 'make'
-const named = 'named:'
-
 export function commands({ layout, dialogs }: Services): CommandTable {
   return {
     'note.notebook': () => {
@@ -32,12 +28,14 @@ function NotebookPicker({ onClose }: DialogProps) {
   const ids = selection.chosen()
   const current = new Set(ids.map((id) => byId.get(id)?.notebook ?? null))
   const empty = useStore(organise.empty)
+  const moveTo = (notebook: string | null) => () => organise.file(ids, notebook)
   const choices = (typed: string): readonly PickerItem[] => {
     const entered = typed.trim()
     const all = notebookRows(sidebarCountsOf(byId), empty)
     const found = all.filter(({ path: name }) => name.toLowerCase().includes(entered.toLowerCase()))
     const known: PickerItem[] = found.map(({ path: name, notes: number }) => ({
-      key: `${named}${name}`,
+      key: `named:${name}`,
+      run: moveTo(name),
       label: escapeBidi(name),
       hint:
         current.size === 1 && current.has(name)
@@ -47,13 +45,10 @@ function NotebookPicker({ onClose }: DialogProps) {
     const out: PickerItem[] =
       (current.size === 1 && current.has(null)) || entered !== ''
         ? []
-        : [{ key: noneKey, label: t('No notebook') }]
+        : [{ key: 'none', label: t('No notebook'), run: moveTo(null) }]
     const isNew = entered !== '' && !all.some(({ path: name }) => isSameName(name, entered))
-    const made = {
-      key: makeKey,
-      label: t('New notebook “{name}”', { name: entered }),
-      hint: t('Create'),
-    }
+    const label = t('New notebook “{name}”', { name: entered })
+    const made = { key: 'new', label, hint: t('Create'), run: moveTo(entered) }
     return [...known, ...out, ...(isNew ? [made] : [])]
   }
   return (
@@ -62,13 +57,7 @@ function NotebookPicker({ onClose }: DialogProps) {
       placeholder={t('Notebook…')}
       choices={choices}
       nothing={() => t('No notebooks yet. Type a name to create one.')}
-      onChoose={(key, typed) => void organise.file(ids, chosen(key, typed))}
       onClose={onClose}
     />
   )
-}
-
-function chosen(key: string, typed: string): string | null {
-  if (key === noneKey) return null
-  return key === makeKey ? typed.trim() : key.slice(named.length)
 }

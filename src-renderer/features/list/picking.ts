@@ -2,13 +2,14 @@ import { type KeyboardEvent, type MouseEvent, useCallback } from 'react'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { Row } from '../../notes/browse.ts'
 import { useBrowse } from '../../notes/browse-store.ts'
-import type { NoteSelection } from '../../notes/selection.ts'
-import { useSelection } from '../../notes/selection.ts'
+import { type NoteSelection, useSelection } from '../../notes/selection.ts'
 import { useStore } from '../../ui/store.ts'
+import { useLayout } from '../../workspace/layout-store.ts'
 import { useRouter } from '../../workspace/router.ts'
 
 /** Multiple selection in the list: Shift selects a range from the open note; Ctrl or Command toggles one note. */
-export function usePicking(onChosen: () => void) {
+export function usePicking() {
+  const layout = useLayout()
   const selection = useSelection()
   const browse = useBrowse()
   const router = useRouter()
@@ -21,9 +22,9 @@ export function usePicking(onChosen: () => void) {
       if (event.ctrlKey || event.metaKey) return store.set(toggled(store.get(), current, id))
       store.set(new Set())
       router.open(id)
-      onChosen()
+      layout.reveal('main')
     },
-    [selection, browse, router, store, onChosen],
+    [selection, browse, router, store, layout],
   )
   /** Returns whether the key was handled. */
   const key = (event: KeyboardEvent, rows: readonly Row[]): boolean => {

@@ -32,24 +32,23 @@ import { classes, IconButton } from '../../ui/button.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { createStoredList } from '../../ui/stored.ts'
+import { useLayout } from '../../workspace/layout-store.ts'
 import { useTrash } from '../../workspace/trash.ts'
 import { useMenu } from './context-menu.tsx'
 import { useSearches } from './saved-searches.ts'
 import { type DropTarget, SidebarRow, type SidebarRowProps, useDrop } from './sidebar-row.tsx'
 import './sidebar-nav.css'
 
-interface SidebarNavProps {
-  /** The notes screen is not shown, so no entry is highlighted. */
-  readonly isElsewhere: boolean
-  readonly onChosen: () => void
-  /** Rows that open a page instead of filtering the list. */
-  readonly children?: ReactNode
-}
-
 const notebookType = 'application/x-quire-notebook'
 
-/** The sidebar's filters: all notes, pinned, trash, saved searches, notebooks and tags. Most are drop targets for notes. */
-export function SidebarNav({ isElsewhere, onChosen, children }: SidebarNavProps) {
+/**
+ * The sidebar's filters: all notes, pinned, trash, saved searches, notebooks and tags. Most are drop targets for notes.
+ * `children` are rows that open a page instead of filtering the list.
+ */
+export function SidebarNav({ children }: { readonly children: ReactNode }) {
+  const layout = useLayout()
+  const isElsewhere = useStore(layout).screen !== 'notes'
+  const onChosen = () => layout.showNotes('list')
   const browse = useBrowse()
   const menu = useMenu()
   const organise = useOrganise()

@@ -30,6 +30,7 @@ function TagPicker({ onClose }: DialogProps) {
   const organise = useOrganise()
   const { byId } = useStore(useNoteStore())
   const ids = selection.chosen()
+  const toggle = (tag: string) => () => organise.tag(ids, tag, 'toggles')
   const choices = (typed: string): readonly PickerItem[] => {
     const name = typed.trim().replace(/^#+/, '')
     const known = sidebarCountsOf(byId).tags
@@ -37,16 +38,14 @@ function TagPicker({ onClose }: DialogProps) {
     const hasAll = (tag: string) =>
       ids.every((id) => byId.get(id)?.tags.some((other) => isSameName(other, tag)))
     const isNew = name !== '' && !known.some(({ tag }) => isSameName(tag, name))
-    const made = {
-      key: name,
-      label: t('New tag “{name}”', { name }),
-      blocked: tagProblem(name),
-    }
+    const label = t('New tag “{name}”', { name })
+    const made = { key: name, label, blocked: tagProblem(name), run: toggle(name) }
     return [
       ...found.map(({ tag }) => ({
         key: tag,
         label: `#${escapeBidi(tag)}`,
         hint: hasAll(tag) ? t('Remove') : '',
+        run: toggle(tag),
       })),
       ...(isNew ? [made] : []),
     ]
@@ -57,7 +56,6 @@ function TagPicker({ onClose }: DialogProps) {
       placeholder={t('Tag…')}
       choices={choices}
       nothing={() => t('No tags yet. Type a name to create one.')}
-      onChoose={(tag) => void organise.tag(ids, tag, 'toggles')}
       onClose={onClose}
     />
   )

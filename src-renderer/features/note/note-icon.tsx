@@ -24,7 +24,6 @@ const common: readonly (readonly [icon: string, words: string])[] = [
   ['🎵', t('Music')],
   ['💶', t('Money')],
 ]
-const none: PickerItem = { key: '', label: t('No icon') }
 
 interface NoteIconProps {
   readonly note: NoteSummary
@@ -36,14 +35,19 @@ export function NoteIcon({ note, isWritable }: NoteIconProps) {
   const organise = useOrganise()
   const [isChoosing, setChoosing] = useState(false)
   const { id, icon } = note
+  const item = (key: string, label: string) => ({
+    key,
+    label,
+    run: () => organise.setIcon(id, key || null),
+  })
   const choices = (typed: string): readonly PickerItem[] => {
     const name = typed.trim()
     const isOne = name !== '' && validateIcon(name) === null
     const named = common.filter(([, label]) => label.toLowerCase().includes(name.toLowerCase()))
     return [
-      ...(isOne ? [{ key: name, label: name, hint: t('Use this character') }] : []),
-      ...(icon === null || name !== '' ? [] : [none]),
-      ...named.map(([key, label]) => ({ key, label: `${key} ${label}` })),
+      ...(isOne ? [{ ...item(name, name), hint: t('Use this character') }] : []),
+      ...(icon === null || name !== '' ? [] : [item('', t('No icon'))]),
+      ...named.map(([key, label]) => item(key, `${key} ${label}`)),
     ]
   }
   return (
@@ -64,7 +68,6 @@ export function NoteIcon({ note, isWritable }: NoteIconProps) {
           placeholder={t('Search, or type an emoji…')}
           choices={choices}
           nothing={() => t('No matches. Type a single emoji or character to use it as the icon.')}
-          onChoose={(key) => void organise.setIcon(id, key === none.key ? null : key)}
           onClose={() => setChoosing(false)}
         />
       ) : null}

@@ -5,37 +5,31 @@ import { isCatchingUp } from '../../../src-shared/ipc/catching-up.ts'
 import type { MemberStatus, Status } from '../../../src-shared/ipc/status.ts'
 import { useBridge } from '../../bridge/bridge-service.ts'
 import { useStatus } from '../../bridge/status.ts'
+import { useCommands } from '../../commands/commands.ts'
+import { useUnconfirmed } from '../../session/unconfirmed.ts'
 import { classes, IconButton } from '../../ui/button.tsx'
 import { Dot } from '../../ui/dot.tsx'
-import { type Readable, useStore } from '../../ui/store.ts'
+import { useStore } from '../../ui/store.ts'
 import { relativeTime, useNow } from '../../ui/time.ts'
+import { useLayout } from '../../workspace/layout-store.ts'
 import { memberLabel, withLeader } from './member-label.ts'
 import { useSentence } from './use-sentence.ts'
 import './group-panel.css'
 
-interface GroupPanelProps {
-  readonly isDevicesVisible: boolean
-  readonly onDevices: () => void
-  readonly onDetails: () => void
-  /** This window's unsaved edits; null if there are none. */
-  readonly notSaved: Readable<{ readonly reason: string } | null>
-}
-
 /** The upper part of the sidebar: the status sentence, and one line per device. */
-export function GroupPanel(props: GroupPanelProps) {
-  const { isDevicesVisible, onDevices, onDetails, notSaved } = props
-  const bridge = useBridge()
+export function GroupPanel() {
+  const { run } = useCommands()
+  const isDevicesVisible = useStore(useLayout()).screen === 'devices'
   const status = useStatus()
-  const connection = useStore(bridge.connection)
-  const now = useNow()
-  const isLost = connection.kind === 'lost'
-  const unsaved = useStore(notSaved)
+  const isLost = useStore(useBridge().connection).kind === 'lost'
+  const unsaved = useStore(useUnconfirmed().notSaved)
   const saved = useSentence(status, isLost)
   // Never delayed, in either direction: the badges show the same store at once.
   const settled =
     unsaved === null ? saved : t('Not saved yet. {reason}', { reason: unsaved.reason })
   // At medium widths the device list is collapsed until the user expands it.
   const [isOpen, setOpen] = useState(false)
+  const onDevices = () => run('devices.open')
   const members = status?.members.filter((member) => !member.removed) ?? []
   return (
     <section className={classes('group', isOpen && 'is-open')} aria-label={t('Your devices')}>
@@ -67,8 +61,6 @@ export function GroupPanel(props: GroupPanelProps) {
               member={displayed(member, status, members.length)}
               total={status.notes.total}
               unsent={member.isSelf && members.length > 1 ? unsentOf(status) : null}
-              now={now}
-              onOpen={onDetails}
             />
           ))}
       </ul>
@@ -102,11 +94,12 @@ interface MemberLineProps {
   readonly total: number
   /** Edits that only this device has; null on the lines of others, and for a lone device, whose edits wait for no other. */
   readonly unsent: Status['outbox'] | null
-  readonly now: number
-  readonly onOpen: () => void
 }
 
-function MemberLine({ member, total, unsent, now, onOpen }: MemberLineProps) {
+function MemberLine({ member, total, unsent }: MemberLineProps) {
+  const { run } = useCommands()
+  const now = useNow()
+  const onOpen = () => run('status.details')
   return (
     <li>
       <button type="button" className="member" onClick={onOpen} title={t('Show details')}>

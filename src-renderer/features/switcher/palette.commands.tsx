@@ -1,12 +1,8 @@
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { commands as entries } from '../../../src-shared/ipc/commands.ts'
-import type { CommandTable } from '../../commands/commands.ts'
-import { useCommands } from '../../commands/commands.ts'
+import { type CommandTable, useCommands } from '../../commands/commands.ts'
 import type { DialogProps } from '../../ui/dialogs.tsx'
 import { Picker, type PickerItem } from '../../ui/picker.tsx'
-import { useLayout } from '../../workspace/layout-store.ts'
-import { whereFor } from '../../workspace/open-options.ts'
-import { useRouter } from '../../workspace/router.ts'
 import type { Services } from '../../workspace/services.ts'
 import { useNoteChoices } from './switcher.commands.tsx'
 
@@ -20,8 +16,6 @@ export function commands({ dialogs }: Services): CommandTable {
 /** Lists all commands and, once the user types, matching notes too: users look for both here. */
 function Palette({ onClose }: DialogProps) {
   const { run, labelOf, keysOf, disabledReason } = useCommands()
-  const layout = useLayout()
-  const router = useRouter()
   const named = useNoteChoices(notesMax)
   const choices = (typed: string): readonly PickerItem[] => {
     const terms = typed.toLowerCase().split(/\s+/)
@@ -36,17 +30,12 @@ function Palette({ onClose }: DialogProps) {
         key: id,
         label,
         blocked: disabledReason(id),
+        run: () => run(id),
         ...(keysOf(id) === null ? {} : { hint: <kbd>{keysOf(id)}</kbd> }),
       }))
     if (typed.trim() === '') return found
     const available = found.filter(({ blocked }) => blocked === null)
     return [...available, ...found.filter(({ blocked }) => blocked !== null), ...named(typed)]
-  }
-  const choose = (key: string, _typed: string, event: Parameters<typeof whereFor>[0]): void => {
-    const command = entries.find(({ id }) => id === key)
-    if (command !== undefined) return run(command.id)
-    layout.showNotes('main')
-    router.openAt(key, { where: whereFor(event) })
   }
   return (
     <Picker
@@ -54,7 +43,6 @@ function Palette({ onClose }: DialogProps) {
       placeholder={t('Type a command or a note’s title…')}
       choices={choices}
       nothing={(typed) => t('No results for “{query}”', { query: typed.trim() })}
-      onChoose={choose}
       onClose={onClose}
     />
   )

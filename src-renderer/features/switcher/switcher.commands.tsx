@@ -20,7 +20,6 @@ import { useRouter } from '../../workspace/router.ts'
 import type { Services } from '../../workspace/services.ts'
 
 const visibleMax = 50
-const createKey = 'new'
 
 type Aliases = ReadonlyMap<NoteId, readonly string[]>
 
@@ -33,6 +32,8 @@ function useAliases(): Aliases {
 /** The notes that match the typed text, best first. */
 export function useNoteChoices(max = visibleMax): (typed: string) => readonly PickerItem[] {
   const { byId } = useStore(useNoteStore())
+  const layout = useLayout()
+  const router = useRouter()
   const aliases = useAliases()
   const now = useNow()
   return (typed) =>
@@ -43,6 +44,10 @@ export function useNoteChoices(max = visibleMax): (typed: string) => readonly Pi
         key: note.id,
         label: alias === null ? title : `${escapeBidi(alias)} → ${title}`,
         hint: note.notebook === null ? time : `${escapeBidi(note.notebook)} · ${time}`,
+        run: (event) => {
+          layout.showNotes('main')
+          router.openAt(note.id, { where: whereFor(event) })
+        },
       }
     })
 }
@@ -79,7 +84,11 @@ function Switcher({ onClose }: DialogProps) {
     const found = named(typed)
     if (typed.trim() === '') return found
     const label = t('New note “{title}”', { title: typed.trim() })
-    return [...found, { key: createKey, label, hint: t('Create') }]
+    const run: PickerItem['run'] = (event) => {
+      layout.showNotes('main')
+      router.newNote(`# ${typed.trim()}\n\n`, whereFor(event))
+    }
+    return [...found, { key: 'new', label, hint: t('Create'), run }]
   }
   return (
     <Picker
@@ -87,11 +96,6 @@ function Switcher({ onClose }: DialogProps) {
       placeholder={t('Go to note…')}
       choices={choices}
       nothing={() => t('No notes yet')}
-      onChoose={(key, typed, event) => {
-        layout.showNotes('main')
-        if (key === createKey) router.newNote(`# ${typed.trim()}\n\n`, whereFor(event))
-        else router.openAt(key, { where: whereFor(event) })
-      }}
       onClose={onClose}
     />
   )
