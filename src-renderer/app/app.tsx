@@ -147,9 +147,10 @@ function ShowSidebar() {
 }
 
 function Back({ toNotes }: { readonly toNotes?: boolean }) {
+  const { back } = useLayout()
   const label = toNotes ? t('Back to notes') : t('Back to the sidebar')
   return (
-    <IconButton label={label} onClick={useLayout().back}>
+    <IconButton label={label} onClick={back}>
       <ChevronLeft size={20} aria-hidden />
     </IconButton>
   )

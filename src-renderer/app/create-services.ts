@@ -1,5 +1,4 @@
-import type { WindowBridge } from '../bridge/bridge.ts'
-import { provideBridge } from '../bridge/bridge-service.ts'
+import { provideBridge, type WindowBridge } from '../bridge/bridge.ts'
 import { createStatus, provideStatus } from '../bridge/status.ts'
 import { createBrowseStore, provideBrowse } from '../notes/browse-store.ts'
 import { createNotesStore, provideNoteStore } from '../notes/notes-store.ts'

@@ -3,7 +3,7 @@ import { t } from '../../src-shared/i18n/translate.ts'
 import { classes } from '../ui/button.tsx'
 import { Splitter } from '../ui/splitter.tsx'
 import { useStore } from '../ui/store.ts'
-import { useLayout, visiblePanes, widths } from '../workspace/layout-store.ts'
+import { type Pane, useLayout, visiblePanes, widths } from '../workspace/layout-store.ts'
 import './layout.css'
 
 interface PanesProps {
@@ -35,49 +35,36 @@ export function Panes({ sidebar, list, main, children }: PanesProps) {
     window.addEventListener('keydown', close)
     return () => window.removeEventListener('keydown', close)
   }, [isOver, layout])
-  const splitter = (pane: 'sidebar' | 'list', label: string, width: number) => (
+  const splitter = (name: 'sidebar' | 'list', label: string, width: number) => (
     <Splitter
-      {...{ label, width }}
-      {...widths[pane]}
-      onResize={(to) => layout.resize(pane, to)}
-      onReset={() => layout.resize(pane, widths[pane].usual)}
+      {...{ label, width, ...widths[name] }}
+      onResize={(to) => layout.resize(name, to)}
+      onReset={() => layout.resize(name, widths[name].usual)}
     />
+  )
+  const pane = (name: Pane, label: string, content: ReactNode) => (
+    <section
+      className={classes('pane', name, name === 'sidebar' && isOver && 'is-over')}
+      data-pane={name}
+      hidden={!visible.includes(name)}
+      inert={name !== 'sidebar' && isOver}
+      aria-label={label}
+    >
+      {content}
+    </section>
   )
   return (
     <main ref={frame} className={classes('panes', mode)}>
       <h1 className="visually-hidden">Quire</h1>
-      <section
-        className={classes('pane', 'sidebar', isOver && 'is-over')}
-        data-pane="sidebar"
-        hidden={!visible.includes('sidebar')}
-        aria-label={t('Sidebar')}
-      >
-        {sidebar}
-      </section>
+      {pane('sidebar', t('Sidebar'), sidebar)}
       {mode === 'wide' && visible.includes('sidebar')
         ? splitter('sidebar', t('Sidebar width'), sidebarWidth)
         : null}
-      <section
-        className="pane list"
-        data-pane="list"
-        hidden={!visible.includes('list')}
-        inert={isOver}
-        aria-label={t('List of notes')}
-      >
-        {list}
-      </section>
+      {pane('list', t('List of notes'), list)}
       {mode !== 'narrow' && visible.includes('list')
         ? splitter('list', t('List width'), listWidth)
         : null}
-      <section
-        className="pane main"
-        aria-label={t('Main content')}
-        data-pane="main"
-        hidden={!visible.includes('main')}
-        inert={isOver}
-      >
-        {main}
-      </section>
+      {pane('main', t('Main content'), main)}
       {isOver ? (
         // biome-ignore lint/a11y/noStaticElementInteractions: a click beside the sidebar closes it; Escape does so by keyboard.
         <div className="over-scrim" role="presentation" onMouseDown={() => layout.closeOver()} />

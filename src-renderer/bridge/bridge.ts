@@ -1,4 +1,5 @@
 /** The window's two ways to its device, side by side, so that they offer the same. */
+
 import { toHex } from '../../src-shared/base/bytes.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome } from '../../src-shared/base/outcome.ts'
@@ -17,6 +18,7 @@ import type {
 } from '../../src-shared/ipc/desktop.ts'
 import type { FileInfo } from '../../src-shared/ipc/files.ts'
 import { noteHash } from '../../src-shared/ipc/note-address.ts'
+import { createService } from '../ui/service.ts'
 import { tryToStore } from '../ui/storage.ts'
 import { createStore, type Readable } from '../ui/store.ts'
 import { startHeartbeat } from './process-check.ts'
@@ -66,6 +68,8 @@ export interface WindowBridge extends Bridge {
   /** The desktop shell calls the listener to flush edits before the window closes. A browser never calls it. */
   onLeaving(listener: () => Promise<Unconfirmed>): () => void
 }
+
+export const [useBridge, provideBridge] = createService<WindowBridge>()
 
 export type Exported =
   | { readonly kind: 'saved'; readonly name: string }

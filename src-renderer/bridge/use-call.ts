@@ -1,8 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { useRef } from 'react'
 import type { CallName, Calls } from '../../src-shared/ipc/calls.ts'
-import { errorMessage } from './bridge.ts'
-import { useBridge } from './bridge-service.ts'
+import { errorMessage, useBridge } from './bridge.ts'
 import { type CallOptions, type Queries, queriesOf } from './queries.ts'
 
 export function useQueries(): Queries {

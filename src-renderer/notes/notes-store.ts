@@ -97,25 +97,13 @@ const throttleMs = 200
 /** Throttles events: delivers the first at once, and later ones in batches. */
 function throttled<E>(applyEvents: (events: readonly E[]) => void): (event: E) => void {
   let waiting: E[] | null = null
-  const release = (): void => {
-    const events = waiting ?? []
-    waiting = null
-    if (events.length === 0) return
+  const deliver = (events: readonly E[]): void => {
+    waiting = events.length === 0 ? null : []
+    if (waiting === null) return
+    setTimeout(() => deliver(waiting ?? []), throttleMs)
     applyEvents(events)
-    hold()
   }
-  const hold = (): void => {
-    waiting = []
-    setTimeout(release, throttleMs)
-  }
-  return (event) => {
-    if (waiting !== null) {
-      waiting.push(event)
-    } else {
-      applyEvents([event])
-      hold()
-    }
-  }
+  return (event) => (waiting === null ? deliver([event]) : void waiting.push(event))
 }
 
 export const [useNoteStore, provideNoteStore] = createService<NotesStore>()

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { Button } from './button.tsx'
-import { Dialog, DialogActions, first } from './dialog.tsx'
+import { Dialog, DialogActions, type DialogProps, first } from './dialog.tsx'
 
-interface ConfirmProps {
+interface ConfirmProps extends DialogProps {
   readonly title: string
   readonly children: ReactNode
   /** Label of the confirm button: names the action, never "OK". */
@@ -13,7 +13,6 @@ interface ConfirmProps {
   /** Called after `onClose`, unless `staysOpen`. */
   readonly onConfirm: () => void
   readonly staysOpen?: boolean
-  readonly onClose: () => void
 }
 
 /** A confirmation dialog. For a destructive action, Cancel has the initial focus. */

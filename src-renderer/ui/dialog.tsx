@@ -11,24 +11,21 @@ import './dialog.css'
  */
 export const first = { autoFocus: true, 'data-first': '' } as const
 
-interface DialogProps {
+export interface DialogProps {
+  readonly onClose: () => void
+}
+
+interface FrameProps extends DialogProps {
   readonly title: string
   /** Position and width: `top` for pickers, `side` for reading beside the note, `wide` for comparisons. */
   readonly placement?: 'middle' | 'top' | 'side' | 'wide'
-  readonly onClose: () => void
   readonly children: ReactNode
   /** Keeps the title for screen readers only. */
   readonly bare?: boolean
 }
 
 /** A native modal dialog: it traps the focus, closes on Escape and restores the focus. */
-export function Dialog({
-  title,
-  placement = 'middle',
-  onClose,
-  children,
-  bare = false,
-}: DialogProps) {
+export function Dialog({ title, placement = 'middle', onClose, children, bare }: FrameProps) {
   const box = useRef<HTMLDialogElement>(null)
   const heading = useId()
   useEffect(() => {

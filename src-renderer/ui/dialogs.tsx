@@ -1,9 +1,6 @@
 import type { ComponentType } from 'react'
+import type { DialogProps } from './dialog.tsx'
 import { createStore, type Readable, useStore } from './store.ts'
-
-export interface DialogProps {
-  readonly onClose: () => void
-}
 
 /** The dialog that a command has opened. There is one at a time. */
 export interface Dialogs extends Readable<ComponentType<DialogProps> | null> {

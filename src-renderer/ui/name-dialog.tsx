@@ -1,8 +1,7 @@
 import { type ComponentType, useState } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { Button } from './button.tsx'
-import { Dialog, DialogActions, first } from './dialog.tsx'
-import type { DialogProps } from './dialogs.tsx'
+import { Dialog, DialogActions, type DialogProps, first } from './dialog.tsx'
 
 import './name-dialog.css'
 

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, type MouseEvent, type ReactNode, useId, useState } from 'react'
 import { flushSync } from 'react-dom'
-import { Dialog, first } from './dialog.tsx'
+import { Dialog, type DialogProps, first } from './dialog.tsx'
 import { useScrollIntoView } from './use-scroll-into-view.ts'
 import './picker.css'
 
@@ -15,12 +15,11 @@ export interface PickerItem {
 
 type Choosing = KeyboardEvent | MouseEvent
 
-interface PickerProps {
+interface PickerProps extends DialogProps {
   readonly title: string
   readonly placeholder: string
   readonly choices: (typed: string) => readonly PickerItem[]
   readonly nothing: (typed: string) => string
-  readonly onClose: () => void
 }
 
 /** A dialog with an input and a filtered list, used by the switcher, the palette and other pickers. */

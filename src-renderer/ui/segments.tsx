@@ -1,6 +1,6 @@
 import './segments.css'
 
-interface SegmentsProps<T extends string> {
+export interface ChoiceProps<T extends string> {
   readonly label: string
   /** The label of each value. */
   readonly options: Readonly<Record<T, string>>
@@ -9,7 +9,7 @@ interface SegmentsProps<T extends string> {
 }
 
 /** A row of buttons of which one is on. */
-export function Segments<T extends string>({ label, options, value, onChange }: SegmentsProps<T>) {
+export function Segments<T extends string>({ label, options, value, onChange }: ChoiceProps<T>) {
   return (
     <fieldset className="segments" aria-label={label}>
       {(Object.keys(options) as T[]).map((key) => (

@@ -1,19 +1,12 @@
 import { useId } from 'react'
-
-interface ChoicesProps<T extends string> {
-  readonly legend: string
-  /** The label of each value. */
-  readonly options: Readonly<Record<T, string>>
-  readonly value: T
-  readonly onChange: (value: T) => void
-}
+import type { ChoiceProps } from './segments.tsx'
 
 /** Radio buttons drawn as a row of tiles. */
-export function Choices<T extends string>({ legend, options, value, onChange }: ChoicesProps<T>) {
+export function Choices<T extends string>({ label, options, value, onChange }: ChoiceProps<T>) {
   const name = useId()
   return (
     <fieldset className="choices">
-      <legend>{legend}</legend>
+      <legend>{label}</legend>
       <div className="choices-line">
         {(Object.keys(options) as T[]).map((key) => (
           <label key={key} className={`choice choice-${key}`}>

@@ -1,5 +1,5 @@
 import { Plus, X } from 'lucide-react'
-import { type DragEvent, type KeyboardEvent, useEffect, useRef } from 'react'
+import type { DragEvent, KeyboardEvent } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { useCommands } from '../commands/commands.ts'
 import { draggedNotes, isNotes } from '../notes/drag-out.ts'
@@ -7,6 +7,7 @@ import { type NotesStoreState, useNoteStore } from '../notes/notes-store.ts'
 import { IconButton } from '../ui/button.tsx'
 import { escapeBidi } from '../ui/number-format.ts'
 import { useSelected } from '../ui/store.ts'
+import { useScrollIntoView } from '../ui/use-scroll-into-view.ts'
 import { middleButton } from './open-options.ts'
 import { useRouter } from './router.ts'
 import { activeTab, type Page, type Pane, type Tab } from './tabs.ts'
@@ -79,14 +80,11 @@ function TabButton({ tab, isSelected }: { readonly tab: Tab; readonly isSelected
   const workspace = useWorkspace()
   const store = useNoteStore()
   const title = useSelected(store, (state) => escapeBidi(pageTitle(tab.page, state)))
-  const box = useRef<HTMLDivElement>(null)
-  useEffect(() => {
-    if (isSelected) box.current?.scrollIntoView({ inline: 'nearest', block: 'nearest' })
-  }, [isSelected])
+  const box = useScrollIntoView<HTMLDivElement>(isSelected)
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the tab list has the keys.
     <div
-      ref={box}
+      ref={isSelected ? box : null}
       id={tabId(tab)}
       className="tab"
       role="tab"

@@ -90,11 +90,6 @@ export class FileWidget extends WidgetType {
       : player(mediaKind, this.#url, file)
   }
 
-  /** The widget handles its own clicks. */
-  override ignoreEvent(): boolean {
-    return true
-  }
-
   #picture(file: FileInfo, url: string, view: EditorView): HTMLElement {
     const { alt, width, from, to } = this.#found
     const picture = document.createElement('img')

@@ -1,9 +1,9 @@
 import { syntaxTree } from '@codemirror/language'
 import type { EditorView } from '@codemirror/view'
-import type { SyntaxNode } from '@lezer/common'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { sizedTo } from '../../markdown/file-links.ts'
 import { element } from '../preview/widgets.ts'
+import { closestNode } from '../syntax-nodes.ts'
 
 /** Minimum width of a resized picture, in CSS pixels. */
 const widthMin = 40
@@ -33,7 +33,9 @@ export function pictureEdge(
   const write = (): void => {
     const link = source()
     if (link === null || view.state.readOnly) return
-    const bar = isInTable(syntaxTree(view.state).resolveInner(link.from, 1)) ? '\\|' : '|'
+    const bar = closestNode(syntaxTree(view.state).resolveInner(link.from, 1), 'Table')
+      ? '\\|'
+      : '|'
     const insert = sizedTo(view.state.sliceDoc(link.from, link.to), picture.width, bar)
     view.dispatch({ changes: { ...link, insert }, userEvent: 'input.size' })
   }
@@ -62,8 +64,4 @@ export function pictureEdge(
     if (key === 'ArrowLeft' || key === 'ArrowRight') write()
   })
   return handle
-}
-
-function isInTable(node: SyntaxNode | null): boolean {
-  return node !== null && (node.name === 'Table' || isInTable(node.parent))
 }

@@ -40,10 +40,6 @@ export class WebPictureWidget extends WidgetType {
     return box
   }
 
-  override ignoreEvent(): boolean {
-    return true
-  }
-
   get #host(): string {
     return new URL(this.#found.link).host
   }

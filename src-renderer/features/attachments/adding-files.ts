@@ -4,12 +4,12 @@
  */
 
 import { type EditorState, type Extension, StateEffect, StateField } from '@codemirror/state'
-import { Decoration, type DecorationSet, EditorView, WidgetType } from '@codemirror/view'
+import { Decoration, type DecorationSet, EditorView } from '@codemirror/view'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { AddedFile } from '../../../src-shared/ipc/files.ts'
 import type { FilesView } from '../../editor/media/file-store.ts'
-import { element } from '../../editor/preview/widgets.ts'
+import { element, PropsWidget } from '../../editor/preview/widgets.ts'
 import type { NoteSession } from '../../session/session.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { droppedPicture } from './dropped-picture.ts'
@@ -25,20 +25,9 @@ const begin = StateEffect.define<Waiting>({
 })
 const end = StateEffect.define<string>()
 
-class WaitingWidget extends WidgetType {
-  readonly #label: string
-
-  constructor(label: string) {
-    super()
-    this.#label = label
-  }
-
-  override eq(other: WaitingWidget): boolean {
-    return other.#label === this.#label
-  }
-
+class WaitingWidget extends PropsWidget<{ label: string }> {
   override toDOM(): HTMLElement {
-    const mark = element('span', 'file-waiting', this.#label)
+    const mark = element('span', 'file-waiting', this.props.label)
     mark.role = 'status'
     return mark
   }
@@ -51,7 +40,7 @@ const waitingFiles = StateField.define<DecorationSet>({
     for (const effect of transaction.effects) {
       if (effect.is(begin)) {
         const { id, at, label } = effect.value
-        const widget = Decoration.widget({ widget: new WaitingWidget(label), side: -1, id })
+        const widget = Decoration.widget({ widget: new WaitingWidget({ label }), side: -1, id })
         after = after.update({ add: [widget.range(at)], sort: true })
       }
       if (effect.is(end)) {

@@ -6,14 +6,9 @@ import type { Services } from '../../workspace/services.ts'
 import { createNoteFiles, type NoteFiles, provideFiles } from './note-files.ts'
 import { PictureDialog } from './picture-dialog.tsx'
 
-export function attachmentsFeature({
-  bridge,
-  notices,
-  additions,
-  workspace,
-  router,
-}: Services): Feature & Pick<NoteFiles, 'attach'> {
-  const files = createNoteFiles(bridge, { open: workspace.editors.session.get, notices, additions })
+export function attachmentsFeature(services: Services): Feature & Pick<NoteFiles, 'attach'> {
+  const files = createNoteFiles(services)
+  const { router } = services
   const picker = createRef<HTMLInputElement>()
   return {
     attach: files.attach,

@@ -10,10 +10,9 @@ import { formatSize } from '../../editor/media/file-widget.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
 import { Button } from '../../ui/button.tsx'
 import { Confirm } from '../../ui/confirm.tsx'
-import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
-import type { DialogProps } from '../../ui/dialogs.tsx'
-import { escapeBidi } from '../../ui/number-format.ts'
+import { Dialog, DialogActions, type DialogProps, first } from '../../ui/dialog.tsx'
 import { useStore } from '../../ui/store.ts'
+import { displayTitle } from '../../workspace/open-button.tsx'
 import { useRouter } from '../../workspace/router.ts'
 import type { Services } from '../../workspace/services.ts'
 import { useFiles } from './note-files.ts'
@@ -158,7 +157,7 @@ function FileRow({ file, versions, onClose }: FileRowProps) {
               router.open(id, 'text')
             }}
           >
-            {escapeBidi(byId.get(id)?.title ?? '') || t('Empty note')}
+            {displayTitle(byId.get(id)?.title ?? '')}
           </Button>
         ))}
         {file.notes.length > notesMax ? (

@@ -4,12 +4,12 @@ import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { OutsideFile } from '../../../src-shared/ipc/desktop.ts'
 import type { AddedFile, FileInfo } from '../../../src-shared/ipc/files.ts'
-import { errorMessage, errorMessageOf, type WindowBridge } from '../../bridge/bridge.ts'
+import { errorMessage, errorMessageOf } from '../../bridge/bridge.ts'
 import { embeddedFiles } from '../../editor/media/embedded-files.ts'
 import { createFileStore, type FilesView, nameOf } from '../../editor/media/file-store.ts'
 import { relinking } from '../../markdown/file-links.ts'
 import type { NoteSession } from '../../session/session.ts'
-import { type Notices, undoAction } from '../../ui/announce.ts'
+import { undoAction } from '../../ui/announce.ts'
 import { createService } from '../../ui/service.ts'
 import { createStore, type Store } from '../../ui/store.ts'
 import type { Services } from '../../workspace/services.ts'
@@ -36,20 +36,13 @@ export interface NoteFiles {
   attach(files: readonly File[], at?: number): Promise<void>
 }
 
-interface NoteFilesPorts {
-  /** The note on the screen. */
-  open(): NoteSession | null
-  readonly notices: Notices
-  /** Where the running additions are entered. */
-  readonly additions: Services['additions']
-}
+type NoteFilesPorts = Pick<Services, 'bridge' | 'notices' | 'additions' | 'workspace'>
 
 export const [useFiles, provideFiles] = createService<NoteFiles>()
 
-export function createNoteFiles(
-  bridge: WindowBridge,
-  { open, notices, additions }: NoteFilesPorts,
-): NoteFiles {
+export function createNoteFiles(ports: NoteFilesPorts): NoteFiles {
+  const { bridge, notices, additions } = ports
+  const open = ports.workspace.editors.session.get
   const store = createFileStore(bridge)
   const enlarged = createStore<Enlarged | null>(null)
   const notifyError = (error: unknown): void => notices.notify(errorMessage(error))

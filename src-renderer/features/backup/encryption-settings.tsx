@@ -2,11 +2,10 @@ import { useState } from 'react'
 import { errorText, translateText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { plainWarning, validatePassphrase } from '../../../src-shared/ipc/backup-passphrase.ts'
-import { unlessLost } from '../../bridge/bridge.ts'
-import { useBridge } from '../../bridge/bridge-service.ts'
+import { unlessLost, useBridge } from '../../bridge/bridge.ts'
 import { Button } from '../../ui/button.tsx'
 import { Confirm } from '../../ui/confirm.tsx'
-import { PassphraseField } from './passphrase-field.tsx'
+import { PassphraseField } from './fields.tsx'
 
 interface EncryptionSettingsProps {
   readonly isEncrypted: boolean

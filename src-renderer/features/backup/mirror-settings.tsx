@@ -2,11 +2,10 @@ import { useState } from 'react'
 import { errorText, fieldText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { MirrorStatus } from '../../../src-shared/ipc/backup-calls.ts'
-import { unlessLost } from '../../bridge/bridge.ts'
-import { useBridge } from '../../bridge/bridge-service.ts'
+import { unlessLost, useBridge } from '../../bridge/bridge.ts'
 import { useStatus } from '../../bridge/status.ts'
 import { Button, classes } from '../../ui/button.tsx'
-import { FolderField } from './folder-field.tsx'
+import { FolderField } from './fields.tsx'
 import './backup.css'
 
 export function MirrorPage() {

@@ -7,13 +7,12 @@ import type {
   BackupInfo,
   RestoreError,
 } from '../../../src-shared/ipc/backup-calls.ts'
-import { unlessLost } from '../../bridge/bridge.ts'
-import { useBridge } from '../../bridge/bridge-service.ts'
+import { unlessLost, useBridge } from '../../bridge/bridge.ts'
 import { Button } from '../../ui/button.tsx'
 import { useNow } from '../../ui/time.ts'
 import { backupTime } from './backup-time.ts'
 import { type Damage, DamageReport } from './damage-report.tsx'
-import { PassphraseField } from './passphrase-field.tsx'
+import { PassphraseField } from './fields.tsx'
 
 /** More are found by typing. */
 const visibleMax = 200

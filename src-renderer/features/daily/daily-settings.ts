@@ -16,12 +16,8 @@ export function openTodayIfEnabled(ports: DailyPorts): void {
 }
 
 /** Creates the template if there is none. It is found by its title and notebook, so they are not translated. */
-export async function openDailyTemplate({
-  bridge,
-  notices,
-  store,
-  router,
-}: Omit<DailyPorts, 'workspace'>): Promise<void> {
+export async function openDailyTemplate(ports: DailyPorts): Promise<void> {
+  const { bridge, notices, store, router } = ports
   // Of several, the device uses the one with the lowest id.
   const [id] = [...store.get().byId.values()]
     .filter(isDailyTemplate)

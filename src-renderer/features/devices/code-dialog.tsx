@@ -6,23 +6,21 @@ import { errorText, fieldText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { CallError } from '../../../src-shared/ipc/call.ts'
 import { isCatchingUp } from '../../../src-shared/ipc/catching-up.ts'
-import { errorMessage } from '../../bridge/bridge.ts'
-import { useBridge } from '../../bridge/bridge-service.ts'
+import { errorMessage, useBridge } from '../../bridge/bridge.ts'
 import { useStatus } from '../../bridge/status.ts'
 import { Button } from '../../ui/button.tsx'
 import { Confirm } from '../../ui/confirm.tsx'
-import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
+import { Dialog, DialogActions, type DialogProps, first } from '../../ui/dialog.tsx'
 import { CodeField, isWhole } from './code-field.tsx'
 import { SyncProgress } from './parts.tsx'
 
 /** Whether the device that shows the code is added to this one's group, or this one joins it. */
 export type Purpose = 'add' | 'join'
 
-interface CodeDialogProps {
+interface CodeDialogProps extends DialogProps {
   readonly purpose: Purpose
   readonly address: string
   readonly name: string
-  readonly onClose: () => void
 }
 
 type Step =

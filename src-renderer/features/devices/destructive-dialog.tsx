@@ -3,11 +3,11 @@ import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { useCall } from '../../bridge/use-call.ts'
 import { Button } from '../../ui/button.tsx'
-import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
+import { Dialog, DialogActions, type DialogProps, first } from '../../ui/dialog.tsx'
 import { richText } from '../../ui/rich-text.tsx'
 import { ConsequenceList, consequencesOf, notAllowedReason } from './consequences.tsx'
 
-interface DestructiveDialogProps {
+interface DestructiveDialogProps extends DialogProps {
   readonly title: string
   /** Label of the confirm button. */
   readonly confirmLabel: string
@@ -16,7 +16,6 @@ interface DestructiveDialogProps {
   readonly preview: 'devices/recovering' | 'devices/erasing'
   /** Either outcome is a message for the user. */
   readonly run: (confirm: string) => Promise<Outcome<string, string>>
-  readonly onClose: () => void
 }
 
 /** Confirms an irreversible action: lists the consequences and requires the user to type the device's name. */

@@ -3,8 +3,7 @@ import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { fieldText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { MemberStatus } from '../../../src-shared/ipc/status.ts'
-import { attempt } from '../../bridge/bridge.ts'
-import { useBridge } from '../../bridge/bridge-service.ts'
+import { attempt, useBridge } from '../../bridge/bridge.ts'
 import { InlineForm } from './parts.tsx'
 
 /** Shows a member's last known address. If the member is offline, the user can enter another. */

@@ -2,19 +2,17 @@ import { useState } from 'react'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { MemberStatus } from '../../../src-shared/ipc/status.ts'
-import { errorMessageOf } from '../../bridge/bridge.ts'
-import { useBridge } from '../../bridge/bridge-service.ts'
+import { errorMessageOf, useBridge } from '../../bridge/bridge.ts'
 import { useStatus } from '../../bridge/status.ts'
 import { useCall } from '../../bridge/use-call.ts'
 import { Button } from '../../ui/button.tsx'
-import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
+import { Dialog, DialogActions, type DialogProps, first } from '../../ui/dialog.tsx'
 import { RecoverDialog } from './advanced.tsx'
 import { ConsequenceList, consequencesOf, notAllowedReason } from './consequences.tsx'
 
-interface RemoveDialogProps {
+interface RemoveDialogProps extends DialogProps {
   readonly member: MemberStatus
   readonly blocked: string | null
-  readonly onClose: () => void
 }
 
 /** Shows the consequences before the user can remove a member. */

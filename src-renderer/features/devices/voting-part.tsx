@@ -3,8 +3,7 @@ import { fieldText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Voting } from '../../../src-shared/ipc/status.ts'
 import type { MaxVoters } from '../../../src-shared/members/member.ts'
-import { errorMessageOf } from '../../bridge/bridge.ts'
-import { useBridge } from '../../bridge/bridge-service.ts'
+import { errorMessageOf, useBridge } from '../../bridge/bridge.ts'
 import { Problem } from './parts.tsx'
 
 const choices: readonly (readonly [MaxVoters, string])[] = [

@@ -91,12 +91,7 @@ async function runJob(
 ): Promise<void> {
   const { bridge, notices } = ports
   const { element: page, missing } = await notePage(note, title, pagePorts(ports, format))
-  const more = missing.length - namedMax
-  const names = listed(
-    more > 0
-      ? [...missing.slice(0, namedMax), t('{count, number} more', { count: more })]
-      : missing,
-  )
+  const names = listed(missing, namedMax)
   const lacks =
     missing.length === 0
       ? ''

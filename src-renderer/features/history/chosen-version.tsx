@@ -10,7 +10,6 @@ import { difference } from '../../session/difference.ts'
 import type { NoteSession } from '../../session/session.ts'
 import { asUndoGroup } from '../../session/undo-groups.ts'
 import { Button } from '../../ui/button.tsx'
-import { nonceOfPage } from '../../ui/nonce.ts'
 import { useStore } from '../../ui/store.ts'
 import { exactTime } from '../../ui/time.ts'
 import { namesOf } from './version-group-list.tsx'
@@ -98,20 +97,18 @@ function VersionSlider({ versionGroup, version, nameOf, onChoose }: SliderProps)
 type WhatChangedProps = Pick<ChosenVersionProps, 'note' | 'versionGroup' | 'version'>
 
 function WhatChanged({ note, versionGroup, version }: WhatChangedProps) {
-  const [nonce] = useState(nonceOfPage)
   const before = useText(note, versionGroup.oldest.rev - 1)
   const after = useText(note, version.rev)
   if (after === null || before === null) return null
   if (!after.ok) return <p className="history-hint">{after.error}</p>
   // If the earlier text is unavailable, show the version without a diff.
   const known = before.ok ? before.value : after.value
-  return <VersionText before={known} after={after.value} nonce={nonce} />
+  return <VersionText before={known} after={after.value} />
 }
 
 type AgainstNowProps = Pick<ChosenVersionProps, 'note' | 'session' | 'version' | 'blocked'>
 
 function AgainstNow({ note, session, version, blocked }: AgainstNowProps) {
-  const [nonce] = useState(nonceOfPage)
   useStore(session.edits)
   const then = useText(note, version.rev)
   if (then === null) return null
@@ -119,21 +116,12 @@ function AgainstNow({ note, session, version, blocked }: AgainstNowProps) {
   const now = session.text
   if (now === then.value)
     return <p className="history-hint">{t('This is the same as the current version.')}</p>
+  // Others may have written since the text was shown.
+  const restorePart = (visible: Text, part: ChangeSet) =>
+    session.change((state) => asUndoGroup(state, part.map(difference(visible, state.doc))))
   return (
-    <VersionText
-      before={then.value}
-      after={now}
-      nonce={nonce}
-      onPart={
-        blocked === null ? (visible, changes) => restorePart(session, visible, changes) : null
-      }
-    />
+    <VersionText before={then.value} after={now} onPart={blocked === null ? restorePart : null} />
   )
-}
-
-/** Others may have written since the text was shown. */
-function restorePart(session: NoteSession, visible: Text, part: ChangeSet): void {
-  session.change((state) => asUndoGroup(state, part.map(difference(visible, state.doc))))
 }
 
 /** The text at a revision, or an error message. Null before the first result. */

@@ -3,8 +3,7 @@ import { useEffect, useMemo, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import type { NoteVersion } from '../../../src-shared/ipc/history.ts'
-import { attempt } from '../../bridge/bridge.ts'
-import { useBridge } from '../../bridge/bridge-service.ts'
+import { attempt, useBridge } from '../../bridge/bridge.ts'
 import { useNameOf, useReadOnlyReason } from '../../bridge/status.ts'
 import { useQueries } from '../../bridge/use-call.ts'
 import type { CommandTable } from '../../commands/commands.ts'
@@ -14,8 +13,7 @@ import type { NoteSession } from '../../session/session.ts'
 import { asUndoGroup } from '../../session/undo-groups.ts'
 import { useNotices } from '../../ui/announce.ts'
 import { Button } from '../../ui/button.tsx'
-import { Dialog, DialogActions } from '../../ui/dialog.tsx'
-import type { DialogProps } from '../../ui/dialogs.tsx'
+import { Dialog, DialogActions, type DialogProps } from '../../ui/dialog.tsx'
 import { useSelected, useStore } from '../../ui/store.ts'
 import { relativeTimePhrase, useNow } from '../../ui/time.ts'
 import { requestInPane } from '../../workspace/command-needs.ts'
@@ -50,10 +48,9 @@ function HistoryOfOpenNote({ onClose }: DialogProps) {
   return <HistoryDialog key={note.id} {...{ note, session, onClose }} />
 }
 
-interface HistoryDialogProps {
+interface HistoryDialogProps extends DialogProps {
   readonly note: NoteSummary
   readonly session: NoteSession
-  readonly onClose: () => void
 }
 
 /** Shows the version groups on the left, the chosen version on the right, and the restore button below. */
@@ -78,11 +75,19 @@ function HistoryDialog({ note, session, onClose }: HistoryDialogProps) {
     if (isCutOff) more()
   }, [isCutOff, cursor])
   const isOpen = useSelected(session.status, ({ phase }) => phase === 'open')
-  const blocked = isOpen
-    ? blockedBy(note, readOnlyReason)
-    : t('Open the note to restore a version.')
+  const unwritable = readOnlyReason ?? (note.trashed ? t('This note is in Trash.') : null)
+  const blocked = isOpen ? unwritable : t('Open the note to restore a version.')
   const [isForgetting, setForgetting] = useState(false)
   const now = useNow()
+  /** Restores the version as one undo step of this window. */
+  const restore = async ({ rev, at }: NoteVersion): Promise<void> => {
+    const found = await attempt(bridge.call('notes/version', { id: note.id, rev }))
+    if (!found.ok) return notices.notify(found.error)
+    const text = textOf(found.value.text)
+    session.change((state) => asUndoGroup(state, difference(state.doc, text)))
+    const time = relativeTimePhrase(at, Date.now())
+    notices.notify(t('Restored the version saved {time}.', { time }))
+  }
   return (
     <>
       <Dialog title={t('Version history')} placement="wide" onClose={onClose}>
@@ -129,12 +134,7 @@ function HistoryDialog({ note, session, onClose }: HistoryDialogProps) {
               blocked ?? (version?.rev === note.rev ? t('This is the current version.') : null)
             }
             onClick={() => {
-              if (version !== undefined) {
-                void restoreVersion({ bridge: bridge, notices: notices }, session, {
-                  note: note.id,
-                  version,
-                })
-              }
+              if (version !== undefined) void restore(version)
               onClose()
             }}
           >
@@ -150,25 +150,6 @@ function HistoryDialog({ note, session, onClose }: HistoryDialogProps) {
         />
       )}
     </>
-  )
-}
-
-function blockedBy(note: NoteSummary, readOnlyReason: string | null): string | null {
-  return readOnlyReason ?? (note.trashed ? t('This note is in Trash.') : null)
-}
-
-/** Restores the version as one undo step of this window. */
-async function restoreVersion(
-  { bridge, notices }: Pick<Services, 'bridge' | 'notices'>,
-  session: NoteSession,
-  { note, version }: { readonly note: string; readonly version: NoteVersion },
-): Promise<void> {
-  const found = await attempt(bridge.call('notes/version', { id: note, rev: version.rev }))
-  if (!found.ok) return notices.notify(found.error)
-  const text = textOf(found.value.text)
-  session.change((state) => asUndoGroup(state, difference(state.doc, text)))
-  notices.notify(
-    t('Restored the version saved {time}.', { time: relativeTimePhrase(version.at, Date.now()) }),
   )
 }
 

@@ -5,7 +5,7 @@ import type { ConflictChoice, Review, ReviewConflict } from '../../../src-shared
 import { isInsidePair } from '../../../src-shared/notes/replicated/splice.ts'
 import { useNameOf, useReadOnlyReason } from '../../bridge/status.ts'
 import { Button, classes } from '../../ui/button.tsx'
-import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
+import { Dialog, DialogActions, type DialogProps, first } from '../../ui/dialog.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { exactTime, relativeTimePhrase, useNow } from '../../ui/time.ts'
 import { labelsOf, type ReviewLabels } from './review-labels.ts'
@@ -13,13 +13,12 @@ import './review.css'
 
 export type ResolvedAs = Calls['notes/resolve']['params']['as']
 
-interface ReviewDialogProps {
+interface ReviewDialogProps extends DialogProps {
   readonly review: Review
   /** Number of pending reviews, including this one. */
   readonly left: number
   readonly onChoose: (as: ResolvedAs, choices?: readonly ConflictChoice[]) => void
   readonly onEdit: () => void
-  readonly onClose: () => void
 }
 
 /** Shows what each device wrote in each conflict, and the merged text. The user chooses for each conflict or for all. */

@@ -7,12 +7,11 @@ import { longLines } from '../../editor/long-lines.ts'
 import { editorPhrases } from '../../editor/phrases.ts'
 import { shortenedLines } from '../../editor/shortened-lines.ts'
 import { difference, textOf } from '../../session/difference.ts'
+import { nonceOfPage } from '../../ui/nonce.ts'
 
 interface VersionTextProps {
   readonly before: string
   readonly after: string
-  /** For the editor's own style sheet, under the strict content security policy. */
-  readonly nonce: string
   /** Restores one chunk of `before`; null if restoring is not possible now. */
   readonly onPart?: ((visible: Text, part: ChangeSet) => void) | null
 }
@@ -28,7 +27,7 @@ export function isComparable(before: string, after: string): boolean {
 }
 
 /** A read-only diff view that can be navigated by keyboard. */
-export function VersionText({ before, after, nonce, onPart = null }: VersionTextProps) {
+export function VersionText({ before, after, onPart = null }: VersionTextProps) {
   const container = useRef<HTMLDivElement>(null)
   const visible = useRef<EditorView | null>(null)
   const restore = useRef(onPart)
@@ -44,7 +43,7 @@ export function VersionText({ before, after, nonce, onPart = null }: VersionText
         EditorState.lineSeparator.of('\n'),
         EditorState.readOnly.of(true),
         EditorView.editable.of(false),
-        EditorView.cspNonce.of(nonce),
+        EditorView.cspNonce.of(nonceOfPage()),
         EditorView.lineWrapping,
         editorPhrases,
         longLines,
@@ -74,7 +73,7 @@ export function VersionText({ before, after, nonce, onPart = null }: VersionText
       visible.current = null
       view.destroy()
     }
-  }, [before, nonce, hasParts, isCompared])
+  }, [before, hasParts, isCompared])
   useEffect(() => {
     const view = visible.current
     const target = textOf(after)

@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react'
-import { t } from '../../../src-shared/i18n/translate.ts'
+import { msg, t } from '../../../src-shared/i18n/translate.ts'
 import type { ImportReport } from '../../../src-shared/ipc/imports.ts'
 import { Button } from '../../ui/button.tsx'
 import { Confirm } from '../../ui/confirm.tsx'
 import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
-import { FileList } from './import-lists.tsx'
+import { Counted, FileList } from './import-lists.tsx'
 import { PreviewDialog } from './import-preview.tsx'
 import { type ImportState, type Imports, useImports } from './imports.ts'
 import './import.css'
@@ -45,21 +45,18 @@ export function ImportDialog() {
           onConfirm={() => void imports.undo()}
           onClose={imports.cancel}
         >
-          {created.length > 0 ? (
-            <p>
-              {t('{count, plural, one {# new note} other {# new notes}} will be moved to Trash.', {
-                count: created.length,
-              })}
-            </p>
-          ) : null}
-          {changed.length > 0 ? (
-            <p>
-              {t(
-                '{count, plural, one {# updated note} other {# updated notes}} will be reverted.',
-                { count: changed.length },
-              )}
-            </p>
-          ) : null}
+          <Counted
+            count={created.length}
+            text={msg(
+              '{count, plural, one {# new note} other {# new notes}} will be moved to Trash.',
+            )}
+          />
+          <Counted
+            count={changed.length}
+            text={msg(
+              '{count, plural, one {# updated note} other {# updated notes}} will be reverted.',
+            )}
+          />
           <p>{t('Notes that you’ve edited since then are kept.')}</p>
         </Confirm>
       )
@@ -68,28 +65,20 @@ export function ImportDialog() {
       const { trashed, reverted, kept } = state.undone
       return (
         <Result title={t('Import undone')}>
-          {trashed > 0 ? (
-            <p>
-              {t('{count, plural, one {# note was} other {# notes were}} moved to Trash.', {
-                count: trashed,
-              })}
-            </p>
-          ) : null}
-          {reverted > 0 ? (
-            <p>
-              {t('{count, plural, one {# note was} other {# notes were}} reverted.', {
-                count: reverted,
-              })}
-            </p>
-          ) : null}
+          <Counted
+            count={trashed}
+            text={msg('{count, plural, one {# note was} other {# notes were}} moved to Trash.')}
+          />
+          <Counted
+            count={reverted}
+            text={msg('{count, plural, one {# note was} other {# notes were}} reverted.')}
+          />
           {trashed + reverted + kept.length === 0 ? (
             <p>{t('The imported notes were already deleted.')}</p>
           ) : null}
           <FileList
             lines={kept}
-            summary={t('{count, plural, one {# note was kept} other {# notes were kept}}', {
-              count: kept.length,
-            })}
+            summary={msg('{count, plural, one {# note was kept} other {# notes were kept}}')}
             isOpen
           />
         </Result>
@@ -164,49 +153,38 @@ function Report({ report, imports }: { readonly report: ImportReport; readonly i
       ) : null}
       <FileList
         lines={created}
-        summary={t('{count, plural, one {# note added} other {# notes added}}', {
-          count: created.length,
-        })}
+        summary={msg('{count, plural, one {# note added} other {# notes added}}')}
       />
       <FileList
         lines={changed}
-        summary={t('{count, plural, one {# note updated} other {# notes updated}}', {
-          count: changed.length,
-        })}
+        summary={msg('{count, plural, one {# note updated} other {# notes updated}}')}
       />
       <FileList
         lines={unchanged}
-        summary={t(
+        summary={msg(
           '{count, plural, one {# note already in Quire} other {# notes already in Quire}}',
-          { count: unchanged.length },
         )}
       />
       <FileList
         lines={trashed}
-        summary={t(
+        summary={msg(
           '{count, plural, one {# deleted note added to Trash} other {# deleted notes added to Trash}}',
-          { count: trashed.length },
         )}
       />
       <FileList
         lines={attached}
-        summary={t('{count, plural, one {# attachment} other {# attachments}}', {
-          count: attached.length,
-        })}
+        summary={msg('{count, plural, one {# attachment} other {# attachments}}')}
       />
       <FileList
         lines={refused}
-        summary={t(
+        summary={msg(
           '{count, plural, one {# item couldn’t be imported} other {# items couldn’t be imported}}',
-          { count: refused.length },
         )}
         isOpen
       />
       <FileList
         lines={warnings}
-        summary={t('{count, plural, one {# warning} other {# warnings}}', {
-          count: warnings.length,
-        })}
+        summary={msg('{count, plural, one {# warning} other {# warnings}}')}
       />
     </Result>
   )

@@ -38,14 +38,7 @@ export function ImportDrop({ attach }: ImportDropProps) {
  * Files dropped on the editor are attached at the drop position, and plain texts and exports among them are imported.
  * Null if all is one import: a folder or a Markdown note may link to the files that come with it.
  */
-function dropTargetOf(
-  event: DragEvent,
-  view: EditorView | null,
-): {
-  readonly files: readonly File[]
-  readonly imported: readonly File[]
-  readonly at: number
-} | null {
+function dropTargetOf(event: DragEvent, view: EditorView | null) {
   const transfer = event.dataTransfer
   const isOnText = event.target instanceof Node && view?.contentDOM.contains(event.target) === true
   if (transfer === null || view === null || !isOnText || view.state.readOnly) return null

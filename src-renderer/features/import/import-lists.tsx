@@ -8,13 +8,20 @@ const listedMax = 500
 
 interface FileListProps {
   readonly lines: readonly (string | ReportLine)[]
+  /** A message with the parameter `count`. */
   readonly summary: string
   readonly isOpen?: boolean
+}
+
+/** A sentence about a number of notes, which is its parameter `count`. Nothing if there are none. */
+export function Counted({ count, text }: { readonly count: number; readonly text: string }) {
+  return count > 0 ? <p>{t(text, { count })}</p> : null
 }
 
 /** A count that unfolds to its files. Nothing if there are none. */
 export function FileList({ lines, summary, isOpen = false }: FileListProps) {
   if (lines.length === 0) return null
+  const label = t(summary, { count: lines.length })
   const visible = lines.slice(0, listedMax).map((line, at) => ({
     at,
     ...(typeof line === 'string'
@@ -23,9 +30,9 @@ export function FileList({ lines, summary, isOpen = false }: FileListProps) {
   }))
   return (
     <details className="import-files" open={isOpen}>
-      <summary>{summary}</summary>
+      <summary>{label}</summary>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the list scrolls, also by keyboard */}
-      <ul aria-label={summary} tabIndex={0}>
+      <ul aria-label={label} tabIndex={0}>
         {visible.map(({ at, path, reason }) => (
           <li key={at}>
             <code>{escapeBidi(path)}</code>{' '}

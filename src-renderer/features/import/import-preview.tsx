@@ -1,4 +1,4 @@
-import { t } from '../../../src-shared/i18n/translate.ts'
+import { msg, t } from '../../../src-shared/i18n/translate.ts'
 import type { CodePageGuess, ImportPreview } from '../../../src-shared/ipc/imports.ts'
 import { notebookProblem } from '../../notes/name-problems.ts'
 import { Button } from '../../ui/button.tsx'
@@ -7,7 +7,7 @@ import { escapeBidi, formatNumber, listed } from '../../ui/number-format.ts'
 import { richText } from '../../ui/rich-text.tsx'
 import { useStore } from '../../ui/store.ts'
 import { Destination } from './import-destination.tsx'
-import { FileList } from './import-lists.tsx'
+import { Counted, FileList } from './import-lists.tsx'
 import { useImports } from './imports.ts'
 
 /** What was found. Nothing has changed yet. */
@@ -26,7 +26,7 @@ export function PreviewDialog({ preview }: { readonly preview: ImportPreview }) 
     : apps.length === 0
       ? t('Import Markdown')
       : t('Import from {apps}', { apps: listed(apps) })
-  const figure = (count: number) => ({ number: <b>{formatNumber(count)}</b> })
+  const figure = (count: number) => [{ number: <b>{formatNumber(count)}</b> }, { count }] as const
   return (
     <Dialog title={title} onClose={imports.cancel}>
       <div className="dialog-body">
@@ -37,42 +37,35 @@ export function PreviewDialog({ preview }: { readonly preview: ImportPreview }) 
             <li>
               {richText(
                 '{count, plural, one {{number} note} other {{number} notes}}',
-                figure(notes),
-                { count: notes },
+                ...figure(notes),
               )}
             </li>
             <li>
               {richText(
                 '{count, plural, one {{number} notebook} other {{number} notebooks}}',
-                figure(notebooks),
-                { count: notebooks },
+                ...figure(notebooks),
               )}
             </li>
             <li>
               {richText(
                 '{count, plural, one {{number} attachment} other {{number} attachments}}',
-                figure(attachments),
-                { count: attachments },
+                ...figure(attachments),
               )}
             </li>
           </ul>
         )}
-        {unchanged > 0 ? (
-          <p>
-            {t(
-              '{count, plural, one {# note is} other {# notes are}} already in Quire and will be skipped.',
-              { count: unchanged },
-            )}
-          </p>
-        ) : null}
-        {trashed > 0 ? (
-          <p>
-            {t(
-              '{count, plural, one {# deleted note} other {# deleted notes}} will be added to Trash.',
-              { count: trashed },
-            )}
-          </p>
-        ) : null}
+        <Counted
+          count={unchanged}
+          text={msg(
+            '{count, plural, one {# note is} other {# notes are}} already in Quire and will be skipped.',
+          )}
+        />
+        <Counted
+          count={trashed}
+          text={msg(
+            '{count, plural, one {# deleted note} other {# deleted notes}} will be added to Trash.',
+          )}
+        />
         {notes + trashed > unchanged ? (
           <Destination
             value={typed}
@@ -84,17 +77,14 @@ export function PreviewDialog({ preview }: { readonly preview: ImportPreview }) 
         {codePage === null ? null : <CodePage guess={codePage} />}
         <FileList
           lines={refused}
-          summary={t(
+          summary={msg(
             '{count, plural, one {# item can’t be imported} other {# items can’t be imported}}',
-            { count: refused.length },
           )}
           isOpen
         />
         <FileList
           lines={warnings}
-          summary={t('{count, plural, one {# warning} other {# warnings}}', {
-            count: warnings.length,
-          })}
+          summary={msg('{count, plural, one {# warning} other {# warnings}}')}
         />
       </div>
       <DialogActions>

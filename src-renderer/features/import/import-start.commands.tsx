@@ -2,8 +2,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { CommandId } from '../../../src-shared/ipc/commands.ts'
 import { type CommandTable, useCommands } from '../../commands/commands.ts'
 import { Button } from '../../ui/button.tsx'
-import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
-import type { DialogProps } from '../../ui/dialogs.tsx'
+import { Dialog, DialogActions, type DialogProps, first } from '../../ui/dialog.tsx'
 import type { Services } from '../../workspace/services.ts'
 
 export function commands({ dialogs }: Services): CommandTable {

@@ -9,6 +9,7 @@ import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { unlessLost } from '../../bridge/bridge.ts'
 import { linkOf } from '../../editor/preview/link-targets.ts'
 import { element } from '../../editor/preview/widgets.ts'
+import { closestNode } from '../../editor/syntax-nodes.ts'
 import { noteOf } from '../../session/note-of.ts'
 import { type ContentPorts, linkedContent } from './linked-content.ts'
 
@@ -113,10 +114,8 @@ function linkBehind(view: EditorView, anchor: Element): MarkdownLink | null {
   const source = anchor.getAttribute('data-link')
   if (source !== null) return linkInValue(source)
   const inner = syntaxTree(view.state).resolveInner(view.posAtDOM(anchor), 1)
-  for (let node: typeof inner | null = inner; node !== null; node = node.parent) {
-    if (/^(?:Wiki(?:Link|Embed)|Link)$/.test(node.name)) return linkOf(view.state, node)
-  }
-  return null
+  const node = closestNode(inner, 'WikiLink', 'WikiEmbed', 'Link')
+  return node && linkOf(view.state, node)
 }
 
 /** Below the link, or above it if there is more room. */

@@ -1,8 +1,8 @@
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { useBridge } from '../../bridge/bridge-service.ts'
+import { useBridge } from '../../bridge/bridge.ts'
 import { destination, safeLink } from '../../markdown/safe-link.ts'
 import { Confirm } from '../../ui/confirm.tsx'
-import type { DialogProps } from '../../ui/dialogs.tsx'
+import type { DialogProps } from '../../ui/dialog.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
 
 /** Asks before an address is opened in another program. */

@@ -25,13 +25,13 @@ const common: readonly (readonly [icon: string, words: string])[] = [
   ['💶', t('Money')],
 ]
 
-interface NoteIconProps {
+export interface NoteFieldProps {
   readonly note: NoteSummary
   readonly isWritable: boolean
 }
 
 /** The icon before the title. A click opens the icon picker. */
-export function NoteIcon({ note, isWritable }: NoteIconProps) {
+export function NoteIcon({ note, isWritable }: NoteFieldProps) {
   const organise = useOrganise()
   const [isChoosing, setChoosing] = useState(false)
   const { id, icon } = note

@@ -9,12 +9,12 @@ import {
   useState,
 } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { tagLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { isSameName } from '../../../src-shared/notes/scope.ts'
 import { sidebarCountsOf } from '../../notes/browse.ts'
 import { classes } from '../../ui/button.tsx'
 import { useStore } from '../../ui/store.ts'
+import type { NoteFieldProps } from './note-icon.tsx'
 import './tags-field.css'
 import { useBrowse } from '../../notes/browse-store.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
@@ -24,13 +24,7 @@ import { useRouter } from '../../workspace/router.ts'
 import { usePane } from '../../workspace/workspace.ts'
 
 /** The note's tags with remove buttons, and an input that suggests the tags of other notes. */
-export function TagsField({
-  note,
-  isWritable,
-}: {
-  readonly note: NoteSummary
-  readonly isWritable: boolean
-}) {
+export function TagsField({ note, isWritable }: NoteFieldProps) {
   const notices = useNotices()
   const store = useNoteStore()
   const browse = useBrowse()

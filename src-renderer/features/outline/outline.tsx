@@ -7,9 +7,12 @@ import { useEffect, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { plainTextOfNode } from '../../../src-shared/markdown/plain-text.ts'
 import { levelOf } from '../../editor/folding/fold-ranges.ts'
+import { showsOutline } from '../../editor/view-settings.ts'
 import { whenSettled } from '../../editor/view-updates.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
+import { useStore } from '../../ui/store.ts'
+import { usePane } from '../../workspace/workspace.ts'
 import './outline.css'
 
 interface Entry {
@@ -61,27 +64,26 @@ function useEntries(view: EditorView): readonly Entry[] | null {
 /** How far below the editor's top a heading begins to count as the one being read, in CSS pixels. */
 const readingLine = 80
 
-interface OutlineProps {
-  /** Null while a note opens. The outline keeps its room meanwhile. */
-  readonly view: EditorView | null
-  readonly onClose: () => void
-}
+const close = (): void => showsOutline.set(false)
 
-export function Outline({ view, onClose }: OutlineProps) {
+export function Outline() {
+  // Null while a note opens. The outline keeps its room meanwhile.
+  const view = useStore(usePane().editor)
+  if (!useStore(showsOutline)) return null
   return (
     <div className="outline">
       <div className="outline-bar">
         <span>{t('Outline')}</span>
-        <IconButton label={t('Close outline')} onClick={onClose}>
+        <IconButton label={t('Close outline')} onClick={close}>
           <X size={15} aria-hidden />
         </IconButton>
       </div>
-      {view === null ? null : <Headings view={view} onClose={onClose} />}
+      {view === null ? null : <Headings view={view} />}
     </div>
   )
 }
 
-function Headings({ view, onClose }: OutlineProps & { readonly view: EditorView }) {
+function Headings({ view }: { readonly view: EditorView }) {
   const entries = useEntries(view)
   const [current, setCurrent] = useState(-1)
   useEffect(() => {
@@ -97,15 +99,14 @@ function Headings({ view, onClose }: OutlineProps & { readonly view: EditorView 
   const jump = (index: number, button: HTMLElement): void => {
     // The text may have changed since the list was made.
     const { state } = view
-    const entry = entriesOf(state, ensureSyntaxTree(state, state.doc.length) ?? syntaxTree(state))[
-      index
-    ]
+    const tree = ensureSyntaxTree(state, state.doc.length) ?? syntaxTree(state)
+    const entry = entriesOf(state, tree)[index]
     if (entry === undefined) return
     const effects = EditorView.scrollIntoView(entry.from, { y: 'start', yMargin: 24 })
     view.dispatch({ selection: { anchor: entry.to }, effects })
     view.focus()
     const panel = button.closest('.outline')
-    if (panel !== null && getComputedStyle(panel).position === 'absolute') onClose()
+    if (panel !== null && getComputedStyle(panel).position === 'absolute') close()
   }
   return (
     <>

@@ -8,19 +8,19 @@ export function AppearancePage() {
   return (
     <>
       <Choices
-        legend={t('Theme')}
+        label={t('Theme')}
         options={{ system: t('System'), light: tIn('theme', 'Light'), dark: tIn('theme', 'Dark') }}
         value={theme}
         onChange={(next) => appearance.merge({ theme: next })}
       />
       <Choices
-        legend={t('Font')}
+        label={t('Font')}
         options={{ serif: t('Serif'), sans: t('Sans serif'), mono: t('Monospace') }}
         value={face}
         onChange={(next) => appearance.merge({ face: next })}
       />
       <Choices
-        legend={t('Text size')}
+        label={t('Text size')}
         options={{ small: t('Small'), usual: t('Default'), large: t('Large'), larger: t('Larger') }}
         value={size}
         onChange={(next) => appearance.merge({ size: next })}

@@ -17,7 +17,7 @@ export function EditorPage({ onLeave }: { readonly onLeave: () => void }) {
   return (
     <>
       <Choices
-        legend={t('Default view')}
+        label={t('Default view')}
         options={{ live: t('Live preview'), source: t('Source mode'), reading: t('Reading view') }}
         value={mode}
         onChange={(next) => {

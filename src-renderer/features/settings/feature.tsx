@@ -1,5 +1,5 @@
 import { deferred } from '../../ui/deferred.tsx'
-import type { DialogProps } from '../../ui/dialogs.tsx'
+import type { DialogProps } from '../../ui/dialog.tsx'
 import { createStore } from '../../ui/store.ts'
 import type { Feature, SettingsPage } from '../../workspace/feature.tsx'
 import type { Services } from '../../workspace/services.ts'

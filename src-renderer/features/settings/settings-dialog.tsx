@@ -2,9 +2,8 @@ import { Tabs } from '@base-ui/react/tabs'
 import { AppWindow, Keyboard, Languages, type LucideIcon, Palette, PenLine } from 'lucide-react'
 import { type ReactNode, useSyncExternalStore } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { useBridge } from '../../bridge/bridge-service.ts'
-import { Dialog } from '../../ui/dialog.tsx'
-import type { DialogProps } from '../../ui/dialogs.tsx'
+import { useBridge } from '../../bridge/bridge.ts'
+import { Dialog, type DialogProps } from '../../ui/dialog.tsx'
 import { type Store, useStore } from '../../ui/store.ts'
 import type { SettingsPage } from '../../workspace/feature.tsx'
 import { useLayout } from '../../workspace/layout-store.ts'
@@ -51,14 +50,8 @@ export function SettingsDialog({ shown, others, onClose }: SettingsDialogProps) 
     ),
   ]
   const { desktop } = bridge
-  if (desktop !== null) {
-    pages.push([
-      'desktop',
-      t('Desktop app'),
-      AppWindow,
-      <DesktopPage key="page" desktop={desktop} />,
-    ])
-  }
+  const ofDesktop = desktop && <DesktopPage key="page" desktop={desktop} />
+  if (ofDesktop) pages.push(['desktop', t('Desktop app'), AppWindow, ofDesktop])
   return (
     <Dialog title={t('Settings')} placement="wide" onClose={onClose}>
       <Tabs.Root

@@ -1,6 +1,6 @@
 import { type SubmitEvent, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { useBridge } from '../../bridge/bridge-service.ts'
+import { useBridge } from '../../bridge/bridge.ts'
 import { Button } from '../../ui/button.tsx'
 import './locked.css'
 

@@ -1,7 +1,7 @@
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { commands as entries } from '../../../src-shared/ipc/commands.ts'
 import { type CommandTable, useCommands } from '../../commands/commands.ts'
-import type { DialogProps } from '../../ui/dialogs.tsx'
+import type { DialogProps } from '../../ui/dialog.tsx'
 import { Picker, type PickerItem } from '../../ui/picker.tsx'
 import type { Services } from '../../workspace/services.ts'
 import { useNoteChoices } from './switcher.commands.tsx'

@@ -1,7 +1,6 @@
 import { useMemo, useRef, useState } from 'react'
 import type { ListedTask, TasksRequest } from '../../../src-shared/ipc/daily-calls.ts'
-import { errorMessageOf } from '../../bridge/bridge.ts'
-import { useBridge } from '../../bridge/bridge-service.ts'
+import { errorMessageOf, useBridge } from '../../bridge/bridge.ts'
 import { linksGapMs } from '../../bridge/queries.ts'
 import { useCall, useQueries } from '../../bridge/use-call.ts'
 import { useNotices } from '../../ui/announce.ts'

@@ -1,12 +1,17 @@
+import { flushSync } from 'react-dom'
 import { deferred } from '../../ui/deferred.tsx'
 import type { Feature } from '../../workspace/feature.tsx'
 import type { Services } from '../../workspace/services.ts'
 import { openToday } from './daily-actions.ts'
-import { openTodayIfEnabled } from './daily-settings.ts'
+import { openDailyTemplate, openTodayIfEnabled } from './daily-settings.ts'
 
 const DailySection = deferred(async () => (await import('./daily-section.tsx')).DailySection)
 
 export function dailyFeature(services: Services): Feature {
+  const editTemplate = (leave: () => void) => (): void => {
+    flushSync(leave)
+    void openDailyTemplate(services)
+  }
   return {
     commands: {
       'go.today': () => {
@@ -14,7 +19,9 @@ export function dailyFeature(services: Services): Feature {
         void openToday(services)
       },
     },
-    slots: { editorSettings: DailySection },
+    slots: {
+      editorSettings: ({ onLeave }) => <DailySection onEditTemplate={editTemplate(onLeave)} />,
+    },
     start: () => openTodayIfEnabled(services),
   }
 }
