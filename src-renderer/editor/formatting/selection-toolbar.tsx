@@ -5,9 +5,9 @@ import { flushSync } from 'react-dom'
 import { createRoot, type Root } from 'react-dom/client'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { element } from '../preview/widgets.ts'
+import { hidesToolbar } from '../view-settings.ts'
 import { isWithin } from './context.ts'
 import { ToolbarButtons } from './toolbar-buttons.tsx'
-import { hidesToolbar } from './toolbar-setting.ts'
 import './selection-toolbar.css'
 
 const restMs = 280

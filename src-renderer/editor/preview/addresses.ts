@@ -1,6 +1,6 @@
 import type { SyntaxNode } from '@lezer/common'
 import { renderAddress } from '../../markdown/links.ts'
-import { type Rendering, sourceOf } from '../../markdown/rendering.ts'
+import { sourceOf } from '../../markdown/rendering.ts'
 import type { Construct } from './construct.ts'
 import { linkPorts } from './link-ports.ts'
 
@@ -37,11 +37,9 @@ export const addresses: Construct = {
     if (address !== null) state.facet(linkPorts).openAddress(address)
     return address !== null
   },
-  html: addressHtml,
-}
-
-function addressHtml(rendering: Rendering, node: SyntaxNode): Node | string | null {
-  const text = sourceOf(rendering, node.getChild('URL') ?? node)
-  if (node.matchContext(['Link'])) return text
-  return renderAddress(rendering, (completeAddress(text) ?? text).replaceAll('\\', '%5C'), [text])
+  html: (rendering, node) => {
+    const text = sourceOf(rendering, node.getChild('URL') ?? node)
+    if (node.matchContext(['Link'])) return text
+    return renderAddress(rendering, (completeAddress(text) ?? text).replaceAll('\\', '%5C'), [text])
+  },
 }

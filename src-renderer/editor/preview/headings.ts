@@ -1,6 +1,5 @@
 import type { SyntaxNode } from '@lezer/common'
 import { renderInlines } from '../../markdown/content.ts'
-import type { Rendering } from '../../markdown/rendering.ts'
 import type { Construct, InlineDraw } from './construct.ts'
 
 const levels = [1, 2, 3, 4, 5, 6]
@@ -9,7 +8,17 @@ const levels = [1, 2, 3, 4, 5, 6]
 export const headings: Construct = {
   nodes: [...levels.map((level) => `ATXHeading${level}`), 'SetextHeading1', 'SetextHeading2'],
   inline: (node, draw) => (node.name.startsWith('ATX') ? hashed : underlined)(node, draw),
-  html: headingHtml,
+  html: (rendering, node) => {
+    const made = document.createElement(`h${node.name.at(-1)}`)
+    const marks = node.getChildren('HeaderMark')
+    const isUnderlined = node.name.startsWith('Setext')
+    const from = isUnderlined ? node.from : (marks[0]?.to ?? node.from)
+    const text = rendering.read(from, marks[isUnderlined ? 0 : 1]?.from ?? node.to)
+    const start = from + text.length - text.trimStart().length
+    made.append(renderInlines(rendering, node, start, start + text.trim().length))
+    made.dir = 'auto'
+    return made
+  },
 }
 
 function asHeading(node: SyntaxNode, to: number, draw: InlineDraw): void {
@@ -46,16 +55,4 @@ function underlined(node: SyntaxNode, draw: InlineDraw): void {
   asHeading(node, draw.state.doc.lineAt(mark.from).from - 1, draw)
   draw.lines(mark.from, mark.to, 'md-underline')
   if (!isRevealed) draw.hide(mark.from, mark.to)
-}
-
-function headingHtml(rendering: Rendering, node: SyntaxNode): Node | string | null {
-  const made = document.createElement(`h${node.name.at(-1)}`)
-  const marks = node.getChildren('HeaderMark')
-  const isUnderlined = node.name.startsWith('Setext')
-  const from = isUnderlined ? node.from : (marks[0]?.to ?? node.from)
-  const text = rendering.read(from, marks[isUnderlined ? 0 : 1]?.from ?? node.to)
-  const start = from + text.length - text.trimStart().length
-  made.append(renderInlines(rendering, node, start, start + text.trim().length))
-  made.dir = 'auto'
-  return made
 }

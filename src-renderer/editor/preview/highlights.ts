@@ -1,9 +1,8 @@
 import { syntaxTree } from '@codemirror/language'
 import type { EditorView } from '@codemirror/view'
-import type { SyntaxNode } from '@lezer/common'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { renderInlines } from '../../markdown/content.ts'
-import { between, type Rendering } from '../../markdown/rendering.ts'
+import { between } from '../../markdown/rendering.ts'
 import type { Construct } from './construct.ts'
 import { hideEnclosingMarks } from './emphasis.ts'
 import { editorButton, element, PropsWidget } from './widgets.ts'
@@ -38,7 +37,15 @@ export const highlights: Construct = {
       if (!draw.state.readOnly) draw.widget(node.to, new Swatch({ color: name }))
     } else if (color !== undefined) draw.hide(start, start + emojiLength)
   },
-  html: highlightHtml,
+  html: (rendering, node) => {
+    const color = colorOf(between(rendering, node))
+    const from = (node.firstChild?.to ?? node.from) + (color?.emoji.length ?? 0)
+    return element(
+      'mark',
+      color && `md-highlight-${color.name}`,
+      renderInlines(rendering, node, from),
+    )
+  },
 }
 
 /** A dot behind the highlight that opens the choice of colours. */
@@ -75,14 +82,4 @@ function recolor(view: EditorView, end: number, insert: string): void {
   const isColored = colorOf(view.state.sliceDoc(from, from + emojiLength)) !== undefined
   const to = isColored ? from + emojiLength : from
   view.dispatch({ changes: { from, to, insert }, userEvent: 'input.format' })
-}
-
-function highlightHtml(rendering: Rendering, node: SyntaxNode): Node | string | null {
-  const color = colorOf(between(rendering, node))
-  const from = (node.firstChild?.to ?? node.from) + (color?.emoji.length ?? 0)
-  return element(
-    'mark',
-    color && `md-highlight-${color.name}`,
-    renderInlines(rendering, node, from),
-  )
 }

@@ -39,7 +39,15 @@ export const links: Construct = {
     if (!link.isLoose || fileOf(view.state, link)) followLink(view, link, event)
     return true
   },
-  html: linkHtml,
+  html: (rendering, node) => {
+    const found = linkAt(node, rendering.read, rendering.definitions)
+    if (found === null || (found.isLoose && !found.isEmbed)) return unlinked(rendering, node)
+    if (found.isEmbed) return renderEmbed(rendering, embedOf(found))
+    const [open, close] = node.getChildren('LinkMark')
+    const hasWords = open !== undefined && close !== undefined && close.from > open.to
+    const label = hasWords ? renderInlines(rendering, node, open.to, close.from) : labelOf(found)
+    return renderLink(rendering, found, [label])
+  },
 }
 
 /** Opens an address, an attachment or a note. Only a missing note is created. */
@@ -109,16 +117,6 @@ function wikiLabel(node: SyntaxNode): Label {
 function markdownLabel(node: SyntaxNode): Label {
   const [open, close] = node.getChildren('LinkMark')
   return { from: open?.to ?? 0, to: close?.from ?? 0, isAlias: true }
-}
-
-function linkHtml(rendering: Rendering, node: SyntaxNode): Node | string | null {
-  const found = linkAt(node, rendering.read, rendering.definitions)
-  if (found === null || (found.isLoose && !found.isEmbed)) return unlinked(rendering, node)
-  if (found.isEmbed) return renderEmbed(rendering, embedOf(found))
-  const [open, close] = node.getChildren('LinkMark')
-  const hasWords = open !== undefined && close !== undefined && close.from > open.to
-  const label = hasWords ? renderInlines(rendering, node, open.to, close.from) : labelOf(found)
-  return renderLink(rendering, found, [label])
 }
 
 /** Brackets that link to nothing are text. */

@@ -1,14 +1,13 @@
-import type { SyntaxNode } from '@lezer/common'
 import { renderInlines } from '../../markdown/content.ts'
 import { element } from '../../markdown/element.ts'
-import type { Rendering } from '../../markdown/rendering.ts'
 import type { Construct } from './construct.ts'
-export const paragraphs: Construct = { nodes: ['Paragraph'], html: paragraphHtml }
-
-function paragraphHtml(rendering: Rendering, node: SyntaxNode): Node | string | null {
-  const made = element('p', '', renderInlines(rendering, node))
-  made.dir = 'auto'
-  return made.childElementCount === 0 && made.textContent?.trim() === '' ? null : made
+export const paragraphs: Construct = {
+  nodes: ['Paragraph'],
+  html: (rendering, node) => {
+    const made = element('p', '', renderInlines(rendering, node))
+    made.dir = 'auto'
+    return made.childElementCount === 0 && made.textContent?.trim() === '' ? null : made
+  },
 }
 
 /** The panel of properties has its own folder. This is how they look where it shows the source. */

@@ -1,7 +1,7 @@
 import type { SyntaxNode } from '@lezer/common'
 import { renderInlines } from '../../markdown/content.ts'
 import { element } from '../../markdown/element.ts'
-import { childrenOf, type Rendering, sourceOf } from '../../markdown/rendering.ts'
+import { childrenOf, sourceOf } from '../../markdown/rendering.ts'
 import { alignmentOf } from '../tables/table-model.ts'
 import type { Construct } from './construct.ts'
 /** The grid in which a table is edited has its own folder. */
@@ -10,7 +10,25 @@ export const tables: Construct = {
   inline: ({ from, to }, draw) => {
     if (draw.mode === 'source') draw.lines(from, to, 'md-source-line')
   },
-  html: tableHtml,
+  html: (rendering, node) => {
+    const dashes = sourceOf(rendering, node.getChild('TableDelimiter')).match(/:?-+:?/g) ?? []
+    const renderRow = (row: SyntaxNode): HTMLElement => {
+      const cells = cellsOf(row)
+      const made = Array.from({ length: Math.max(dashes.length, cells.length) }, (_, column) => {
+        const [cell, alignment] = [cells[column], alignmentOf(dashes[column] ?? '')]
+        const box = element(row.name === 'TableHeader' ? 'th' : 'td')
+        if (alignment !== null) box.setAttribute('align', alignment)
+        if (cell !== undefined) box.append(renderInlines(rendering, cell))
+        return box
+      })
+      return element('tr', '', made)
+    }
+    const isBlockId = (row: SyntaxNode) => row.firstChild?.getChild('BlockId')?.from === row.from
+    const rows = node.getChildren('TableRow').filter((row) => !isBlockId(row))
+    const head = element('thead', '', node.getChildren('TableHeader').map(renderRow))
+    const body = element('tbody', '', rows.map(renderRow))
+    return element('div', 'rendered-table', element('table', '', head, body))
+  },
 }
 
 /** The cells by column. The tree has no node for an empty one. */
@@ -22,24 +40,4 @@ function cellsOf(row: SyntaxNode): readonly (SyntaxNode | undefined)[] {
     else if (child.name === 'TableDelimiter' && index > 0) column += 1
   }
   return cells
-}
-
-function tableHtml(rendering: Rendering, node: SyntaxNode): Node | string | null {
-  const dashes = sourceOf(rendering, node.getChild('TableDelimiter')).match(/:?-+:?/g) ?? []
-  const renderRow = (row: SyntaxNode): HTMLElement => {
-    const cells = cellsOf(row)
-    const made = Array.from({ length: Math.max(dashes.length, cells.length) }, (_, column) => {
-      const [cell, alignment] = [cells[column], alignmentOf(dashes[column] ?? '')]
-      const box = element(row.name === 'TableHeader' ? 'th' : 'td')
-      if (alignment !== null) box.setAttribute('align', alignment)
-      if (cell !== undefined) box.append(renderInlines(rendering, cell))
-      return box
-    })
-    return element('tr', '', made)
-  }
-  const isBlockId = (row: SyntaxNode) => row.firstChild?.getChild('BlockId')?.from === row.from
-  const rows = node.getChildren('TableRow').filter((row) => !isBlockId(row))
-  const head = element('thead', '', node.getChildren('TableHeader').map(renderRow))
-  const body = element('tbody', '', rows.map(renderRow))
-  return element('div', 'rendered-table', element('table', '', head, body))
 }

@@ -1,7 +1,6 @@
-import type { SyntaxNode } from '@lezer/common'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { element } from '../../markdown/element.ts'
-import { type Rendering, sourceOf } from '../../markdown/rendering.ts'
+import { sourceOf } from '../../markdown/rendering.ts'
 import type { Construct } from './construct.ts'
 import { linkPorts } from './link-ports.ts'
 
@@ -16,7 +15,12 @@ export const tags: Construct = {
     view.state.facet(linkPorts).searchTag(view.state.sliceDoc(from + 1, to), view)
     return true
   },
-  html: tagHtml,
+  html: (rendering, node) => {
+    const text = sourceOf(rendering, node)
+    const pill = element('span', 'md-tag', text)
+    rendering.ports.tag?.(pill, text.slice(1))
+    return pill
+  },
 }
 
 export const blockIds: Construct = {
@@ -31,11 +35,4 @@ export const blockIds: Construct = {
     return true
   },
   html: () => null,
-}
-
-function tagHtml(rendering: Rendering, node: SyntaxNode): Node | string | null {
-  const text = sourceOf(rendering, node)
-  const pill = element('span', 'md-tag', text)
-  rendering.ports.tag?.(pill, text.slice(1))
-  return pill
 }

@@ -1,9 +1,8 @@
 import { forceParsing, syntaxTree } from '@codemirror/language'
 import type { EditorView } from '@codemirror/view'
-import type { SyntaxNode } from '@lezer/common'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { renderInlines } from '../../markdown/content.ts'
-import { type Rendering, sourceOf } from '../../markdown/rendering.ts'
+import { sourceOf } from '../../markdown/rendering.ts'
 import { asUndoGroup } from '../../session/undo-groups.ts'
 import type { Construct } from './construct.ts'
 import { isLocked } from './mode.ts'
@@ -27,7 +26,16 @@ export const tasks: Construct = {
     const label = draw.text(box.to, Math.min(line.to, box.to + labelLengthMax)).trim() || t('Task')
     draw.replace(from, box.to, new Checkbox({ state, label, isMarker: from < box.from }))
   },
-  html: taskHtml,
+  html: (rendering, node) => {
+    const isDone = sourceOf(rendering, node.getChild('TaskMarker')).charAt(1) !== ' '
+    const content = element('span', '', renderInlines(rendering, node))
+    const box = element('input')
+    box.type = 'checkbox'
+    box.disabled = true
+    box.defaultChecked = isDone
+    box.setAttribute('aria-label', isDone ? t('Completed') : t('Not completed'))
+    return element('p', isDone ? 'rendered-task is-done' : 'rendered-task', box, content)
+  },
 }
 
 /** `isMarker`: it stands where the bullet would. */
@@ -76,15 +84,4 @@ function toggle(view: EditorView, at: number): boolean {
   // On a busy machine the parser would finish later, and the line that is drawn then would lose the focus.
   forceParsing(view)
   return true
-}
-
-function taskHtml(rendering: Rendering, node: SyntaxNode): Node | string | null {
-  const isDone = sourceOf(rendering, node.getChild('TaskMarker')).charAt(1) !== ' '
-  const content = element('span', '', renderInlines(rendering, node))
-  const box = element('input')
-  box.type = 'checkbox'
-  box.disabled = true
-  box.defaultChecked = isDone
-  box.setAttribute('aria-label', isDone ? t('Completed') : t('Not completed'))
-  return element('p', isDone ? 'rendered-task is-done' : 'rendered-task', box, content)
 }

@@ -1,8 +1,12 @@
 import { useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { hidesToolbar } from '../../editor/formatting/toolbar-setting.ts'
 import { defaultMode, setDefaultMode } from '../../editor/preview/mode-switch.ts'
-import { backlinksPanel, showsOutline, usesVimKeys } from '../../editor/view-settings.ts'
+import {
+  backlinksPanel,
+  hidesToolbar,
+  showsOutline,
+  usesVimKeys,
+} from '../../editor/view-settings.ts'
 import { usePresence } from '../../session/presence-store.ts'
 import { Choices, Toggle } from '../../ui/setting-controls.tsx'
 import { useStore } from '../../ui/store.ts'

@@ -1,3 +1,0 @@
-import { createStoredFlag } from '../../ui/stored.ts'
-
-export const hidesToolbar = createStoredFlag('quire.no-toolbar')
