@@ -1,4 +1,5 @@
 import { createRoot } from 'react-dom/client'
+import { keepFocus } from './ui/keep-focus.ts'
 import { followTitle } from './workspace/window-title.ts'
 import '@fontsource-variable/inter/wght.css'
 import '@fontsource-variable/source-serif-4/wght.css'
@@ -33,6 +34,7 @@ sessions.configure([editorExtensions(nonceOfPage()), features.map(({ editor = []
 workspace.start()
 followAddress(services)
 followTitle(services)
+keepFocus(document.body, '[data-pane]')
 for (const feature of features) feature.start?.()
 
 // A browser does not wait for a flush: store the edits for a reload and make it ask the user. The desktop shell asks by itself.

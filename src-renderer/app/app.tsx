@@ -12,7 +12,6 @@ import { Locked } from '../features/status/locked.tsx'
 import { IconButton } from '../ui/button.tsx'
 import { changedShortcuts } from '../ui/changed-shortcuts.ts'
 import { OpenDialog } from '../ui/dialogs.tsx'
-import { keepFocus } from '../ui/keep-focus.ts'
 import { NoticeBar } from '../ui/notice.tsx'
 import { useStore } from '../ui/store.ts'
 import { type Feature, provideFeatures, Slot } from '../workspace/feature.tsx'
@@ -50,7 +49,6 @@ export function App({ services, features, commands }: AppProps) {
 
 function Frame({ bridge, browse, layout, sessions, editRecovery, dialogs }: Services) {
   useMeasuredFace()
-  useEffect(() => keepFocus(document.body, '[data-pane]'), [])
   const { draft } = useStore(browse)
   // In the narrow layout, a new draft must bring the editor into view.
   useEffect(() => {

@@ -21,18 +21,14 @@ import { useLayout } from '../workspace/layout-store.ts'
 import './sidebar.css'
 
 export function Sidebar() {
-  const { run, keysOf, menuItem } = useCommands()
+  const { run, keysOf, menuItem, button } = useCommands()
   const { mode } = useStore(useLayout())
   return (
     <>
       <header className="pane-bar sidebar-bar">
         <p className="brand">Quire</p>
         {mode === 'narrow' ? null : (
-          <IconButton
-            label={t('Hide the sidebar')}
-            keys={keysOf('view.sidebar')}
-            onClick={() => run('view.sidebar')}
-          >
+          <IconButton label={t('Hide the sidebar')} {...button('view.sidebar')}>
             <PanelLeftClose size={17} aria-hidden />
           </IconButton>
         )}
@@ -62,11 +58,7 @@ export function Sidebar() {
         <IconButton label={t('Backups')} onClick={() => run('backups.open')}>
           <Archive size={17} aria-hidden />
         </IconButton>
-        <IconButton
-          label={t('Settings')}
-          keys={keysOf('settings.open')}
-          onClick={() => run('settings.open')}
-        >
+        <IconButton label={t('Settings')} {...button('settings.open')}>
           <Settings size={17} aria-hidden />
         </IconButton>
         <button type="button" className="foot-commands" onClick={() => run('app.commands')}>

@@ -67,12 +67,15 @@ export interface CommandsWithKeys extends Commands {
   /** The shortcut as menus and tooltips show it. */
   keysOf(command: CommandId): string | null
   menuItem(command: CommandId): MenuItem
+  /** The props of an `IconButton` that runs the command. */
+  button(command: CommandId): { readonly keys: string | null; readonly onClick: () => void }
 }
 
 export function withKeys(all: Commands, keysOf: CommandsWithKeys['keysOf']): CommandsWithKeys {
   const { labelOf, run } = all
   const menuItem = (id: CommandId) => ({ label: labelOf(id), keys: keysOf(id), run: () => run(id) })
-  return { ...all, keysOf, menuItem }
+  const button = (id: CommandId) => ({ keys: keysOf(id), onClick: () => run(id) })
+  return { ...all, keysOf, menuItem, button }
 }
 
 export const [useCommands, provideCommands] = createService<CommandsWithKeys>()

@@ -3,10 +3,10 @@ import { type SearchResult, searchLimitMax } from '../../src-shared/ipc/contract
 import { hasQuery } from '../../src-shared/notes/query.ts'
 import { unlessLost, type WindowBridge, whenConnected } from '../bridge/bridge.ts'
 import { createService } from '../ui/service.ts'
-import { tryToStore } from '../ui/storage.ts'
 import { createStore, type Readable } from '../ui/store.ts'
+import { createStoredChoice } from '../ui/stored.ts'
 import type { Filter } from './browse.ts'
-import { isSort, type Sort } from './list-sort.ts'
+import type { Sort } from './list-sort.ts'
 
 export interface BrowseState {
   readonly sort: Sort
@@ -48,12 +48,11 @@ const countDelayMs = 90
 const renewMs = 1_000
 const nothing: SearchResult = { hits: [], total: 0, elsewhere: 0, isComplete: true }
 const noResults = { found: nothing, counted: nothing, resultQuery: '' }
-const sortKey = 'quire.sort'
 
 export function createBrowseStore(bridge: WindowBridge): BrowseStore {
-  const storedSort = localStorage.getItem(sortKey)
+  const storedSort = createStoredChoice<Sort>('quire.sort', ['edited', 'created', 'title'])
   const store = createStore<BrowseState>({
-    sort: isSort(storedSort) ? storedSort : 'edited',
+    sort: storedSort.get(),
     filter: { kind: 'all' },
     query: '',
     ...noResults,
@@ -137,7 +136,7 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
     },
     sortBy: (sort) => {
       store.merge({ sort })
-      tryToStore(localStorage, sortKey, sort)
+      storedSort.set(sort)
     },
     search: (query) => {
       store.merge({ query })

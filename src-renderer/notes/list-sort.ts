@@ -10,10 +10,6 @@ export const sortLabels = {
 } as const
 export type Sort = keyof typeof sortLabels
 
-export function isSort(value: unknown): value is Sort {
-  return typeof value === 'string' && Object.hasOwn(sortLabels, value)
-}
-
 /** Ignores case and accents, and puts "Part 2" before "Part 10". */
 export const byName = new Intl.Collator(currentLocale(), { sensitivity: 'base', numeric: true })
   .compare

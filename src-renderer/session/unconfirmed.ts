@@ -42,12 +42,8 @@ interface Ports {
   readonly additions: ReadonlyMap<Promise<unknown>, NoteSession>
 }
 
-export function followUnconfirmed({
-  bridge,
-  sessions,
-  status,
-  additions,
-}: Ports): UnconfirmedEdits {
+export function followUnconfirmed(ports: Ports): UnconfirmedEdits {
+  const { bridge, sessions, status, additions } = ports
   const notSaved = createStore<NotSaved | null>(null)
   let isDue = false
   /** When an edit was last seen overdue, in ms. */

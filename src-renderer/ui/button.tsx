@@ -37,14 +37,10 @@ export function IconButton(props: IconButtonProps) {
   )
 }
 
+type ShowMoreProps = Pick<ButtonProps, 'onClick'> & { readonly count: number }
+
 /** Offers the rows of a long list that are not shown yet; nothing if there are none. */
-export function ShowMore({
-  count,
-  onClick,
-}: {
-  readonly count: number
-  readonly onClick: () => void
-}) {
+export function ShowMore({ count, onClick }: ShowMoreProps) {
   return count <= 0 ? null : (
     <Button variant="quiet" onClick={onClick}>
       {t('Show more ({count, number})', { count })}

@@ -13,7 +13,7 @@ interface FocusPosition {
  * When the focused element disappears, moves the focus to the element at the same index in the nearest visible ancestor.
  * `within`: a selector for the outermost ancestor to consider, such as a pane.
  */
-export function keepFocus(root: HTMLElement, within: string): () => void {
+export function keepFocus(root: HTMLElement, within: string): void {
   let trail: FocusPosition[] = []
   const remember = ({ target }: FocusEvent): void => {
     if (!(target instanceof HTMLElement)) return
@@ -33,13 +33,12 @@ export function keepFocus(root: HTMLElement, within: string): () => void {
       return next.focus()
     }
   }
-  const observer = new MutationObserver(check)
-  observer.observe(root, { childList: true, subtree: true, attributeFilter: ['hidden'] })
+  new MutationObserver(check).observe(root, {
+    childList: true,
+    subtree: true,
+    attributeFilter: ['hidden'],
+  })
   root.addEventListener('focusin', remember)
-  return () => {
-    observer.disconnect()
-    root.removeEventListener('focusin', remember)
-  }
 }
 
 function focusPositionOf(element: HTMLElement, within: string): FocusPosition {

@@ -43,7 +43,7 @@ export function Picker({ title, placeholder, choices, nothing, onClose }: Picker
   }
   const keys = (event: KeyboardEvent): void => {
     if (event.nativeEvent.isComposing) return
-    const step = steps[event.key]
+    const step = { ArrowDown: 1, ArrowUp: -1, PageDown: 8, PageUp: -8 }[event.key]
     if (step !== undefined) {
       event.preventDefault()
       setActive(wrap(at < 0 && step < 0 ? step : at + step, visible.length))
@@ -98,13 +98,6 @@ export function Picker({ title, placeholder, choices, nothing, onClose }: Picker
       {visible.length === 0 ? <p className="picker-empty">{nothing(typed)}</p> : null}
     </Dialog>
   )
-}
-
-const steps: Readonly<Record<string, number>> = {
-  ArrowDown: 1,
-  ArrowUp: -1,
-  PageDown: 8,
-  PageUp: -8,
 }
 
 function wrap(index: number, length: number): number {

@@ -5,12 +5,7 @@ import type { Services } from './services.ts'
  * Keeps the URL fragment and the open note in sync, in both directions, so that a reload after a crash or restart opens the same
  * note.
  */
-export function followAddress({
-  router,
-  workspace,
-  browse,
-  layout,
-}: Pick<Services, 'router' | 'workspace' | 'browse' | 'layout'>): void {
+export function followAddress({ router, workspace, browse, layout }: Services): void {
   const go = (focus?: 'text'): void => {
     const isFresh = location.hash === freshPage
     const id = noteInHash(location.hash)

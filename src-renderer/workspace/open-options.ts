@@ -14,11 +14,7 @@ export interface OpenOptions {
   readonly focus?: boolean | undefined
 }
 
-interface Modifiers {
-  readonly ctrlKey: boolean
-  readonly metaKey: boolean
-  readonly altKey: boolean
-  readonly shiftKey: boolean
+interface Modifiers extends Pick<MouseEvent, 'ctrlKey' | 'metaKey' | 'altKey' | 'shiftKey'> {
   readonly button?: number
 }
 

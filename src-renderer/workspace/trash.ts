@@ -33,14 +33,8 @@ interface TrashPorts {
   readonly notices: Notices
 }
 
-export function createTrash({
-  store,
-  browse,
-  selection,
-  workspace,
-  router,
-  notices,
-}: TrashPorts): Trash {
+export function createTrash(ports: TrashPorts): Trash {
+  const { store, browse, selection, workspace, router, notices } = ports
   /** Summaries of notes that are being removed but are still in the list. */
   const leaving = new WeakSet<NoteSummary>()
 

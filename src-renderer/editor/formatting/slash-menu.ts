@@ -24,6 +24,7 @@ import {
   TextQuote,
   Workflow,
 } from 'lucide-react'
+import { localTimeOf } from '../../../src-shared/daily/local-time.ts'
 import { msg, t } from '../../../src-shared/i18n/translate.ts'
 import type { IconCompletion } from '../completion.tsx'
 import { makeLink } from '../markdown-keys.ts'
@@ -49,11 +50,6 @@ function insertText(view: EditorView, text: string, back = 0): boolean {
   const selection = { anchor: from + text.length - back }
   view.dispatch({ changes: { from, to, insert: text }, selection, userEvent: 'input.complete' })
   return true
-}
-
-function today(): string {
-  const now = new Date()
-  return new Date(now.getTime() - now.getTimezoneOffset() * 60_000).toISOString().slice(0, 10)
 }
 
 const linkToNote: Command = (view) => insertText(view, '[[]]', 2) && startCompletion(view)
@@ -119,7 +115,7 @@ function entries(chooseFiles: () => void): readonly Entry[] {
     {
       label: msg('Today’s date'),
       icon: Calendar,
-      run: (view) => insertText(view, today()),
+      run: (view) => insertText(view, localTimeOf(new Date()).date),
       isInline: true,
     },
     {

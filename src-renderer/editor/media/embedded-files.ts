@@ -143,9 +143,10 @@ export function widgetFor(
 ): WidgetType | null {
   const ports = state.facet(filePorts)
   if (ports === undefined) return null
-  if (isOnWeb(found.link)) return new WebPictureWidget(found, ports)
-  if (isExternalAddress(found.link)) return null
-  return new FileWidget(found, lookUp(state, found.link, note), ports)
+  const { link, alt, width } = found
+  if (isOnWeb(link)) return new WebPictureWidget({ link, alt, width, ports })
+  if (isExternalAddress(link)) return null
+  return new FileWidget(found, lookUp(state, link, note), ports)
 }
 
 /** For a picture inside other content, which is drawn once: waits for the lookup, then follows the file by itself. `note`: whose content it is. */

@@ -151,25 +151,20 @@ function draw(view: EditorView): { decorations: DecorationSet; atomic: Decoratio
   }
 }
 
-const plugin = ViewPlugin.fromClass(
-  class {
-    drawn
-    constructor(view: EditorView) {
-      this.drawn = draw(view)
-    }
-    update({ view, changes, viewportChanged, viewportMoved, transactions }: ViewUpdate): void {
-      // A change of the DOM around an input method's text would end its composition.
-      const isComposing = view.compositionStarted
-      // On a busy machine the parser may not finish with the key. The marks would flash until it does.
-      const isUnparsed =
-        syntaxTree(view.state).length < view.viewport.to && !transactions.some(isRedrawRequested)
-      if ((isComposing || isUnparsed) && !viewportMoved) {
-        const { decorations, atomic } = this.drawn
-        this.drawn = { decorations: decorations.map(changes), atomic: atomic.map(changes) }
-      } else if (viewportChanged || transactions.some(needsRedraw)) this.drawn = draw(view)
-    }
+const plugin = ViewPlugin.define((view) => ({
+  drawn: draw(view),
+  update({ changes, viewportChanged, viewportMoved, transactions }: ViewUpdate): void {
+    // A change of the DOM around an input method's text would end its composition.
+    const isComposing = view.compositionStarted
+    // On a busy machine the parser may not finish with the key. The marks would flash until it does.
+    const isUnparsed =
+      syntaxTree(view.state).length < view.viewport.to && !transactions.some(isRedrawRequested)
+    if ((isComposing || isUnparsed) && !viewportMoved) {
+      const { decorations, atomic } = this.drawn
+      this.drawn = { decorations: decorations.map(changes), atomic: atomic.map(changes) }
+    } else if (viewportChanged || transactions.some(needsRedraw)) this.drawn = draw(view)
   },
-)
+}))
 
 /** The link of the picture or player whose widget is at this position, or whose link ends there. */
 export function mediaSourceAt(view: EditorView, at: number, side: 'start' | 'end' = 'start') {

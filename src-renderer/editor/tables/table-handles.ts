@@ -1,11 +1,12 @@
 /** The frame around the cursor's cell, the buttons at the edges of its table, and the table's menu. They float above the text. */
 
-import { EditorView, ViewPlugin, type ViewUpdate } from '@codemirror/view'
+import { EditorView } from '@codemirror/view'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { currentShortcutLabel } from '../../ui/changed-shortcuts.ts'
 import { isApple } from '../../ui/keys.ts'
 import { showMenu } from '../../ui/show-menu.tsx'
 import { editorButton, element } from '../preview/widgets.ts'
+import { scopedPlugin } from '../scoped-plugin.ts'
 import { cellElement } from './cell-geometry.ts'
 import { activeCell } from './find-table.ts'
 import { type TableCommand, tableCommand, tableCommands } from './table-commands.ts'
@@ -27,9 +28,9 @@ function openMenu(view: EditorView, at: Point, ...groups: TableCommand['group'][
     },
   }))
   // The frame stays, to show which cell the menu is about.
-  const handles = view.scrollDOM.querySelector('.grid-handles')
-  handles?.classList.add('has-menu')
-  view.contentDOM.addEventListener('focus', () => handles?.classList.remove('has-menu'), {
+  const layer = view.scrollDOM.querySelector('.grid-handles')
+  layer?.classList.add('has-menu')
+  view.contentDOM.addEventListener('focus', () => layer?.classList.remove('has-menu'), {
     once: true,
   })
   showMenu(view.dom, at, items)
@@ -47,49 +48,27 @@ type Box = Pick<DOMRect, 'left' | 'top' | 'width' | 'height'>
 /** The thickness of a button, in CSS pixels. */
 const size = 24
 
-class Handles {
-  readonly #view: EditorView
-  readonly #layer = element('div', 'grid-handles')
-  readonly #parts: readonly HTMLElement[]
-  #followsCursor = false
-
-  constructor(view: EditorView) {
-    this.#view = view
-    this.#parts = [
-      element('div', 'grid-frame'),
-      button('grid-handle is-row', t('Row options'), (at) => openMenu(view, at, 'row', 'table')),
-      button('grid-handle is-column', t('Column options'), (at) =>
-        openMenu(view, at, 'column', 'alignment'),
-      ),
-      button('grid-add is-row', t('Add row'), () => appendRow(view)),
-      button('grid-add is-column', t('Add column'), () => appendColumn(view)),
-    ]
-    this.#layer.hidden = true
-    this.#layer.append(...this.#parts)
-    view.scrollDOM.append(this.#layer)
-    view.contentDOM.addEventListener('scroll', this.#reposition, { capture: true, passive: true })
-  }
-
-  update({ transactions, geometryChanged, focusChanged, state }: ViewUpdate): void {
-    if (transactions.length === 0 && !geometryChanged && !focusChanged) return
-    if (this.#layer.hidden && activeCell(state) === null) return
-    this.#followsCursor ||= transactions.some((each) => each.scrollIntoView)
-    this.#reposition()
-  }
-
-  destroy(): void {
-    this.#view.contentDOM.removeEventListener('scroll', this.#reposition, { capture: true })
-    this.#layer.remove()
-  }
-
-  readonly #reposition = (): void => {
-    this.#view.requestMeasure({
-      key: this,
-      read: () => this.#measure(),
+const handles = scopedPlugin((view, signal) => {
+  const parts = [
+    element('div', 'grid-frame'),
+    button('grid-handle is-row', t('Row options'), (at) => openMenu(view, at, 'row', 'table')),
+    button('grid-handle is-column', t('Column options'), (at) =>
+      openMenu(view, at, 'column', 'alignment'),
+    ),
+    button('grid-add is-row', t('Add row'), () => appendRow(view)),
+    button('grid-add is-column', t('Add column'), () => appendColumn(view)),
+  ]
+  const layer = view.scrollDOM.appendChild(element('div', 'grid-handles', parts))
+  layer.hidden = true
+  let followsCursor = false
+  const reposition = (): void => {
+    view.requestMeasure({
+      key: layer,
+      read: measure,
       write: (boxes) => {
-        this.#layer.hidden = boxes === null
+        layer.hidden = boxes === null
         for (const [index, box] of (boxes ?? []).entries()) {
-          const { style } = this.#parts[index] as HTMLElement
+          const { style } = parts[index] as HTMLElement
           style.display = box.width > 0 ? '' : 'none'
           for (const [side, pixels] of Object.entries(box)) style.setProperty(side, `${pixels}px`)
         }
@@ -98,17 +77,16 @@ class Handles {
   }
 
   /** One box for each part. */
-  #measure(): readonly Box[] | null {
-    const view = this.#view
+  const measure = (): readonly Box[] | null => {
     const active = view.state.readOnly ? null : activeCell(view.state)
     const cellBox = active && cellElement(view, active.table, active.address)
     const [grid, scroller] = [cellBox?.closest('.grid'), cellBox?.closest('.grid-scroller')]
     if (!cellBox || !grid || !scroller) return null
     const clip = scroller.getBoundingClientRect()
-    if (this.#followsCursor) {
+    if (followsCursor) {
       const { left, right } = cellBox.getBoundingClientRect()
       scroller.scrollLeft += left < clip.left ? left - clip.left : Math.max(0, right - clip.right)
-      this.#followsCursor = false
+      followsCursor = false
     }
     const origin = view.scrollDOM.getBoundingClientRect()
     const [x, y] = [view.scrollDOM.scrollLeft - origin.left, view.scrollDOM.scrollTop - origin.top]
@@ -126,7 +104,17 @@ class Handles {
       { ...table, left: table.left + table.width, width: size },
     ]
   }
-}
+  view.contentDOM.addEventListener('scroll', reposition, { capture: true, passive: true, signal })
+  signal.addEventListener('abort', () => layer.remove())
+  return {
+    update: ({ transactions, geometryChanged, focusChanged, state }) => {
+      if (transactions.length === 0 && !geometryChanged && !focusChanged) return
+      if (layer.hidden && activeCell(state) === null) return
+      followsCursor ||= transactions.some((each) => each.scrollIntoView)
+      reposition()
+    },
+  }
+})
 
 function button(className: string, label: string, run: (at: Point) => void): HTMLElement {
   const handle = editorButton(className, label, () => {
@@ -138,7 +126,7 @@ function button(className: string, label: string, run: (at: Point) => void): HTM
 }
 
 export const tableHandles = [
-  ViewPlugin.fromClass(Handles),
+  handles,
   EditorView.domEventHandlers({
     // Selected words keep the system's menu, which copies and corrects spelling.
     contextmenu: (event, view) => {

@@ -5,6 +5,7 @@
 
 import { type EditorState, type Extension, StateEffect, StateField } from '@codemirror/state'
 import { Decoration, type DecorationSet, EditorView } from '@codemirror/view'
+import { localTimeOf } from '../../../src-shared/daily/local-time.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { AddedFile } from '../../../src-shared/ipc/files.ts'
@@ -93,11 +94,9 @@ function onlyNames(text: string, files: readonly File[]): boolean {
 /** Every clipboard picture is named `image.png`, so this names it by the current time. */
 function named(file: File): File {
   if (!/^image\.\w+$/.test(file.name)) return file
-  const now = new Date()
-  const part = (number: number) => String(number).padStart(2, '0')
-  const day = [now.getFullYear(), part(now.getMonth() + 1), part(now.getDate())].join('-')
-  const time = [now.getHours(), now.getMinutes(), now.getSeconds()].map(part).join('')
-  return new File([file], `picture-${day}-${time}${file.name.slice(5)}`, { type: file.type })
+  const { date, time } = localTimeOf(new Date())
+  const name = `picture-${date}-${time.replaceAll(':', '')}${file.name.slice(5)}`
+  return new File([file], name, { type: file.type })
 }
 
 /** Resolves when every file is linked or has failed. Returns all error messages as one text, or null. */

@@ -17,15 +17,16 @@ import { useRouter } from '../../workspace/router.ts'
 import type { Services } from '../../workspace/services.ts'
 import { useFiles } from './note-files.ts'
 
-type Choice = 'all' | 'pictures' | 'others' | 'unused' | 'trash'
+/** The dialog's filters. All but the last leave out deleted files. */
+const choices = {
+  all: { label: t('All'), has: () => true },
+  pictures: { label: t('Images'), has: ({ type }) => mediaKindOf(type) === 'picture' },
+  others: { label: t('Other files'), has: ({ type }) => mediaKindOf(type) !== 'picture' },
+  unused: { label: t('Unused'), has: ({ notes }) => notes.length === 0 },
+  trash: { label: t('Deleted'), has: () => true },
+} satisfies Record<string, { label: string; has(file: ListedFile): boolean }>
 
-const choices: Readonly<Record<Choice, string>> = {
-  all: t('All'),
-  pictures: t('Images'),
-  others: t('Other files'),
-  unused: t('Unused'),
-  trash: t('Deleted'),
-}
+type Choice = keyof typeof choices
 
 export function commands({ dialogs }: Services): CommandTable {
   return { 'files.list': () => dialogs.open(FilesDialog) }
@@ -43,8 +44,9 @@ function FilesDialog({ onClose }: DialogProps) {
   const matches = (name = '') => folded(name.normalize()).includes(folded(query.trim().normalize()))
   const isFound = (file: ListedFile) =>
     matches(nameOf(file)) || file.notes.some((id) => matches(byId.get(id)?.title))
-  const visible =
-    error !== null || files === null ? [] : files.filter(filters[choice]).filter(isFound)
+  const isChosen = (file: ListedFile) =>
+    file.isTrashed === (choice === 'trash') && choices[choice].has(file)
+  const visible = error !== null || files === null ? [] : files.filter(isChosen).filter(isFound)
   return (
     <Dialog title={t('Attachments')} placement="wide" onClose={onClose}>
       <div className="dialog-body">
@@ -56,7 +58,7 @@ function FilesDialog({ onClose }: DialogProps) {
               aria-pressed={choice === each}
               onClick={() => setChoice(each)}
             >
-              {choices[each]}
+              {choices[each].label}
             </Button>
           ))}
           <input
@@ -97,14 +99,6 @@ function FilesDialog({ onClose }: DialogProps) {
 
 /** Rows are added this many at a time, to limit the size of the DOM. */
 const pageRows = 500
-
-const filters: Readonly<Record<Choice, (file: ListedFile) => boolean>> = {
-  all: ({ isTrashed }) => !isTrashed,
-  pictures: ({ isTrashed, type }) => !isTrashed && mediaKindOf(type) === 'picture',
-  others: ({ isTrashed, type }) => !isTrashed && mediaKindOf(type) !== 'picture',
-  unused: ({ isTrashed, notes }) => !isTrashed && notes.length === 0,
-  trash: ({ isTrashed }) => isTrashed,
-}
 
 function totalLabel(files: readonly ListedFile[]): string {
   const bytes = files.reduce((sum, { size }) => sum + size, 0)

@@ -65,13 +65,9 @@ async function copied(url: string): Promise<string> {
   picture.src = url
   const png = async (): Promise<Blob> => {
     await picture.decode()
-    const canvas = document.createElement('canvas')
-    canvas.width = picture.naturalWidth
-    canvas.height = picture.naturalHeight
+    const canvas = new OffscreenCanvas(picture.naturalWidth, picture.naturalHeight)
     canvas.getContext('2d')?.drawImage(picture, 0, 0)
-    return new Promise((resolve, reject) => {
-      canvas.toBlob((drawn) => (drawn === null ? reject(new Error('too large')) : resolve(drawn)))
-    })
+    return canvas.convertToBlob()
   }
   try {
     await navigator.clipboard.write([new ClipboardItem({ 'image/png': png() })])

@@ -4,11 +4,10 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Consequences } from '../../../src-shared/ipc/devices.ts'
 import type { Response } from '../../bridge/use-call.ts'
 
+type Explained = Consequences & { readonly confirm?: string }
+
 /** Translates the lines. If the call fails, the action is not allowed, and the only line says why. */
-export function consequencesOf({
-  data,
-  error,
-}: Response<Consequences>): (Consequences & { readonly confirm?: string }) | null {
+export function consequencesOf({ data, error }: Response<Consequences>): Explained | null {
   if (error !== null) return { allowed: false, lines: [error] }
   return data && { ...data, lines: (data.linesI18n ?? data.lines).map(translateText) }
 }

@@ -46,7 +46,7 @@ export function DevicesScreen({ before }: Pick<PageProps, 'before'>) {
               )}
               <ul className="member-cards">
                 {members.map((member) => (
-                  <MemberCard key={member.id} member={member} notes={status?.notes.total ?? 0} />
+                  <MemberCard key={member.id} member={member} />
                 ))}
               </ul>
               {members.length > 3 && status !== null ? (

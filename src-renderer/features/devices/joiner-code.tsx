@@ -13,11 +13,9 @@ import { PairingCode, PairingEnded } from './pairing-code.tsx'
 import { Problem, SyncProgress } from './parts.tsx'
 
 /** Why this device may join another group. In all other cases it must leave its group first. */
-export type JoinReason = 'alone' | 'removed' | 'stranded'
+export type JoinReason = keyof typeof invitations
 
-const invitations: Readonly<
-  Record<JoinReason, { readonly title: string; readonly label: string }>
-> = {
+const invitations = {
   alone: {
     title: t('Join your other devices'),
     label: t(

@@ -14,15 +14,10 @@ import { MemberAddress } from './member-address.tsx'
 import { InlineForm, Problem, SyncProgress } from './parts.tsx'
 import { RemoveDialog } from './remove-dialog.tsx'
 
-interface MemberCardProps {
-  readonly member: MemberStatus
-  /** How many notes there are. */
-  readonly notes: number
-}
-
-export function MemberCard({ member, notes }: MemberCardProps) {
+export function MemberCard({ member }: { readonly member: MemberStatus }) {
   const bridge = useBridge()
   const status = useStatus()
+  const notes = status?.notes.total ?? 0
   const now = useNow()
   const [state, setState] = useState<'idle' | 'renaming' | 'removing'>('idle')
   const [problem, setProblem] = useState<string | null>(null)

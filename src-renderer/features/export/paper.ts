@@ -7,6 +7,7 @@ import type { FileInfo } from '../../../src-shared/ipc/files.ts'
 import { anchoredText } from '../../../src-shared/links/anchors.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import type { Exported, WindowBridge } from '../../bridge/bridge.ts'
+import { base64Of } from '../../bridge/upload.ts'
 import { element } from '../../editor/preview/widgets.ts'
 import type { Notices } from '../../ui/announce.ts'
 import { listed } from '../../ui/number-format.ts'
@@ -32,7 +33,7 @@ function pagePorts({ bridge }: PaperPorts, format: PaperFormat): PagePorts {
     if (inlined + file.size > inlinedBytesMax) return null
     inlined += file.size
     const bytes = await bridge.readFile(file.hash)
-    return bytes === null ? null : dataAddress(new Blob([bytes], { type: file.type }))
+    return bytes && `data:${file.type};base64,${await base64Of(new Blob([bytes]))}`
   }
   return {
     findFile: async (note, link) =>
@@ -53,15 +54,6 @@ async function findNote(
   if (id === undefined || text === null) return null
   const part = anchoredText(text, { heading, block })
   return part === null ? null : { id, text: part }
-}
-
-function dataAddress(blob: Blob): Promise<string> {
-  return new Promise((resolve, reject) => {
-    const reader = new FileReader()
-    reader.onload = () => resolve(String(reader.result))
-    reader.onerror = () => reject(reader.error)
-    reader.readAsDataURL(blob)
-  })
 }
 
 /** Puts the page where the print style sheet shows it instead of the window. */

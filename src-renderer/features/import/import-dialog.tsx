@@ -137,9 +137,23 @@ function Progress({ state }: { readonly state: Extract<ImportState, { kind: 'run
   )
 }
 
+/** The lists of a report, in their order. */
+const summaries = {
+  created: msg('{count, plural, one {# note added} other {# notes added}}'),
+  changed: msg('{count, plural, one {# note updated} other {# notes updated}}'),
+  unchanged: msg('{count, plural, one {# note already in Quire} other {# notes already in Quire}}'),
+  trashed: msg(
+    '{count, plural, one {# deleted note added to Trash} other {# deleted notes added to Trash}}',
+  ),
+  attached: msg('{count, plural, one {# attachment} other {# attachments}}'),
+  refused: msg(
+    '{count, plural, one {# item couldn’t be imported} other {# items couldn’t be imported}}',
+  ),
+  warnings: msg('{count, plural, one {# warning} other {# warnings}}'),
+}
+
 function Report({ report, imports }: { readonly report: ImportReport; readonly imports: Imports }) {
-  const { created, changed, unchanged, attached, trashed = [] } = report.files
-  const { refused, warnings = [] } = report
+  const lists = { ...report.files, refused: report.refused, warnings: report.warnings }
   const undo =
     report.imported > 0 ? (
       <Button onClick={() => void imports.undo()}>{t('Undo import')}</Button>
@@ -151,41 +165,14 @@ function Report({ report, imports }: { readonly report: ImportReport; readonly i
           {t('The notes imported so far were kept. Import the same files again to add the rest.')}
         </p>
       ) : null}
-      <FileList
-        lines={created}
-        summary={msg('{count, plural, one {# note added} other {# notes added}}')}
-      />
-      <FileList
-        lines={changed}
-        summary={msg('{count, plural, one {# note updated} other {# notes updated}}')}
-      />
-      <FileList
-        lines={unchanged}
-        summary={msg(
-          '{count, plural, one {# note already in Quire} other {# notes already in Quire}}',
-        )}
-      />
-      <FileList
-        lines={trashed}
-        summary={msg(
-          '{count, plural, one {# deleted note added to Trash} other {# deleted notes added to Trash}}',
-        )}
-      />
-      <FileList
-        lines={attached}
-        summary={msg('{count, plural, one {# attachment} other {# attachments}}')}
-      />
-      <FileList
-        lines={refused}
-        summary={msg(
-          '{count, plural, one {# item couldn’t be imported} other {# items couldn’t be imported}}',
-        )}
-        isOpen
-      />
-      <FileList
-        lines={warnings}
-        summary={msg('{count, plural, one {# warning} other {# warnings}}')}
-      />
+      {(Object.keys(summaries) as (keyof typeof summaries)[]).map((kind) => (
+        <FileList
+          key={kind}
+          lines={lists[kind] ?? []}
+          summary={summaries[kind]}
+          isOpen={kind === 'refused'}
+        />
+      ))}
     </Result>
   )
 }

@@ -18,7 +18,7 @@ import './list-pane.css'
 
 /** The middle pane: title, search field and list of notes. */
 export function ListPane({ before }: Pick<PageProps, 'before'>) {
-  const { run, keysOf } = useCommands()
+  const { run, button } = useCommands()
   const { filter } = useStore(useBrowse())
   const hasTrash = useSelected(useNoteStore(), ({ byId }) => sidebarCountsOf(byId).trash > 0)
   return (
@@ -27,7 +27,7 @@ export function ListPane({ before }: Pick<PageProps, 'before'>) {
         {before}
         <h2 className="list-title">{titleOf(filter)}</h2>
         <SortButton />
-        <IconButton label={t('New note')} keys={keysOf('note.new')} onClick={() => run('note.new')}>
+        <IconButton label={t('New note')} {...button('note.new')}>
           <SquarePen size={17} aria-hidden />
         </IconButton>
       </header>

@@ -34,7 +34,7 @@ export function NoteList() {
   const workspace = useWorkspace()
   const router = useRouter()
   const { phase, first, byId } = useStore(useNoteStore())
-  const { filter, query, found, resultQuery, current, draft, sort } = useStore(browse)
+  const { filter, query, found, current, draft, sort } = useStore(browse)
   const open = useStore(usePresence().open)
   const picking = usePicking()
   const { picked, click } = picking
@@ -76,10 +76,7 @@ export function NoteList() {
 
   if (phase === 'loading' && rows.length === 0) return <Loading />
   const isFresh = draft > 0 && current === null && query === '' && filter.kind !== 'trash'
-  if (rows.length === 0 && !isFresh) {
-    const isSearching = query.trim() !== resultQuery
-    return <Nothing {...{ filter, query, isSearching }} found={found} />
-  }
+  if (rows.length === 0 && !isFresh) return <Nothing />
   const move = (event: KeyboardEvent): void => {
     const where = event.key === 'Enter' ? whereFor(event) : 'here'
     if (where !== 'here' && at >= 0) {
@@ -176,16 +173,11 @@ function Loading() {
   )
 }
 
-interface NothingProps {
-  readonly filter: Filter
-  readonly query: string
-  readonly isSearching: boolean
-  readonly found: SearchResult
-}
-
-function Nothing({ filter, query, isSearching, found }: NothingProps) {
+function Nothing() {
+  const { filter, query, resultQuery, found } = useStore(useBrowse())
   const isSearch = hasQuery(query)
-  if (isSearch && isSearching) return <div className="note-list-empty" role="status" />
+  if (isSearch && query.trim() !== resultQuery)
+    return <div className="note-list-empty" role="status" />
   const [head, more] = isSearch ? foundNothing(query, filter, found) : emptyMessage(filter)
   return (
     <div className="note-list-empty" role="status">

@@ -155,7 +155,7 @@ function Unlisted({ session }: { readonly session: NoteSession }) {
 }
 
 function NoteActions({ note }: { readonly note: NoteSummary }) {
-  const { run, keysOf } = useCommands()
+  const { button, keysOf } = useCommands()
   const blocked = useReadOnlyReason()
   const organise = useOrganise()
   const trash = useTrash()
@@ -163,11 +163,7 @@ function NoteActions({ note }: { readonly note: NoteSummary }) {
     <div className="note-actions">
       <SavedButton key={note.id} note={note} />
       <ModeButton keys={keysOf('view.reading')} />
-      <IconButton
-        label={t('Version history')}
-        keys={keysOf('note.history')}
-        onClick={() => run('note.history')}
-      >
+      <IconButton label={t('Version history')} {...button('note.history')}>
         <History size={17} aria-hidden />
       </IconButton>
       {note.trashed ? null : (

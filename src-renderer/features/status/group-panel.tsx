@@ -112,13 +112,11 @@ function MemberLine({ member, total, unsent }: MemberLineProps) {
           {member.name}
           {member.isSelf ? <span className="member-self"> {t('this device')}</span> : null}
         </span>
-        {unsent === null ? (
-          <span className="member-status">{memberLabel(member, total, now)}</span>
-        ) : (
-          <span className="member-status is-waiting">
-            {withLeader(unsentMessage(unsent, now), member)}
-          </span>
-        )}
+        <span className={classes('member-status', unsent !== null && 'is-waiting')}>
+          {unsent === null
+            ? memberLabel(member, total, now)
+            : withLeader(unsentMessage(unsent, now), member)}
+        </span>
       </button>
     </li>
   )
