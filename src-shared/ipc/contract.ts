@@ -1,47 +1,32 @@
 /** The notes, presence and events that a device and its windows exchange. */
 
+import type { z } from 'zod'
 import type { DeviceId, NoteId } from '../base/ids.ts'
 import type { Cursor } from '../notes/editing/cursors.ts'
 import type { TextStep } from '../notes/editing/document.ts'
-import type { FieldValues } from '../notes/fields.ts'
 import type { PairingState } from './devices.ts'
 import type { LinksChanged } from './links.ts'
+import type { newNote, noteEdit, summaryFields } from './note-schemas.ts'
+import type { Public } from './public-schema.ts'
 import type { Status } from './status.ts'
 
-export interface NoteSummary extends FieldValues {
-  readonly id: NoteId
-  readonly title: string
-  readonly titleDerived: boolean
+export interface NoteSummary extends Public<z.ZodObject<ReturnType<typeof summaryFields>>> {
   /** The first words after the title line, one line, at most 160 characters. */
   readonly preview: string
-  readonly rev: number
   /** Log index of the last command on this note; 0 while it exists only in this device's outbox. */
   readonly index: number
-  readonly tags: readonly string[]
   /** The `#tags` in the text. Absent if there are none, or until the link index has read the note. */
   readonly inlineTags?: readonly string[]
-  readonly trashed: boolean
-  readonly createdAt: string
-  readonly updatedAt: string
   /** Commands of this note that this device still holds in its outbox. */
   readonly pending: number
   /** Number of unreviewed merges. */
   readonly reviews: number
-  readonly durability: Durability
 }
 
 /** A list row that may have been saved before the last restart, so its durability is unknown. */
 export type FirstRow = Omit<NoteSummary, 'durability'>
 
-export interface Durability {
-  /** `unsaved`: this device cannot write to its disk, and the last change is in memory only. */
-  readonly state: 'unsaved' | 'saved' | 'safe' | 'all'
-  /** Members that durably hold the last change, and the bytes of all files that the note shows; unknown is null. */
-  readonly holders: number | null
-  readonly members: number
-  /** How many members hold the note's files. Present only if more members hold the text. */
-  readonly filesOn?: number
-}
+export type Durability = NoteSummary['durability']
 
 /** An open note. `version` is the device's local step counter, which windows synchronise on; it is not the revision. */
 export interface OpenedNote {
@@ -58,29 +43,9 @@ export interface StepBatch {
   readonly steps: readonly TextStep[]
 }
 
-export interface NewNote extends Partial<FieldValues> {
-  /** Chosen by a window, so that asking again after a lost answer makes no second note. */
-  readonly id?: NoteId
-  readonly title?: string
-  readonly body?: string
-  readonly tags?: readonly string[]
-  /** Original dates of a note that was written elsewhere. ISO 8601 UTC. */
-  readonly createdAt?: string
-  readonly updatedAt?: string
-}
-
-export interface NoteEdit extends Partial<FieldValues> {
-  readonly id: NoteId
-  /** Null removes the explicit title, so that the title is derived again. */
-  readonly title?: string | null
-  readonly tags?: TagsEdit
-}
-
-/** A delta, because sending the whole list would undo concurrent tag edits of other devices. */
-export interface TagsEdit {
-  readonly add: readonly string[]
-  readonly remove: readonly string[]
-}
+export type NewNote = Public<typeof newNote>
+export type NoteEdit = Public<typeof noteEdit>
+export type TagsEdit = NonNullable<NoteEdit['tags']>
 
 export interface SearchHit {
   readonly id: NoteId

@@ -1,6 +1,7 @@
 import { afterEach, expect, test } from 'vitest'
 import type { ListNotes, NotePage } from '../../src-main/core/notes/reading/note-list.ts'
 import { applied, errorOf, Household, until, value, wait } from './support/devices.ts'
+import { notesOn } from './support/operations.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -87,7 +88,9 @@ test('an edit of an older revision merges and never overwrites', async () => {
   const device = await house.start('Laptop')
   const { id } = applied(await device.notes.create({ body: 'apples\nmilk\n' }, wait))
   applied(await device.notes.putText(id, { body: 'apples\nbread\nmilk\n', baseRev: 1 }, wait))
-  applied(await device.notes.changeText(id, { baseRev: 1, changes: [12, [0, 'eggs', '']] }, wait))
+  applied(
+    await notesOn(device).changeText(id, { baseRev: 1, changes: [12, [0, 'eggs', '']] }, wait),
+  )
   applied(await device.notes.putText(id, { body: 'pears\nmilk\n', baseRev: 1 }, wait))
   const { body } = value(await device.notes.read(id, plain))
   expect(body).toBe('pears\nbread\nmilk\neggs\n')
@@ -99,7 +102,7 @@ test('an invalid write is rejected with a reason and changes nothing', async () 
   const kind = async (pending: Promise<Parameters<typeof errorOf>[0]>) =>
     (errorOf(await pending) as { kind: string }).kind
   const change = (changes: never[] | (number | [number, ...string[]])[], baseRev = 1) =>
-    device.notes.changeText(id, { baseRev, changes }, wait)
+    notesOn(device).changeText(id, { baseRev, changes }, wait)
   expect(await kind(change([3]))).toBe('does-not-fit')
   expect(await kind(change([9, [0, 'x']]))).toBe('does-not-fit')
   expect(await kind(change([4, [0, 'x']], 2))).toBe('does-not-fit')
@@ -129,14 +132,14 @@ test('trash, restore and purge', async () => {
   const device = await house.start('Laptop')
   const { id } = applied(await device.notes.create({ body: 'gone soon' }, wait))
   const all = { query: null, tag: null, limit: 10, cursor: null }
-  applied(await device.notes.trash(id, wait))
+  applied(await notesOn(device).trash(id, wait))
   expect(value(await device.notes.list({ ...all, trashed: null })).notes).toEqual([])
   expect(value(await device.notes.list({ ...all, trashed: true })).notes).toHaveLength(1)
-  applied(await device.notes.restore(id, wait))
+  applied(await notesOn(device).restore(id, wait))
   expect(value(await device.notes.list({ ...all, trashed: null })).notes).toHaveLength(1)
-  applied(await device.notes.purge(id, wait))
+  applied(await notesOn(device).purge(id, wait))
   expect(errorOf(await device.notes.read(id, plain))).toMatchObject({ kind: 'not-found' })
-  expect(errorOf(await device.notes.restore(id, wait))).toMatchObject({ kind: 'not-found' })
+  expect(errorOf(await notesOn(device).restore(id, wait))).toMatchObject({ kind: 'not-found' })
 })
 
 test('a note of 8 MiB goes through in parts', async () => {

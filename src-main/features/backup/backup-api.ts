@@ -1,24 +1,16 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import type {
-  BackupContents,
-  BackupInfo,
-  BackupStatus,
-  Restored,
-} from '../../../src-shared/ipc/backup-calls.ts'
+import type { BackupContents, Restored } from '../../../src-shared/ipc/backup-calls.ts'
 import { draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
 import { freeze } from '../../../src-shared/notes/replicated/state.ts'
 import type { Replica } from '../../consensus/replica/replica.ts'
-import type { ApiError, Result } from '../../core/requests/errors.ts'
 import type { Wait } from '../../core/requests/wait.ts'
 import type { TextEviction } from '../../core/state/text-eviction.ts'
 import { DiskFailed } from '../../storage/disk/disk.ts'
-import { backupKeysDir } from '../data-dir/layout.ts'
 import type { History } from '../history/storage/history.ts'
-import { type Refusal, refusalOf, withAdvice } from './advice.ts'
+import { type Refusal, refusalOf } from './advice.ts'
 import { Backups, type BackupsPorts } from './backups.ts'
-import { apiErrorOf } from './errors.ts'
 import { backupBefore } from './folder.ts'
 import { type OpenedBackup, refuseDamage, withBackup } from './read.ts'
 import { missingNotesIn, notesIn, type RestoreParts, restoreNotes } from './restore-notes.ts'
@@ -51,26 +43,6 @@ export class BackupApi {
     this.backups = new Backups({ ...ports, source })
   }
 
-  list(folder: string | null): Promise<readonly BackupInfo[]> {
-    return this.backups.list(folder)
-  }
-
-  create(folder: string, passphrase?: string): Result<BackupInfo> {
-    return outcomeOf(folder, this.backups.create(folder, passphrase))
-  }
-
-  schedule(folder: string | null): Result<BackupStatus> {
-    return outcomeOf(folder ?? '', this.backups.schedule(folder))
-  }
-
-  setPassphrase(passphrase: string | null): Result<BackupStatus> {
-    return outcomeOf(backupKeysDir, this.backups.setPassphrase(passphrase))
-  }
-
-  verify(path: string, passphrase?: string): Result<BackupInfo> {
-    return outcomeOf(path, this.backups.verify(path, passphrase))
-  }
-
   contents(path: string, opening: Opening = {}): Promise<Outcome<BackupContents, Refusal>> {
     return this.#open(path, opening, async (backup) => {
       const [missing, isDamaged] = [missingNotesIn(backup), backup.damage !== null]
@@ -99,11 +71,6 @@ export class BackupApi {
       }
       return result
     })
-  }
-
-  /** Puts into the message what a script or a terminal can do next. */
-  withAdvice<T>(outcome: Outcome<T, Refusal>): Outcome<T, ApiError> {
-    return outcome.ok ? outcome : fail(withAdvice(outcome.error))
   }
 
   async #open<T>(
@@ -154,8 +121,4 @@ function sourceOf(member: BackupParts): BackupSource {
 function nullIfUnreadable(cause: unknown): null {
   if (cause instanceof DiskFailed) return null
   throw cause
-}
-
-function outcomeOf<T>(folder: string, work: Promise<T>): Result<T> {
-  return work.then(ok, (error: unknown) => fail(apiErrorOf(error, folder)))
 }

@@ -9,12 +9,11 @@ import type { ApiError } from '../../core/requests/errors.ts'
 import type { StateMachine } from '../../core/state/machine.ts'
 import type { TextEviction } from '../../core/state/text-eviction.ts'
 import type { Links } from '../links/links.ts'
-import type { RenameParts } from '../links/rename-all.ts'
 
 /** What editing needs of the current membership. */
-export interface EditingMember extends Omit<RenameParts, 'machine'> {
+export interface EditingMember {
   readonly self: Pick<LocalMember, 'writeBlocker'>
-  readonly machine: Pick<StateMachine, 'state' | 'index'>
+  readonly machine: Pick<StateMachine, 'state'>
   readonly replica: Pick<Replica, 'read'>
   readonly documents: Documents
   readonly texts: Pick<TextEviction, 'load' | 'loadAll'>

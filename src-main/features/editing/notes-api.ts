@@ -9,22 +9,13 @@ import type {
   NoteSummary,
   SearchResult,
 } from '../../../src-shared/ipc/contract.ts'
-import type { MetadataEdit } from '../../../src-shared/notes/editing/metadata-edits.ts'
 import { toStoredFields } from '../../../src-shared/notes/fields.ts'
 import { sortedTags } from '../../../src-shared/notes/replicated/apply.ts'
 import { bodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
-import type { NameChange } from '../../../src-shared/notes/replicated/renaming.ts'
 import type { ListNotes, NoteDetail, NotePage } from '../../core/notes/reading/note-list.ts'
-import type { RenamedNames } from '../../core/notes/renaming/renames.ts'
 import { tooLarge } from '../../core/notes/writes/based-edit.ts'
 import { withPropertyTags } from '../../core/notes/writes/tag-edits.ts'
-import type { TextMerge } from '../../core/notes/writes/text-edits.ts'
-import type {
-  ChangeText,
-  EditNote,
-  PutText,
-  Written,
-} from '../../core/notes/writes/write-requests.ts'
+import type { EditNote, PutText, Written } from '../../core/notes/writes/write-requests.ts'
 import type { Writes } from '../../core/notes/writes/writes.ts'
 import { type ApiError, noSuchNote, type Result } from '../../core/requests/errors.ts'
 import type { Wait } from '../../core/requests/wait.ts'
@@ -32,13 +23,7 @@ import type { SearchRequest } from '../../core/search/search.ts'
 import type { FileApi } from '../../features/attachments/file-api.ts'
 import { namesTag, withInlineTags } from '../../features/links/inline-tags.ts'
 import { movesAmong, withLinksRepaired } from '../../features/links/moving.ts'
-import { renameAll } from '../../features/links/rename-all.ts'
 import { type EditingMember, loadText } from './editing-member.ts'
-
-export interface ReadNote {
-  /** True confirms the read with a majority, so that it includes every write committed before. */
-  readonly linearizable: boolean
-}
 
 /** How long a linearizable read waits for a majority, in ticks of 100 ms. */
 export const readTicks = 30
@@ -79,12 +64,6 @@ export class NotesApi {
     return view.all()
   }
 
-  /** Null for an id that names no note. */
-  async summaries(ids: readonly NoteId[]): Promise<readonly (NoteSummary | null)[]> {
-    const { view } = await this.#ports.member()
-    return ids.map((id) => view.summary(id))
-  }
-
   async list(request: ListNotes): Result<NotePage> {
     const { texts, view, links } = await this.#ports.member()
     if (request.tag !== null || namesTag(request.query ?? '')) await links.index.read()
@@ -101,7 +80,8 @@ export class NotesApi {
     return view.search(request)
   }
 
-  async read(id: NoteId, request: ReadNote): Result<NoteDetail> {
+  /** `linearizable` confirms the read with a majority, so that it includes every write committed before. */
+  async read(id: NoteId, request: { readonly linearizable: boolean }): Result<NoteDetail> {
     const member = await this.#ports.member()
     if (request.linearizable) {
       const read = await member.replica.read(readTicks)
@@ -144,18 +124,9 @@ export class NotesApi {
     return this.#moving(id, request, wait, (writes, ms) => writes.putText(id, request, ms))
   }
 
-  async mergeText(id: NoteId, merge: TextMerge, wait: Wait): Writing {
-    return (await this.#writes()).mergeText(id, merge, wait)
-  }
-
   async appendText(id: NoteId, text: string, wait: Wait): Writing {
     if (!fitsInBytes(text, bodyBytesMax)) return fail(tooLarge)
     return (await this.#writes()).appendText(id, text, wait)
-  }
-
-  /** Takes a change set made at `baseRev`, mapped over what came since. */
-  async changeText(id: NoteId, request: ChangeText, wait: Wait): Writing {
-    return (await this.#writes()).changeText(id, request, wait)
   }
 
   async edit(id: NoteId, request: EditNote, wait: Wait): Writing {
@@ -177,27 +148,6 @@ export class NotesApi {
     }
     const written = await withLinksRepaired(member.links, movesAmong(member.links, edits), write)
     return error === undefined ? written : fail(error)
-  }
-
-  trash(id: NoteId, wait: Wait): Writing {
-    return this.#editMetadata(id, { kind: 'trash' }, wait)
-  }
-
-  restore(id: NoteId, wait: Wait): Writing {
-    return this.#editMetadata(id, { kind: 'restore' }, wait)
-  }
-
-  purge(id: NoteId, wait: Wait): Writing {
-    return this.#editMetadata(id, { kind: 'purge' }, wait)
-  }
-
-  /** Renames a notebook or a tag, and those nested in it. */
-  async renameAll(change: NameChange, wait: Wait): Result<RenamedNames> {
-    return renameAll(await this.#ports.member(), change, wait)
-  }
-
-  async #editMetadata(id: NoteId, edit: MetadataEdit, wait: Wait): Writing {
-    return (await this.#writes()).editMetadata(id, edit, wait)
   }
 
   /** A write that moves the note to another notebook repairs the links that this breaks. */

@@ -38,3 +38,24 @@ export const membersOn = (device: Device) => ({
   setVoterLimit: (most) => run(device, 'devices/voters', { most }),
   unsent: () => run(device, 'devices/unsent', null),
 })
+
+export const notesOn = (device: Device) => ({
+  summaries: async (ids) => {
+    const { view } = await device.member()
+    return ids.map((id) => view.summary(id))
+  },
+  mergeText: (id, merge, wait) => run(device, 'POST /v1/notes/{id}/merge', { id, ...merge }, wait),
+  changeText: (id, change, wait) => run(device, 'PATCH /v1/notes/{id}', { id, ...change }, wait),
+  trash: (id, wait) => run(device, 'DELETE /v1/notes/{id}', { id }, wait),
+  purge: (id, wait) => run(device, 'DELETE /v1/notes/{id}', { id, purge: true }, wait),
+  restore: (id, wait) => run(device, 'POST /v1/notes/{id}/restore', { id }, wait),
+  renameAll: (change, wait) => run(device, 'names/rename', change, wait),
+})
+
+export const backupsOn = (device: Device) => ({
+  list: (folder) => run(device, 'backups/list', { folder }),
+  create: (folder, passphrase?) => run(device, 'POST /v1/backups', { folder, passphrase }),
+  schedule: (folder) => run(device, 'backups/schedule', { folder }),
+  setPassphrase: (passphrase) => run(device, 'backups/passphrase', { passphrase }),
+  verify: (path, passphrase?) => run(device, 'backups/verify', { path, passphrase }),
+})

@@ -8,7 +8,7 @@ import {
   value,
   wait,
 } from '../../app/support/devices.ts'
-import { membersOn } from '../../app/support/operations.ts'
+import { membersOn, notesOn } from '../../app/support/operations.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -118,7 +118,7 @@ test('a joiner with notes brings them along, or declines and keeps its code', as
   const { id: mine } = applied(await a.notes.create({ body: 'of A' }, wait))
   const { id: theirs } = applied(await b.notes.create({ title: 'T', body: 'of B' }, wait))
   const { id: trashed } = applied(await b.notes.create({ body: 'thrown away' }, wait))
-  applied(await b.notes.trash(trashed, wait))
+  applied(await notesOn(b).trash(trashed, wait))
   const { code, address } = value(await b.pairing.open())
   const request = { ref: null, address, code: code ?? '' }
   expect(errorOf(await a.pairing.add({ ...request, bring: false }))).toMatchObject({

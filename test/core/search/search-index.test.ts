@@ -14,6 +14,7 @@ import { plainLetters } from '../../../src-shared/notes/letter-patterns.ts'
 import { highlightPatterns, queryLengthMax, readQuery } from '../../../src-shared/notes/query.ts'
 import { runsOf, SignatureList, Signer } from '../../../src-shared/notes/signature.ts'
 import { applied, Household, wait } from '../../app/support/devices.ts'
+import { notesOn } from '../../app/support/operations.ts'
 import { ManualClock } from '../../network/net/manual-clock.ts'
 
 const house = new Household()
@@ -115,7 +116,8 @@ test('a text that cannot hold the word is not read, unless it is too long for a 
 })
 
 test('a search finds text written since the last search, and not deleted text', async () => {
-  const { notes } = await house.start('Laptop')
+  const device = await house.start('Laptop')
+  const { notes } = device
   const found = async (query: string) =>
     (await notes.search({ query, within: { kind: 'all' }, limit: 9 })).total
   expect(await found('milk')).toBe(0)
@@ -123,7 +125,7 @@ test('a search finds text written since the last search, and not deleted text', 
   expect(await found('milk')).toBe(1)
   await notes.putText(id, { body: 'bread', baseRev: null }, wait)
   expect([await found('milk'), await found('bread')]).toEqual([0, 1])
-  await notes.trash(id, wait)
+  await notesOn(device).trash(id, wait)
   expect(await found('bread')).toBe(0)
 })
 

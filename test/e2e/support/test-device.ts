@@ -9,6 +9,7 @@ import { noOffload } from '../../../src-shared/base/offload.ts'
 import type { CallName } from '../../../src-shared/ipc/calls.ts'
 import type { NewNote, NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { applied, Household, until, value, wait } from '../../app/support/devices.ts'
+import { notesOn } from '../../app/support/operations.ts'
 import { windowUnderTest } from './build.ts'
 import { WindowProxy } from './window-proxy.ts'
 
@@ -181,12 +182,12 @@ export class TestDevice {
   }
 
   async trash(id: string): Promise<void> {
-    applied(await this.api.notes.trash(id, wait))
+    applied(await notesOn(this.api).trash(id, wait))
   }
 
   async purge(id: string): Promise<void> {
     await this.trash(id)
-    applied(await this.api.notes.purge(id, wait))
+    applied(await notesOn(this.api).purge(id, wait))
   }
 
   async #create({ trashed, ...note }: SampleNote): Promise<string> {

@@ -1,4 +1,5 @@
 /** The commands for notes, on a stopped directory and beside a device with a private channel. */
+
 import {
   existsSync,
   mkdirSync,
@@ -16,6 +17,7 @@ import { searchLimitDefault } from '../../../src-main/entry/cli/commands/read.ts
 import { publishChannel } from '../../../src-main/entry/serve/private-channel.ts'
 import { bodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { applied, Household, until, wait } from '../../app/support/devices.ts'
+import { notesOn } from '../../app/support/operations.ts'
 import { quire, type RunOptions } from './support.ts'
 
 let house = new Household()
@@ -133,7 +135,7 @@ test('bad input and unclear names change nothing, and piped text is kept', async
   for (const id of ids) expect(unclear.stderr).toContain(id)
   expect(readFileSync(/is in (.*)/.exec(unclear.stderr)?.[1] ?? '', 'utf8')).toBe('from a pipe')
   expect((await run(['show', 'Pla'])).stderr).toMatch(/No note .*Similar titles:\n.*Plan/)
-  applied(await device.notes.trash(ids[0], wait))
+  applied(await notesOn(device).trash(ids[0], wait))
   expect(await json('show', 'Plan')).toMatchObject({ id: ids[1], body: 'Plan' })
   expect((await run(['append', ids[0], 'x'])).stderr).toContain('in the Trash')
 
@@ -216,11 +218,11 @@ test('edit merges with changes made meanwhile, and keeps the text whatever happe
   expect(readFileSync(/It’s in (.*)/.exec(detached.stderr)?.[1] ?? '', 'utf8')).toBe(body)
   expect((await json('show', id)).body).toBe(body)
 
-  await editWhile(run, id, 'Trip two', () => device.notes.trash(id, wait))
+  await editWhile(run, id, 'Trip two', () => notesOn(device).trash(id, wait))
   expect(await json('show', id)).toMatchObject({ body: 'Trip two', trashed: false })
   const purged = await editWhile(run, id, 'Trip three', async () => {
-    applied(await device.notes.trash(id, wait))
-    applied(await device.notes.purge(id, wait))
+    applied(await notesOn(device).trash(id, wait))
+    applied(await notesOn(device).purge(id, wait))
   })
   expect(purged.stdout).toContain('as a new note')
   expect((await json('show', 'Trip three')).body).toBe('Trip three')

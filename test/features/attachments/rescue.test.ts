@@ -1,5 +1,6 @@
 import { afterEach, expect, test } from 'vitest'
 import { applied, Household, textOf, until, value, wait } from '../../app/support/devices.ts'
+import { notesOn } from '../../app/support/operations.ts'
 
 const house = new Household()
 afterEach(() => house.close())
@@ -25,7 +26,7 @@ test('an offline edit rescues the files that it links to, and those of a note th
   value(await c.notes.putText(purged.id, { body: '![](of-gone.png)\nmore\n', baseRev: null }, now))
   await house.stop(c)
   ;[a, b] = await Promise.all([0, 1].map(start))
-  applied(await a.notes.purge(purged.id, wait))
+  applied(await notesOn(a).purge(purged.id, wait))
   for (const name of names) value(await a.files.mark(name, 'purged'))
 
   c = await start(2)

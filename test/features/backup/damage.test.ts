@@ -10,7 +10,7 @@ import { unlock } from '../../../src-main/features/backup/identity-file.ts'
 import { type RecordIndex, readIndex } from '../../../src-main/features/backup/record-index.ts'
 import type { MissingPart } from '../../../src-shared/ipc/backup-calls.ts'
 import { applied, errorOf, Household, value, wait } from '../../app/support/devices.ts'
-import { versionsOf } from '../../app/support/operations.ts'
+import { backupsOn, notesOn, versionsOf } from '../../app/support/operations.ts'
 import { bytesOf, cheap, filesIn, passphrase, putFile, settled } from './support.ts'
 
 const runs = Number(process.env.QUIRE_BACKUP_RUNS ?? 0)
@@ -49,7 +49,7 @@ beforeAll(async () => {
     ids.push(applied(await laptop.notes.create({ body, tags: ['garden'] }, wait)).id)
     applied(await laptop.notes.appendText(ids[week - 1], 'Rain.', wait))
   }
-  applied(await laptop.notes.trash(ids[0], wait))
+  applied(await notesOn(laptop).trash(ids[0], wait))
   await settled(laptop)
   committed = await notesOf(laptop)
   await house.stop(other)
@@ -61,7 +61,7 @@ beforeAll(async () => {
   value(await laptop.notes.create({ body: `# Train\n\n${'Late again. '.repeat(40)}` }, { ms: 0 }))
   shown = await notesOf(laptop)
   for (const [kind, given] of [['plain'], ['encrypted', passphrase]]) {
-    const { path } = value(await laptop.backup.create(await house.newDir(), given))
+    const { path } = value(await backupsOn(laptop).create(await house.newDir(), given))
     const keys = await unlock(path, { passphrase })
     backups[kind] = { path, index: await readIndex(path, keys?.cipher ?? null) }
   }

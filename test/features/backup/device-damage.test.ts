@@ -12,7 +12,7 @@ import { systemRandom } from '../../../src-main/storage/host/system-random.ts'
 import { freeze } from '../../../src-shared/notes/replicated/state.ts'
 import { applied, Household, textOf, value, wait } from '../../app/support/devices.ts'
 import { at, EvictionBench } from '../../app/support/eviction.ts'
-import { versionsOf } from '../../app/support/operations.ts'
+import { backupsOn, versionsOf } from '../../app/support/operations.ts'
 import { noteId } from '../../storage/store/examples.ts'
 import { filesIn, fill, soup } from './support.ts'
 
@@ -36,7 +36,7 @@ test('damaged note and history files do not stop a backup', async () => {
   expect(files).toHaveLength(2)
   for (const file of files) writeFileSync(file, flipped(readFileSync(file)))
   const device = await house.start('Laptop', dir)
-  const made = value(await device.backup.create(await house.newDir()))
+  const made = value(await backupsOn(device).create(await house.newDir()))
   expect(made).toMatchObject({ verified: true, notes: 2, missingNotes: 0 })
   const restored = await house.start('New', undefined, { restoreFrom: made.path })
   expect(await textOf(restored, id)).toBe(soup)

@@ -13,7 +13,7 @@ import {
   validatePassphrase,
 } from '../../../src-shared/ipc/backup-passphrase.ts'
 import { errorOf, Household, textOf, until, value } from '../../app/support/devices.ts'
-import { membersOn, versionsOf } from '../../app/support/operations.ts'
+import { backupsOn, membersOn, versionsOf } from '../../app/support/operations.ts'
 import { isInstalled, testIf } from '../../support/skipping.ts'
 import {
   bytesOf,
@@ -57,9 +57,9 @@ async function opens(device: Device, path: string, given?: string): Promise<true
 test('[K8] nothing that is ever written to the disk holds a text, a name, a hash or a key', async () => {
   const { device, disk, id } = await laptop()
   const write = vi.spyOn(NodeDisk.prototype, 'write')
-  value(await device.backup.setPassphrase(passphrase))
-  const { path } = value(await device.backup.create(disk))
-  value(await device.backup.verify(path))
+  value(await backupsOn(device).setPassphrase(passphrase))
+  const { path } = value(await backupsOn(device).create(disk))
+  value(await backupsOn(device).verify(path))
   value(await device.backup.restore(path, [id]))
   // The set's disk is the one that writes an unfinished backup. Its temporary files pass here too.
   const { calls, contexts } = write.mock
@@ -77,12 +77,12 @@ test('[K8] nothing that is ever written to the disk holds a text, a name, a hash
 
 test('the passphrase alone restores a new device, which goes on encrypting', async () => {
   const { device, disk, id } = await laptop()
-  value(await device.backup.create(disk, passphrase))
+  value(await backupsOn(device).create(disk, passphrase))
   const restored = await restoredFrom(disk, passphrase.normalize('NFD'))
   expect(await textOf(restored, id)).toBe(soup)
   expect(value(await versionsOf(restored).read(id, 1)).text).toContain('Parsley')
   expect(await bytesOf(restored, 'pond.png')).toEqual(picture)
-  const { path, isEncrypted } = value(await restored.backup.create(disk))
+  const { path, isEncrypted } = value(await backupsOn(restored).create(disk))
   expect(isEncrypted).toBe(true)
   expect(await opens(await house.start('Other'), path, passphrase)).toBe(true)
 })
@@ -90,14 +90,14 @@ test('the passphrase alone restores a new device, which goes on encrypting', asy
 test('another device lists the backup as locked, and is told that a passphrase is needed or wrong', async () => {
   const { encrypted: path, disk } = unpackFixture(await house.newDir())
   const other = await house.start('Other')
-  expect((await other.backup.list(disk))[0]).toMatchObject({ path, isLocked: true, device: '' })
+  expect((await backupsOn(other).list(disk))[0]).toMatchObject({ path, isLocked: true, device: '' })
   expect(await opens(other, path)).toBe('passphrase-needed')
-  expect(errorOf(await other.backup.verify(path, 'Tee um fünf'))).toMatchObject({
+  expect(errorOf(await backupsOn(other).verify(path, 'Tee um fünf'))).toMatchObject({
     kind: 'wrong-passphrase',
     message: 'Wrong passphrase.',
   })
-  expect((await other.backup.list(disk))[0].verified).toBe(true)
-  expect(value(await other.backup.verify(path, passphrase))).toMatchObject({ notes: 1 })
+  expect((await backupsOn(other).list(disk))[0].verified).toBe(true)
+  expect(value(await backupsOn(other).verify(path, passphrase))).toMatchObject({ notes: 1 })
   await expect(restoredFrom(path, 'Tee um fünf')).rejects.toThrow('Wrong passphrase.')
 })
 
@@ -112,68 +112,68 @@ test('a new passphrase opens all backups, and the old one none, also on a disk t
   const { device, disk } = await laptop()
   const [away, other] = [join(await house.newDir(), 'usb'), await house.start('Other')]
   const [near, far] = [
-    value(await device.backup.create(disk, passphrase)).path,
-    value(await device.backup.create(away)).path,
+    value(await backupsOn(device).create(disk, passphrase)).path,
+    value(await backupsOn(device).create(away)).path,
   ]
   const formerKey = readFileSync(join(near, 'identity.age'))
   renameSync(away, `${away}-unplugged`)
-  value(await device.backup.setPassphrase('black coffee'))
+  value(await backupsOn(device).setPassphrase('black coffee'))
   renameSync(`${away}-unplugged`, away)
   expect(await opens(other, far, passphrase)).toBe(true)
-  const later = value(await device.backup.create(away)).path
+  const later = value(await backupsOn(device).create(away)).path
   for (const path of [near, far, later]) {
     expect(await opens(other, path, 'black coffee')).toBe(true)
     expect(await opens(device, path, passphrase)).toBe('wrong-passphrase')
-    value(await device.backup.verify(path))
+    value(await backupsOn(device).verify(path))
   }
   writeFileSync(join(later, 'identity.age'), formerKey)
   expect(await opens(other, later, passphrase)).toBe('wrong-passphrase')
-  expect(errorOf(await device.backup.create(disk, passphrase)).kind).toBe('wrong-passphrase')
+  expect(errorOf(await backupsOn(device).create(disk, passphrase)).kind).toBe('wrong-passphrase')
 })
 
 test('after the passphrase is removed, new backups are plain and the older ones still open', async () => {
   const { device, dir, disk } = await laptop()
-  const { path } = value(await device.backup.create(disk, passphrase))
-  value(await device.backup.setPassphrase(null))
+  const { path } = value(await backupsOn(device).create(disk, passphrase))
+  value(await backupsOn(device).setPassphrase(null))
   await house.stop(device)
   const restarted = await house.start('Kitchen laptop', dir)
-  expect(value(await restarted.backup.create(disk)).isEncrypted).toBe(false)
-  value(await restarted.backup.verify(path))
+  expect(value(await backupsOn(restarted).create(disk)).isEncrypted).toBe(false)
+  value(await backupsOn(restarted).verify(path))
   expect(await opens(await house.start('Other'), path, passphrase)).toBe(true)
 })
 
 test('older plain backups get a warning until they are deleted, and their attachments then go', async () => {
   const { device, disk } = await laptop()
-  const { path } = value(await device.backup.create(disk))
+  const { path } = value(await backupsOn(device).create(disk))
   const warning = expect.stringContaining('1 older backup isn’t encrypted')
-  expect(value(await device.backup.setPassphrase(passphrase))).toMatchObject({ warning })
-  value(await device.backup.create(disk))
+  expect(value(await backupsOn(device).setPassphrase(passphrase))).toMatchObject({ warning })
+  value(await backupsOn(device).create(disk))
   expect(device.backup.backups.status).toMatchObject({ warning })
-  value(await device.backup.verify(path))
+  value(await backupsOn(device).verify(path))
   rmSync(path, { recursive: true })
-  value(await device.backup.create(disk))
+  value(await backupsOn(device).create(disk))
   expect(device.backup.backups.status.warning).toBeNull()
   expect(filesIn(disk).filter((file) => readFileSync(file).includes('lilies'))).toEqual([])
 })
 
 test('the key moves into the keychain, and without it a backup needs the passphrase', async () => {
   const { device, dir, disk } = await laptop()
-  value(await device.backup.setPassphrase(passphrase))
+  value(await backupsOn(device).setPassphrase(passphrase))
   await house.stop(device)
   const desktop = await house.start('Kitchen laptop', dir, { vault: keychain })
-  value(await desktop.backup.create(disk))
+  value(await backupsOn(desktop).create(disk))
   await house.stop(desktop)
   const { sealed } = JSON.parse(readFileSync(join(dir, 'backup-keys/keys.json'), 'utf8'))
   expect(Buffer.from(sealed, 'base64').includes('AGE-SECRET-KEY')).toBe(false)
   const terminal = await house.start('Kitchen laptop', dir, { vault: fileVault, isOffline: true })
-  expect(errorOf(await terminal.backup.create(disk)).message).toContain('keychain')
-  expect(value(await terminal.backup.create(disk, passphrase)).isEncrypted).toBe(true)
+  expect(errorOf(await backupsOn(terminal).create(disk)).message).toContain('keychain')
+  expect(value(await backupsOn(terminal).create(disk, passphrase)).isEncrypted).toBe(true)
 })
 
 test('erasing a device removes the keys of its backups', async () => {
   const { device, dir, disk } = await laptop()
-  value(await device.backup.setPassphrase(passphrase))
-  const { path } = value(await device.backup.create(disk))
+  value(await backupsOn(device).setPassphrase(passphrase))
+  const { path } = value(await backupsOn(device).create(disk))
   const desktop = await house.start('Desktop')
   await house.pair(device, desktop)
   await house.settled([device, desktop])
@@ -192,28 +192,30 @@ test.each([
   ['its settings are damaged', (dir) => writeFileSync(join(dir, 'backups.json'), 'x')],
 ])('[K8] a device makes no plain backup after %s', async (_what, damage) => {
   const { device, dir, disk } = await laptop()
-  const { path } = value(await device.backup.create(disk, passphrase))
+  const { path } = value(await backupsOn(device).create(disk, passphrase))
   await house.stop(device)
   damage(dir)
   const restarted = await house.start('Kitchen laptop', dir, cheap)
-  await restarted.backup.create(disk)
-  value(await restarted.backup.setPassphrase('black coffee'))
-  value(await restarted.backup.create(disk))
-  expect((await restarted.backup.list(disk)).filter((each) => !each.isEncrypted)).toEqual([])
-  const verified = [passphrase, 'black coffee'].map((each) => restarted.backup.verify(path, each))
+  await backupsOn(restarted).create(disk)
+  value(await backupsOn(restarted).setPassphrase('black coffee'))
+  value(await backupsOn(restarted).create(disk))
+  expect((await backupsOn(restarted).list(disk)).filter((each) => !each.isEncrypted)).toEqual([])
+  const verified = [passphrase, 'black coffee'].map((each) =>
+    backupsOn(restarted).verify(path, each),
+  )
   expect((await Promise.all(verified)).filter(({ ok }) => ok)).toHaveLength(1)
 })
 
 test('a damaged copy of the key fails the verification, and the next backup repairs it', async () => {
   const { device, disk } = await laptop()
-  const { path } = value(await device.backup.create(disk, passphrase))
+  const { path } = value(await backupsOn(device).create(disk, passphrase))
   writeFileSync(join(path, 'identity.age'), 'damaged')
-  expect(errorOf(await device.backup.verify(path)).message).toContain('identity.age')
+  expect(errorOf(await backupsOn(device).verify(path)).message).toContain('identity.age')
   expect(await opens(device, path, passphrase)).toBe(true)
   rmSync(join(dirname(path), 'identity.age'))
   expect(errorOf(await device.backup.contents(path, { passphrase })).message).toContain('damaged')
-  value(await device.backup.create(disk))
-  value(await device.backup.verify(path, passphrase))
+  value(await backupsOn(device).create(disk))
+  value(await backupsOn(device).verify(path, passphrase))
 })
 
 test('a new passphrase is one line within the limits', () => {
@@ -233,7 +235,7 @@ testIf(isInstalled('age') && isInstalled('script'), 'it needs age, and script of
   'age decrypts a backup with the commands of the manual, at the full cost of the passphrase',
   async () => {
     const { device, disk } = await laptop({ workFactor: undefined })
-    const { path } = value(await device.backup.create(disk, passphrase))
+    const { path } = value(await backupsOn(device).create(disk, passphrase))
     expect(readFileSync(join(path, 'identity.age'), 'latin1')).toMatch(/^-> scrypt \S+ 18$/m)
     const manual = readFileSync(join(import.meta.dirname, '../../../docs/backup.md'), 'utf8')
     const [, commands] = /### Decrypt without Quire.*?```sh\n(.*?)```/s.exec(manual)

@@ -1,6 +1,6 @@
 import { afterAll, expect, test } from 'vitest'
 import { applied, Household, value, wait } from '../../app/support/devices.ts'
-import { linksOn } from '../../app/support/operations.ts'
+import { backupsOn, linksOn, notesOn } from '../../app/support/operations.ts'
 
 const house = new Household()
 afterAll(() => house.close())
@@ -14,10 +14,10 @@ test.each([
   const roof = await create({ title: 'Roof', body: 'Tiles.\n' })
   const body = `[[Roof]], [by path](Roof.md) and [by id](quire-note:${roof})\n`
   const garden = await create({ title: 'Garden', body })
-  const { path } = value(await device.backup.create(await house.newDir()))
+  const { path } = value(await backupsOn(device).create(await house.newDir()))
   for (const id of how.startsWith('alone') ? [roof] : [roof, garden]) {
-    applied(await device.notes.trash(id, wait))
-    value(await device.notes.purge(id, wait))
+    applied(await notesOn(device).trash(id, wait))
+    value(await notesOn(device).purge(id, wait))
   }
   for (const ids of roundsOf(roof, [garden, roof])) {
     value(await device.backup.restore(path, ids, { wait }))
@@ -34,9 +34,9 @@ test('a restored note has the backlinks of its former id', async () => {
   const create = async (note) => applied(await device.notes.create(note, wait)).id
   const roof = await create({ title: 'Roof', body: 'Tiles.\n' })
   const garden = await create({ title: 'Garden', body: `[by id](quire-note:${roof})\n` })
-  const { path } = value(await device.backup.create(await house.newDir()))
-  applied(await device.notes.trash(roof, wait))
-  value(await device.notes.purge(roof, wait))
+  const { path } = value(await backupsOn(device).create(await house.newDir()))
+  applied(await notesOn(device).trash(roof, wait))
+  value(await notesOn(device).purge(roof, wait))
   value(await device.backup.restore(path, [roof], { wait }))
   const { id } = (await device.notes.all()).find(({ title }) => title === 'Roof')
   expect(id).not.toBe(roof)

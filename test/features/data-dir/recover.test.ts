@@ -10,7 +10,7 @@ import {
   value,
   wait,
 } from '../../app/support/devices.ts'
-import { membersOn, versionsOf } from '../../app/support/operations.ts'
+import { membersOn, notesOn, versionsOf } from '../../app/support/operations.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -33,7 +33,7 @@ async function bereft() {
   )
   applied(await b.notes.putText(id, { body: 'one\ntwo\nthree\n', baseRev: 1 }, wait))
   const { id: trashed } = applied(await c.notes.create({ body: 'thrown away' }, wait))
-  applied(await c.notes.trash(trashed, wait))
+  applied(await notesOn(c).trash(trashed, wait))
   await until('A has it all', async () => {
     const read = await a.notes.read(trashed, { linearizable: false })
     return (await textOf(a, id)) === 'one\ntwo\nthree\n' && read.ok && read.value.summary.trashed

@@ -12,7 +12,7 @@ import {
   value,
   wait,
 } from '../../app/support/devices.ts'
-import { versionsOf } from '../../app/support/operations.ts'
+import { notesOn, versionsOf } from '../../app/support/operations.ts'
 
 let household = new Household()
 
@@ -115,11 +115,11 @@ test('pruning rejects an unknown version, is idempotent, and cannot be reversed'
   expect(index).toBeGreaterThan(first)
   for (const before of [1, 2, 3]) expect(await forget(before)).toBe(index)
   expect(value(await versionsOf(device).list(id, page)).versions.map(({ rev }) => rev)).toEqual([3])
-  await device.notes.trash(id, wait)
+  await notesOn(device).trash(id, wait)
   expect(value(await versionsOf(device).list(id, page)).kept.from).toBe(3)
-  await device.notes.restore(id, wait)
+  await notesOn(device).restore(id, wait)
   applied(await device.notes.putText(id, { body: 'on it goes', baseRev: null }, wait))
   expect(value(await versionsOf(device).list(id, page)).versions).toHaveLength(2)
-  applied(await device.notes.purge(id, wait))
+  applied(await notesOn(device).purge(id, wait))
   expect(errorOf(await versionsOf(device).forget(id, 1, wait)).kind).toBe('not-found')
 })

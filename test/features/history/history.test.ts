@@ -14,7 +14,7 @@ import {
   value,
   wait,
 } from '../../app/support/devices.ts'
-import { versionsOf } from '../../app/support/operations.ts'
+import { notesOn, versionsOf } from '../../app/support/operations.ts'
 
 let household = new Household()
 
@@ -73,7 +73,7 @@ test('history survives a restart and is deleted when its note is purged', async 
   expect(value(await versionsOf(again).read(id, 2)).text).toBe('one 0')
   const file = join(dir, 'history', `${id}.hist`)
   expect(existsSync(file)).toBe(true)
-  await again.notes.purge(id, wait)
+  await notesOn(again).purge(id, wait)
   await until('the file is gone', () => !existsSync(file))
 })
 

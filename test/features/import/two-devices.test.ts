@@ -1,8 +1,10 @@
 /** Two devices that import the same vault without knowing of each other. */
+
 import { afterEach, expect, test } from 'vitest'
 import type { Device } from '../../../src-main/app/device/open-device.ts'
 import { recentChangesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { applied, Household, until, value, wait } from '../../app/support/devices.ts'
+import { notesOn } from '../../app/support/operations.ts'
 import { below, soup, vault } from './sample-vault.ts'
 import { agreed, filesOn, importVault, noteOn, placesOn } from './vault.ts'
 
@@ -64,8 +66,8 @@ test.each([
   const [old, keeper] = where === 'member' ? [member, joiner] : [joiner, member]
   await importVault(old, vault)
   const { id } = await noteOn(old, 'Soup')
-  applied(await old.notes.trash(id, wait))
-  if (kind === 'purge') applied(await old.notes.purge(id, wait))
+  applied(await notesOn(old).trash(id, wait))
+  if (kind === 'purge') applied(await notesOn(old).purge(id, wait))
   await importVault(keeper, vault)
   await edit(keeper, 'basil', 'thyme')
   await pair(member, joiner)
@@ -102,8 +104,8 @@ async function apart(
 
 async function purge(device: Device, waiting: { ms: number }): Promise<void> {
   const { id } = await noteOn(device, 'Soup')
-  value(await device.notes.trash(id, waiting))
-  value(await device.notes.purge(id, waiting))
+  value(await notesOn(device).trash(id, waiting))
+  value(await notesOn(device).purge(id, waiting))
 }
 
 const saved = { ms: 0 }

@@ -6,7 +6,7 @@ import { afterEach, expect, test } from 'vitest'
 import { importInbox } from '../../../src-main/entry/serve/inbox.ts'
 import { inboxDir } from '../../../src-main/features/data-dir/layout.ts'
 import { applied, Household, until, value, wait } from '../../app/support/devices.ts'
-import { linksOn, run } from '../../app/support/operations.ts'
+import { backupsOn, linksOn, run } from '../../app/support/operations.ts'
 import { upload, zipOf } from '../import/exports.ts'
 
 let house = new Household()
@@ -80,7 +80,7 @@ test.each([
     async (device) => {
       const other = await house.start('Other')
       const id = await create(other, { title: 'Garden' })
-      const { path } = value(await other.backup.create(await house.newDir()))
+      const { path } = value(await backupsOn(other).create(await house.newDir()))
       const [restored] = value(await device.backup.restore(path, [id])).restored
       await until('the note to commit', async () => (await device.status()).outbox.pending === 0)
       return restored.id

@@ -9,7 +9,7 @@ import { inlineTagsUndo } from '../../../src-shared/ipc/links.ts'
 import { formerNamesMax } from '../../../src-shared/links/note-names.ts'
 import { DeskWindow } from '../../app/support/desk-window.ts'
 import { applied, errorOf, Household, until, value, wait } from '../../app/support/devices.ts'
-import { linksOn } from '../../app/support/operations.ts'
+import { linksOn, notesOn } from '../../app/support/operations.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -271,7 +271,7 @@ test('the window gets backlinks, mentions, names, the graph, tasks and tags, and
   expect(await text(device, diary)).toContain('list the [[Movies|films]], ')
   expect((await call('links/link-mention', mention)).ok).toBe(false)
   await until('an event', () => events.some(({ names, notes }) => names && notes.includes(diary)))
-  await device.notes.trash(diary, wait)
+  await notesOn(device).trash(diary, wait)
   expect((await call('links/backlinks', { id: movies, limit: 9 })).total).toBe(0)
 })
 
@@ -280,7 +280,7 @@ test('renaming a notebook repairs links into it, and renaming it back restores t
   const plan = await create(device, { title: 'Plan', notebook: 'Work/2026' })
   const body = '[[work/2026/Plan]] [p](../Work/2026/Plan.md) [[Plan]]'
   const home = await create(device, { title: 'Home', body, notebook: 'Diary' })
-  const rename = (from, to) => device.notes.renameAll({ what: 'notebook', from, to }, wait)
+  const rename = (from, to) => notesOn(device).renameAll({ what: 'notebook', from, to }, wait)
   expect(value(await rename('Work', 'Job'))).toEqual({ notes: [plan], index: expect.any(Number) })
   expect(await text(device, home)).toBe('[[Job/2026/Plan]] [p](../Job/2026/Plan.md) [[Plan]]')
   const late = await create(device, { title: 'Late', body: '[[Work/2026/Plan]]' })
@@ -301,7 +301,7 @@ test('renaming a tag rewrites inline and nested ones, and its undo only those', 
   const device = await house.start('Laptop')
   const body = '#trips, #Travel/japan #travel #travelling `#travel` [[Note#travel]]'
   const note = await create(device, { title: 'Notes', body, tags: ['travel'] })
-  const rename = (to) => device.notes.renameAll({ what: 'tag', from: 'travel', to }, wait)
+  const rename = (to) => notesOn(device).renameAll({ what: 'tag', from: 'travel', to }, wait)
   expect(errorOf(await rename('two words')).message).toContain('wouldn’t be a tag')
   expect(await device.notes.all()).toMatchObject([{ tags: ['travel'] }])
   expect(value(await rename('trips')).notes).toEqual([note])
@@ -320,13 +320,16 @@ test('own tags and the tags property are one set', async () => {
   // The two differ, as in a note of an earlier release.
   applied(await device.notes.edit(id, { tags: ['home', 'own'], keepsText: true }, wait))
   const plain = await create(device, { body: 'Plain' })
-  const state = async () => [(await device.notes.summaries([id]))[0].tags, await text(device, id)]
+  const state = async () => [
+    (await notesOn(device).summaries([id]))[0].tags,
+    await text(device, id),
+  ]
   expect(await state()).toEqual([['home', 'own', 'trip/japan'], body('Home, trip/japan')])
   const filter = { query: null, tag: null, trashed: null, limit: 9, cursor: null }
   for (const by of [{ tag: 'trip' }, { query: 'tag:trip' }]) {
     expect(value(await device.notes.list({ ...filter, ...by })).notes).toMatchObject([{ id }])
   }
-  value(await device.notes.renameAll({ what: 'tag', from: 'trip', to: 'far away' }, wait))
+  value(await notesOn(device).renameAll({ what: 'tag', from: 'trip', to: 'far away' }, wait))
   applied(await device.notes.edit(id, { tags: { add: [], remove: ['home'] } }, wait))
   applied(await device.notes.edit(id, { tags: ['far away/japan', 'new', 'own'] }, wait))
   expect(await state()).toEqual([['far away/japan', 'new', 'own'], body('far away/japan, new')])
@@ -344,7 +347,7 @@ test('typing in the tags property changes the tags, and leaves no old name', asy
   window.type('ts')
   await until(
     'the tags',
-    async () => (await device.notes.summaries([id]))[0].tags.join() === 'plants',
+    async () => (await notesOn(device).summaries([id]))[0].tags.join() === 'plants',
   )
   window.close()
 })

@@ -5,7 +5,7 @@ import { RenameJournal } from '../../../src-main/features/links/rename-journal.t
 import { RenameRunner } from '../../../src-main/features/links/rename-runner.ts'
 import { inlineTagsUndo } from '../../../src-shared/ipc/links.ts'
 import { applied, Household, until, value, wait } from '../../app/support/devices.ts'
-import { linksOn } from '../../app/support/operations.ts'
+import { linksOn, notesOn } from '../../app/support/operations.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -87,7 +87,7 @@ test('a tag rename stores its plan before it edits a text', async () => {
   const dir = await house.newDir()
   const device = await house.start('Laptop', dir)
   const id = await create(device, { title: 'Note', body: '#p #P/x' })
-  value(await device.notes.renameAll({ what: 'tag', from: 'p', to: 'p/x' }, wait))
+  value(await notesOn(device).renameAll({ what: 'tag', from: 'p', to: 'p/x' }, wait))
   expect(await linksOn(device).text(id)).toBe('#p/x #p/x/x')
   // The folder is made for the first plan.
   expect(readdirSync(dir)).toContain('renames')
@@ -124,10 +124,11 @@ test('a rename that was rejected, or not saved before a crash, changes nothing a
     { what: 'tag', from: 'a', to: 'a/b' },
     { what: 'notebook', from: 'Work', to: 'Job' },
   ]
-  expect((await device.notes.renameAll(changes[0], wait)).error.kind).toBe('stopped')
+  expect((await notesOn(device).renameAll(changes[0], wait)).error.kind).toBe('stopped')
   expect(readdirSync(journal)).toEqual([])
   end.mockResolvedValue(undefined)
-  for (const change of changes) expect((await device.notes.renameAll(change, wait)).ok).toBe(false)
+  for (const change of changes)
+    expect((await notesOn(device).renameAll(change, wait)).ok).toBe(false)
   end.mockRestore()
   expect(readdirSync(journal)).toHaveLength(3)
   await house.stop(device)
@@ -135,7 +136,7 @@ test('a rename that was rejected, or not saved before a crash, changes nothing a
   device = await house.start('Laptop', dir)
   await until('the plans to go', () => readdirSync(journal).length === 0)
   expect(await linksOn(device).text(id)).toBe('#a')
-  expect(await device.notes.summaries([id])).toMatchObject([{ tags: ['a'], notebook: 'Work' }])
+  expect(await notesOn(device).summaries([id])).toMatchObject([{ tags: ['a'], notebook: 'Work' }])
 })
 
 test('a start rewrites the texts of a nested rename whose properties were renamed', async () => {
@@ -155,7 +156,7 @@ test('a start rewrites the texts of a nested rename whose properties were rename
   device = await house.start('Laptop', dir)
   await until('the rename to end', () => readdirSync(join(dir, 'renames')).length === 0)
   expect(await linksOn(device).text(id)).toBe('#a/b')
-  expect(await device.notes.summaries([id])).toMatchObject([{ tags: ['a/b'] }])
+  expect(await notesOn(device).summaries([id])).toMatchObject([{ tags: ['a/b'] }])
 })
 
 test('undo of a tag merge restores the renamed tags in edited texts, and keeps new ones', async () => {
@@ -166,7 +167,7 @@ test('undo of a tag merge restores the renamed tags in edited texts, and keeps n
     ['#a', '#b and #b', '#a and #b'],
   ]
   const ids = await Promise.all(cases.map(([body]) => create(device, { title: 'Note', body })))
-  value(await device.notes.renameAll({ what: 'tag', from: 'a', to: 'b' }, wait))
+  value(await notesOn(device).renameAll({ what: 'tag', from: 'a', to: 'b' }, wait))
   for (const [at, [, body]] of cases.entries()) {
     value(await device.notes.putText(ids[at], { body, baseRev: null }, wait))
   }

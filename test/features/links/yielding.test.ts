@@ -6,7 +6,7 @@ import { afterEach, expect, test } from 'vitest'
 import { DeskWindow } from '../../app/support/desk-window.ts'
 import { applied, Household, textOf, until, value, wait } from '../../app/support/devices.ts'
 import { FastClock } from '../../app/support/fast-clock.ts'
-import { linksOn } from '../../app/support/operations.ts'
+import { linksOn, notesOn } from '../../app/support/operations.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -40,8 +40,8 @@ async function prepare(device) {
   const rename = async (renamer) => {
     value(await linksOn(renamer).rename(garden, 'Yard'))
     value(await linksOn(renamer).rename(garden, 'Back yard'))
-    value(await renamer.notes.renameAll({ what: 'notebook', from: 'Work', to: 'Job' }, saved))
-    value(await renamer.notes.renameAll({ what: 'tag', from: 'home', to: 'house' }, saved))
+    value(await notesOn(renamer).renameAll({ what: 'notebook', from: 'Work', to: 'Job' }, saved))
+    value(await notesOn(renamer).renameAll({ what: 'tag', from: 'home', to: 'house' }, saved))
   }
   return { ids, rename, texts: (reader) => Promise.all(ids.map((id) => linksOn(reader).text(id))) }
 }
@@ -84,7 +84,7 @@ test.each([
   ],
   [
     'brings its base',
-    (device, id, [base, body]) => device.notes.mergeText(id, { base, body }, wait),
+    (device, id, [base, body]) => notesOn(device).mergeText(id, { base, body }, wait),
   ],
 ])('rewrites yield to a stale save that %s', async (_title, save) => {
   const device = await house.start('Laptop')

@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { applied, Household, textOf, until, value, wait } from '../../app/support/devices.ts'
 import { FastClock } from '../../app/support/fast-clock.ts'
-import { versionsOf } from '../../app/support/operations.ts'
+import { backupsOn, notesOn, versionsOf } from '../../app/support/operations.ts'
 
 let house: Household
 beforeEach(() => {
@@ -79,7 +79,7 @@ test('a restored device takes up its old folder, with what was written after the
   const text = '# Books\n\nDune, Emma, Ulysses and Walden\n'
   const id = await create(first, text)
   const dir = await mirrored(first)
-  const { path } = value(await first.backup.create(await house.newDir()))
+  const { path } = value(await backupsOn(first).create(await house.newDir()))
   applied(await first.notes.appendText(id, 'Middlemarch', wait))
   await create(first, 'Later\n')
   await soon(() => [filesIn(dir), read(dir, 'Books.md')]).toEqual([
@@ -97,9 +97,9 @@ test('a note that is purged and restored at once gets its file back', async () =
   const device = await house.start('Laptop')
   const id = await create(device, 'Plan\n\nDig the beds\n')
   const dir = await mirrored(device)
-  const { path } = value(await device.backup.create(await house.newDir()))
-  applied(await device.notes.trash(id, wait))
-  applied(await device.notes.purge(id, wait))
+  const { path } = value(await backupsOn(device).create(await house.newDir()))
+  applied(await notesOn(device).trash(id, wait))
+  applied(await notesOn(device).purge(id, wait))
   value(await device.backup.restore(path, [id]))
   const [restored] = await live(device)
   applied(await device.notes.appendText(restored, 'Sow', wait))

@@ -7,7 +7,7 @@ import { MirrorFolder } from '../../../src-main/features/mirror/folder.ts'
 import { Records } from '../../../src-main/features/mirror/records.ts'
 import { applied, Household, until, value, wait } from '../../app/support/devices.ts'
 import { FastClock } from '../../app/support/fast-clock.ts'
-import { membersOn } from '../../app/support/operations.ts'
+import { membersOn, notesOn } from '../../app/support/operations.ts'
 
 let house: Household
 let device: Awaited<ReturnType<Household['start']>>
@@ -110,7 +110,7 @@ test('stopping and starting again doubles nothing, whichever side has changed', 
   await save('A.md', `Books to read${rest}`, a)
   value(await device.mirror.choose(null))
   await put(a, `Books to read${rest}Quire\n`)
-  value(await device.notes.trash(trashed, wait))
+  value(await notesOn(device).trash(trashed, wait))
   write('B.md', `B${rest}Outside\n`)
   await put(c, `C${rest}Quire\n`)
   write('C.md', `C${rest}Outside\n`)

@@ -18,7 +18,7 @@ import {
   value,
   wait,
 } from '../../app/support/devices.ts'
-import { membersOn, versionsOf } from '../../app/support/operations.ts'
+import { membersOn, notesOn, versionsOf } from '../../app/support/operations.ts'
 import { member } from '../../network/net/examples.ts'
 
 let house = new Household()
@@ -115,8 +115,8 @@ test('a device that lost its key brings back neither an old text nor a deleted n
   for (let rev = 0; rev <= recentChangesMax; rev++) {
     applied(await a.notes.putText(id, { baseRev: null, body: `Cancelled ${rev}\n` }, wait))
   }
-  value(await a.notes.trash(secret.id, wait))
-  value(await a.notes.purge(secret.id, wait))
+  value(await notesOn(a).trash(secret.id, wait))
+  value(await notesOn(a).purge(secret.id, wait))
   const back = await house.start('B', dirOfB, { isKeyLost: true })
   await house.pair(a, back, true)
   await allSent(back)
@@ -153,10 +153,10 @@ test.each([1, recentChangesMax + 1])(
     await house.stop(a)
     await alone(b)
     value(await b.notes.putText(id, { baseRev: null, body: 'list\nmilk\n' }, now))
-    value(await b.notes.trash(id, now))
+    value(await notesOn(b).trash(id, now))
     const restore = await backedUp(b, dirOfB)
     ;[a, b] = [await house.start('A', dirOfA), await house.start('B', dirOfB)]
-    applied(await b.notes.restore(id, wait))
+    applied(await notesOn(b).restore(id, wait))
     for (let n = 1; n <= edits; n++) {
       applied(await b.notes.putText(id, { baseRev: null, body: `list ${n}\n` }, wait))
     }

@@ -2,7 +2,7 @@
 
 import { isAbsolute } from 'node:path'
 import { z } from 'zod'
-import { ok } from '../../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import {
   backedUpNote,
   backupContents,
@@ -18,6 +18,10 @@ import {
 } from '../../../../src-shared/ipc/backup-passphrase.ts'
 import { boolean, object, string } from '../../../../src-shared/ipc/public-schema.ts'
 import { noteIdSchema } from '../../../../src-shared/ipc/schemas.ts'
+import type { Result } from '../../../core/requests/errors.ts'
+import { type Refusal, withAdvice } from '../../../features/backup/advice.ts'
+import { apiErrorOf } from '../../../features/backup/errors.ts'
+import { backupKeysDir } from '../../../features/data-dir/layout.ts'
 import { call, fallible, route } from '../operation.ts'
 import { fileName, invalid, required, wait } from '../parameters.ts'
 
@@ -44,9 +48,17 @@ const opening = z.strictObject({ path: fullPath, passphrase, partial: boolean.op
 const absolute = (text: string | null, name: string) =>
   text !== null && isAbsolute(text) ? text : invalid(name, 'the full path')
 
+function outcomeOf<T>(folder: string, work: Promise<T>): Result<T> {
+  return work.then(ok, (error: unknown) => fail(apiErrorOf(error, folder)))
+}
+
+/** Puts into the message what a script or a terminal can do next. */
+const advised = <T>(outcome: Outcome<T, Refusal>) =>
+  outcome.ok ? outcome : fail(withAdvice(outcome.error))
+
 export const backupOperations = [
   // `folder` null: all folders that this device has used.
-  call('backups/list', folderOrNone, ({ folder }, { backup }) => backup.list(folder)).route(
+  call('backups/list', folderOrNone, ({ folder }, { backup }) => backup.backups.list(folder)).route(
     'GET /v1/backups',
     'List backups, newest first',
     {
@@ -56,30 +68,31 @@ export const backupOperations = [
     },
   ),
   fallible('backups/create', z.strictObject({ folder: path }), ({ folder }, { backup }) =>
-    backup.create(folder),
+    outcomeOf(folder, backup.backups.create(folder)),
   ),
   route('POST /v1/backups', 'Make a backup, and verify it', {
     body: z.strictObject({ folder: fullPath, passphrase: newPassphrase.optional() }),
     output: object(() => ({ ...backupFields, warning: string.optional() })),
     isCreated: true,
     run: async ({ folder, passphrase }, { backup }) => {
-      const made = await backup.create(folder, passphrase)
-      return made.ok ? { ...made.value, warning: backup.backups.status.warning ?? undefined } : made
+      const made = await outcomeOf(folder, backup.backups.create(folder, passphrase))
+      const warning = backup.backups.status.warning ?? undefined
+      return made.ok ? ok({ ...made.value, warning }) : made
     },
   }),
   fallible('backups/schedule', folderOrNone, ({ folder }, { backup }) =>
-    backup.schedule(folder),
+    outcomeOf(folder ?? '', backup.backups.schedule(folder)),
   ).route('PUT /v1/backups/schedule', 'Set the folder of the daily backup', {
     body: fullPathOrNone,
     output: backupStatus,
   }),
   fallible('backups/passphrase', passphraseChange, ({ passphrase }, { backup }) =>
-    backup.setPassphrase(passphrase),
+    outcomeOf(backupKeysDir, backup.backups.setPassphrase(passphrase)),
   ).route('PUT /v1/backups/passphrase', 'Set the passphrase of new backups', {
     output: backupStatus,
   }),
   fallible('backups/verify', oneBackup, ({ path, passphrase }, { backup }) =>
-    backup.verify(path, passphrase),
+    outcomeOf(path, backup.backups.verify(path, passphrase)),
   ).route('POST /v1/backups/verify', 'Verify a backup with a trial restore', {
     body: oneBackup.extend({ path: fullPath }),
     output: backupInfo,
@@ -96,14 +109,13 @@ export const backupOperations = [
   route('GET /v1/backups/notes', 'List the notes in a backup', {
     params: { path: required(fileName(absolute)) },
     output: object(() => ({ notes: z.array(backedUpNote) })),
-    run: async ({ path }, { backup }) => backup.withAdvice(await backup.contents(path)),
+    run: async ({ path }, { backup }) => advised(await backup.contents(path)),
   }),
   // A passphrase does not belong in an address.
   route('POST /v1/backups/notes', 'List the notes in an encrypted or damaged backup', {
     body: opening,
     output: backupContents,
-    run: async ({ path, ...how }, { backup }) =>
-      backup.withAdvice(await backup.contents(path, how)),
+    run: async ({ path, ...how }, { backup }) => advised(await backup.contents(path, how)),
   }),
 
   fallible('backups/restore', someNotes, async ({ path, ids, passphrase }, { backup }) => {
@@ -118,7 +130,7 @@ export const backupOperations = [
     body: opening.extend({ ids }),
     output: restoredNotes,
     run: async ({ path, ids, ...how }, { backup }, { wait }) =>
-      backup.withAdvice(await backup.restore(path, ids, { ...how, wait })),
+      advised(await backup.restore(path, ids, { ...how, wait })),
   }),
 
   fallible('mirror/choose', folderOrNone.extend({ confirm }), ({ folder, confirm }, { mirror }) =>

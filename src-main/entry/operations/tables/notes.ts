@@ -7,6 +7,12 @@ import { message } from '../../../../src-shared/i18n/message.ts'
 import { bulkConfirmMin, type NoteSummary } from '../../../../src-shared/ipc/contract.ts'
 import type { FileInfo } from '../../../../src-shared/ipc/files.ts'
 import {
+  newNote,
+  noteEdit,
+  noteMetadata,
+  summaryFields,
+} from '../../../../src-shared/ipc/note-schemas.ts'
+import {
   boolean,
   int,
   named,
@@ -19,40 +25,21 @@ import {
   noteIdSchema,
   notesPerRequestMax,
   someFields,
-  tagsSchema,
-  timeSchema,
-  titleSchema,
 } from '../../../../src-shared/ipc/schemas.ts'
 import {
-  bodyBytesMax,
   mergedBodyBytesMax,
   notebookLengthMax,
 } from '../../../../src-shared/notes/replicated/limits.ts'
+import type { Device } from '../../../app/device/open-device.ts'
 import { listLimitDefault, listLimitMax } from '../../../core/notes/reading/note-list.ts'
 import { failWith, type Result } from '../../../core/requests/errors.ts'
+import type { Wait } from '../../../core/requests/wait.ts'
+import { renameAll } from '../../../features/links/rename-all.ts'
 import { call, fallible, nothing, route, write } from '../operation.ts'
 import { flag, integer, note, noteWrite, oneOf, text, wait } from '../parameters.ts'
 import { file, isPending, oneNote, publicFile, saved, written } from '../shared-schemas.ts'
 
-const metadata = {
-  tags: tagsSchema.optional(),
-  ...someFields,
-  createdAt: timeSchema.optional(),
-  updatedAt: timeSchema.optional(),
-}
-const newNote = z.strictObject({
-  id: noteIdSchema.optional(),
-  title: titleSchema.optional(),
-  /** The limit is in UTF-8 bytes. A UTF-16 unit takes at least one byte, so this first check rejects no valid text. */
-  body: string.max(bodyBytesMax).optional(),
-  ...metadata,
-})
-const title = titleSchema.nullable().optional()
-const noteEdit = oneNote.extend({
-  title,
-  tags: z.strictObject({ add: tagsSchema, remove: tagsSchema }).optional(),
-  ...someFields,
-})
+const title = noteEdit.shape.title
 const noteEdits = z.strictObject({ edits: z.array(noteEdit).max(notesPerRequestMax) })
 const noteIds = z.strictObject({ ids: z.array(noteIdSchema).max(notesPerRequestMax) })
 const deletion = noteIds.extend({ confirmed: boolean.optional() })
@@ -61,7 +48,7 @@ const nameChange = z.strictObject({ what: z.enum(['notebook', 'tag']), from: nam
 
 /** Only bounds parsing. The device checks the real limit in UTF-8 bytes, which results in 413. */
 const body = string.max(2 * mergedBodyBytesMax)
-const edits = { title, ...metadata }
+const edits = { title, ...noteMetadata }
 const textChange = z.strictObject({ baseRev: int.min(0), changes: changesSchema })
 const fieldChange = z
   .strictObject(edits)
@@ -80,25 +67,7 @@ const patch = z.looseObject({}).transform((fields, context) => {
   return z.NEVER
 })
 
-const noteFields = () => ({
-  id: string,
-  title: string,
-  titleDerived: boolean,
-  rev: int,
-  tags: strings,
-  inlineTags: strings,
-  trashed: boolean,
-  ...z.object(someFields).required().shape,
-  createdAt: string,
-  updatedAt: string,
-  durability: z.object({
-    state: z.enum(['unsaved', 'saved', 'safe', 'all']),
-    holders: int.nullable(),
-    members: int,
-    filesOn: int.optional(),
-  }),
-  files: z.array(file),
-})
+const noteFields = () => ({ ...summaryFields(), inlineTags: strings, files: z.array(file) })
 const listedNote = named('ListedNote', noteFields)
 const wholeNote = named('Note', () => ({
   ...noteFields(),
@@ -106,6 +75,10 @@ const wholeNote = named('Note', () => ({
   draft: string.optional(),
   pending: int.optional(),
 }))
+
+const writesOf = async (device: Device) => (await device.member()).writes()
+const mark = async (device: Device, id: NoteId, kind: 'trash' | 'restore' | 'purge', wait: Wait) =>
+  (await writesOf(device)).editMetadata(id, { kind }, wait)
 
 export const noteOperations = [
   // The top rows of the list, answered at once: while the device replays its log, the rows that it saved last.
@@ -171,15 +144,18 @@ export const noteOperations = [
     params: noteWrite,
     body: z.strictObject({ base: string, body: string }),
     ...written,
-    run: ({ id, ...merge }, { notes }, { wait }) => notes.mergeText(id, merge, wait),
+    run: async ({ id, ...merge }, device, { wait }) =>
+      (await writesOf(device)).mergeText(id, merge, wait),
   }),
   route('PATCH /v1/notes/{id}', 'Apply a change set to a note, or set its fields', {
     params: noteWrite,
     body: patch,
     documentedBody: z.union([textChange, fieldChange]),
     ...written,
-    run: ({ id, ...edit }, { notes }, { wait }) =>
-      'changes' in edit ? notes.changeText(id, edit, wait) : notes.edit(id, edit, wait),
+    run: async ({ id, ...edit }, device, { wait }) =>
+      'changes' in edit
+        ? (await writesOf(device)).changeText(id, edit, wait)
+        : device.notes.edit(id, edit, wait),
   }),
   write('notes/edit', noteEdit, ({ id, ...edit }, { notes }, { wait }) =>
     notes.edit(id, edit, wait),
@@ -187,29 +163,30 @@ export const noteOperations = [
   // Every edit is attempted, even if one fails.
   write('notes/edit-all', noteEdits, ({ edits }, { notes }) => notes.editAll(edits)),
 
-  write('notes/trash', deletion, (request, { notes }, { wait }) =>
-    deleteEach(request, (id) => notes.trash(id, wait)),
+  write('notes/trash', deletion, (request, device, { wait }) =>
+    deleteEach(request, (id) => mark(device, id, 'trash', wait)),
   ),
-  write('notes/purge', deletion, (request, { notes }, { wait }) =>
-    deleteEach(request, (id) => notes.purge(id, wait)),
+  write('notes/purge', deletion, (request, device, { wait }) =>
+    deleteEach(request, (id) => mark(device, id, 'purge', wait)),
   ),
   route('DELETE /v1/notes/{id}', 'Move a note to the trash, or delete it permanently', {
     params: { ...noteWrite, purge: flag },
     ...written,
-    run: ({ id, purge }, { notes }, { wait }) =>
-      purge ? notes.purge(id, wait) : notes.trash(id, wait),
+    run: ({ id, purge }, device, { wait }) => mark(device, id, purge ? 'purge' : 'trash', wait),
   }),
-  write('notes/restore', noteIds, ({ ids }, { notes }, { wait }) =>
-    each(ids, (id) => notes.restore(id, wait)),
+  write('notes/restore', noteIds, ({ ids }, device, { wait }) =>
+    each(ids, (id) => mark(device, id, 'restore', wait)),
   ),
   route('POST /v1/notes/{id}/restore', 'Restore a note from the trash', {
     params: noteWrite,
     ...written,
-    run: ({ id }, { notes }, { wait }) => notes.restore(id, wait),
+    run: ({ id }, device, { wait }) => mark(device, id, 'restore', wait),
   }),
 
   // Renames a notebook or a tag, and those nested in it, also in notes that arrive later.
-  write('names/rename', nameChange, (change, { notes }, { wait }) => notes.renameAll(change, wait)),
+  write('names/rename', nameChange, async (change, device, { wait }) =>
+    renameAll(await device.member(), change, wait),
+  ),
   renameRoute('notebook'),
   renameRoute('tag'),
 ] as const
@@ -227,8 +204,8 @@ function renameRoute<What extends 'notebook' | 'tag'>(what: What) {
       state: saved,
     })),
     isPending,
-    run: async (names, { notes }, { wait }) => {
-      const renamed = await notes.renameAll({ what, ...names }, wait)
+    run: async (names, device, { wait }) => {
+      const renamed = await renameAll(await device.member(), { what, ...names }, wait)
       if (!renamed.ok) return renamed
       const { index } = renamed.value
       const progress = index === null ? ({ state: 'saved' } as const) : { index }

@@ -56,13 +56,15 @@ export const searchOperations = [
       notes: z.array(z.object({ ...brief, excerpt: string })),
       hasMore: boolean,
     })),
-    run: async ({ query, limit }, { notes }) => {
+    run: async ({ query, limit }, device) => {
       const request = { query, limit: Math.min(limit + 1, searchLimitMax) }
-      const { hits, isComplete } = await notes.search({ ...request, within: { kind: 'all' } })
-      const page = hits.slice(0, limit)
-      const summaries = await notes.summaries(page.map(({ id }) => id))
-      const found = page.flatMap(({ excerpt }, at) => {
-        const note = summaries[at]
+      const { hits, isComplete } = await device.notes.search({
+        ...request,
+        within: { kind: 'all' },
+      })
+      const { view } = await device.member()
+      const found = hits.slice(0, limit).flatMap(({ id, excerpt }) => {
+        const note = view.summary(id)
         return note ? [{ ...note, excerpt }] : []
       })
       return { notes: found, hasMore: hits.length > limit || !isComplete }
@@ -71,9 +73,9 @@ export const searchOperations = [
   route('GET /v1/lookup', 'Find the notes that a title or an id names', {
     params: { name: required(titleOrId) },
     output: object(() => ({ notes: briefNotes, similar: briefNotes })),
-    run: async ({ name }, { notes }) => {
-      const [byId] = isNoteId(name) ? await notes.summaries([name]) : []
-      const all = byId ? [byId] : await notes.all()
+    run: async ({ name }, device) => {
+      const byId = isNoteId(name) ? (await device.member()).view.summary(name) : null
+      const all = byId ? [byId] : await device.notes.all()
       const found = matchNotes(all, name)
       return { notes: found, similar: found.length === 0 ? similarNotes(all, name) : [] }
     },

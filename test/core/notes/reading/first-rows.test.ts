@@ -5,6 +5,7 @@ import type { Device } from '../../../../src-main/app/device/open-device.ts'
 import { handlers } from '../../../../src-main/entry/operations/window-handlers.ts'
 import { firstRowsMax } from '../../../../src-shared/notes/list-order.ts'
 import { applied, Household, until, value, wait } from '../../../app/support/devices.ts'
+import { notesOn } from '../../../app/support/operations.ts'
 
 const house = new Household()
 afterAll(() => house.close())
@@ -72,7 +73,7 @@ test('the first rows are those that the list shows at its top', async () => {
   const create = async (title: string, pinned = false) =>
     value(await device.notes.create({ title, pinned }, { ms: 0 })).id
   await create('pinned', true)
-  await device.notes.trash(await create('away'), { ms: 0 })
+  await notesOn(device).trash(await create('away'), { ms: 0 })
   for (let n = 0; n < firstRowsMax; n++) await create(`note ${n}`)
   const titles = (await device.notes.first()).map(({ title }) => title)
   const newest = (await device.notes.all()).filter(({ pinned, trashed }) => !pinned && !trashed)
@@ -84,7 +85,7 @@ test('purged text is removed from the list file, which only its owner can read',
   const device = await house.start('Laptop', dataDir)
   const { id } = applied(await device.notes.create({ body: 'a secret' }, wait))
   applied(await device.notes.create({ body: 'something else' }, wait))
-  applied(await device.notes.purge(id, wait))
+  applied(await notesOn(device).purge(id, wait))
   await house.stop(device)
   const text = await readFile(listIn(dataDir), 'utf8')
   expect(text).toContain('something else')

@@ -4,6 +4,7 @@ import { copiedLengthMax, readOneText } from '../../../../src-main/core/notes/re
 import { handlers } from '../../../../src-main/entry/operations/window-handlers.ts'
 import { withDisk } from '../../../../src-main/storage/host/node-disk.ts'
 import { applied, Household, value, wait } from '../../../app/support/devices.ts'
+import { notesOn } from '../../../app/support/operations.ts'
 import { fillDirectory, noteIdAt } from '../../../support/filled-directory.ts'
 
 const house = new Household()
@@ -42,14 +43,15 @@ test('a note’s text is served during startup, from snapshot, log and outbox', 
 
 test('the early text has every acknowledged edit, and trashed or purged notes are not served', async () => {
   const dataDir = await house.newDir()
-  const { notes, id: selfId } = await house.start('Laptop', dataDir)
+  const device = await house.start('Laptop', dataDir)
+  const { notes, id: selfId } = device
   const { id } = applied(await notes.create({ body: 'first' }, wait))
   await withDisk(dataDir, async (disk) => {
     applied(await notes.putText(id, { body: 'second', baseRev: null }, wait))
     expect(await readOneText(disk, selfId, id)).toBe('second')
-    applied(await notes.trash(id, wait))
+    applied(await notesOn(device).trash(id, wait))
     expect(await readOneText(disk, selfId, id)).toBeNull()
-    applied(await notes.purge(id, wait))
+    applied(await notesOn(device).purge(id, wait))
     expect(await readOneText(disk, selfId, id)).toBeNull()
   })
 })

@@ -1,6 +1,8 @@
 /** Tags in the texts of notes that are created with tags, or written where a rename is not known yet. */
+
 import { afterEach, expect, test } from 'vitest'
 import { applied, Household, textOf, value, wait } from '../../../app/support/devices.ts'
+import { notesOn } from '../../../app/support/operations.ts'
 import { unassignedPort } from '../../../support/tcp-proxy.ts'
 
 let house = new Household()
@@ -55,7 +57,7 @@ test.each([
     ids.push(await create(device, note('home/roof', 'Fix #home `#home`')))
   }
   const rename = async (device) =>
-    value(await device.notes.renameAll({ what: 'tag', from: 'home', to }, saved))
+    value(await notesOn(device).renameAll({ what: 'tag', from: 'home', to }, saved))
   const [apart, together] = who === 'the writer' ? [write, rename] : [rename, write]
   for (const device of [online, third]) await house.stop(device)
   await apart(away)

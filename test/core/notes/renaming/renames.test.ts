@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
 import { renameJobsMax } from '../../../../src-main/core/notes/renaming/rename-job.ts'
 import { applied, errorOf, Household, until, value, wait } from '../../../app/support/devices.ts'
-import { versionsOf } from '../../../app/support/operations.ts'
+import { notesOn, versionsOf } from '../../../app/support/operations.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -12,7 +12,8 @@ afterEach(async () => {
 })
 
 const now = { ms: 0 }
-const rename = (device, what, from, to, ms = wait) => device.notes.renameAll({ what, from, to }, ms)
+const rename = (device, what, from, to, ms = wait) =>
+  notesOn(device).renameAll({ what, from, to }, ms)
 const visibleNotes = async (device) =>
   Object.fromEntries(
     (await device.notes.all()).map(({ title, notebook, tags }) => [title, [notebook, ...tags]]),
@@ -23,7 +24,7 @@ test('a lone device renames into a child, to another case, and in the trash, and
   const { id } = applied(
     await device.notes.create({ body: 'One', notebook: 'Cafe\u0301', tags: ['p', 'p/x'] }, wait),
   )
-  applied(await device.notes.trash(id, wait))
+  applied(await notesOn(device).trash(id, wait))
   value(await rename(device, 'notebook', 'Caf\u00e9', 'food'))
   value(await rename(device, 'notebook', 'food', 'Food'))
   value(await rename(device, 'tag', 'p', 'p/x'))

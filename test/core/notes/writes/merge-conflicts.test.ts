@@ -2,7 +2,7 @@
 
 import { afterEach, expect, test } from 'vitest'
 import { applied, Household, until, value, wait } from '../../../app/support/devices.ts'
-import { linksOn, versionsOf } from '../../../app/support/operations.ts'
+import { linksOn, notesOn, versionsOf } from '../../../app/support/operations.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -24,10 +24,10 @@ test('a merge lists its conflict with both sides, also after many changes; a cle
   // More changes than a note remembers as revisions.
   for (let count = 0; count < 70; count++) applied(await device.notes.appendText(id, 'x', wait))
   const clean = { base: trip('Monday'), body: trip('Monday').replace('Trip', 'Holiday') }
-  applied(await device.notes.mergeText(id, clean, wait))
+  applied(await notesOn(device).mergeText(id, clean, wait))
   expect(await conflicts(device, id)).toEqual([])
-  applied(await device.notes.mergeText(id, sunday, wait))
-  applied(await device.notes.mergeText(id, sunday, wait))
+  applied(await notesOn(device).mergeText(id, sunday, wait))
+  applied(await notesOn(device).mergeText(id, sunday, wait))
   const listed = await conflicts(device, id)
   expect(listed).toMatchObject([{ kind: 'text', places: sides }])
   value(await versionsOf(device).resolve(id, { review: listed[0].id, as: 'mine' }, wait))
@@ -47,8 +47,8 @@ test('conflicts with unsynced edits are listed once they sync, also without a kn
   const put = (id, day) => one.notes.putText(id, { body: trip(day), baseRev: null }, { ms: 0 })
   value(await put(unknown, 'Friday'))
   for (const id of [known, unknown]) value(await put(id, 'Tuesday'))
-  value(await one.notes.mergeText(known, sunday, { ms: 0 }))
-  value(await one.notes.mergeText(unknown, { ...sunday, base: trip('Saturday') }, { ms: 0 }))
+  value(await notesOn(one).mergeText(known, sunday, { ms: 0 }))
+  value(await notesOn(one).mergeText(unknown, { ...sunday, base: trip('Saturday') }, { ms: 0 }))
   two = await house.start('Two', dirs[1], { listen: { host: '127.0.0.1', port } })
   await until('all edits', async () => (await one.status()).outbox.pending === 0)
   expect(await conflicts(one, known)).toMatchObject([{ places: sides }])
