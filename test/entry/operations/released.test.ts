@@ -3,7 +3,8 @@ import { readFileSync } from 'node:fs'
 import { afterAll, expect, test } from 'vitest'
 import { type Handlers, handlers } from '../../../src-main/entry/operations/window-handlers.ts'
 import { startServer } from '../../../src-main/entry/serve/server.ts'
-import { Household } from '../../app/support/devices.ts'
+import { applied, Household, wait } from '../../app/support/devices.ts'
+import { run } from '../../app/support/operations.ts'
 import { responseFields } from './released-fields.ts'
 
 type Released = Record<'calls' | 'fallibleCalls', (keyof Handlers)[]> & {
@@ -48,4 +49,11 @@ test('every released field of a response is still sent, with its type', () => {
   const now = responseFields()
   for (const [name, fields] of Object.entries(released.fields))
     expect(now[name], name).toEqual(expect.arrayContaining(fields.split('; ')))
+})
+
+test('a note without pending edits has neither `pending` nor `draft`', async () => {
+  const { id } = applied(await device.notes.create({ body: 'Milk' }, wait))
+  const note = await run(device, 'GET /v1/notes/{id}', { id, read: 'local' })
+  expect(note).toMatchObject({ body: 'Milk' })
+  expect([note.pending, note.draft]).toEqual([undefined, undefined])
 })
