@@ -232,6 +232,8 @@ test('formulas below the screen are drawn without scrolling, and a wide one scro
   editor,
   page,
 }) => {
+  // In a taller window, the part of the note that the editor draws may end at the screen's edge.
+  await page.setViewportSize({ width: 1280, height: 450 })
   const sums = Array.from({ length: 14 }, (_, at) => `$$\n\\sum_{i=0}^{${at}} i\n$$\n\n`).join('')
   await editor.open(`Top\n\n$$\n${'a+'.repeat(90)}z\n$$\n\n${sums}End`)
   const formulas = page.locator('.md-formula')
