@@ -4,8 +4,8 @@ import { EditorSelection, type EditorState, type StateCommand } from '@codemirro
 import type { KeyBinding } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
 import type { Span } from '../../src-shared/markdown/span.ts'
+import { closestNode } from '../../src-shared/markdown/syntax-nodes.ts'
 import { listKeys, nest, onParsedText, unnest } from './list-keys.ts'
-import { closestNode } from './syntax-nodes.ts'
 import { tableAt } from './tables/find-table.ts'
 import { rowIndexAt, rowOf } from './tables/table-model.ts'
 

@@ -1,4 +1,5 @@
 import { withoutAttachments } from '../../src-shared/base/mail-address.ts'
+import { percentDecodedOrNull } from '../../src-shared/base/utf8.ts'
 
 const schemes = new Set(['https:', 'http:', 'mailto:'])
 const addressLengthMax = 2_048
@@ -15,13 +16,7 @@ export function safeLink(address: string): URL | null {
 
 /** The host or mail recipient, which the confirmation dialog shows prominently. */
 export function destination(url: URL): string {
-  return url.protocol === 'mailto:' ? decoded(url.pathname) : url.host
-}
-
-function decoded(text: string): string {
-  try {
-    return decodeURIComponent(text)
-  } catch {
-    return text // a stray percent sign: shown as it is
-  }
+  return url.protocol === 'mailto:'
+    ? (percentDecodedOrNull(url.pathname) ?? url.pathname)
+    : url.host
 }

@@ -7,8 +7,7 @@
 
 import type { EditorState, Transaction } from '@codemirror/state'
 import type { NoteId } from '../../src-shared/base/ids.ts'
-import { errorText } from '../../src-shared/i18n/fields.ts'
-import type { CallError } from '../../src-shared/ipc/call.ts'
+import { type CallError, errorText } from '../../src-shared/i18n/fields.ts'
 import type { StepBatch } from '../../src-shared/ipc/contract.ts'
 import type { Renamed } from '../../src-shared/ipc/links.ts'
 import { unlessLost } from '../bridge/bridge.ts'

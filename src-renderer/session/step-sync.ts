@@ -1,8 +1,7 @@
 /** The exchange of steps with the main process: opens the note, pushes local steps, receives remote ones, and catches up. */
 import type { EditorState, Text, Transaction } from '@codemirror/state'
 import type { NoteId } from '../../src-shared/base/ids.ts'
-import { errorText } from '../../src-shared/i18n/fields.ts'
-import type { CallError } from '../../src-shared/ipc/call.ts'
+import { type CallError, errorText } from '../../src-shared/i18n/fields.ts'
 import type { OpenedNote, StepBatch } from '../../src-shared/ipc/contract.ts'
 import { unlessLost } from '../bridge/bridge.ts'
 import type { Store } from '../ui/store.ts'

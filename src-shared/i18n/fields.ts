@@ -106,3 +106,11 @@ export function listOf(items: readonly Text[], visibleMax = items.length): Text 
 export function quoted(name: Text): Message {
   return message('text.quoted', '“{name}”', { name })
 }
+
+/** An error for the user: what happened, what was kept, what to do. */
+export interface CallError extends Translatable<'message' | 'warning'> {
+  readonly kind: string
+  readonly message: string
+  /** The part of the message that the user must read before trying again. */
+  readonly warning?: string
+}

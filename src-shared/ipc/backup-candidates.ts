@@ -1,5 +1,5 @@
 /** Which backup is meant by a folder that holds several. */
-import type { BackupInfo } from './backup-calls.ts'
+import type { BackupInfo } from './backups.ts'
 
 type Listed = Pick<BackupInfo, 'path' | 'clusterId'>
 

@@ -1,5 +1,5 @@
 import { type Message, message } from '../i18n/message.ts'
-import type { MissingPart } from './backup-calls.ts'
+import type { MissingPart } from './backups.ts'
 
 /** An item of a list. */
 export function describeMissing(part: MissingPart): Message {

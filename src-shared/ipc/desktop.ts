@@ -1,7 +1,7 @@
 import type { NoteId } from '../base/ids.ts'
 import type { Outcome } from '../base/outcome.ts'
+import type { CallError } from '../i18n/fields.ts'
 import type { LanguageSetting } from '../i18n/languages.ts'
-import type { CallError } from './call.ts'
 import type { Bridge } from './calls.ts'
 import type { CommandId } from './commands.ts'
 

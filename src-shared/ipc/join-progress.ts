@@ -1,5 +1,6 @@
 import { t } from '../i18n/translate.ts'
 import type { JoiningProgress } from './devices.ts'
+import type { MemberStatus } from './status.ts'
 
 const kilobyte = 1_000
 const megabyte = 1_000_000
@@ -16,4 +17,12 @@ export function formatJoinProgress({ unit, done, total }: JoiningProgress): stri
     done: done / megabyte,
     total: total / megabyte,
   })
+}
+
+/**
+ * Whether a learner is not known to hold all notes yet. The role alone does not tell: in a group of four, one device stays a
+ * learner although it holds every note.
+ */
+export function isCatchingUp({ role, holds }: Pick<MemberStatus, 'role' | 'holds'>, notes: number) {
+  return role === 'learner' && (holds === null || holds < notes)
 }

@@ -1,5 +1,7 @@
 /** The types of the window's calls and events about links. */
+
 import type { NoteId } from '../base/ids.ts'
+import { pathLengthMax } from '../notes/replicated/limits.ts'
 
 /** The note that a link leads to. */
 export interface LinkedNote {
@@ -70,3 +72,8 @@ export interface LinksChanged {
   /** Notes whose text changed. */
   readonly notes: readonly NoteId[]
 }
+
+export const paragraphLengthMax = 20_000
+export const nameMatchesMax = 1_000
+/** A notebook and a name. */
+export const linkNameLengthMax = 2 * pathLengthMax

@@ -3,7 +3,7 @@
 import { z } from 'zod'
 import type { DeviceId } from '../base/ids.ts'
 import type { Translatable } from '../i18n/fields.ts'
-import { backupStatus, mirrorStatus } from './backup-calls.ts'
+import { backupStatus, mirrorStatus } from './backups.ts'
 import { reportLines } from './imports.ts'
 import {
   boolean,

@@ -1,6 +1,8 @@
 /** Places where a text names a note without linking to it. */
+
 import { parseMarkdown } from '../markdown/parse.ts'
 import type { Span } from '../markdown/span.ts'
+import { isInside } from '../markdown/syntax-nodes.ts'
 
 /** A name in these is no prose, or could not become a link. */
 const notProse =
@@ -33,21 +35,12 @@ export function mentionsIn(text: string, pattern: RegExp): readonly Span[] {
     })
   if (spans.length === 0) return spans
   const tree = parseMarkdown(text)
-  const isProse = (at: number, side: 1 | -1): boolean => {
-    const inner = tree.resolveInner(at, side)
-    for (let node: typeof inner | null = inner; node !== null; node = node.parent) {
-      if (notProse.test(node.name)) return false
-    }
-    return true
-  }
+  const isProse = (at: number, side: 1 | -1): boolean =>
+    !isInside(tree.resolveInner(at, side), notProse)
   return spans.filter(({ from, to }) => isProse(from, 1) && isProse(to, -1))
 }
 
 /** In a table, the bar before a label must be escaped. */
 export function isInTable(text: string, at: number): boolean {
-  const inner = parseMarkdown(text).resolveInner(at, 1)
-  for (let node: typeof inner | null = inner; node !== null; node = node.parent) {
-    if (node.name === 'Table') return true
-  }
-  return false
+  return isInside(parseMarkdown(text).resolveInner(at, 1), /^Table$/)
 }

@@ -1,7 +1,7 @@
 /** Today's note and the task list through the local API of real devices. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { dailyNoteId } from '../../src-main/features/daily/daily-note.ts'
-import { tasksLimitMax } from '../../src-shared/ipc/daily-calls.ts'
+import { tasksLimitMax } from '../../src-shared/ipc/daily.ts'
 import { type Group, type HeadlessDevice, startGroup, until } from '../support/headless-device.ts'
 
 let group: Group

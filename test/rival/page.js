@@ -17,10 +17,7 @@ provider.once('sync', () => {
     parent: document.getElementById('editor'),
     state: EditorState.create({
       doc: text.toString(),
-      extensions: [
-        editorExtensions(''),
-        yCollab(text, provider.awareness),
-      ],
+      extensions: [editorExtensions(''), yCollab(text, provider.awareness)],
     }),
   })
 })

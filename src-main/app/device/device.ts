@@ -365,6 +365,7 @@ export class Device {
       member.self.leaderId !== null && member.machine.state.members.has(member.selfId)
     if (!(await member.conditions.until(isReady, nameWaitMs))) return
     const renamed = await this.group.rename(member.selfId, name)
-    if (!renamed.ok) this.#ports.log.warn(`app: the new name waits: ${renamed.error.kind}`)
+    if (!renamed.ok)
+      this.#ports.log.warn(`app: cannot rename this device yet: ${renamed.error.kind}`)
   }
 }

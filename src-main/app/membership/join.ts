@@ -76,7 +76,7 @@ export async function resumeJoin(memberships: CurrentMembership): Promise<void> 
   const joiningDisk = diskUnder(disk, joiningDir)
   const identity = await openIdentity(joiningDisk, vault).catch((cause: unknown) => {
     if (!isTransient(cause)) throw cause
-    log.error(`app: the joining goes on at a later start: ${cause.message}`)
+    log.error(`app: joining will resume at a later start: ${cause.message}`)
     return null
   })
   if (identity === null) {
@@ -90,7 +90,7 @@ export async function resumeJoin(memberships: CurrentMembership): Promise<void> 
       ? await memberships.openOn(joiningDisk, identity.value, beginning)
       : null
   if (!opened?.ok) {
-    log.error(`app: the joining cannot go on: ${opened?.error.message ?? 'it has no identity'}`)
+    log.error(`app: cannot resume joining: ${opened?.error.message ?? 'it has no identity'}`)
     return forgetJoining(disk)
   }
   await opened.value.lifecycle.start()
@@ -141,7 +141,7 @@ async function stay(
   { selfId, identity }: Membership,
   host: string,
 ): Promise<Outcome<null, Text>> {
-  memberships.ports.log.warn(`app: ${selfId} is no member of ${identity.clusterId} any more`)
+  memberships.ports.log.warn(`app: ${selfId} is no longer a member of ${identity.clusterId}`)
   await memberships.abandonJoin()
   memberships.current.self.isLeaving = false
   return fail(revokedMessage(host))

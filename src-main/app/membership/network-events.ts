@@ -71,7 +71,7 @@ export function networkEvents(member: Parts, lifecycle: Lifecycle): NetworkEvent
         lifecycle.fencePermanently(bye.reason)
     },
     onFenced: (id) => {
-      member.options.log.warn(`app: ${id} came with an older copy of its files`)
+      member.options.log.warn(`app: ${id} connected with an outdated copy of its data directory`)
       void member.outdatedMembers.add(id)
     },
     receiveSnapshot: (_from, message) => receiveSnapshot(member, lifecycle, message),

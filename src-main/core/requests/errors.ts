@@ -1,9 +1,8 @@
 /** The errors that every call of a device may return. */
 
 import { fail, type Outcome } from '../../../src-shared/base/outcome.ts'
-import { type Text, userError } from '../../../src-shared/i18n/fields.ts'
+import { type CallError, type Text, userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import type { CallError } from '../../../src-shared/ipc/call.ts'
 
 /** Each kind is one row of the local API's table of problems; the window shows the message. */
 export type ApiErrorKind =

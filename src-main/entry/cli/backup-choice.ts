@@ -1,4 +1,4 @@
-import type { BackupInfo } from '../../../src-shared/ipc/backup-calls.ts'
+import type { BackupInfo } from '../../../src-shared/ipc/backups.ts'
 import { askPassphrase, type PassphraseFlags, scriptedPassphrase } from './backup-passphrase.ts'
 import { CommandError, type Context } from './command.ts'
 import { counted, formatTime, quoted } from './printable.ts'

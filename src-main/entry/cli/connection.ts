@@ -2,7 +2,7 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
-import type { MissingPart } from '../../../src-shared/ipc/backup-calls.ts'
+import type { MissingPart } from '../../../src-shared/ipc/backups.ts'
 import { ApiClient, findRunningDevice } from '../serve/api-client.ts'
 import { CommandError, type Context, exitCodes } from './command.ts'
 import { shellWord } from './printable.ts'

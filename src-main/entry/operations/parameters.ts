@@ -1,7 +1,9 @@
 /** The parameters in a route's path and query. */
+
 import type { HonoRequest } from 'hono'
 import type { z } from 'zod'
 import { isNoteId } from '../../../src-shared/base/ids.ts'
+import { percentDecodedOrNull } from '../../../src-shared/base/utf8.ts'
 import { waitMsDefault, waitMsMax } from '../../core/requests/wait.ts'
 import { ProblemError } from './problem.ts'
 
@@ -91,16 +93,7 @@ export const filePath: Parameter<string> = {
   schema: { type: 'string' },
   read: ({ url }, name) => {
     const path = url.replace(/^[a-z]+:\/\/[^/]*/i, '').replace(/[?#].*$/s, '')
-    const address = decodedOrNull(path.slice('/v1/files/'.length))
+    const address = percentDecodedOrNull(path.slice('/v1/files/'.length))
     return address || invalid(name, 'the percent-encoded path of a file')
   },
-}
-
-/** Null if the percent-encoding is invalid. */
-export function decodedOrNull(path: string): string | null {
-  try {
-    return decodeURIComponent(path)
-  } catch {
-    return null
-  }
 }

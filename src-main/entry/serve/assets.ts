@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { extname, join, normalize, sep } from 'node:path'
-import { decodedOrNull } from '../operations/parameters.ts'
+import { percentDecodedOrNull } from '../../../src-shared/base/utf8.ts'
 import { problemResponse } from '../operations/problem.ts'
 
 /** Replaced in the page by the nonce of the content security policy. */
@@ -56,7 +56,7 @@ export function pageResponse(
 
 /** Serves a file of the built window. */
 export async function serveAsset(root: string, path: string): Promise<Response> {
-  const name = path === '/' ? 'index.html' : decodedOrNull(path)
+  const name = path === '/' ? 'index.html' : percentDecodedOrNull(path)
   const file = name === null || name.includes('\0') ? null : normalize(join(root, name))
   if (file === null || !file.startsWith(root + sep)) return notFound()
   const type = types[extname(file)]

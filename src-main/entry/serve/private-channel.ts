@@ -33,7 +33,7 @@ export async function openChannel(device: Device): Promise<PrivateChannel> {
   const server = createChannelServer(device, token)
   process.once('exit', remove)
   await once(server.listen(socket), 'listening')
-  server.on('error', (error) => device.log.warn(`serve: the channel: ${error.message}`))
+  server.on('error', (error) => device.log.warn(`serve: channel error: ${error.message}`))
   return {
     address: { socket, uid: process.getuid?.() ?? -1, token },
     close: async () => {

@@ -99,7 +99,7 @@ async function listen(app: Api, { port, log }: Options, connections: Connections
   server.on('connection', connections.opened)
   await once(server.listen({ port, host: hostname, backlog: 4 * connectionsMax }), 'listening')
   // For example, no file descriptor is left for a new connection. Open connections keep working.
-  return server.on('error', (error) => log.warn(`serve: the listener: ${error.message}`))
+  return server.on('error', (error) => log.warn(`serve: listener error: ${error.message}`))
 }
 
 function routes(options: RouteOptions): Api {
@@ -126,7 +126,7 @@ function routes(options: RouteOptions): Api {
   app.all('*', () => problemResponse('wrong-method', 'pages are read-only'))
   app.onError((error) => {
     if (error instanceof ProblemError) return problemResponse(error.kind, error.message)
-    options.log.error(`serve: a request broke: ${error.stack ?? error.message}`)
+    options.log.error(`serve: a request failed: ${error.stack ?? error.message}`)
     return problemResponse('broken', 'Something went wrong. Your saved notes are safe.')
   })
   return app

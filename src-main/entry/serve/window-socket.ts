@@ -154,7 +154,7 @@ function parseFrame(text: string): z.infer<typeof frameSchema> | null {
 
 function problemOf(error: unknown, log: Log): UserError {
   if (error instanceof MalformedRequest) return { kind: 'malformed', message: error.message }
-  log.error(`serve: a call broke: ${error instanceof Error ? error.stack : String(error)}`)
+  log.error(`serve: a call failed: ${error instanceof Error ? error.stack : String(error)}`)
   return userError(
     'broken',
     message('device.internal', 'Something went wrong. Your saved notes are safe.'),

@@ -1,7 +1,7 @@
 /** What to tell the user about a backup that cannot be restored as it is. */
 import { causeOf, sentences, userError } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
-import type { RestoreError } from '../../../src-shared/ipc/backup-calls.ts'
+import type { RestoreError } from '../../../src-shared/ipc/backups.ts'
 import type { ApiError } from '../../core/requests/errors.ts'
 import type { Cipher } from './age.ts'
 import { apiErrorOf, PartlyDamaged, PassphraseError } from './errors.ts'

@@ -1,16 +1,16 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import type { BackupContents, Restored } from '../../../src-shared/ipc/backup-calls.ts'
+import type { BackupContents, Restored } from '../../../src-shared/ipc/backups.ts'
 import { draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
 import { freeze } from '../../../src-shared/notes/replicated/state.ts'
 import type { Replica } from '../../consensus/replica/replica.ts'
 import type { Wait } from '../../core/requests/wait.ts'
 import type { TextEviction } from '../../core/state/text-eviction.ts'
-import { DiskFailed } from '../../storage/disk/disk.ts'
 import type { History } from '../history/storage/history.ts'
 import { type Refusal, refusalOf } from './advice.ts'
 import { Backups, type BackupsPorts } from './backups.ts'
+import { nullIfDiskFailed } from './data-file.ts'
 import { backupBefore } from './folder.ts'
 import { type OpenedBackup, refuseDamage, withBackup } from './read.ts'
 import { missingNotesIn, notesIn, type RestoreParts, restoreNotes } from './restore-notes.ts'
@@ -108,17 +108,11 @@ function sourceOf(member: BackupParts): BackupSource {
     pending: Array.from(documents.withPending(), ({ pending }) => pending),
     pendingFiles,
     files: [...named, ...pendingFiles],
-    whole: (note) => texts.wholeIfReadable(note).catch(nullIfUnreadable),
+    whole: (note) => texts.wholeIfReadable(note).catch(nullIfDiskFailed),
     history: (id) => history.frames(id),
     content: async ({ hash, size }) =>
-      (await attachments.read(hash, 0, 0).catch(nullIfUnreadable)) === null
+      (await attachments.read(hash, 0, 0).catch(nullIfDiskFailed)) === null
         ? null
         : attachments.stream(hash, 0, size),
   }
-}
-
-/** A bad sector on the device costs one note or attachment, never the backup. */
-function nullIfUnreadable(cause: unknown): null {
-  if (cause instanceof DiskFailed) return null
-  throw cause
 }

@@ -95,7 +95,7 @@ async function readAround(disk: Disk, from: number, length: number): Promise<Uin
   return Buffer.concat(sectors.map((sector) => sector ?? new Uint8Array(sectorBytes)))
 }
 
-function nullIfDiskFailed(cause: unknown): null {
+export function nullIfDiskFailed(cause: unknown): null {
   if (cause instanceof DiskFailed) return null
   throw cause
 }

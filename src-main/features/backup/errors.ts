@@ -7,8 +7,8 @@ import {
   userError,
 } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import type { MissingPart } from '../../../src-shared/ipc/backup-calls.ts'
 import { describeMissing } from '../../../src-shared/ipc/backup-missing.ts'
+import type { MissingPart } from '../../../src-shared/ipc/backups.ts'
 import type { ApiError } from '../../core/requests/errors.ts'
 import { DiskFailed } from '../../storage/disk/disk.ts'
 

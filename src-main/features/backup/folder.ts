@@ -2,7 +2,7 @@
 import { mkdir, readdir, rename, rm } from 'node:fs/promises'
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
 import { message } from '../../../src-shared/i18n/message.ts'
-import type { BackupInfo, MissingPart } from '../../../src-shared/ipc/backup-calls.ts'
+import type { BackupInfo, MissingPart } from '../../../src-shared/ipc/backups.ts'
 import { withDisk } from '../../storage/host/node-disk.ts'
 import { isWithin } from '../../storage/host/paths.ts'
 import type { Cipher } from './age.ts'

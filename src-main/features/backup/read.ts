@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto'
 import { dirname } from 'node:path'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import type { MissingPart } from '../../../src-shared/ipc/backup-calls.ts'
+import type { MissingPart } from '../../../src-shared/ipc/backups.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { noteIn } from '../../../src-shared/notes/replicated/snapshot-codec.ts'
 import { NodeDisk } from '../../storage/host/node-disk.ts'

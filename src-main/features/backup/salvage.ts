@@ -1,6 +1,6 @@
 /** Reads what is intact of damaged data, and names the rest. [K7] */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import type { MissingPart } from '../../../src-shared/ipc/backup-calls.ts'
+import type { MissingPart } from '../../../src-shared/ipc/backups.ts'
 import { pendingCreation } from '../../../src-shared/notes/editing/creation.ts'
 import { draftOf, type NoteDraft } from '../../../src-shared/notes/editing/draft.ts'
 import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'

@@ -1,7 +1,7 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail } from '../../../src-shared/base/outcome.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import type { TaskPage, TasksRequest } from '../../../src-shared/ipc/daily-calls.ts'
+import type { TaskPage, TasksRequest } from '../../../src-shared/ipc/daily.ts'
 import type { Edit } from '../../core/notes/writes/planned-edit.ts'
 import { withTextEdits } from '../../core/notes/writes/replacements.ts'
 import { notNow } from '../../core/requests/errors.ts'

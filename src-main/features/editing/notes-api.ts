@@ -20,9 +20,9 @@ import type { Writes } from '../../core/notes/writes/writes.ts'
 import { type ApiError, noSuchNote, type Result } from '../../core/requests/errors.ts'
 import type { Wait } from '../../core/requests/wait.ts'
 import type { SearchRequest } from '../../core/search/search.ts'
-import type { FileApi } from '../../features/attachments/file-api.ts'
-import { namesTag, withInlineTags } from '../../features/links/inline-tags.ts'
-import { movesAmong, withLinksRepaired } from '../../features/links/moving.ts'
+import type { FileApi } from '../attachments/file-api.ts'
+import { namesTag, withInlineTags } from '../links/inline-tags.ts'
+import { movesAmong, withLinksRepaired } from '../links/moving.ts'
 import { type EditingMember, loadText } from './editing-member.ts'
 
 /** How long a linearizable read waits for a majority, in ticks of 100 ms. */

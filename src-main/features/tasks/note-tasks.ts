@@ -1,7 +1,7 @@
 /** The tasks of one text, with keys that find them again after the text has changed. */
 import { countsOf } from '../../../src-shared/base/collections.ts'
 import { isDate } from '../../../src-shared/daily/local-time.ts'
-import type { ListedTask } from '../../../src-shared/ipc/daily-calls.ts'
+import type { ListedTask } from '../../../src-shared/ipc/daily.ts'
 import type { Edit } from '../../../src-shared/markdown/edits.ts'
 import { type Parse, parseOnce } from '../../../src-shared/markdown/parse.ts'
 import { plainTextOf } from '../../../src-shared/markdown/plain-text.ts'

@@ -4,7 +4,7 @@ import { compareCodeUnits } from '../../../src-shared/base/compare.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { isTemplate } from '../../../src-shared/daily/templates.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
-import type { ListedTask, TaskPage, TasksRequest } from '../../../src-shared/ipc/daily-calls.ts'
+import type { ListedTask, TaskPage, TasksRequest } from '../../../src-shared/ipc/daily.ts'
 import { openTasksOf, type TextTask } from './note-tasks.ts'
 
 export interface TaskPorts {

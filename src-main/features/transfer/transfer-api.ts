@@ -6,13 +6,13 @@ import type { ImportReport, ImportRun } from '../../../src-shared/ipc/imports.ts
 import type { ApiError } from '../../core/requests/errors.ts'
 import { type UploadChunk, Uploads } from '../../core/requests/uploads.ts'
 import type { TextEviction } from '../../core/state/text-eviction.ts'
-import { filesLinkedFrom } from '../../features/export/export-files.ts'
-import { exportedNotes, outlinesOf } from '../../features/export/note-outlines.ts'
-import { zipOfNotes } from '../../features/export/write-zip.ts'
-import type { Importing } from '../../features/import/apply/import.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
+import { filesLinkedFrom } from '../export/export-files.ts'
 import type { NoteSource } from '../export/note-outlines.ts'
+import { exportedNotes, outlinesOf } from '../export/note-outlines.ts'
+import { zipOfNotes } from '../export/write-zip.ts'
 import type { ImportParts } from '../import/apply/existing-notes.ts'
+import type { Importing } from '../import/apply/import.ts'
 
 /** A chunk of a zip or of an attachment. */
 export interface ImportChunk extends ImportRun, UploadChunk {
@@ -61,7 +61,7 @@ export class TransferApi {
 
   /** Loaded on first use, because the importers and their libraries would slow every start. */
   importing(): Promise<Importing> {
-    this.#importing ??= import('../../features/import/apply/import.ts').then(
+    this.#importing ??= import('../import/apply/import.ts').then(
       ({ Importing }) => new Importing(this.#parts, this.#disk, this.#hasMirroredFile),
     )
     return this.#importing

@@ -1,9 +1,9 @@
 import { syntaxTree } from '@codemirror/language'
 import type { EditorView } from '@codemirror/view'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { closestNode } from '../../../src-shared/markdown/syntax-nodes.ts'
 import { sizedTo } from '../../markdown/file-links.ts'
 import { element } from '../preview/widgets.ts'
-import { closestNode } from '../syntax-nodes.ts'
 
 /** Minimum width of a resized picture, in CSS pixels. */
 const widthMin = 40

@@ -11,9 +11,9 @@ import {
 } from '../../../src-shared/markdown/footnote-numbers.ts'
 import { plainTextOf } from '../../../src-shared/markdown/plain-text.ts'
 import type { Read } from '../../../src-shared/markdown/span.ts'
+import { closestNode } from '../../../src-shared/markdown/syntax-nodes.ts'
 import { renderBlocks, renderInlines } from '../../markdown/content.ts'
 import type { Rendering } from '../../markdown/rendering.ts'
-import { closestNode } from '../syntax-nodes.ts'
 import type { Construct } from './construct.ts'
 import { element, PropsWidget } from './widgets.ts'
 

@@ -1,7 +1,7 @@
 import { ensureSyntaxTree, syntaxTree } from '@codemirror/language'
 import { type EditorState, StateField, type Transaction } from '@codemirror/state'
+import { closestNode } from '../../../src-shared/markdown/syntax-nodes.ts'
 import { modeOf } from '../preview/mode.ts'
-import { closestNode } from '../syntax-nodes.ts'
 import {
   addressAt,
   type Cell,

@@ -1,5 +1,5 @@
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { BackupStatus } from '../../../src-shared/ipc/backup-calls.ts'
+import type { BackupStatus } from '../../../src-shared/ipc/backups.ts'
 import { calendarDate, clockTime, sameDay } from '../../ui/time.ts'
 
 const dayMs = 86_400_000

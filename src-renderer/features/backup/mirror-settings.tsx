@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { errorText, fieldText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { MirrorStatus } from '../../../src-shared/ipc/backup-calls.ts'
+import type { MirrorStatus } from '../../../src-shared/ipc/backups.ts'
 import { unlessLost, useBridge } from '../../bridge/bridge.ts'
 import { useStatus } from '../../bridge/status.ts'
 import { Button, classes } from '../../ui/button.tsx'

@@ -2,11 +2,7 @@ import { useEffect, useState } from 'react'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type {
-  BackedUpNote,
-  BackupInfo,
-  RestoreError,
-} from '../../../src-shared/ipc/backup-calls.ts'
+import type { BackedUpNote, BackupInfo, RestoreError } from '../../../src-shared/ipc/backups.ts'
 import { unlessLost, useBridge } from '../../bridge/bridge.ts'
 import { Button } from '../../ui/button.tsx'
 import { useNow } from '../../ui/time.ts'

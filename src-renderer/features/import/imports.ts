@@ -1,8 +1,7 @@
 import { fail, type Outcome } from '../../../src-shared/base/outcome.ts'
 import { fileBytesMax } from '../../../src-shared/files/file.ts'
-import { errorText } from '../../../src-shared/i18n/fields.ts'
+import { type CallError, errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { CallError } from '../../../src-shared/ipc/call.ts'
 import type {
   ImportPreview,
   ImportReport,

@@ -11,12 +11,13 @@ import { EditorState, type Extension } from '@codemirror/state'
 import type { EditorView } from '@codemirror/view'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { paragraphLengthMax } from '../../../src-shared/ipc/link-calls.ts'
+import { paragraphLengthMax } from '../../../src-shared/ipc/links.ts'
 import { paragraphsOf } from '../../../src-shared/links/anchors.ts'
 import { isInlineTag } from '../../../src-shared/links/inline-tags.ts'
 import { labelSource } from '../../../src-shared/links/link-spelling.ts'
 import { nameRanker, searchForm } from '../../../src-shared/links/name-ranking.ts'
 import { blockIdsOf, headingsOf } from '../../../src-shared/markdown/structure.ts'
+import { isInside } from '../../../src-shared/markdown/syntax-nodes.ts'
 import { wikiSpelling } from '../../../src-shared/markdown/wiki-spelling.ts'
 import { plainLine } from '../../../src-shared/notes/title.ts'
 import { errorMessageOf, unlessLost, type WindowBridge } from '../../bridge/bridge.ts'
@@ -202,9 +203,5 @@ function result(from: number, options: readonly Completion[]): CompletionResult 
 }
 
 export function isIn(state: EditorState, at: number, names: RegExp): boolean {
-  const inner = syntaxTree(state).resolveInner(at, -1)
-  for (let node: typeof inner | null = inner; node !== null; node = node.parent) {
-    if (names.test(node.name)) return true
-  }
-  return false
+  return isInside(syntaxTree(state).resolveInner(at, -1), names)
 }

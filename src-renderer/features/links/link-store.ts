@@ -2,8 +2,7 @@
 
 import { QueryObserver } from '@tanstack/react-query'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { linkNameLengthMax } from '../../../src-shared/ipc/link-calls.ts'
-import type { LinkedNote } from '../../../src-shared/ipc/links.ts'
+import { type LinkedNote, linkNameLengthMax } from '../../../src-shared/ipc/links.ts'
 import type { LinkName } from '../../../src-shared/links/name-table.ts'
 import { type WindowBridge, whenConnected } from '../../bridge/bridge.ts'
 import { createLinkLookup } from '../../bridge/link-lookup.ts'

@@ -1,7 +1,7 @@
 import { CloudOff, Settings2 } from 'lucide-react'
 import { useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { isCatchingUp } from '../../../src-shared/ipc/catching-up.ts'
+import { isCatchingUp } from '../../../src-shared/ipc/join-progress.ts'
 import type { MemberStatus, Status } from '../../../src-shared/ipc/status.ts'
 import { useBridge } from '../../bridge/bridge.ts'
 import { useStatus } from '../../bridge/status.ts'

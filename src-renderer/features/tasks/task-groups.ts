@@ -1,6 +1,6 @@
 /** Arranges the rows of the Tasks view. */
 import { addDays } from '../../../src-shared/daily/local-time.ts'
-import type { ListedTask, TasksRequest } from '../../../src-shared/ipc/daily-calls.ts'
+import type { ListedTask, TasksRequest } from '../../../src-shared/ipc/daily.ts'
 
 export interface TaskGroup {
   /** A note's id, or the name of a period. */

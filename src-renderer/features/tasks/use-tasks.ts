@@ -1,5 +1,5 @@
 import { useMemo, useRef, useState } from 'react'
-import type { ListedTask, TasksRequest } from '../../../src-shared/ipc/daily-calls.ts'
+import type { ListedTask, TasksRequest } from '../../../src-shared/ipc/daily.ts'
 import { errorMessageOf, useBridge } from '../../bridge/bridge.ts'
 import { linksGapMs } from '../../bridge/queries.ts'
 import { useCall, useQueries } from '../../bridge/use-call.ts'

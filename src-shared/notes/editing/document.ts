@@ -19,7 +19,7 @@
 import type { DeviceId, NoteId } from '../../base/ids.ts'
 import { fail } from '../../base/outcome.ts'
 import type { Note } from '../replicated/note.ts'
-import { type Changes, insertedLength } from '../replicated/splice.ts'
+import { type Changes, weightOf } from '../replicated/splice.ts'
 import { draftOf, type NoteDraft } from './draft.ts'
 import type { EarlierMerge } from './merge-offline.ts'
 import type { BaseChange, PendingNote } from './pending.ts'
@@ -90,11 +90,7 @@ export function withSteps(document: Document, steps: readonly TextStep[]): Docum
 }
 
 function weight({ changes }: TextStep): number {
-  let length = 0
-  for (const section of changes) {
-    if (typeof section !== 'number') length += insertedLength(section)
-  }
-  return length
+  return weightOf(changes) - changes.length
 }
 
 /** The header of the next command. */

@@ -1,7 +1,7 @@
 /** What `quire status` says of the mirror and of backups. */
 import { afterAll, expect, test } from 'vitest'
 import { statusLines } from '../../../src-main/entry/cli/device-lines.ts'
-import type { MirrorStatus } from '../../../src-shared/ipc/backup-calls.ts'
+import type { MirrorStatus } from '../../../src-shared/ipc/backups.ts'
 import { Household } from '../../app/support/devices.ts'
 
 const house = new Household()

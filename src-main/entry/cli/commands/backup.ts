@@ -1,5 +1,5 @@
 import { dirname, resolve } from 'node:path'
-import type { BackupInfo } from '../../../../src-shared/ipc/backup-calls.ts'
+import type { BackupInfo } from '../../../../src-shared/ipc/backups.ts'
 import type { ApiClient } from '../../serve/api-client.ts'
 import {
   newPassphrase,

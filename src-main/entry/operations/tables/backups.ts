@@ -4,6 +4,10 @@ import { isAbsolute } from 'node:path'
 import { z } from 'zod'
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import {
+  passphraseLengthMax,
+  validatePassphrase,
+} from '../../../../src-shared/ipc/backup-passphrase.ts'
+import {
   backedUpNote,
   backupContents,
   backupFields,
@@ -11,11 +15,7 @@ import {
   backupStatus,
   mirrorStatus,
   restoredNotes,
-} from '../../../../src-shared/ipc/backup-calls.ts'
-import {
-  passphraseLengthMax,
-  validatePassphrase,
-} from '../../../../src-shared/ipc/backup-passphrase.ts'
+} from '../../../../src-shared/ipc/backups.ts'
 import { boolean, object, string } from '../../../../src-shared/ipc/public-schema.ts'
 import { noteIdSchema } from '../../../../src-shared/ipc/schemas.ts'
 import type { Result } from '../../../core/requests/errors.ts'

@@ -8,7 +8,7 @@ import {
   taskPage,
   tasksLimitMax,
   tasksRequest,
-} from '../../../../src-shared/ipc/daily-calls.ts'
+} from '../../../../src-shared/ipc/daily.ts'
 import { boolean, string } from '../../../../src-shared/ipc/public-schema.ts'
 import { openDailyNote } from '../../../features/daily/daily-note.ts'
 import { listTasks, tickEdit } from '../../../features/daily/tasks.ts'

@@ -4,11 +4,12 @@ import { z } from 'zod'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { fail, ok } from '../../../../src-shared/base/outcome.ts'
 import {
+  inlineTagsUndo,
   linkNameLengthMax,
   nameMatchesMax,
   paragraphLengthMax,
-} from '../../../../src-shared/ipc/link-calls.ts'
-import { inlineTagsUndo, type Renamed } from '../../../../src-shared/ipc/links.ts'
+  type Renamed,
+} from '../../../../src-shared/ipc/links.ts'
 import { int, object, string, strings } from '../../../../src-shared/ipc/public-schema.ts'
 import {
   noteIdSchema as id,

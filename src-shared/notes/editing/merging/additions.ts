@@ -1,6 +1,6 @@
 /** Combines the insertions of both sides at one point. What both began alike is shared; everything else stays whole. */
 
-import { pushTo } from '../../../base/collections.ts'
+import { countsOf, pushTo } from '../../../base/collections.ts'
 import type { Fragment, TextVersion } from './fragments.ts'
 import { isBreakBefore, sharesLineWith, textOfRange } from './fragments.ts'
 import { type Item, match, type Pair } from './matching.ts'
@@ -198,10 +198,7 @@ function withoutStrays(
 ): readonly (Addition | null)[] {
   const paired = new Set(pairs.map(([at]) => at))
   const ourPaired = new Set(pairs.map(([, at]) => at))
-  const left = new Map<number, number>()
-  items.forEach(({ name }, at) => {
-    if (!paired.has(at)) left.set(name, (left.get(name) ?? 0) + 1)
-  })
+  const left = countsOf(items.filter((_, at) => !paired.has(at)).map(({ name }) => name))
   return ours.map((addition, at) => {
     const { name } = ourItems[at] as Item
     const count = left.get(name) ?? 0

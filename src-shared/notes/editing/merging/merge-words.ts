@@ -1,4 +1,5 @@
 /** Merges two edits of the same segments word by word. */
+import { countsOf } from '../../../base/collections.ts'
 import { isCorrection, isNumber } from './correspondence.ts'
 import { type Item, match } from './matching.ts'
 import {
@@ -47,7 +48,7 @@ function isDoubled(
   merged: readonly Token[],
   { base, committed, ours }: Readonly<Record<'base' | 'committed' | 'ours', readonly Token[]>>,
 ): boolean {
-  const [all, before, there, here] = [merged, base, committed, ours].map(countsOf)
+  const [all, before, there, here] = [merged, base, committed, ours].map(wordCounts)
   return [...(all as Counts)].some(([word, count]) => {
     const known = before?.get(word) ?? 0
     const added = (side: Counts | undefined) => Math.max(0, (side?.get(word) ?? 0) - known)
@@ -57,12 +58,8 @@ function isDoubled(
 
 type Counts = ReadonlyMap<string, number>
 
-function countsOf(tokens: readonly Token[]): Counts {
-  const counts = new Map<string, number>()
-  for (const token of tokens) {
-    if (isWord(token)) counts.set(token.text, (counts.get(token.text) ?? 0) + 1)
-  }
-  return counts
+function wordCounts(tokens: readonly Token[]): Counts {
+  return countsOf(tokens.filter(isWord).map(({ text }) => text))
 }
 
 function append(out: Token[], tokens: readonly Token[]): void {

@@ -2,6 +2,7 @@
  * What Quire has rewritten in a note by itself, so that a merge can tell it from what a person wrote. The records are note fields,
  * which every release stores and replicates without knowing them.
  */
+import { pushTo } from '../../../base/collections.ts'
 import type { DeviceId } from '../../../base/ids.ts'
 import type { NoteCommand } from '../../replicated/command.ts'
 import type { FieldMap, FieldSetting } from '../../replicated/field-map.ts'
@@ -66,9 +67,9 @@ export class RewriteGraph {
   constructor(rewrites: readonly Rewrite[]) {
     const neighbours = new Map<string, string[]>()
     for (const [before, after] of rewrites) {
-      link(this.#next, before, after)
-      link(neighbours, before, after)
-      link(neighbours, after, before)
+      pushTo(this.#next, before, after)
+      pushTo(neighbours, before, after)
+      pushTo(neighbours, after, before)
     }
     for (const mark of neighbours.keys()) {
       if (this.#families.has(mark)) continue
@@ -91,10 +92,6 @@ export class RewriteGraph {
     this.#marks.set(source, mark)
     return mark
   }
-}
-
-function link(edges: Map<string, string[]>, from: string, to: string): void {
-  edges.set(from, [...(edges.get(from) ?? []), to])
 }
 
 /** In one step or more. */

@@ -6,3 +6,10 @@ export function closestNode(start: SyntaxNode, ...names: readonly string[]): Syn
   while (node !== null && !names.includes(node.name)) node = node.parent
   return node
 }
+
+/** Whether the name of the node, or of one around it, matches. */
+export function isInside(start: SyntaxNode, names: RegExp): boolean {
+  let node: SyntaxNode | null = start
+  while (node !== null && !names.test(node.name)) node = node.parent
+  return node !== null
+}

@@ -1,7 +1,7 @@
 /** Backups and the mirror. */
 
 import { z } from 'zod'
-import type { CallError } from './call.ts'
+import type { CallError } from '../i18n/fields.ts'
 import { reportLines } from './imports.ts'
 import {
   boolean,
