@@ -1,5 +1,4 @@
 /** List editing: Tab nests an item by Markdown's rules, and ordered lists are renumbered. */
-import { insertNewlineContinueMarkupCommand } from '@codemirror/lang-markdown'
 import { ensureSyntaxTree, indentUnit, syntaxTreeAvailable } from '@codemirror/language'
 import {
   type ChangeSpec,
@@ -9,7 +8,6 @@ import {
   type StateCommand,
   type Text,
 } from '@codemirror/state'
-import type { KeyBinding } from '@codemirror/view'
 
 const linePattern = /^((?: {0,3}> ?)*)([ \t]*)(?:([-*+]|(\d{1,9})[.)])([ \t]{1,4}|$))?/
 /** Markdown's tab width, in columns. */
@@ -85,6 +83,13 @@ function itemAbove(lines: Lines, line: number, indentMax: number): Item | null {
     if (item === null && indentAt(lines, above) === 0) return null
   }
   return null
+}
+
+/** Whether the line has text that belongs to a list item, which a line of text below it would continue. */
+export function endsItem(doc: Text, line: number): boolean {
+  if (line < 1) return false
+  const lines = linesAround(doc, line)
+  return indentAt(lines, line) !== null && itemAbove(lines, line + 1, Infinity) !== null
 }
 
 const tabbedItem = /^[ >]*\t+(?:[-*+]|\d{1,9}[.)])[ \t]/m
@@ -166,14 +171,6 @@ export function onParsedText(command: StateCommand): StateCommand {
   }
 }
 
-/** Enter continues a list. On an empty item it ends the list, however many items there are. */
-export const listKeys: readonly KeyBinding[] = [
-  {
-    key: 'Enter',
-    run: onParsedText(insertNewlineContinueMarkupCommand({ nonTightLists: false })),
-  },
-]
-
 /** Renumbering covers at most this many lines. */
 const countedMax = 1_000
 
@@ -206,13 +203,14 @@ export function countedLists(): Extension {
   })
 }
 
-/** The first line of the list that contains `line`. */
+/** The first line of the outermost ordered list around `line`. */
 function listStart(lines: Lines, line: number): number {
-  let start = line
-  for (let above = line - 1; above >= Math.max(1, line - countedMax); above--) {
-    const indent = indentAt(lines, above)
-    if (itemAt(lines, above) !== null) start = above
-    else if (indent === 0) break
+  let [start, indent] = [line, Infinity]
+  for (let at = line; at >= Math.max(1, line - countedMax); at--) {
+    const item = itemAt(lines, at)
+    if (item !== null && item.number !== null) {
+      if (item.indent <= indent) [start, indent] = [at, item.indent]
+    } else if (at < line && indentAt(lines, at) === 0) break
   }
   return start
 }
@@ -225,6 +223,7 @@ function isUniform(lines: Lines, first: number): boolean {
     if (next.number !== item.number) return false
     items++
     line = endOfItem(lines, line, next) + 1
+    while (line <= lines.doc.lines && indentAt(lines, line) === null) line++
   }
   return items > 1
 }
@@ -236,10 +235,9 @@ function recounted(lines: Lines, first: number, begins: number | null): readonly
   const open: { indent: number; next: number }[] = []
   for (let at = first; at <= Math.min(doc.lines, first + countedMax); at++) {
     const item = itemAt(lines, at)
-    if (item === null) {
-      if (indentAt(lines, at) === 0) break
-      continue
-    }
+    // Text or a bullet at the margin ends the list.
+    if ((item?.number ?? null) === null && indentAt(lines, at) === 0) break
+    if (item === null) continue
     while ((open.at(-1)?.indent ?? -1) > item.indent) open.pop()
     const { number, indent } = item
     if (number === null) continue

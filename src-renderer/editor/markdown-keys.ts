@@ -5,7 +5,8 @@ import type { KeyBinding } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
 import type { Span } from '../../src-shared/markdown/span.ts'
 import { closestNode } from '../../src-shared/markdown/syntax-nodes.ts'
-import { listKeys, nest, onParsedText, unnest } from './list-keys.ts'
+import { enter } from './enter-key.ts'
+import { nest, onParsedText, unnest } from './list-keys.ts'
 import { tableAt } from './tables/find-table.ts'
 import { rowIndexAt, rowOf } from './tables/table-model.ts'
 
@@ -231,7 +232,7 @@ const insertTab: StateCommand = ({ state, dispatch }) => {
 }
 
 export const markdownKeys: readonly KeyBinding[] = [
-  ...listKeys,
+  { key: 'Enter', run: onParsedText(enter) },
   { key: 'Mod-b', run: toggleMark('**'), preventDefault: true },
   { key: 'Mod-i', run: toggleMark('*'), preventDefault: true },
   { key: 'Mod-Shift-k', run: makeLink, preventDefault: true },

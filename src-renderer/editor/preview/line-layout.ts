@@ -37,7 +37,14 @@ export function ems(count: number): string {
 }
 
 const leadSlot = Decoration.mark({ class: 'md-lead' })
-const markerSlot = Decoration.mark({ class: 'md-marker' })
+const bulletSlot = Decoration.mark({ class: 'md-marker' })
+
+/** CodeMirror splits an unchanged mark in two when its first character is replaced, so each number has a mark of its own. */
+function markerSlot(marker: string): Decoration {
+  const number = /^\d+/.exec(marker)?.[0]
+  if (number === undefined) return bulletSlot
+  return Decoration.mark({ class: 'md-marker', attributes: { 'data-number': number } })
+}
 
 export function addLayout(layout: LineLayout, ranges: Range<Decoration>[]): void {
   const { line, classes, attributes, styles, stripes, indent } = layout
@@ -70,5 +77,5 @@ function addSlots(layout: LineLayout, ranges: Range<Decoration>[]): void {
   if (marker === null) return
   classes.add('md-item')
   styles.push(`--marker: ${ems(leadTo > line.from ? marker.width : indent)}`)
-  ranges.push(markerSlot.range(marker.from, end))
+  ranges.push(markerSlot(line.text.slice(marker.from - line.from)).range(marker.from, end))
 }

@@ -7,7 +7,6 @@ import { isRightToLeft } from '../../../src-renderer/editor/line-direction.ts'
 import {
   countedLists,
   indentAsWritten,
-  listKeys,
   nest,
   unnest,
 } from '../../../src-renderer/editor/list-keys.ts'
@@ -48,20 +47,37 @@ test('Enter goes on with a list that the editor has not parsed yet', () => {
   expect(state.doc.toString()).toBe(`${text}\n- `)
 })
 
-const enter = listKeys[0]?.run as unknown as StateCommand
+const enter = markdownKeys.find(({ key }) => key === 'Enter')?.run as unknown as StateCommand
 
 test('a list that is indented with Tabs goes on with them', () => {
   expect(after(enter, '- one\n\t- two|')).toBe('- one\n\t- two\n\t- |')
 })
 
 test.each([
-  ['- one|', '- one\n|'],
-  ['- one\n- two|', '- one\n- two\n|'],
-  ['1. one|', '1. one\n|'],
-  ['- [ ] one|', '- [ ] one\n|'],
-  ['> - one|', '> - one\n> |'],
-])('Enter twice after %j leaves the list', (before, result) => {
+  ['- one|', '- one\n\n|'],
+  ['- one\n- two|', '- one\n- two\n\n|'],
+  ['1. one|', '1. one\n\n|'],
+  ['- [ ] one|', '- [ ] one\n\n|'],
+  ['> - one|', '> - one\n>\n> |'],
+  ['- one\n\n- two|', '- one\n\n- two\n\n|'],
+  ['- one|\n- two', '- one\n\n|\n\n- two'],
+  ['- one\n  - two|', '- one\n  - two\n- |'],
+])('Enter twice after %j leaves the list, with a blank line', (before, result) => {
   expect(after(enter, before, 2)).toBe(result)
+})
+
+test.each([
+  ['# Head\n- |', '# Head\n|'],
+  ['- **a|b**', '- **a**\n- **|b**'],
+  ['- **one | two**', '- **one**\n- **|two**'],
+  ['- **a|**', '- **a**\n- |'],
+  ['x **|a**', 'x \n|**a**'],
+  ['1. ***a|b***\n2. c', '1. ***a***\n2. ***|b***\n3. c'],
+  ['**a *b|* c**', '**a *b***\n**|c**'],
+  ['> ~~a|b~~', '> ~~a~~\n> ~~|b~~'],
+  ['# `a|b`', '# `a`\n`|b`'],
+])('Enter in %j gives %j', (before, result) => {
+  expect(after(enter, before)).toBe(result)
 })
 
 test.each([
@@ -108,6 +124,13 @@ test('moving or deleting items renumbers the list, and leaves lists of equal num
   expect(after(moveLineUp, '1. one\n1. two|\n1. three')).toBe('1. two|\n1. one\n1. three')
   expect(after(moveLineUp, '01. one\n02. two|\n03. three')).toBe('01. two|\n02. one\n03. three')
   expect(after(moveLineUp, '9. one\n10. two|')).toBe('9. two|\n10. one')
+  for (const above of ['- a\n\n', '- a\n- b\n\n', '- a\n  1. b\n\n']) {
+    expect(after(moveLineUp, `${above}1. one\n2. two|\n3. three\n\n- z\n\n7. seven`)).toBe(
+      `${above}1. two|\n2. one\n3. three\n\n- z\n\n7. seven`,
+    )
+  }
+  expect(after(moveLineUp, '- a\n- b\n  1. one\n  2. two|')).toBe('- a\n- b\n  1. two|\n  2. one')
+  expect(after(moveLineUp, '1. one\n\n1. two|')).toBe('1. one\n1. two|\n')
   const cut: StateCommand = ({ state, dispatch }) => {
     dispatch(state.update(state.replaceSelection(''), { userEvent: 'delete.selection' }))
     return true

@@ -1,0 +1,95 @@
+/**
+ * Enter in lists and in marked text. It adds only line breaks, list markers and marks, and removes only the marker of an empty item
+ * and spaces at the break.
+ */
+import { insertNewlineAndIndent } from '@codemirror/commands'
+import { insertNewlineContinueMarkupCommand } from '@codemirror/lang-markdown'
+import { syntaxTree } from '@codemirror/language'
+import type { EditorState, StateCommand, Transaction, TransactionSpec } from '@codemirror/state'
+import type { SyntaxNode } from '@lezer/common'
+import { endsItem } from './list-keys.ts'
+
+const continueMarkup = insertNewlineContinueMarkupCommand({ nonTightLists: false })
+
+/** Continues a list or a quote. On an empty item it ends the list, however many items there are. */
+export const enter: StateCommand = ({ state, dispatch }) => {
+  if (state.readOnly) return false
+  const split = state.selection.ranges.length === 1 ? splitMarks(state) : null
+  const before = split === null ? null : state.update(split.spec, { filter: false })
+  const middle = before?.state ?? state
+  const broken =
+    transactionOf(continueMarkup, middle) ??
+    (before === null ? null : transactionOf(insertNewlineAndIndent, middle))
+  if (broken === null) return false
+  const after = before === null ? blankLines(broken) : reopening(broken, split?.opening ?? '')
+  const changes = before === null ? broken.changes : before.changes.compose(broken.changes)
+  dispatch(
+    state.update(
+      { changes, selection: broken.selection, scrollIntoView: true, userEvent: 'input' },
+      { ...after, sequential: true },
+    ),
+  )
+  return true
+}
+
+function transactionOf(command: StateCommand, state: EditorState): Transaction | null {
+  let made: Transaction | null = null
+  command({
+    state,
+    dispatch: (transaction) => {
+      made = transaction
+    },
+  })
+  return made
+}
+
+/** Sets the line that has left a list apart from it. Markdown would read it as part of the item above. */
+function blankLines({ startState, newDoc, newSelection }: Transaction): TransactionSpec {
+  const line = newDoc.lineAt(newSelection.main.head)
+  const hasLeft = newDoc.lines === startState.doc.lines && /^[\s>]*$/.test(line.text)
+  if (!hasLeft || newSelection.ranges.length > 1 || !endsItem(newDoc, line.number - 1)) return {}
+  const blank = line.text.trimEnd()
+  const isFollowed = line.number < newDoc.lines && /[^\s>]/.test(newDoc.line(line.number + 1).text)
+  return {
+    changes: [
+      { from: line.from, insert: `${blank}\n` },
+      { from: line.to, insert: isFollowed ? `\n${blank}` : '' },
+    ],
+    selection: { anchor: newSelection.main.head + blank.length + 1 },
+  }
+}
+
+function reopening({ newSelection }: Transaction, opening: string): TransactionSpec {
+  const from = newSelection.main.head
+  return { changes: { from, insert: opening }, selection: { anchor: from + opening.length } }
+}
+
+const markedNode = /^(?:StrongEmphasis|Emphasis|Strikethrough|Highlight|InlineCode)$/
+
+/** Closes the marks around the cursor, or steps over those that it touches. Null outside marked text. */
+function splitMarks(state: EditorState): { spec: TransactionSpec; opening: string } | null {
+  const { head, empty } = state.selection.main
+  if (!empty) return null
+  let [at, opening, closing] = [head, '', '']
+  let node: SyntaxNode | null = syntaxTree(state).resolveInner(head, 0)
+  for (; node !== null; node = node.parent) {
+    const { firstChild: open, lastChild: close } = node
+    if (!markedNode.test(node.name) || open === null || close === null) continue
+    const isBlank = (from: number, to: number): boolean =>
+      closing === '' && (to <= from || state.sliceDoc(from, to).trim() === '')
+    if (isBlank(at, close.from)) at = node.to
+    else if (isBlank(open.to, at)) at = node.from
+    else {
+      opening = state.sliceDoc(open.from, open.to) + opening
+      closing += state.sliceDoc(close.from, close.to)
+    }
+  }
+  if (closing === '') return at === head ? null : { spec: { selection: { anchor: at } }, opening }
+  // A mark beside a space is no mark.
+  const line = state.doc.lineAt(at)
+  const [left, right] = [state.sliceDoc(line.from, at), state.sliceDoc(at, line.to)]
+  if (!/[^\s>]/.test(left) || right.trim() === '') return null // The text already spans the line break.
+  const [from, to] = [line.from + left.trimEnd().length, line.to - right.trimStart().length]
+  const selection = { anchor: from + closing.length }
+  return { spec: { changes: { from, to, insert: closing }, selection }, opening }
+}
