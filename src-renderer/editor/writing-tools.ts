@@ -6,8 +6,10 @@ import { completion } from './completion.tsx'
 import { folding } from './folding/folding.ts'
 import { selectionToolbar } from './formatting/selection-toolbar.tsx'
 import { slashMenu } from './formatting/slash-menu.ts'
+import { pairs } from './pairs.ts'
 import { propertiesPanel } from './properties/properties.ts'
 import { tables } from './tables/tables.ts'
+import { leavesBracketsOpen } from './view-settings.ts'
 import { viewUpdates } from './view-updates.ts'
 import { vimKeys } from './vim/vim-keys.ts'
 
@@ -27,6 +29,7 @@ export function writingTools({ usesVimKeys, attach }: WritingPorts): Extension {
     completion,
     tables,
     propertiesPanel,
+    pairs(leavesBracketsOpen),
     pasting({ attach }),
     copying,
     folding,

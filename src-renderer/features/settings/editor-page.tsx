@@ -4,6 +4,7 @@ import { defaultMode, setDefaultMode } from '../../editor/preview/mode-switch.ts
 import {
   backlinksPanel,
   hidesToolbar,
+  leavesBracketsOpen,
   showsOutline,
   usesVimKeys,
 } from '../../editor/view-settings.ts'
@@ -37,6 +38,12 @@ export function EditorPage({ onLeave }: { readonly onLeave: () => void }) {
         hint={t('Show a toolbar when you select text.')}
         isOn={!useStore(hidesToolbar)}
         onChange={(isOn) => hidesToolbar.set(!isOn)}
+      />
+      <Toggle
+        label={t('Close brackets')}
+        hint={t('Add the closing bracket or code fence when you type the opening one.')}
+        isOn={!useStore(leavesBracketsOpen)}
+        onChange={(isOn) => leavesBracketsOpen.set(!isOn)}
       />
       <Toggle
         label={t('Outline')}
