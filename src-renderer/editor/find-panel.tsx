@@ -3,22 +3,28 @@ import {
   findNext,
   findPrevious,
   getSearchQuery,
+  openSearchPanel,
   replaceAll,
   replaceNext,
   SearchQuery,
   search,
   setSearchQuery,
 } from '@codemirror/search'
-import type { Extension } from '@codemirror/state'
-import { type EditorView, type Panel, runScopeHandlers } from '@codemirror/view'
-import { CaseSensitive, ChevronDown, ChevronUp, Replace, X } from 'lucide-react'
-import { type KeyboardEvent, useState } from 'react'
+import {
+  type EditorState,
+  type Extension,
+  StateEffect,
+  type TransactionSpec,
+} from '@codemirror/state'
+import { EditorView, type Panel, runScopeHandlers } from '@codemirror/view'
+import { CaseSensitive, ChevronDown, ChevronUp, Replace, WholeWord, X } from 'lucide-react'
+import type { KeyboardEvent } from 'react'
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { Button, IconButton } from '../ui/button.tsx'
 import { formatShortcut } from '../ui/keys.ts'
-import { createStore, type Readable, useStore } from '../ui/store.ts'
+import { createStore, type Readable, type Store, useStore } from '../ui/store.ts'
 import './find-panel.css'
 
 /** Counting stops here: users do not step through more matches. */
@@ -27,12 +33,20 @@ export const countedMatchesMax = 999
 /** CodeMirror's search, with a custom panel. */
 export const findPanel: Extension = search({ top: true, literal: true, createPanel })
 
+const showReplace = StateEffect.define()
+
+export function openReplace(view: EditorView): void {
+  openSearchPanel(view)
+  view.dispatch({ effects: showReplace.of(null) })
+}
+
 function createPanel(view: EditorView): Panel {
   const dom = document.createElement('div')
   const changes = createStore(0)
+  const replacing = createStore(false)
   const root = createRoot(dom)
   // Render synchronously, so that the next keystroke goes into the field and not into the note.
-  flushSync(() => root.render(<FindBar view={view} changes={changes} />))
+  flushSync(() => root.render(<FindBar {...{ view, changes, replacing }} />))
   return {
     dom,
     top: true,
@@ -41,7 +55,11 @@ function createPanel(view: EditorView): Panel {
       field?.focus()
       field?.select()
     },
-    update: () => changes.set(changes.get() + 1),
+    update: ({ transactions }) => {
+      if (transactions.some(({ effects }) => effects.some((effect) => effect.is(showReplace))))
+        replacing.set(true)
+      changes.set(changes.get() + 1)
+    },
     // Deferred, because React may be rendering during the editor's update.
     destroy: () => void setTimeout(() => root.unmount()),
   }
@@ -50,17 +68,18 @@ function createPanel(view: EditorView): Panel {
 interface FindBarProps {
   readonly view: EditorView
   readonly changes: Readable<number>
+  readonly replacing: Store<boolean>
 }
 
-function FindBar({ view, changes }: FindBarProps) {
+function FindBar({ view, changes, replacing }: FindBarProps) {
   useStore(changes)
-  const [isReplacing, setReplacing] = useState(false)
+  const isReplacing = useStore(replacing)
   const query = getSearchQuery(view.state)
   const isReadOnly = view.state.readOnly
-  const change = (part: { search?: string; replace?: string; caseSensitive?: boolean }): void => {
-    const { search: requested, replace, caseSensitive } = { ...query, ...part }
-    const next = new SearchQuery({ search: requested, replace, caseSensitive, literal: true })
-    view.dispatch({ effects: setSearchQuery.of(next) })
+  const change = (part: Partial<ConstructorParameters<typeof SearchQuery>[0]>): void => {
+    const next = new SearchQuery({ ...query, ...part, literal: true })
+    const revealed = part.replace === undefined ? nearestMatch(view.state, next) : {}
+    view.dispatch({ effects: setSearchQuery.of(next) }, revealed)
   }
   const keys = (event: KeyboardEvent): void => {
     if (event.nativeEvent.isComposing) return
@@ -110,10 +129,17 @@ function FindBar({ view, changes }: FindBarProps) {
           <CaseSensitive size={18} aria-hidden />
         </IconButton>
         <IconButton
+          label={t('Whole words')}
+          pressed={query.wholeWord}
+          onClick={() => change({ wholeWord: !query.wholeWord })}
+        >
+          <WholeWord size={18} aria-hidden />
+        </IconButton>
+        <IconButton
           label={t('Replace')}
           pressed={isReplacing}
           blocked={isReadOnly ? t('This note can’t be edited right now.') : null}
-          onClick={() => setReplacing(!isReplacing)}
+          onClick={() => replacing.set(!isReplacing)}
         >
           <Replace size={16} aria-hidden />
         </IconButton>
@@ -141,6 +167,19 @@ function FindBar({ view, changes }: FindBarProps) {
       ) : null}
     </search>
   )
+}
+
+/** Selects the first match from the start of the selection on, so that it stays in place while the query grows. */
+function nearestMatch(state: EditorState, query: SearchQuery): TransactionSpec {
+  if (!query.valid) return {}
+  for (const start of [state.selection.main.from, 0]) {
+    const match = query.getCursor(state, start).next()
+    if (match.done === true) continue
+    const { from, to } = match.value
+    const effects = EditorView.scrollIntoView(from, { yMargin: 80 })
+    return { selection: { anchor: from, head: to }, effects, userEvent: 'select.search' }
+  }
+  return {}
 }
 
 /** "2 of 5"; without a match at the cursor "5 found". */

@@ -79,6 +79,7 @@ export const commands = [
   ofNote('edit', 'edit.undo', msg('Undo'), 'CmdOrCtrl+Z', { keys: 'editor' }),
   ofNote('edit', 'edit.redo', msg('Redo'), 'CmdOrCtrl+Shift+Z', { keys: 'editor' }),
   ofNote('edit', 'find.here', msg('Find in this note'), 'CmdOrCtrl+F'),
+  ofNote('edit', 'find.replace', msg('Replace in this note')),
   entry('edit', 'find.all', msg('Search all notes'), 'CmdOrCtrl+Shift+F'),
   entry('edit', 'search.save', msg('Save this search…')),
   entry('edit', 'search.rename', msg('Rename this saved search…')),

@@ -3,6 +3,7 @@ import { unfoldAll } from '@codemirror/language'
 import { openSearchPanel } from '@codemirror/search'
 import type { EditorView } from '@codemirror/view'
 import type { Command, CommandTable } from '../../commands/commands.ts'
+import { openReplace } from '../../editor/find-panel.tsx'
 import { foldAll, toggleFold } from '../../editor/folding/fold-ranges.ts'
 import { insertTable, setLineKind } from '../../editor/formatting/block-commands.ts'
 import { makeLink, toggleMark, toggleTask } from '../../editor/markdown-keys.ts'
@@ -28,6 +29,7 @@ export function commands({ workspace }: Services): CommandTable {
     'edit.undo': alsoInField('undo', undoWithGroups),
     'edit.redo': alsoInField('redo', redoWithGroups),
     'find.here': inEditor(openSearchPanel),
+    'find.replace': inEditor(openReplace),
     'line.up': inEditor(asOneUndoStep(moveLineUp)),
     'line.down': inEditor(asOneUndoStep(moveLineDown)),
     'link.follow': inEditor((view) => followAtCursor(view, new KeyboardEvent('keydown'))),
