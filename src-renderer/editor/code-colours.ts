@@ -33,7 +33,12 @@ export const colourCode = parseMixed((block, input) => {
 /** Chooses the parser by the fence's info string. It loads on first use; until then the code is plain. */
 function parserFor(info: string): Parser | null {
   const name = /^\S*/.exec(info)?.[0] ?? ''
-  const found = name === '' ? null : LanguageDescription.matchLanguageName(languages, name, true)
+  if (name === '') return null
+  // A language's name, then its file extension (`py`), then a word that contains its name.
+  const found =
+    LanguageDescription.matchLanguageName(languages, name, false) ??
+    LanguageDescription.matchFilename(languages, `file.${name.toLowerCase()}`) ??
+    LanguageDescription.matchLanguageName(languages, name, true)
   if (found === null || !colouredLanguages.includes(found.name)) return null
   return found.support?.language.parser ?? ParseContext.getSkippingParser(found.load())
 }

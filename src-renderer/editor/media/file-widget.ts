@@ -1,6 +1,6 @@
 /** The editor widget for a file: a picture, a player, or a card with the file's name and actions. */
 
-import { type EditorView, WidgetType } from '@codemirror/view'
+import { EditorView, WidgetType } from '@codemirror/view'
 import { mediaKindOf } from '../../../src-shared/files/media.ts'
 import { currentLocale, t } from '../../../src-shared/i18n/translate.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
@@ -104,6 +104,7 @@ export class FileWidget extends WidgetType {
       // An SVG may have proportions but no width.
       if (!picture.hasAttribute('width')) picture.width = picture.naturalWidth
       view.requestMeasure()
+      if (size === null) keepCursorInSight(view, frame)
     })
     picture.addEventListener('error', () => this.#ports.store.failed(file))
     picture.src = url
@@ -190,4 +191,12 @@ export function formatSize(bytes: number): string {
     maximumFractionDigits: digits,
   })
   return `${formatted} ${steps[step]}`
+}
+
+/** A picture of unknown size grows when it has loaded, and would push the cursor beside it off the screen. */
+function keepCursorInSight(view: EditorView, frame: HTMLElement): void {
+  if (!view.hasFocus || !view.contentDOM.contains(frame)) return
+  const { doc, selection } = view.state
+  if (doc.lineAt(view.posAtDOM(frame)).number !== doc.lineAt(selection.main.head).number) return
+  view.dispatch({ effects: EditorView.scrollIntoView(selection.main.head) })
 }

@@ -4,6 +4,7 @@ import type { EditorView } from '@codemirror/view'
 import { Pencil } from 'lucide-react'
 import { useLayoutEffect, useRef, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { calendarDate, clockTime } from '../../ui/time.ts'
 import type { EditProperty } from './panel-actions.ts'
 import { type Style, setText } from './property-edits.ts'
 import type { Property, PropertyType } from './property-model.ts'
@@ -110,20 +111,30 @@ export function DateField({ view, property, type, edit }: FieldProps) {
     // A date that is half typed is not written, and does not clear the old one.
     if (!validity.badInput) edit((all, now) => setText(all, now, value, styleOf(now)), true)
   }
+  // The browser's field follows the system's language, in which 09/12 may be another day. It is shown only for editing.
+  const local = type === 'date' ? `${text}T00:00` : text
+  const written = `${calendarDate(local)} ${type === 'date' ? '' : clockTime(local)}`.trim()
   return (
-    <input
-      ref={field}
-      type={type === 'date' ? 'date' : 'datetime-local'}
-      max={type === 'date' ? '9999-12-31' : '9999-12-31T23:59'}
-      className="property-input"
-      aria-label={property.name}
-      readOnly={view.state.readOnly}
-      data-stop
-      onInput={({ currentTarget }) => write(currentTarget)}
-      onBlur={({ currentTarget }) => {
-        currentTarget.value = text
-      }}
-    />
+    <>
+      <input
+        ref={field}
+        type={type === 'date' ? 'date' : 'datetime-local'}
+        max={type === 'date' ? '9999-12-31' : '9999-12-31T23:59'}
+        className="property-input"
+        aria-label={property.name}
+        readOnly={view.state.readOnly}
+        data-stop
+        onInput={({ currentTarget }) => write(currentTarget)}
+        onBlur={({ currentTarget }) => {
+          currentTarget.value = text
+        }}
+      />
+      {written === '' ? null : (
+        <span className="property-date" aria-hidden>
+          {written}
+        </span>
+      )}
+    </>
   )
 }
 

@@ -142,6 +142,7 @@ export async function addFiles(
           changes: { from, insert },
           selection,
           effects,
+          scrollIntoView: isWaiting,
           userEvent: 'input.paste',
         })
       })

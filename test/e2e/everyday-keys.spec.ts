@@ -1,0 +1,127 @@
+/** Lists, marks, brackets and the find bar, with real keys. */
+import { expect } from '@playwright/test'
+import { svgPicture, test } from './support/editor-page.ts'
+
+const fence = '```'
+
+test('a nested number is drawn in one piece, and a moved item is renumbered', async ({
+  editor,
+  page,
+}) => {
+  await editor.open('Steps\n\n')
+  await editor.enter('End')
+  await page.keyboard.type('1. a\n')
+  await editor.press('Tab')
+  await page.keyboard.type('b')
+  await expect.poll(editor.saved).toBe('Steps\n\n1. a\n   1. b')
+  await expect(editor.line(/b$/).locator('.md-marker')).toHaveText(['1.'])
+  await editor.press('Shift+Tab')
+  await page.keyboard.type('\nc')
+  await editor.press('ArrowUp', 'Alt+ArrowUp')
+  await expect.poll(editor.saved).toBe('Steps\n\n1. b\n2. a\n3. c')
+  await editor.press('Alt+ArrowDown', 'Alt+ArrowDown')
+  await expect.poll(editor.saved).toBe('Steps\n\n1. a\n2. c\n3. b')
+  await expect(page.locator('.md-marker')).toHaveText(['1.', '2.', '3.'])
+  await editor.press('Tab', 'ArrowUp', 'End', 'Tab', 'ControlOrMeta+End', 'Tab')
+  await expect.poll(editor.saved).toBe('Steps\n\n1. a\n   1. c\n      1. b')
+  await expect(page.locator('.md-marker')).toHaveText(['1.', '1.', '1.'])
+  await expect(page.locator('.md-lead')).toHaveCount(2)
+})
+
+test('Enter leaves a list with a blank line, and keeps bold text whole', async ({
+  editor,
+  page,
+}) => {
+  await editor.open('List\n\n')
+  await editor.enter('End')
+  await page.keyboard.type('- **ab**')
+  await editor.press('ArrowLeft', 'ArrowLeft', 'ArrowLeft', 'Enter')
+  await expect.poll(editor.saved).toBe('List\n\n- **a**\n- **b**')
+  await editor.press('ControlOrMeta+z')
+  await expect.poll(editor.saved).toBe('List\n\n- **ab**')
+  await editor.press('End')
+  await page.keyboard.type('\n\nParagraph')
+  await expect.poll(editor.saved).toBe('List\n\n- **ab**\n\nParagraph')
+})
+
+test('a mark wraps the selection, and brackets and fences close until that is turned off', async ({
+  editor,
+  page,
+}) => {
+  await editor.open('Pairs\n\n')
+  await editor.enter('End')
+  for (const typed of ['[[', '*', '(', '"', '`']) {
+    await page.keyboard.type('word')
+    await editor.press('Shift+Home')
+    await page.keyboard.type(typed)
+    await editor.press('Escape', 'ControlOrMeta+End', 'Enter')
+  }
+  const wrapped = 'Pairs\n\n[[word]]\n*word*\n(word)\n"word"\n`word`\n'
+  await expect.poll(editor.saved).toBe(wrapped)
+  await page.keyboard.type('(a')
+  await expect.poll(editor.saved).toBe(`${wrapped}(a)`)
+  await page.keyboard.type(`) [`)
+  await editor.press('Backspace')
+  await page.keyboard.type(`b\n${fence}py\ndef f`)
+  await expect.poll(editor.saved).toBe(`${wrapped}(a) b\n${fence}py\ndef f\n${fence}`)
+  await expect(editor.line('def f').locator('span', { hasText: /^def$/ })).toBeVisible()
+  await page.keyboard.type(`\n${fence}\n`)
+  const closed = `${wrapped}(a) b\n${fence}py\ndef f\n${fence}\n`
+  await expect.poll(editor.saved).toBe(closed)
+
+  await editor.press('ControlOrMeta+,')
+  await page.getByRole('tab', { name: 'Editor' }).click()
+  await page.getByRole('dialog').getByLabel('Close brackets').click()
+  await editor.press('Escape')
+  await editor.enter('End')
+  await page.keyboard.type(`(\n${fence}`)
+  await expect.poll(editor.saved).toBe(`${closed}(\n${fence}`)
+})
+
+test('Find shows the first match while one types, finds whole words, and replaces from the palette', async ({
+  editor,
+  page,
+}) => {
+  await editor.open(`Top\n\n${'Filler\n\n'.repeat(120)}catalog\n\ncat`)
+  await editor.enter('Home')
+  await editor.press('ControlOrMeta+f')
+  await page.keyboard.type('cat')
+  await expect(editor.line('catalog')).toBeInViewport()
+  await expect(page.locator('.find-count')).toHaveText('1 of 2')
+  await page.getByRole('button', { name: 'Whole words' }).click()
+  await expect(page.locator('.find-count')).toHaveText('1 of 1')
+  await editor.press('Escape', 'ControlOrMeta+Home', 'ControlOrMeta+k')
+  await page.getByRole('combobox').fill('Replace in this')
+  await editor.press('Enter')
+  await page.getByLabel('Replace with').fill('dog')
+  await page.getByRole('button', { name: 'Replace all' }).click()
+  await expect.poll(editor.saved).toMatch(/catalog\n\ndog$/)
+})
+
+test('the cursor stays in sight below a picture that is added at the bottom', async ({
+  editor,
+  page,
+}) => {
+  await editor.open(`Top\n\n${'Filler\n\n'.repeat(40)}`)
+  await editor.enter('End')
+  await editor.content.evaluate(
+    (content, svg) => {
+      const clipboardData = new DataTransfer()
+      clipboardData.items.add(new File([svg], 'tall.svg', { type: 'image/svg+xml' }))
+      content.dispatchEvent(new ClipboardEvent('paste', { clipboardData, cancelable: true }))
+    },
+    svgPicture(300, 500),
+  )
+  await expect(page.locator('.embedded-picture img')).toHaveJSProperty('naturalHeight', 500)
+  await expect(page.locator('.cm-cursor-primary')).toBeInViewport()
+})
+
+test('a date property is written out, so that day and month cannot be confused', async ({
+  editor,
+  page,
+}) => {
+  await editor.open('---\nread: 2023-09-12\n---\nText')
+  await expect(page.locator('.property-date')).toHaveText(/^12 Sept? 2023$/)
+  await page.getByLabel('read', { exact: true }).focus()
+  await expect(page.locator('.property-date')).toBeHidden()
+})
