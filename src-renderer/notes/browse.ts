@@ -2,6 +2,7 @@ import { compareCodeUnits } from '../../src-shared/base/compare.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { FirstRow, NoteSummary, SearchHit } from '../../src-shared/ipc/contract.ts'
+import { inListOrder } from '../../src-shared/notes/list-order.ts'
 import { hasQuery, isFound, readQuery } from '../../src-shared/notes/query.ts'
 import { folded, isInScope, type Scope, tagsOf } from '../../src-shared/notes/scope.ts'
 import { escapeBidi } from '../ui/number-format.ts'
@@ -42,12 +43,14 @@ export function rowsOf(
 
 /** Matches notes by title, tags and notebook. Needs no note texts, so it makes no call to the device. */
 export function notesNamed(
-  byId: ReadonlyMap<NoteId, NoteSummary>,
+  byId: ReadonlyMap<NoteId, FirstRow>,
   typed: string,
-): readonly NoteSummary[] {
+): readonly FirstRow[] {
   const conditions = readQuery(typed)
-  const all = rowsOf(byId, { kind: 'all' }, '', []).map(({ note }) => note)
-  return all.filter((note) => isFound({ ...note, tags: tagsOf(note), text: '' }, conditions))
+  const found = [...byId.values()].filter(
+    (note) => !note.trashed && isFound({ ...note, tags: tagsOf(note), text: '' }, conditions),
+  )
+  return found.sort(inListOrder)
 }
 
 const plainRows = new WeakMap<NoteSummary, Row<NoteSummary>>()

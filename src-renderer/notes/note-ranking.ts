@@ -1,11 +1,11 @@
 /** Ranks notes by title and alias for the quick switcher. It runs in the window, so Enter never acts on an outdated list. */
 import type { NoteId } from '../../src-shared/base/ids.ts'
-import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
+import type { FirstRow } from '../../src-shared/ipc/contract.ts'
 import { nameRanker, searchForm } from '../../src-shared/links/name-ranking.ts'
 import { byAge, keepBest } from '../../src-shared/notes/list-order.ts'
 
 export interface RankedNote {
-  readonly note: NoteSummary
+  readonly note: FirstRow
   /** The alias that matched; null if the title did. */
   readonly alias: string | null
   /** Lower is better. */
@@ -14,11 +14,11 @@ export interface RankedNote {
 
 /** An alias ranks behind a title that matches as well, and before one that matches worse. */
 const aliasPenalty = 0.5
-const titleForms = new WeakMap<NoteSummary, string>()
+const titleForms = new WeakMap<FirstRow, string>()
 
 /** The best matches outside the trash: exact, then beginning, word, substring, and letters in order. */
 export function rankNotes(
-  notes: Iterable<NoteSummary>,
+  notes: Iterable<FirstRow>,
   aliases: ReadonlyMap<NoteId, readonly string[]>,
   typed: string,
   limit: number,
@@ -42,7 +42,7 @@ function compare(a: RankedNote, b: RankedNote): number {
   return a.rank - b.rank || a.note.title.length - b.note.title.length || byAge(a.note, b.note)
 }
 
-function titleFormOf(note: NoteSummary): string {
+function titleFormOf(note: FirstRow): string {
   const form = titleForms.get(note) ?? searchForm(note.title)
   titleForms.set(note, form)
   return form

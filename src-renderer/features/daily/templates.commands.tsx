@@ -1,6 +1,6 @@
 import { isTemplate } from '../../../src-shared/daily/templates.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import type { FirstRow } from '../../../src-shared/ipc/contract.ts'
 import { titleLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 import type { CommandTable } from '../../commands/commands.ts'
 import { byName } from '../../notes/list-sort.ts'
@@ -57,13 +57,13 @@ interface TemplatePickerProps extends DialogProps {
 }
 
 function TemplatePicker({ title, onChoose, onClose }: TemplatePickerProps) {
-  const itemOf = ({ id, title }: NoteSummary) => ({
+  const itemOf = ({ id, title }: FirstRow) => ({
     key: id,
     label: displayTitle(title),
     run: () => onChoose(id),
   })
   const templates = [...useStore(useNoteStore()).byId.values()].filter(isTemplate)
-  const matching = (typed: string): readonly NoteSummary[] =>
+  const matching = (typed: string): readonly FirstRow[] =>
     typed.trim() === ''
       ? templates.toSorted((a, b) => byName(a.title, b.title))
       : rankNotes(templates, new Map(), typed, visibleMax).map(({ note }) => note)

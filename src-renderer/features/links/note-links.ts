@@ -16,6 +16,7 @@ import { announceRename } from '../../notes/rename-notice.ts'
 import { noteOf } from '../../session/note-of.ts'
 import type { Sessions } from '../../session/sessions.ts'
 import { when } from '../../ui/store.ts'
+import { droppedNotes } from './dropped-notes.ts'
 import { createFollowing, type FollowingPorts } from './following.ts'
 import { hoverPreview } from './hover-preview.ts'
 import { isIn, linkCompletion } from './link-completion.ts'
@@ -43,10 +44,21 @@ export function noteLinks(bridge: WindowBridge, ports: NoteLinksPorts): Extensio
     else if (renamed.value.updated.length > 0)
       announceRename(bridge, notices, t('Renamed.'), renamed.value)
   }
+  /** What stands for the note between `[[` and `]]`. */
+  const nameOf = async (id: NoteId, from: NoteId | null): Promise<string | undefined> => {
+    const request = { query: summary(id)?.title ?? '', limit: nameMatchesMax }
+    const matches = await bridge.call('links/names', from === null ? request : { ...request, from })
+    return matches.find((match) => match.id === id)?.link
+  }
+  const linkTo = async (id: NoteId, from: NoteId | null): Promise<string> => {
+    const title = summary(id)?.title ?? ''
+    const name = title === '' ? undefined : await nameOf(id, from)
+    if (name === undefined) return `[${labelSource('markdown', title || 'Note')}](${noteLink(id)})`
+    const isTitle = name === title || name.endsWith(`/${title}`)
+    return isTitle ? `[[${name}]]` : `[[${name}|${labelSource('wiki', title)}]]`
+  }
   const copyBlockLink = async (id: NoteId, block: string): Promise<void> => {
-    const query = summary(id)?.title ?? ''
-    const matches = await bridge.call('links/names', { query, limit: nameMatchesMax })
-    const name = matches.find((match) => match.id === id)?.link ?? noteLink(id)
+    const name = (await nameOf(id, null)) ?? noteLink(id)
     await navigator.clipboard.writeText(`[[${name}#^${block}]]`)
     notices.notify(t('Copied a link to this block.'))
   }
@@ -74,6 +86,12 @@ export function noteLinks(bridge: WindowBridge, ports: NoteLinksPorts): Extensio
     linkCompletion({ bridge, store, notices }),
     suggester.of(propertySuggester(bridge)),
     hoverPreview(content),
+    droppedNotes((ids, from) =>
+      Promise.all(ids.map((id) => linkTo(id, from))).catch((error) => {
+        notices.notify(errorMessage(error))
+        return null
+      }),
+    ),
     // If the connection is lost, the device ends the rename itself.
     titleLine((id) => void titleLeft(id).catch(unlessLost)),
     EditorView.clipboardInputFilter.of((text, state) => {

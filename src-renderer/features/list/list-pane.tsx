@@ -13,6 +13,7 @@ import { useSelected, useStore } from '../../ui/store.ts'
 import type { PageProps } from '../../workspace/feature.tsx'
 import { NoteList } from './note-list.tsx'
 import { useSearches } from './saved-searches.ts'
+import { SelectionBar } from './selection-bar.tsx'
 import { SortButton } from './sort-button.tsx'
 import './list-pane.css'
 
@@ -41,6 +42,7 @@ export function ListPane({ before }: Pick<PageProps, 'before'>) {
         </div>
       ) : null}
       <NoteList />
+      <SelectionBar />
     </>
   )
 }

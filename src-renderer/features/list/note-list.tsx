@@ -1,8 +1,9 @@
 import { useVirtualizer } from '@tanstack/react-virtual'
-import { type KeyboardEvent, useEffect, useMemo, useRef } from 'react'
+import { type KeyboardEvent, useEffect, useLayoutEffect, useMemo, useRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { SearchResult } from '../../../src-shared/ipc/contract.ts'
 import { hasQuery, highlightPatterns, readQuery } from '../../../src-shared/notes/query.ts'
+import { useCommands } from '../../commands/commands.ts'
 import { type Filter, type Row, rowsOf, titleOf } from '../../notes/browse.ts'
 import { useBrowse } from '../../notes/browse-store.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
@@ -33,8 +34,9 @@ export function NoteList() {
   const browse = useBrowse()
   const workspace = useWorkspace()
   const router = useRouter()
+  const { run } = useCommands()
   const { phase, first, byId } = useStore(useNoteStore())
-  const { filter, query, found, current, draft, sort } = useStore(browse)
+  const { filter, query, found, resultQuery, current, draft, sort } = useStore(browse)
   const open = useStore(usePresence().open)
   const picking = usePicking()
   const { picked, click } = picking
@@ -67,6 +69,16 @@ export function NoteList() {
   }, [hits, lastSeen, browse])
   const at = rows.findIndex((row) => row.note.id === current)
   const scrolledTo = useRef<string | null>(null)
+  const listKey = JSON.stringify([filter, resultQuery, sort])
+  const shown = useRef({ listKey, current })
+  // A new list starts at its top, unless it was opened to show another note.
+  useLayoutEffect(() => {
+    const before = shown.current
+    shown.current = { listKey, current }
+    if (before.listKey === listKey) return
+    if (before.current === current) scrolledTo.current = current
+    virtual.scrollToOffset(0)
+  }, [listKey, current, virtual])
   // Scroll to the chosen note only once: remote edits reorder the rows, and must not scroll the list.
   useEffect(() => {
     if (at < 0 || scrolledTo.current === current) return
@@ -85,10 +97,13 @@ export function NoteList() {
       return workspace.detach(where)
     }
     if (picking.key(event, rows)) return
+    if (event.key === 'Delete' && !event.repeat && (at >= 0 || picked.size > 0))
+      return run(filter.kind === 'trash' ? 'note.purge' : 'note.trash')
     const to = rowForKey(event.key, at, rows.length, pageRows)
     const isEnter = event.key === 'Enter' && at >= 0
     if ((to === undefined && !isEnter) || event.ctrlKey || event.metaKey || event.altKey) return
     event.preventDefault()
+    picking.clear()
     const row = to === undefined ? undefined : rows[to]
     if (row !== undefined) router.open(row.note.id)
     if (!isEnter) return

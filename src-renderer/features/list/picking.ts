@@ -33,15 +33,12 @@ export function usePicking() {
     if (isAll) void pickAll(selection)
     else if (event.key === 'Escape' && picked.size > 0) store.set(new Set())
     else if (step !== undefined) store.set(extended(store.get(), browse.get().current, rows, step))
-    else {
-      if (!event.ctrlKey && !event.metaKey && !event.altKey) store.set(new Set())
-      return false
-    }
+    else return false
     event.preventDefault()
     event.stopPropagation()
     return true
   }
-  return { picked, click, key }
+  return { picked, click, key, clear: () => store.set(new Set()) }
 }
 
 async function pickAll({ picked, inList, ensureWholeList }: NoteSelection): Promise<void> {

@@ -155,10 +155,9 @@ function Unlisted({ session }: { readonly session: NoteSession }) {
 }
 
 function NoteActions({ note }: { readonly note: NoteSummary }) {
-  const { button, keysOf } = useCommands()
+  const { button, keysOf, run } = useCommands()
   const blocked = useReadOnlyReason()
   const organise = useOrganise()
-  const trash = useTrash()
   return (
     <div className="note-actions">
       <SavedButton key={note.id} note={note} />
@@ -181,7 +180,7 @@ function NoteActions({ note }: { readonly note: NoteSummary }) {
             label={t('Move to Trash')}
             blocked={blocked}
             keys={keysOf('note.trash')}
-            onClick={() => void trash.trash(note.id)}
+            onClick={() => run('note.trash')}
           >
             <Trash2 size={17} aria-hidden />
           </IconButton>

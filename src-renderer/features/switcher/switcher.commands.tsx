@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import type { FirstRow } from '../../../src-shared/ipc/contract.ts'
 import { pathRank } from '../../../src-shared/links/name-ranking.ts'
 import { useCall } from '../../bridge/use-call.ts'
 import type { CommandTable } from '../../commands/commands.ts'
@@ -31,7 +31,8 @@ function useAliases(): Aliases {
 
 /** The notes that match the typed text, best first. */
 export function useNoteChoices(max = visibleMax): (typed: string) => readonly PickerItem[] {
-  const { byId } = useStore(useNoteStore())
+  const { phase, first, byId: all } = useStore(useNoteStore())
+  const byId = phase === 'loading' ? new Map(first.map((note) => [note.id, note])) : all
   const layout = useLayout()
   const router = useRouter()
   const aliases = useAliases()
@@ -54,7 +55,7 @@ export function useNoteChoices(max = visibleMax): (typed: string) => readonly Pi
 
 /** Notes that match by a tag or a notebook come after those whose name holds the words, and before looser matches. */
 function matches(
-  byId: ReadonlyMap<NoteId, NoteSummary>,
+  byId: ReadonlyMap<NoteId, FirstRow>,
   aliases: Aliases,
   typed: string,
   max: number,
@@ -80,9 +81,11 @@ function Switcher({ onClose }: DialogProps) {
   const layout = useLayout()
   const router = useRouter()
   const named = useNoteChoices()
+  const isLoading = useStore(useNoteStore()).phase === 'loading'
   const choices = (typed: string): readonly PickerItem[] => {
     const found = named(typed)
-    if (typed.trim() === '') return found
+    // Until all notes are known, a new note might duplicate one of them.
+    if (typed.trim() === '' || isLoading) return found
     const label = t('New note “{title}”', { title: typed.trim() })
     const run: PickerItem['run'] = (event) => {
       layout.showNotes('main')
@@ -95,7 +98,7 @@ function Switcher({ onClose }: DialogProps) {
       title={t('Go to note')}
       placeholder={t('Go to note…')}
       choices={choices}
-      nothing={() => t('No notes yet')}
+      nothing={() => (isLoading ? t('Loading notes…') : t('No notes yet'))}
       onClose={onClose}
     />
   )

@@ -1,0 +1,56 @@
+import { FolderInput, type LucideIcon, Pin, RotateCcw, Tag, Trash2, X } from 'lucide-react'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { CommandId } from '../../../src-shared/ipc/commands.ts'
+import { useCommands } from '../../commands/commands.ts'
+import { useBrowse } from '../../notes/browse-store.ts'
+import { useSelection } from '../../notes/selection.ts'
+import { IconButton } from '../../ui/button.tsx'
+import { formatShortcut } from '../../ui/keys.ts'
+import { useStore } from '../../ui/store.ts'
+
+type Actions = readonly (readonly [CommandId, LucideIcon])[]
+
+const usual: Actions = [
+  ['note.pin', Pin],
+  ['note.notebook', FolderInput],
+  ['note.tags', Tag],
+  ['note.trash', Trash2],
+]
+const inTrash: Actions = [
+  ['note.restore', RotateCcw],
+  ['note.purge', Trash2],
+]
+
+/** Says how many notes are selected, and offers what can be done with them. It is below the list, so that no row moves. */
+export function SelectionBar() {
+  const { run, labelOf, keysOf, disabledReason } = useCommands()
+  const { picked } = useSelection()
+  const { filter } = useStore(useBrowse())
+  const count = useStore(picked).size
+  if (count < 2) return null
+  return (
+    <div className="selection-bar">
+      <span role="status">
+        {t('{count, plural, one {# note} other {# notes}} selected', { count })}
+      </span>
+      {(filter.kind === 'trash' ? inTrash : usual).map(([id, Icon]) => (
+        <IconButton
+          key={id}
+          label={labelOf(id)}
+          keys={keysOf(id)}
+          blocked={disabledReason(id)}
+          onClick={() => run(id)}
+        >
+          <Icon size={16} aria-hidden />
+        </IconButton>
+      ))}
+      <IconButton
+        label={t('Clear selection')}
+        keys={formatShortcut('Escape')}
+        onClick={() => picked.set(new Set())}
+      >
+        <X size={16} aria-hidden />
+      </IconButton>
+    </div>
+  )
+}

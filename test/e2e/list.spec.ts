@@ -1,0 +1,69 @@
+/** The list of notes: where it starts, several selected notes, and dragging a note into the text. */
+import AxeBuilder from '@axe-core/playwright'
+import { expect } from '@playwright/test'
+import { test } from './support/device-fixture.ts'
+
+test('search results and a notebook start at their top, although an old note is open', async ({
+  page,
+  device,
+}) => {
+  await device.addAll(
+    Array.from({ length: 50 }, (_, age) => ({ body: `Walk ${age}`, age, notebook: 'Walks' })),
+  )
+  await page.goto(device.open)
+  const list = page.getByRole('listbox')
+  const top = list.locator('[aria-posinset="1"]')
+  for (const change of [
+    () => page.getByRole('searchbox').fill('walk'),
+    () => page.getByRole('button', { name: 'Clear search' }).click(),
+    () =>
+      page
+        .getByRole('navigation')
+        .getByRole('button', { name: /^Walks/ })
+        .click(),
+  ]) {
+    await list.press('Home')
+    await list.press('End')
+    await expect(list.locator('[aria-posinset="50"]')).toBeInViewport()
+    await change()
+    await expect(top).toBeInViewport()
+  }
+})
+
+test('the bar, the note’s trash button and Delete act on all selected notes', async ({
+  page,
+  device,
+}) => {
+  await device.addAll([...'ABCDEFGH'].map((letter, age) => ({ body: `Note ${letter}`, age })))
+  await page.goto(device.open)
+  const rows = page.getByRole('option')
+  const bar = page.locator('.selection-bar')
+  const trashed = async () => (await device.notes()).filter((note) => note.trashed).length
+  const actions = [
+    () => page.locator('.workspace-pane').getByRole('button', { name: 'Move to Trash' }).click(),
+    () => bar.getByRole('button', { name: 'Move to Trash' }).click(),
+    () => page.keyboard.press('Delete'),
+  ]
+  for (const [done, action] of actions.entries()) {
+    await expect(rows).toHaveCount(8 - 2 * done)
+    await rows.first().click()
+    await rows.nth(1).click({ modifiers: ['Shift'] })
+    await expect(bar).toContainText('2 notes selected')
+    if (done === 0) expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([])
+    await action()
+    await expect.poll(trashed).toBe(2 * done + 2)
+    await expect(bar).toBeHidden()
+  }
+})
+
+test('a note that is dragged into the text becomes a link there', async ({ page, device }) => {
+  const [trip] = await device.addAll([
+    { body: 'Trip\n\nSee \n\nEnd', age: 0 },
+    { body: 'Packing list', age: 1 },
+  ])
+  await page.goto(device.open)
+  await page
+    .getByRole('option', { name: 'Packing list' })
+    .dragTo(page.locator('.cm-line', { hasText: 'See' }))
+  await expect.poll(() => device.text(trip)).toBe('Trip\n\nSee [[Packing list]]\n\nEnd')
+})
