@@ -7,9 +7,9 @@ import { insertNewlineContinueMarkupCommand } from '@codemirror/lang-markdown'
 import { syntaxTree } from '@codemirror/language'
 import type { EditorState, StateCommand, Transaction, TransactionSpec } from '@codemirror/state'
 import type { SyntaxNode } from '@lezer/common'
-import { endsItem } from './list-keys.ts'
+import { endsItem, onParsedText } from './list-keys.ts'
 
-const continueMarkup = insertNewlineContinueMarkupCommand({ nonTightLists: false })
+const continueMarkup = onParsedText(insertNewlineContinueMarkupCommand({ nonTightLists: false }))
 
 /** Continues a list or a quote. On an empty item it ends the list, however many items there are. */
 export const enter: StateCommand = ({ state, dispatch }) => {
@@ -32,15 +32,16 @@ export const enter: StateCommand = ({ state, dispatch }) => {
   return true
 }
 
+/** The last transaction of the command, which is not dispatched. */
 function transactionOf(command: StateCommand, state: EditorState): Transaction | null {
   let made: Transaction | null = null
-  command({
+  const isHandled = command({
     state,
     dispatch: (transaction) => {
       made = transaction
     },
   })
-  return made
+  return isHandled ? made : null
 }
 
 /** Sets the line that has left a list apart from it. Markdown would read it as part of the item above. */

@@ -90,7 +90,7 @@ test('by mouse: preview, follow, go back, create, complete, rename and undo', as
   await expect(editor(page)).toHaveText('Start writing.')
   await expect(editor(page)).toBeFocused()
   await page.keyboard.type('After [[lighth')
-  await bodyOf('Take the long way').toBe('After [[lighth')
+  await bodyOf('Take the long way').toBe('After [[lighth]]')
   await page
     .locator('.cm-tooltip-autocomplete li', { hasText: /^Lighthouse trailReferences/ })
     .click()
