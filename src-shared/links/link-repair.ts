@@ -68,6 +68,8 @@ interface Site {
 interface LinkSite extends Site {
   readonly link: MarkdownLink
   readonly name: LinkName
+  /** The link is all of the first line, so an unnamed note takes its name from it. */
+  readonly isFirstLine: boolean
 }
 
 /** On each side of a link, in UTF-16 units. */
@@ -142,6 +144,8 @@ function rewrite(
   const { link, name, written } = site
   const found = before.names.resolve(before.from, name)
   if (found?.by === 'id' || (found === null && meant === null) || isFile(link)) return null
+  // Such a link only happens to reach its own note. Rewriting it would replace what the user typed.
+  if (site.isFirstLine && found?.note.id === before.from.id) return null
   if (isFormerOnly && found?.by !== 'former') return null
   const old = meant === null ? found?.note : before.names.get(meant)
   const note = old === undefined ? undefined : after.names.get(old.id)
@@ -204,6 +208,7 @@ function respelled(
 }
 
 function sitesOf(text: string): readonly LinkSite[] {
+  const head = /^(\s*(?:#{1,6}[ \t]+)?)(.*)/.exec(text) ?? []
   return linksOf(text).flatMap((link) => {
     const name = linkNameOf(link)
     if (name === null || name.name === '' || link.isExternal) return []
@@ -212,7 +217,10 @@ function sitesOf(text: string): readonly LinkSite[] {
     const isKey = link.kind === 'reference' && link.to - (labelSpan?.to ?? 0) <= '][]'.length
     const label = labelSpan === null || isKey ? null : text.slice(labelSpan.from, labelSpan.to)
     const path = text.slice(pathSpan.from, pathSpan.to)
-    return { link, name, written: [name.form, path, label], around: wordsAround(text, link) }
+    const isFirstLine =
+      link.from === head[1]?.length && link.to - link.from === head[2]?.trimEnd().length
+    const around = wordsAround(text, link)
+    return { link, name, written: [name.form, path, label], around, isFirstLine }
   })
 }
 

@@ -32,6 +32,17 @@ async function renamesOf(device): Promise<Renames> {
   return renames as Renames
 }
 
+test.each(['[[Someday]]\nthoughts', '# [[Someday]]\n\nthoughts'])(
+  'naming a note leaves the link that was its first line: %j',
+  async (body) => {
+    const device = await house.start('Laptop')
+    const id = await create(device, { body })
+    value(await linksOn(device).rename(id, 'Plan'))
+    await until('the commit', () => isCommitted(device))
+    expect(await text(device, id)).toBe(body)
+  },
+)
+
 test('one undo restores the name and every link as it was written, and keeps later typing', async () => {
   const device = await house.start('Laptop')
   const garden = await create(device, { body: 'Garden\nbeds', notebook: 'Out' })
