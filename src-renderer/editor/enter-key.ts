@@ -7,13 +7,20 @@ import { insertNewlineContinueMarkupCommand } from '@codemirror/lang-markdown'
 import { syntaxTree } from '@codemirror/language'
 import type { EditorState, StateCommand, Transaction, TransactionSpec } from '@codemirror/state'
 import type { SyntaxNode } from '@lezer/common'
-import { endsItem, onParsedText } from './list-keys.ts'
+import { closestNode, isInside } from '../../src-shared/markdown/syntax-nodes.ts'
+import { endsItem, marginBelow, onParsedText } from './list-keys.ts'
 
 const continueMarkup = onParsedText(insertNewlineContinueMarkupCommand({ nonTightLists: false }))
 
 /** Continues a list or a quote. On an empty item it ends the list, however many items there are. */
 export const enter: StateCommand = ({ state, dispatch }) => {
   if (state.readOnly) return false
+  const margin = codeMargin(state)
+  if (margin !== null) {
+    const typed = state.replaceSelection(`\n${margin}`)
+    dispatch(state.update(typed, { scrollIntoView: true, userEvent: 'input' }))
+    return true
+  }
   const split = state.selection.ranges.length === 1 ? splitMarks(state) : null
   const before = split === null ? null : state.update(split.spec, { filter: false })
   const middle = before?.state ?? state
@@ -30,6 +37,20 @@ export const enter: StateCommand = ({ state, dispatch }) => {
     ),
   )
   return true
+}
+
+/** The start of a new line in fenced code that stands in a quote or a list item. Null elsewhere. */
+function codeMargin(state: EditorState): string | null {
+  const { ranges, main } = state.selection
+  const code = closestNode(syntaxTree(state).resolve(main.from, -1), 'FencedCode')
+  if (code === null || ranges.length > 1) return null
+  const [first, line] = [state.doc.lineAt(code.from), state.doc.lineAt(main.from)]
+  const lead = state.sliceDoc(first.from, code.from)
+  const isClosed = code.getChildren('CodeMark').length > 1
+  if (lead.trim() === '' || (isClosed && main.to >= code.to)) return null
+  const margin = marginBelow(lead)
+  const own = line.text.startsWith(margin) ? state.sliceDoc(line.from, main.from) : ''
+  return margin + (/^[ \t]*/.exec(own.slice(margin.length))?.[0] ?? '')
 }
 
 /** The last transaction of the command, which is not dispatched. */
@@ -73,6 +94,8 @@ function splitMarks(state: EditorState): { spec: TransactionSpec; opening: strin
   if (!empty) return null
   let [at, opening, closing] = [head, '', '']
   let node: SyntaxNode | null = syntaxTree(state).resolveInner(head, 0)
+  // The marks would become part of the link.
+  if (isInside(node, /^(?:Link|Image|WikiLink|WikiEmbed)$/)) return null
   for (; node !== null; node = node.parent) {
     const { firstChild: open, lastChild: close } = node
     if (!markedNode.test(node.name) || open === null || close === null) continue

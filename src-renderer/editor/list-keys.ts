@@ -92,6 +92,11 @@ export function endsItem(doc: Text, line: number): boolean {
   return indentAt(lines, line) !== null && itemAbove(lines, line + 1, Infinity) !== null
 }
 
+/** What the next line must begin with to stay in the quotes and list items that `lead` opens. */
+export function marginBelow(lead: string): string {
+  return lead.replace(/[^\s>]/g, ' ')
+}
+
 const tabbedItem = /^[ >]*\t+(?:[-*+]|\d{1,9}[.)])[ \t]/m
 /** In UTF-16 units. */
 const scanLengthMax = 20_000

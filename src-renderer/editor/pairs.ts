@@ -6,11 +6,14 @@ import {
   type Extension,
   Prec,
   type SelectionRange,
+  StateField,
   type TransactionSpec,
 } from '@codemirror/state'
 import { EditorView, keymap } from '@codemirror/view'
 import type { Readable } from '../ui/store.ts'
 import { isWithin } from './formatting/context.ts'
+import { marginBelow } from './list-keys.ts'
+import { tableAt } from './tables/find-table.ts'
 
 const closers = new Map([
   ['(', ')'],
@@ -20,19 +23,33 @@ const closers = new Map([
 ])
 const fence = '```'
 
+/** Whether the user made the selection. Tab selects the words of a table's next cell so that typing replaces them. */
+const isChosen = StateField.define({
+  create: () => false,
+  update: (was, transaction) =>
+    transaction.selection === undefined
+      ? was
+      : transaction.isUserEvent('select') || transaction.isUserEvent('input.type'),
+})
+
 export function pairs(leavesOpen: Readable<boolean>): Extension {
   const closed = [{ closeBrackets: { brackets: ['(', '[', '{'] } }]
   const open = [{ closeBrackets: { brackets: [] } }]
   return [
-    EditorView.inputHandler.of((view, from, to, text) => {
+    EditorView.inputHandler.of((view, from, to, text, insert) => {
       const { state } = view
       const { main } = state.selection
       if (view.compositionStarted || state.readOnly || from !== main.from || to !== main.to)
         return false
+      if (!main.empty && !state.field(isChosen) && tableAt(state, from) !== null) {
+        view.dispatch(insert())
+        return true
+      }
       const spec = wrapping(state, text) ?? (leavesOpen.get() ? null : fencing(state, text))
       if (spec !== null) view.dispatch(spec, { userEvent: 'input.type', scrollIntoView: true })
       return spec !== null
     }),
+    isChosen,
     closeBrackets(),
     Prec.highest(EditorState.languageData.of(() => (leavesOpen.get() ? open : closed))),
     Prec.high(keymap.of(closeBracketsKeymap)),
@@ -52,6 +69,9 @@ export function wrapping(state: EditorState, typed: string): TransactionSpec | n
     const [first, last] = [state.doc.lineAt(from), state.doc.lineAt(to)]
     const isBlock =
       typed === '`' && first.to < to && range.from <= first.from && last.to <= range.to
+    // The first backtick has made the whole fence.
+    if (isBlock && state.sliceDoc(Math.max(0, first.from - 4), first.from) === `${fence}\n`)
+      return { range }
     const [start, end] = isBlock ? [first.from, last.to] : [from, to]
     const [before, after] = isBlock ? [`${fence}\n`, `\n${fence}`] : [typed, closer]
     return {
@@ -73,12 +93,14 @@ export function fencing(state: EditorState, typed: string): TransactionSpec | nu
   const { ranges, main } = state.selection
   const line = state.doc.lineAt(main.head)
   if (typed !== '`' || ranges.length > 1 || !main.empty || main.head !== line.to) return null
-  const margin = /^([ \t>]*)``$/.exec(line.text)?.[1]
-  if (margin === undefined) return null
-  const closing = `\n${margin}${fence}`
+  const lead = /^((?:[ \t>]|(?:[-*+]|\d{1,9}[.)])[ \t])*)``$/.exec(line.text)?.[1]
+  if (lead === undefined) return null
+  const closing = `\n${marginBelow(lead)}${fence}`
+  // At the end of the note, Down needs a line to go to.
+  const below = line.to === state.doc.length ? '\n' : ''
   const selection = { anchor: line.to + 1 }
   if (!isWithin(state, line.to, /^(?:FencedCode|LongCode|FrontMatter|MathBlock)$/))
-    return { changes: { from: line.to, insert: `\`${closing}` }, selection }
+    return { changes: { from: line.to, insert: `\`${closing}${below}` }, selection }
   const isAboveClosing =
     line.number < state.doc.lines && `\n${state.doc.line(line.number + 1).text}` === closing
   return isAboveClosing ? { changes: { from: line.from, to: line.to + 1 }, selection } : null

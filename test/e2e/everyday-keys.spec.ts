@@ -63,9 +63,9 @@ test('a mark wraps the selection, and brackets and fences close until that is tu
   await page.keyboard.type(`) [`)
   await editor.press('Backspace')
   await page.keyboard.type(`b\n${fence}py\ndef f`)
-  await expect.poll(editor.saved).toBe(`${wrapped}(a) b\n${fence}py\ndef f\n${fence}`)
+  await expect.poll(editor.saved).toBe(`${wrapped}(a) b\n${fence}py\ndef f\n${fence}\n`)
   await expect(editor.line('def f').locator('span', { hasText: /^def$/ })).toBeVisible()
-  await page.keyboard.type(`\n${fence}\n`)
+  await page.keyboard.type(`\n${fence}`)
   const closed = `${wrapped}(a) b\n${fence}py\ndef f\n${fence}\n`
   await expect.poll(editor.saved).toBe(closed)
 
@@ -76,6 +76,37 @@ test('a mark wraps the selection, and brackets and fences close until that is tu
   await editor.enter('End')
   await page.keyboard.type(`(\n${fence}`)
   await expect.poll(editor.saved).toBe(`${closed}(\n${fence}`)
+})
+
+test('a fence stays in its quote or list item, and Down leaves it', async ({ editor, page }) => {
+  await editor.open('Code\n\n')
+  await editor.enter('End')
+  for (const lead of ['> ', '- ']) {
+    await page.keyboard.type(`${lead}${fence}js\none\ntwo`)
+    await editor.press('ArrowDown', 'ArrowDown', 'Enter')
+  }
+  await page.keyboard.type('a\nb')
+  await editor.press('Shift+ArrowUp', 'Shift+Home')
+  await page.keyboard.type(fence)
+  const blocks = [
+    `> ${fence}js\n> one\n> two\n> ${fence}`,
+    `- ${fence}js\n  one\n  two\n  ${fence}`,
+    `${fence}\na\nb\n${fence}`,
+  ]
+  await expect.poll(editor.saved).toBe(`Code\n\n${blocks.join('\n\n')}`)
+})
+
+test('a bracket replaces the cell that Tab selected, and wraps one that the user selected', async ({
+  editor,
+  page,
+}) => {
+  await editor.open('Table\n\n| a | b |\n| - | - |\n| pear | plum |')
+  await editor.click('pear')
+  await editor.press('ControlOrMeta+a')
+  await page.keyboard.type('((')
+  await editor.press('Tab')
+  await page.keyboard.type('(n/a)')
+  await expect.poll(editor.saved).toMatch(/\| \(\(pear\)\) \| \(n\/a\) +\|$/)
 })
 
 test('Find shows the first match while one types, finds whole words, and replaces from the palette', async ({
