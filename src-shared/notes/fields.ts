@@ -24,17 +24,23 @@ function field<Value extends FieldValue | null>(row: Field<Value>): Field<Value>
   return row
 }
 
+function flag(name: string): Field<boolean> {
+  return {
+    unset: false,
+    validate: (value) => (typeof value === 'boolean' ? null : `${name} must be true or false`),
+    merge: 'last',
+  }
+}
+
 const noteFields = {
   /** Pinned notes are listed first. */
-  pinned: field<boolean>({
-    unset: false,
-    validate: (value) => (typeof value === 'boolean' ? null : 'pinned must be true or false'),
-    merge: 'last',
-  }),
+  pinned: flag('pinned'),
   /** Becomes a folder in an export; null: no notebook. */
   notebook: field<string | null>({ unset: null, validate: validateNotebook, merge: 'last' }),
   /** One character shown before the title; null: no icon. */
   icon: field<string | null>({ unset: null, validate: validateIcon, merge: 'last' }),
+  /** The window lists archived notes apart. Search, links and the API treat them like any other. */
+  archived: flag('archived'),
 }
 
 type Table = typeof noteFields

@@ -14,6 +14,7 @@ export interface Searchable {
   readonly tags: readonly string[]
   readonly notebook: string | null
   readonly pinned: boolean
+  readonly archived: boolean
   /** Number of unreviewed merges. */
   readonly reviews: number
   /** Saves parsing the text again at the next search. */
@@ -34,6 +35,7 @@ const states = {
   'open-task': ({ text, memo = new TextMemo() }: Searchable) => memo.hasOpenTask(text),
   unreviewed: ({ reviews }: Searchable) => reviews > 0,
   pinned: ({ pinned }: Searchable) => pinned,
+  archived: ({ archived }: Searchable) => archived,
 }
 
 /** Parentheses group only around an `OR`, so that `(draft)` is still found as it is written. */

@@ -170,6 +170,24 @@ test('an icon is set and removed, and a word is rejected as an icon', async () =
   expect((await device.call('GET', path)).body).toMatchObject({ icon: null })
 })
 
+test('an archived note keeps its date, stays in the default list, and is selected by is:archived', async () => {
+  const { id } = await newNote('quince jelly')
+  const path = `/v1/notes/${id}`
+  const before = (await device.call('GET', path)).body
+  expect(before).toMatchObject({ archived: false })
+  expect(await device.call('PATCH', path, { archived: 'yes' })).toMatchObject({
+    status: 400,
+    body: { detail: 'archived: archived must be true or false' },
+  })
+  expect(await device.call('PATCH', path, { archived: true })).toMatchObject({ status: 200 })
+  const archived = { id, archived: true, updatedAt: before.updatedAt }
+  const list = async (query) => (await device.call('GET', `/v1/notes?query=${query}`)).body.notes
+  expect(await list('')).toContainEqual(expect.objectContaining(archived))
+  expect(await list('quince')).toMatchObject([archived])
+  expect(await list('is:archived')).toMatchObject([archived])
+  expect(await list('quince+-is:archived')).toEqual([])
+})
+
 test('a put with an old base is merged, never an overwriting', async () => {
   const { id } = await newNote('one\ntwo\nthree')
   await device.call('PUT', `/v1/notes/${id}`, { body: 'ONE\ntwo\nthree', baseRev: 1 })

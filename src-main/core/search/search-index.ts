@@ -161,6 +161,7 @@ class Row implements SearchCandidate {
   readonly tags: readonly string[]
   readonly notebook: string | null
   readonly pinned: boolean
+  readonly archived: boolean
   readonly trashed: boolean
   readonly reviews: number
   readonly updatedAt: string
@@ -175,6 +176,7 @@ class Row implements SearchCandidate {
     this.tags = note.tags
     this.notebook = note.notebook
     this.pinned = note.pinned
+    this.archived = note.archived
     this.trashed = note.trashed
     this.reviews = note.reviews
     this.updatedAt = note.updatedAt

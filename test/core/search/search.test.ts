@@ -44,6 +44,7 @@ const note = (
     tags: [],
     notebook: null,
     pinned: false,
+    archived: false,
     reviews: 0,
     trashed: false,
     signature: null,

@@ -80,8 +80,8 @@ export class ImportUndo {
     for (const { id } of this.#changes) {
       const note = this.#ports.metadata(id)
       if (note === null || note.trashed) continue
-      const { notebook, pinned, icon } = fieldsWithDefaults(note.fields)
-      metadata.set(id, JSON.stringify([note.title, note.tags.toSorted(), notebook, pinned, icon]))
+      const fields = fieldsWithDefaults(note.fields)
+      metadata.set(id, JSON.stringify([note.title, note.tags.toSorted(), fields]))
     }
     return metadata
   }
