@@ -38,6 +38,22 @@ export function groupVersions(versions: readonly NoteVersion[]): readonly Versio
   return versionGroups
 }
 
+export interface FoundVersion {
+  /** The position of `versionGroup`. */
+  readonly chosen: number
+  readonly versionGroup: VersionGroup | undefined
+  readonly version: NoteVersion | undefined
+}
+
+/** The newest version up to `rev`, or the oldest of all if there is none. */
+export function findVersion(versionGroups: readonly VersionGroup[], rev: number): FoundVersion {
+  const found = versionGroups.findIndex(({ oldest }) => oldest.rev <= rev)
+  const chosen = found < 0 ? versionGroups.length - 1 : found
+  const versionGroup = versionGroups[chosen]
+  const version = versionGroup?.versions.find((each) => each.rev <= rev) ?? versionGroup?.oldest
+  return { chosen, versionGroup, version }
+}
+
 /** Whether a version group ends between `versions[at]` and `later`. */
 function isBoundary(
   versions: readonly NoteVersion[],

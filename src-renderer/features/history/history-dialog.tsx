@@ -1,0 +1,160 @@
+import { useInfiniteQuery } from '@tanstack/react-query'
+import { useEffect, useMemo, useState } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import type { NoteVersion } from '../../../src-shared/ipc/history.ts'
+import { attempt, useBridge } from '../../bridge/bridge.ts'
+import { useNameOf, useReadOnlyReason } from '../../bridge/status.ts'
+import { useQueries } from '../../bridge/use-call.ts'
+import { useNoteStore } from '../../notes/notes-store.ts'
+import { difference, textOf } from '../../session/difference.ts'
+import type { NoteSession } from '../../session/session.ts'
+import { asUndoGroup } from '../../session/undo-groups.ts'
+import { useNotices } from '../../ui/announce.ts'
+import { Button } from '../../ui/button.tsx'
+import { Dialog, DialogActions, type DialogProps } from '../../ui/dialog.tsx'
+import { useSelected, useStore } from '../../ui/store.ts'
+import { relativeTimePhrase, useNow } from '../../ui/time.ts'
+import { usePane } from '../../workspace/workspace.ts'
+import { ChosenVersion } from './chosen-version.tsx'
+import { ForgetDialog } from './forget-dialog.tsx'
+import { forgettingBlocked, retentionSentence } from './retained-history.ts'
+import { VersionGroupList } from './version-group-list.tsx'
+import { findVersion, groupVersions } from './version-groups.ts'
+import './history.css'
+
+export interface OpenNoteProps extends DialogProps {
+  /** The revision that is selected at first; absent: the newest. */
+  readonly rev?: number | undefined
+}
+
+export function HistoryOfOpenNote({ rev, onClose }: OpenNoteProps) {
+  const session = useStore(usePane().session)
+  const note = useSelected(useNoteStore(), ({ byId }) => byId.get(session?.id ?? ''))
+  if (session === null || note === undefined) return null
+  return <HistoryDialog key={note.id} {...{ note, session, rev, onClose }} />
+}
+
+interface HistoryDialogProps extends OpenNoteProps {
+  readonly note: NoteSummary
+  readonly session: NoteSession
+}
+
+/** Shows the version groups on the left, the chosen version on the right, and the restore button below. */
+function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
+  const readOnlyReason = useReadOnlyReason()
+  const memberName = useNameOf()
+  const bridge = useBridge()
+  const notices = useNotices()
+  const { versions, isComplete, kept, cursor, problem, more } = useVersions(note.id)
+  const versionGroups = useMemo(() => groupVersions(versions ?? []), [versions])
+  const nameOf = (device: string): string | null =>
+    memberName(device) ?? versions?.find(({ deviceId }) => deviceId === device)?.deviceName ?? null
+  const [chosenRev, choose] = useState(rev ?? Number.POSITIVE_INFINITY)
+  const { chosen, versionGroup, version } = findVersion(versionGroups, chosenRev)
+  // The oldest version group that is loaded may go on in the next page, and an older revision may be wanted.
+  const isCutOff = cursor !== null && problem === null && versionGroup === versionGroups.at(-1)
+  const isSeeking = isCutOff && version !== undefined && version.rev > chosenRev
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each cursor is asked for once.
+  useEffect(() => {
+    if (isCutOff) more()
+  }, [isCutOff, cursor])
+  const isOpen = useSelected(session.status, ({ phase }) => phase === 'open')
+  const unwritable = readOnlyReason ?? (note.trashed ? t('This note is in Trash.') : null)
+  const blocked = isOpen ? unwritable : t('Open the note to restore a version.')
+  const [isForgetting, setForgetting] = useState(false)
+  const now = useNow()
+  /** Restores the version as one undo step of this window. */
+  const restore = async ({ rev, at }: NoteVersion): Promise<void> => {
+    const found = await attempt(bridge.call('notes/version', { id: note.id, rev }))
+    if (!found.ok) return notices.notify(found.error)
+    const text = textOf(found.value.text)
+    session.change((state) => asUndoGroup(state, difference(state.doc, text)))
+    const time = relativeTimePhrase(at, Date.now())
+    notices.notify(t('Restored the version saved {time}.', { time }))
+  }
+  return (
+    <>
+      <Dialog title={t('Version history')} placement="wide" onClose={onClose}>
+        <div className="history">
+          <div className="history-list">
+            <VersionGroupList
+              {...{ versionGroups, nameOf, now }}
+              chosen={chosen}
+              newest={note.rev}
+              onChoose={(at) => choose(versionGroups[at]?.newest.rev ?? chosenRev)}
+            />
+            {cursor === null || isCutOff ? null : (
+              <Button variant="quiet" onClick={more}>
+                {t('Show older versions')}
+              </Button>
+            )}
+            {isComplete ? null : (
+              <p className="history-hint">{t('Older versions are on devices that are offline.')}</p>
+            )}
+          </div>
+          <div className="history-text">
+            {problem === null ? null : <p className="history-hint">{problem}</p>}
+            {versionGroup === undefined || version === undefined || isSeeking ? null : (
+              <ChosenVersion
+                {...{ session, versionGroup, version, blocked, nameOf }}
+                note={note.id}
+                onChoose={(slid) => choose(slid.rev)}
+              />
+            )}
+          </div>
+        </div>
+        <DialogActions>
+          <p className="history-retention">{retentionSentence(kept)}</p>
+          <Button
+            variant="quiet"
+            blocked={forgettingBlocked(versionGroup, kept, readOnlyReason)}
+            onClick={() => setForgetting(true)}
+          >
+            {t('Delete older versions…')}
+          </Button>
+          <Button
+            variant="main"
+            blocked={
+              blocked ?? (version?.rev === note.rev ? t('This is the current version.') : null)
+            }
+            onClick={() => {
+              if (version !== undefined) void restore(version)
+              onClose()
+            }}
+          >
+            {t('Restore this version')}
+          </Button>
+        </DialogActions>
+      </Dialog>
+      {!isForgetting || versionGroup === undefined || kept === null ? null : (
+        <ForgetDialog
+          {...{ note, versionGroup, kept }}
+          onClose={() => setForgetting(false)}
+          onForgotten={onClose}
+        />
+      )}
+    </>
+  )
+}
+
+function useVersions(id: string) {
+  const bridge = useBridge()
+  const { data, error, fetchNextPage } = useInfiniteQuery(
+    {
+      queryKey: ['notes/history', id],
+      queryFn: async ({ pageParam: cursor }) => {
+        const page = await attempt(bridge.call('notes/history', { id, cursor }))
+        if (!page.ok) throw new Error(page.error)
+        return page.value
+      },
+      initialPageParam: null as string | null,
+      getNextPageParam: ({ cursor }) => cursor,
+    },
+    useQueries().client,
+  )
+  const versions = useMemo(() => data?.pages.flatMap((page) => page.versions), [data])
+  const { cursor = null, isComplete = true, kept = null } = data?.pages.at(-1) ?? {}
+  const more = () => void fetchNextPage({ cancelRefetch: false })
+  return { versions, cursor, isComplete, kept, problem: error?.message ?? null, more }
+}

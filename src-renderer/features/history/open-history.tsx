@@ -1,0 +1,18 @@
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { deferred } from '../../ui/deferred.tsx'
+import type { Services } from '../../workspace/services.ts'
+import type { OpenNoteProps } from './history-dialog.tsx'
+
+const HistoryOfOpenNote = deferred<OpenNoteProps>(
+  async () => (await import('./history-dialog.tsx')).HistoryOfOpenNote,
+)
+
+/** Opens the version history of the open note. With `at`, opens that note first and selects the revision. */
+export function openHistory(
+  { layout, dialogs, router }: Pick<Services, 'layout' | 'dialogs' | 'router'>,
+  at?: { readonly id: NoteId; readonly rev: number },
+): void {
+  if (at !== undefined && router.current()?.id !== at.id) router.openAt(at.id)
+  layout.showNotes('main')
+  dialogs.open((props) => <HistoryOfOpenNote {...props} rev={at?.rev} />)
+}
