@@ -44,6 +44,15 @@ export interface VersionWithText extends NoteVersion {
   readonly text: string
 }
 
+/** What undoing an old change would do. */
+export interface RevertPreview {
+  /** Today's text, with pending edits. */
+  readonly current: string
+  readonly text: string
+  /** Later edits changed the same passages. They stay, so some of the old change may stay too, or stand beside the older text. */
+  readonly isOverlapping: boolean
+}
+
 /** One conflict in a merge. `before` and `after` are the surrounding text on the same lines. */
 export type ReviewConflict = Public<typeof conflict>
 const conflict = object(() => ({

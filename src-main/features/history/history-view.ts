@@ -9,6 +9,7 @@ import type {
   Review,
   VersionWithText,
 } from '../../../src-shared/ipc/history.ts'
+import type { Document } from '../../../src-shared/notes/editing/document.ts'
 import type { MetadataEdit } from '../../../src-shared/notes/editing/metadata-edits.ts'
 import {
   isNeededByReview,
@@ -16,6 +17,7 @@ import {
   textHash,
 } from '../../../src-shared/notes/replicated/forgetting.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
+import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'
 import type { Documents } from '../../core/notes/editing/documents.ts'
 import { type ApiError, noSuchNote } from '../../core/requests/errors.ts'
 import type { HistoryFetcher } from './history-fetcher.ts'
@@ -23,6 +25,7 @@ import { type ReviewedHistory, withMerges } from './remerge.ts'
 import { reviewsOf } from './reviews.ts'
 import type { History } from './storage/history.ts'
 import {
+  changesBetween,
   hasTextAt,
   type NoteHistory,
   revisionOf,
@@ -34,6 +37,19 @@ export interface ListVersions {
   /** 1 to `listLimitMax`. */
   readonly limit: number
   readonly cursor: string | null
+}
+
+/** What happened after the version `from`, up to the version `to`. */
+export interface RevisionRange {
+  readonly from: number
+  readonly to: number
+}
+
+export interface OldChange extends RevisionRange {
+  readonly history: NoteHistory
+  /** The text at `from`. */
+  readonly before: string
+  readonly changes: readonly Changes[]
 }
 
 export const historyPageVersions = 500
@@ -83,6 +99,31 @@ export class HistoryView {
     return ok({ ...version, text })
   }
 
+  async change(id: NoteId, { from, to }: RevisionRange): Promise<Outcome<OldChange, ApiError>> {
+    if (from >= to)
+      return fail({ kind: 'malformed', message: 'from: expected a revision before `to`' })
+    const note = await this.#ports.note(id)
+    if (note === undefined) return fail(noSuchNote)
+    if (from < 1 || to > note.rev) return fail(noSuchVersion(from < 1 ? from : to, note.rev))
+    if (from < oldestRetainedRev(note)) return fail(forgotten)
+    let history = await this.#ports.history.read(note)
+    if (changesBetween(history, from, note.rev) === null)
+      history = (await this.#whole(id)) ?? history
+    const [before, changes] = [textAt(history, from), changesBetween(history, from, to)]
+    if (before === null || changes === null) return fail(notHere)
+    return ok({ from, to, history, before, changes })
+  }
+
+  /** The note with its pending edits, as of now; null if there is none. */
+  async document(id: NoteId): Promise<Document | null> {
+    const { documents } = this.#ports
+    await this.#ports.note(id) // its text may have left memory
+    const open = documents.find(id)
+    if (open === null) return null
+    documents.release(open)
+    return open.document
+  }
+
   /** The edit that forgets the versions before `before`. It carries the hash of the oldest text that is kept. */
   async toForget(id: NoteId, before: number): Promise<Outcome<MetadataEdit, ApiError>> {
     const note = await this.#ports.note(id)
@@ -109,12 +150,8 @@ export class HistoryView {
     if (note === undefined) return documents.get(id) === undefined ? fail(noSuchNote) : ok([])
     if (note.conflicts.length === 0) return ok([])
     const history = await this.forReview(note)
-    await this.#ports.note(id) // its text may have left memory meanwhile
-    const open = documents.find(id)
-    if (open === null) return fail(noSuchNote)
-    const reviews = reviewsOf(history, open.document)
-    documents.release(open)
-    return ok(reviews)
+    const document = await this.document(id)
+    return document === null ? fail(noSuchNote) : ok(reviewsOf(history, document))
   }
 
   /** The history with the base texts of the note's conflicts, if this device or a connected member has them. */

@@ -24,8 +24,9 @@ import { reviewedElsewhere, type Written } from '../../core/notes/writes/write-r
 import type { Writes } from '../../core/notes/writes/writes.ts'
 import type { ApiError } from '../../core/requests/errors.ts'
 import type { Wait } from '../../core/requests/wait.ts'
+import { changesSince } from './current-text.ts'
 import type { Conflict, ReviewedHistory } from './remerge.ts'
-import { changesBetween, historyWith, type NoteHistory } from './storage/note-history.ts'
+import type { NoteHistory } from './storage/note-history.ts'
 
 export interface ResolveReview {
   /** `Review.id`. */
@@ -106,20 +107,6 @@ function currentConflicts(
     found.push({ ...conflict, ...now })
   }
   return found
-}
-
-/** The changes from `rev` to the text on the screen. */
-function changesSince(
-  history: NoteHistory,
-  { pending, note }: Document,
-  rev: number,
-): readonly Changes[] | null {
-  const committed = note === null ? null : changesBetween(historyWith(history, note), rev, note.rev)
-  if (committed === null) return null
-  return [
-    ...committed,
-    ...pending.commands.flatMap((each) => (each.kind === 'note.change' ? [each.changes] : [])),
-  ]
 }
 
 /** Ends the review of a merge; `history` is the note's. */

@@ -14,6 +14,7 @@ import { encodeNote } from '../../../src-shared/notes/replicated/snapshot-codec.
 import { encodeRecord } from '../../storage/store/record-file.ts'
 import { decodedMarkdown } from '../export/markdown-file.ts'
 import { remerged } from '../history/remerge.ts'
+import { reverted } from '../history/reverted.ts'
 import { encodeFrames } from '../history/storage/frames.ts'
 import { walked } from '../history/storage/walk.ts'
 import { type Parcel, packed, unpacked } from './parcel.ts'
@@ -35,6 +36,7 @@ export const works: readonly ((...args: never) => unknown)[] = [
   rebased,
   rebasedFile,
   remerged,
+  reverted,
   textInfoOf,
   textHash,
   walked,

@@ -23,6 +23,7 @@ import { listLimitDefault, listLimitMax } from '../../../core/notes/reading/note
 import { noSuchNote } from '../../../core/requests/errors.ts'
 import type { Wait } from '../../../core/requests/wait.ts'
 import { historyPageVersions } from '../../../features/history/history-view.ts'
+import { previewRevert, revert } from '../../../features/history/revert.ts'
 import { type ResolveReview, resolveReview } from '../../../features/history/reviews.ts'
 import { fallible, route, write } from '../operation.ts'
 import { integer, invalid, note, parameter, required, wait, wholeNumber } from '../parameters.ts'
@@ -39,6 +40,7 @@ const places = z
   .optional()
 const resolution = oneNote.extend({ review: reviewId, as: choice, places })
 const olderVersions = oneNote.extend({ before: int.min(0) })
+const range = { from: int.min(0), to: int.min(0) }
 const page = oneNote.extend({ cursor: string.max(20).nullable() })
 
 const revision = parameter(
@@ -77,6 +79,26 @@ export const historyOperations = [
       const since = kept.policy === 'everything' ? '' : ` since revision ${kept.from}`
       const retention = `every version${since} is kept`
       return ok({ ...listed.value, complete: isComplete, retention })
+    },
+  }),
+  fallible('notes/revert-preview', oneNote.extend(range), async ({ id, ...range }, device) =>
+    previewRevert(await device.member(), id, range),
+  ),
+  write(
+    'notes/revert',
+    oneNote.extend(range),
+    async ({ id, ...range }, device, { wait, window }) => {
+      const member = await device.member()
+      return revert(member, member.writes(window), id, range, wait)
+    },
+  ),
+  route('POST /v1/notes/{id}/history/revert', 'Undo an old change and keep all later ones', {
+    params: { id: note, wait },
+    body: z.strictObject(range),
+    ...written,
+    run: async ({ id, ...range }, device, { wait }) => {
+      const member = await device.member()
+      return revert(member, member.writes(), id, range, wait)
     },
   }),
   fallible('notes/version', oneNote.extend({ rev: int.min(0) }), async ({ id, rev }, device) =>

@@ -1,0 +1,60 @@
+/** Undoes the changes between two revisions, and keeps all later ones. */
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { type Offload, offloadFor } from '../../../src-shared/base/offload.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import type { RevertPreview } from '../../../src-shared/ipc/history.ts'
+import { diff } from '../../../src-shared/notes/editing/diff.ts'
+import type { Document } from '../../../src-shared/notes/editing/document.ts'
+import { spliceAll } from '../../../src-shared/notes/editing/text.ts'
+import { splice } from '../../../src-shared/notes/replicated/splice.ts'
+import { pushed } from '../../core/notes/writes/based-edit.ts'
+import { offloaded } from '../../core/notes/writes/planned-edit.ts'
+import type { Written } from '../../core/notes/writes/write-requests.ts'
+import type { Writes } from '../../core/notes/writes/writes.ts'
+import { type ApiError, noSuchNote } from '../../core/requests/errors.ts'
+import type { Wait } from '../../core/requests/wait.ts'
+import { changesSince } from './current-text.ts'
+import type { HistoryView, OldChange, RevisionRange } from './history-view.ts'
+import { reverted } from './reverted.ts'
+
+export interface RevertPorts {
+  readonly historyView: Pick<HistoryView, 'change' | 'document'>
+  readonly offload: Offload
+}
+
+export async function previewRevert(
+  { historyView, offload }: RevertPorts,
+  id: NoteId,
+  range: RevisionRange,
+): Promise<Outcome<RevertPreview, ApiError>> {
+  const change = await historyView.change(id, range)
+  if (!change.ok) return change
+  const document = await historyView.document(id)
+  if (document === null) return fail(noSuchNote)
+  const { args, length } = plan(change.value, document)
+  const { changes, isOverlapping } = await offloadFor(offload, length).run(reverted, ...args)
+  return ok({ current: document.text, text: splice(document.text, changes), isOverlapping })
+}
+
+export async function revert(
+  { historyView, offload }: RevertPorts,
+  writes: Pick<Writes, 'changeAmended'>,
+  id: NoteId,
+  range: RevisionRange,
+  wait: Wait,
+): Promise<Outcome<Written, ApiError>> {
+  const change = await historyView.change(id, range)
+  if (!change.ok) return change
+  const edit = offloaded(offload, (document) =>
+    ok({ ...plan(change.value, document), work: reverted, finish: pushed }),
+  )
+  return writes.changeAmended(id, edit, wait)
+}
+
+function plan({ history, before, changes, to }: OldChange, document: Document) {
+  const later = changesSince(history, document, to) ?? [
+    diff(spliceAll(before, changes), document.text),
+  ]
+  const args: Parameters<typeof reverted> = [before, changes, later]
+  return { args, length: Math.max(before.length, document.text.length) }
+}

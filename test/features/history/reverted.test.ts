@@ -1,0 +1,114 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { reverted } from '../../../src-main/features/history/reverted.ts'
+import { diff } from '../../../src-shared/notes/editing/diff.ts'
+import { type Changes, replacing, splice } from '../../../src-shared/notes/replicated/splice.ts'
+
+/** Undoes the step from the first text to the second. */
+function undone(...texts: string[]) {
+  const [change, ...later] = texts.slice(1).map((text, at) => diff(texts[at], text))
+  const { changes, isOverlapping } = reverted(texts[0], [change], later)
+  return [splice(texts.at(-1), changes), isOverlapping]
+}
+
+test.each([
+  ['an added line', ['a\n', 'a\nb\n', 'a\nb\nc\n'], 'a\nc\n'],
+  ['an added word', ['one', 'one two', 'one two three'], 'one three'],
+  ['a deleted line', ['a\nb\nc\n', 'a\nc\n', 'z\na\nc\nd\n'], 'z\na\nb\nc\nd\n'],
+  [
+    'a word in an edited sentence',
+    ['On Monday at 5', 'On Friday at 5', 'On Friday at 6'],
+    'On Monday at 6',
+  ],
+])('%s is undone, and later edits stay', (_, texts, result) => {
+  expect(undone(...texts)).toEqual([result, false])
+})
+
+test.each([
+  ['was undone already', ['a\nb\nc\n', 'a\nc\n', 'a\nb\nc\n'], 'a\nb\nc\n'],
+  [
+    'was edited later',
+    ['A.\n', 'A.\nBuy milk.\nCall Bo.\n', 'A.\nBuy oat milk.\nCall Bo.\n'],
+    'A.\nBuy oat milk.\n',
+  ],
+  [
+    'was replaced later',
+    ['We meet on Monday.\n', 'We meet on Friday.\n', 'We meet on Sunday.\n'],
+    'We meet on Monday.\nWe meet on Sunday.\n',
+  ],
+  [
+    'set a property that was set again',
+    ['---\nn: 1\n---\n', '---\nn: 2\n---\n', '---\nn: 3\n---\n'],
+    '---\nn: 3\n---\n',
+  ],
+])('a change that %s is merged with the later text', (_, texts, result) => {
+  expect(undone(...texts)).toEqual([result, true])
+})
+
+const words = [
+  'milk ',
+  'milk ',
+  'the ',
+  'café ',
+  '😀 ',
+  'done. ',
+  '\n',
+  '\n',
+  '\n- ',
+  '\n\n',
+  '\r\n',
+]
+const someWords = (maxLength: number) =>
+  fc.array(fc.constantFrom(...words), { maxLength, size: 'max' })
+const edits = fc.array(fc.record({ at: fc.nat(), remove: fc.nat(4), add: someWords(4) }), {
+  maxLength: 5,
+})
+
+/** Edits a list of words in place, between `prefix` and `suffix` units of other text. */
+function edit(text: string[], { at, remove, add }, prefix = 0, suffix = 0): Changes {
+  const lengthOf = (part: string[]) => part.join('').length
+  const index = at % (text.length + 1)
+  const [length, from] = [prefix + lengthOf(text) + suffix, prefix + lengthOf(text.slice(0, index))]
+  return replacing(length, from, from + lengthOf(text.splice(index, remove, ...add)), add.join(''))
+}
+
+test('with later edits elsewhere or none, the result is exactly the old text with those edits', () => {
+  fc.assert(
+    fc.property(someWords(12), someWords(12), someWords(12), edits, edits, edits, (...given) => {
+      const [top, middle, bottom] = given.slice(0, 3).map((part) => [...part])
+      const [, , , old, above, below] = given
+      const [upper, lower, was] = ['Upper line\n', '\nLower line', middle.join('')]
+      const head = () => top.join('') + upper
+      const tail = () => lower + bottom.join('')
+      const before = head() + was + tail()
+      const change = old.map((each) => edit(middle, each, head().length, tail().length))
+      const is = middle.join('')
+      const later = [
+        ...above.map((each) => edit(top, each, 0, (upper + is + tail()).length)),
+        ...below.map((each) => edit(bottom, each, (head() + is + lower).length)),
+      ]
+      const { changes, isOverlapping } = reverted(before, change, later)
+      expect(splice(head() + is + tail(), changes)).toBe(head() + was + tail())
+      expect(isOverlapping).toBe(false)
+    }),
+    { numRuns: 500 },
+  )
+})
+
+test('what was written after the change is neither lost nor doubled, wherever it stands', () => {
+  fc.assert(
+    fc.property(someWords(25), edits, edits, (start, old, newer) => {
+      const text = [...start]
+      const change = old.map((each) => edit(text, each))
+      const later = newer.map((each, n) =>
+        edit(text, { ...each, add: [`New${'VWXYZ'[n]} `, ...each.add] }),
+      )
+      const now = text.join('')
+      const marks = (of: string) => (of.match(/New[V-Z]/g) ?? []).sort()
+      expect(marks(splice(now, reverted(start.join(''), change, later).changes))).toEqual(
+        marks(now),
+      )
+    }),
+    { numRuns: Number(process.env.RUNS ?? 300) },
+  )
+})
