@@ -24,7 +24,7 @@ export function durabilityLabel(durability: Durability): string {
         ? t('Safe')
         : t('Safe ({synced} of {total})', { synced: durability.holders, total: members })
     case 'all':
-      return t('On all {total} devices', { total: members })
+      return members === 2 ? t('On both devices') : t('On all {total} devices', { total: members })
   }
 }
 
@@ -42,7 +42,11 @@ export function durabilitySentence(durability: Durability): string {
       { synced: filesOn, total: members },
     )
   }
-  if (state === 'all') return t('The latest change is saved on all your devices.')
+  if (state === 'all') {
+    return members === 2
+      ? t('The latest change is saved on both devices.')
+      : t('The latest change is saved on all your devices.')
+  }
   if (state === 'safe') {
     return holders === null
       ? t(

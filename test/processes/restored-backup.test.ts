@@ -57,7 +57,7 @@ test('of three devices one is restored from a backup: the others stop counting i
   const { first, last, id, newest } = await restored('Laptop', 'Desktop', 'NAS')
   expect((await statusOf(last)).trouble).toContain('Add it again with a new code')
   await until('two are left', async () => present(await statusOf(first)).length === 2)
-  expect((await statusOf(first)).sentence).toBe('All notes are on all 2 devices.')
+  expect((await statusOf(first)).sentence).toBe('All notes are on both devices.')
   await addAgain(first, last)
   await until('it is whole', async () => (await textAt(last, id)) === newest)
   expect(await textAt(first, id)).toBe(newest)

@@ -93,8 +93,16 @@ function safetySentence(group: GroupView): Message {
   const isTextOnly = isFileReplicating || isFileInDoubt
   if (holding === total) {
     return isTextOnly
-      ? message('status.text-on-all', 'The text of all notes is on all {total} devices.', { total })
-      : message('status.on-all', 'All notes are on all {total} devices.', { total })
+      ? message(
+          'status.text-on-all',
+          'The text of all notes is on {total, plural, =2 {both} other {all #}} devices.',
+          { total },
+        )
+      : message(
+          'status.on-all',
+          'All notes are on {total, plural, =2 {both} other {all #}} devices.',
+          { total },
+        )
   }
   if (holding >= 2) {
     return isTextOnly

@@ -132,7 +132,7 @@ test('a learner counts as a holder of the notes', () => {
 
 test('the status makes no claim about files that a device may lack', () => {
   const view = { ...group([self, other('NAS')]), isFileInDoubt: true }
-  expect(sentence(view)).toBe('The text of all notes is on all 2 devices.')
+  expect(sentence(view)).toBe('The text of all notes is on both devices.')
 })
 
 test('nobody has caught up yet', () => {

@@ -170,7 +170,7 @@ test('a damaged copy is fetched again, and the status sentence is updated', asyn
   await writeFile(join(dir, 'files', hash), png('rotten'))
   const laptop = await household.start('Lap', dir)
   const sentence = async () => (await laptop.status()).sentence
-  await until('rest', async () => (await sentence()) === 'All notes are on all 2 devices.')
+  await until('rest', async () => (await sentence()) === 'All notes are on both devices.')
   await pause(2 * scanDebounceMs) // the search for missing contents after a start is over
   expect(await bytesAt(laptop, 'a.png')).toBeNull()
   expect(await sentence()).toMatch(/^The text of all notes .* still syncing/)

@@ -239,3 +239,9 @@ test('the quit prompt names unsynced edits, and only when other devices are awai
   expect(quitWarning(1, 2)).toBe('1 edit is only on this device.')
   expect(quitWarning(3, 3)).toBe('3 edits are only on this device.')
 })
+
+test('a note on each of two devices is on both', () => {
+  const durability = { state: 'all', holders: 2, members: 2 } as const
+  expect(durabilityLabel(durability)).toBe('On both devices')
+  expect(durabilitySentence(durability)).toBe('The latest change is saved on both devices.')
+})
