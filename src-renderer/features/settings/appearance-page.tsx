@@ -4,7 +4,7 @@ import { useStore } from '../../ui/store.ts'
 import { appearance } from './appearance.ts'
 
 export function AppearancePage() {
-  const { theme, face, size } = useStore(appearance)
+  const { theme, face, size, width, accent } = useStore(appearance)
   return (
     <>
       <Choices
@@ -13,6 +13,20 @@ export function AppearancePage() {
         value={theme}
         onChange={(next) => appearance.merge({ theme: next })}
       />
+      <div className="accents">
+        <Choices
+          label={t('Accent color')}
+          options={{
+            green: t('Green'),
+            blue: t('Blue'),
+            purple: t('Purple'),
+            pink: t('Pink'),
+            graphite: t('Graphite'),
+          }}
+          value={accent}
+          onChange={(next) => appearance.merge({ accent: next })}
+        />
+      </div>
       <Choices
         label={t('Font')}
         options={{ serif: t('Serif'), sans: t('Sans serif'), mono: t('Monospace') }}
@@ -24,6 +38,17 @@ export function AppearancePage() {
         options={{ small: t('Small'), usual: t('Default'), large: t('Large'), larger: t('Larger') }}
         value={size}
         onChange={(next) => appearance.merge({ size: next })}
+      />
+      <Choices
+        label={t('Line width')}
+        options={{
+          narrow: t('Narrow'),
+          usual: t('Medium'),
+          wide: t('Wide'),
+          full: t('Full width'),
+        }}
+        value={width}
+        onChange={(next) => appearance.merge({ width: next })}
       />
       <p className="appearance-sample">{t('This is how the text of your notes will look.')}</p>
     </>

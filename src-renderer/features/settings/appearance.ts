@@ -6,33 +6,43 @@ import { createStored, oneOf } from '../../ui/stored.ts'
 const themes = ['system', 'light', 'dark'] as const
 const faces = ['serif', 'sans', 'mono'] as const
 const sizes = ['usual', 'small', 'large', 'larger'] as const
+const widths = ['usual', 'narrow', 'wide', 'full'] as const
+const accents = ['green', 'blue', 'purple', 'pink', 'graphite'] as const
 
 export interface Appearance {
   readonly theme: (typeof themes)[number]
   readonly face: (typeof faces)[number]
   /** Font size of the note's text. */
   readonly size: (typeof sizes)[number]
+  /** The longest line of the note's text. */
+  readonly width: (typeof widths)[number]
+  readonly accent: (typeof accents)[number]
 }
 
 const key = 'quire.look'
 
 function read(): Appearance {
-  const { theme, face, size } = fieldsOf(parseJson(localStorage.getItem(key)))
-  return { theme: oneOf(themes, theme), face: oneOf(faces, face), size: oneOf(sizes, size) }
+  const { theme, face, size, width, accent } = fieldsOf(parseJson(localStorage.getItem(key)))
+  return {
+    theme: oneOf(themes, theme),
+    face: oneOf(faces, face),
+    size: oneOf(sizes, size),
+    width: oneOf(widths, width),
+    accent: oneOf(accents, accent),
+  }
 }
 
 export const appearance: Store<Appearance> = createStored(key, { read, isShared: true })
 
-/** Keeps the page's theme, font and text size as the user chose them. */
+/** Keeps the page's appearance as the user chose them. */
 export function applyAppearance(): void {
   const dark = matchMedia('(prefers-color-scheme: dark)')
   const apply = (): void => {
-    const { theme, face, size } = appearance.get()
+    const { theme, ...others } = appearance.get()
     const isDark = theme === 'dark' || (theme === 'system' && dark.matches)
     Object.assign(document.documentElement.dataset, {
       theme: isDark ? 'dark' : 'light',
-      face,
-      size,
+      ...others,
     })
   }
   appearance.subscribe(apply)
