@@ -1,6 +1,6 @@
 import {
-  Archive,
   CalendarDays,
+  DatabaseBackup,
   Download,
   ListChecks,
   PanelLeftClose,
@@ -56,7 +56,7 @@ export function Sidebar() {
           <Download size={17} aria-hidden />
         </IconButton>
         <IconButton label={t('Backups')} onClick={() => run('backups.open')}>
-          <Archive size={17} aria-hidden />
+          <DatabaseBackup size={17} aria-hidden />
         </IconButton>
         <IconButton label={t('Settings')} {...button('settings.open')}>
           <Settings size={17} aria-hidden />

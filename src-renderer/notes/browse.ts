@@ -4,7 +4,7 @@ import { t } from '../../src-shared/i18n/translate.ts'
 import type { FirstRow, NoteSummary, SearchHit } from '../../src-shared/ipc/contract.ts'
 import { inListOrder } from '../../src-shared/notes/list-order.ts'
 import { hasQuery, isFound, readQuery } from '../../src-shared/notes/query.ts'
-import { folded, isInScope, type Scope, tagsOf } from '../../src-shared/notes/scope.ts'
+import { folded, isInScope, isListed, type Scope, tagsOf } from '../../src-shared/notes/scope.ts'
 import { escapeBidi } from '../ui/number-format.ts'
 import { byName, type Sort, sortedNotes } from './list-sort.ts'
 import type { TreeRow } from './sidebar-tree.ts'
@@ -32,7 +32,7 @@ export function rowsOf(
   sort: Sort = 'edited',
 ): readonly Row<NoteSummary>[] {
   if (!hasQuery(query)) {
-    const notes = [...byId.values()].filter((note) => isInScope(note, filter))
+    const notes = [...byId.values()].filter((note) => isListed(note, filter))
     return sortedNotes(notes, sort).map(plainRow)
   }
   return hits.flatMap((hit) => {
@@ -65,6 +65,7 @@ function plainRow(note: NoteSummary): Row<NoteSummary> {
 export interface SidebarCounts {
   readonly all: number
   readonly pinned: number
+  readonly archive: number
   readonly trash: number
   readonly review: number
   /** Sorted by name. */
@@ -79,7 +80,7 @@ const countsCache = new WeakMap<ReadonlyMap<NoteId, NoteSummary>, SidebarCounts>
 export function sidebarCountsOf(byId: ReadonlyMap<NoteId, NoteSummary>): SidebarCounts {
   const known = countsCache.get(byId)
   if (known !== undefined) return known
-  let [all, pinned, trash, review] = [0, 0, 0, 0]
+  let [all, pinned, archive, trash, review] = [0, 0, 0, 0, 0]
   const tags = new Names()
   const notebooks = new Names()
   for (const note of byId.values()) {
@@ -87,15 +88,20 @@ export function sidebarCountsOf(byId: ReadonlyMap<NoteId, NoteSummary>): Sidebar
       trash += 1
       continue
     }
+    if (note.reviews > 0) review += 1
+    if (note.archived) {
+      archive += 1
+      continue
+    }
     all += 1
     if (note.pinned) pinned += 1
-    if (note.reviews > 0) review += 1
     if (note.notebook !== null) notebooks.add(note.notebook)
     for (const tag of withParents(tagsOf(note))) tags.add(tag)
   }
   const counts: SidebarCounts = {
     all,
     pinned,
+    archive,
     trash,
     review,
     notebooks: notebooks.sorted,
@@ -191,6 +197,7 @@ export function titleOf(filter: Filter): string {
 const filterTitles = {
   all: t('All notes'),
   pinned: t('Pinned'),
+  archive: t('Archive'),
   trash: t('Trash'),
   review: t('Conflicts'),
 }

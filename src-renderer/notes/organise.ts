@@ -17,6 +17,7 @@ export interface Organise {
   /** Notebooks that were made here and hold nothing yet. */
   readonly empty: Readable<readonly string[]>
   pin(ids: readonly NoteId[]): Promise<void>
+  unarchive(ids: readonly NoteId[]): Promise<void>
   file(ids: readonly NoteId[], notebook: string | null): Promise<void>
   setIcon(id: NoteId, icon: string | null): Promise<void>
   /** Adds the tag to all the notes. With `toggles`, removes it instead if all of them have it. */
@@ -104,6 +105,11 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
         message,
       )
     },
+    unarchive: (ids) =>
+      action(
+        ids.map((id) => ({ id, archived: false })),
+        t('{count, plural, =1 {Unarchived.} other {Unarchived # notes.}}', { count: ids.length }),
+      ),
     file: (ids, notebook) => {
       const count = ids.length
       const done =

@@ -43,7 +43,7 @@ export function createRouter(workspace: Workspace, store: NotesStore, browse: Br
     },
     newNote: (text = '', where = 'here') => {
       const { filter } = browse.get()
-      if (filter.kind === 'trash') browse.show({ kind: 'all' })
+      if (filter.kind === 'trash' || filter.kind === 'archive') browse.show({ kind: 'all' })
       browse.search('')
       workspace.openDraft(filter.kind === 'notebook' ? filter.notebook : null, where)
       if (text === '') return

@@ -1,8 +1,10 @@
-/** Removes notes, and decides which note is open instead, and at the start. */
+/** Removes or archives notes, and decides which note is open instead, and at the start. */
 
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
+import { hasQuery } from '../../src-shared/notes/query.ts'
+import { listsArchived } from '../../src-shared/notes/scope.ts'
 import type { ErrorMessage } from '../bridge/bridge.ts'
 import { rowsOf } from '../notes/browse.ts'
 import type { BrowseState } from '../notes/browse-store.ts'
@@ -19,6 +21,8 @@ export interface Trash {
   trash(id: NoteId): Promise<void>
   /** Trashes the notes with a single Undo. */
   trashAll(ids: readonly NoteId[]): Promise<void>
+  /** Archives those that are not archived yet, with a single Undo. */
+  archive(ids: readonly NoteId[]): Promise<void>
   restore(ids: readonly NoteId[]): Promise<void>
   /** False: it failed, and the user was told why. */
   purge(ids: readonly NoteId[]): Promise<boolean>
@@ -101,6 +105,27 @@ export function createTrash(ports: TrashPorts): Trash {
       notices.notify(
         t('Moved {count, plural, one {# note} other {# notes}} to Trash.', { count: ids.length }),
         undoAction(() => void store.restore(ids).then(notices.report)),
+      )
+    },
+    archive: async (chosen) => {
+      const ids = chosen.filter((id) => store.get().byId.get(id)?.archived === false)
+      if (ids.length === 0) return
+      const mark = (archived: boolean) => store.editAll(ids.map((id) => ({ id, archived })))
+      const { filter, query, current } = browse.get()
+      const isOpen = current !== null && ids.includes(current)
+      // The open note stays open, unless its row goes.
+      const isLeaving =
+        isOpen && !hasQuery(query) && !listsArchived(filter) && selection.inList().includes(current)
+      const isDone = isLeaving
+        ? await removeNotes(ids, () => mark(true))
+        : notices.report(await mark(true))
+      if (!isDone) return
+      const undo = async (): Promise<void> => {
+        if (notices.report(await mark(false)) && isLeaving) router.open(current)
+      }
+      notices.notify(
+        t('{count, plural, =1 {Archived.} other {Archived # notes.}}', { count: ids.length }),
+        undoAction(() => void undo()),
       )
     },
     restore: async (ids) => {

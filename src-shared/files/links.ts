@@ -66,6 +66,16 @@ export function relinked(
   return applyEdits(text, edits)
 }
 
+/** Gives the file's whole path to each link that would reach another file from `to` than from `from`. All other text stays. */
+export function rehomed(text: string, names: FileNames, from: LinkHome, to: LinkHome): string {
+  if (!names.mayBeLinkedFrom(text)) return text
+  return relinked(text, (_, link) => {
+    const match = names.match(fileLinkOf(link), from)
+    if (match === null || match.file === names.resolve(link, to)) return null
+    return link.kind === 'wiki' ? match.file.path : linkTo(match.file.path) + match.rest
+  })
+}
+
 /** The Markdown link target for a path. Escapes only characters that would end the link or be misread. */
 export function linkTo(path: string): string {
   return path.replace(/[\s()<>[\]\\%#?"*_`|]|&(?=\w+;)|(?<=^[\w+.-]+):/gu, (letter) =>

@@ -24,12 +24,13 @@ export function inListOrder(a: ListPosition, b: ListPosition): number {
   return a.pinned === b.pinned ? byAge(a, b) : a.pinned ? -1 : 1
 }
 
-/** The first `firstRowsMax` rows in list order, without trashed notes. */
-export function topOf<P extends ListPosition & { readonly trashed: boolean }>(
-  rows: Iterable<P>,
-): P[] {
+/** The first `firstRowsMax` rows in list order, without trashed and archived notes. */
+export function topOf<
+  P extends ListPosition & { readonly trashed: boolean; readonly archived: boolean },
+>(rows: Iterable<P>): P[] {
   const top: P[] = []
-  for (const row of rows) if (!row.trashed) keepBest(top, row, firstRowsMax, inListOrder)
+  for (const row of rows)
+    if (!row.trashed && !row.archived) keepBest(top, row, firstRowsMax, inListOrder)
   return top
 }
 

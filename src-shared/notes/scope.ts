@@ -2,6 +2,7 @@
 export type Scope =
   | { readonly kind: 'all' }
   | { readonly kind: 'pinned' }
+  | { readonly kind: 'archive' }
   | { readonly kind: 'trash' }
   /** Notes with unreviewed merges. */
   | { readonly kind: 'review' }
@@ -12,6 +13,7 @@ export type Scope =
 interface Placed {
   readonly trashed: boolean
   readonly pinned: boolean
+  readonly archived: boolean
   readonly notebook: string | null
   readonly tags: readonly string[]
   readonly inlineTags?: readonly string[]
@@ -19,12 +21,24 @@ interface Placed {
   readonly reviews: number
 }
 
+/** Whether the list shows the note without a search. An archived note is listed only in Archive, and where it needs attention. */
+export function isListed(note: Placed, scope: Scope): boolean {
+  return isInScope(note, scope) && (!note.archived || listsArchived(scope))
+}
+
+export function listsArchived({ kind }: Scope): boolean {
+  return kind === 'archive' || kind === 'trash' || kind === 'review'
+}
+
+/** Whether a search in the scope covers the note. */
 export function isInScope(note: Placed, scope: Scope): boolean {
   switch (scope.kind) {
     case 'all':
       return !note.trashed
     case 'pinned':
       return !note.trashed && note.pinned
+    case 'archive':
+      return !note.trashed && note.archived
     case 'trash':
       return note.trashed
     case 'review':

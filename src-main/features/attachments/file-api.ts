@@ -4,7 +4,7 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import { portableFileName } from '../../../src-shared/files/choosing.ts'
 import { addressOf, type FileRecord, validatePath } from '../../../src-shared/files/file.ts'
-import { FileNames, type LinkHome, linksIn, linkTo } from '../../../src-shared/files/links.ts'
+import { type LinkHome, linksIn, linkTo, rehomed } from '../../../src-shared/files/links.ts'
 import type { WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { AddedFile, FileInfo, ListedFile } from '../../../src-shared/ipc/files.ts'
 import { draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
@@ -24,6 +24,7 @@ import type { History } from '../history/storage/history.ts'
 import { textsBefore } from '../history/storage/note-history.ts'
 import type { Attachments } from './attachments.ts'
 import { noSuchFile, notHere, tooManyUploads } from './errors.ts'
+import { type LinkingText, mentionsOf } from './mentions.ts'
 import type { ByteSource } from './storage/contents.ts'
 import type { ProxyResolver } from './web/proxy.ts'
 import { RequestedImages } from './web/requested-images.ts'
@@ -101,6 +102,12 @@ export class FileApi {
     return member.attachments.resolveLinks(homeIn(member, note), links)
   }
 
+  /** The text for a copy of the note, which has no import whose folder its links could start from. */
+  async relinkForCopy(note: NoteId, text: string): Promise<string> {
+    const member = await this.#parts()
+    return rehomed(text, member.attachments.names, homeIn(member, note), homeOfNote(null))
+  }
+
   /** The distinct files that the text links to. */
   async of(note: NoteId, text: string): Promise<readonly FileInfo[]> {
     const { attachments } = await this.#parts()
@@ -117,7 +124,8 @@ export class FileApi {
 
   async list({ note, unused }: ListFiles): Promise<readonly ListedFile[]> {
     const member = await this.#parts()
-    return [...(await mentions(member))]
+    await member.texts.loadAll()
+    return [...(await mentionsOf(member.attachments.records(), textsIn(member)))]
       .filter(([, notes]) => note === null || notes.includes(note))
       .filter(([, notes]) => unused === null || unused === (notes.length === 0))
       .map(([record, notes]) => ({ ...member.attachments.info(record), notes }))
@@ -268,27 +276,12 @@ function homeIn({ documents, machine }: FileParts, id: NoteId): LinkHome {
   return homeOfNote((draft ?? machine.state.notes.get(id))?.origin ?? null)
 }
 
-/** Maps each file to the notes that link to it. Expensive: loads every text. */
-async function mentions(member: FileParts): Promise<ReadonlyMap<FileRecord, readonly NoteId[]>> {
-  const { texts, documents, machine, attachments, view } = member
-  await texts.loadAll()
-  // The files as they are now, so that one that is added meanwhile does not look unused.
-  const notesOf = new Map<FileRecord, NoteId[]>(
-    Array.from(attachments.records(), (record) => [record, []]),
-  )
-  const names = new FileNames(notesOf.keys())
-  let length = 0
+/** The texts must be in memory. */
+function* textsIn(member: FileParts): Iterable<LinkingText> {
+  const { documents, machine, view } = member
   for (const { id } of view.all()) {
     const note = machine.state.notes.get(id)
     const text = documents.get(id)?.text ?? (typeof note?.body === 'string' ? note.body : '')
-    for (const record of names.usedBy(text, homeIn(member, id))) notesOf.get(record)?.push(id)
-    length += text.length
-    if (length < turnLength) continue
-    length = 0
-    await turn()
+    yield { id, text, home: homeIn(member, id) }
   }
-  return notesOf
 }
-
-/** Other calls get a turn after this much text is read, in UTF-16 units. */
-const turnLength = 65_536

@@ -1,4 +1,4 @@
-import { Archive, FolderSync } from 'lucide-react'
+import { DatabaseBackup, FolderSync } from 'lucide-react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { deferred } from '../../ui/deferred.tsx'
 import type { Feature } from '../../workspace/feature.tsx'
@@ -8,7 +8,7 @@ const Mirror = deferred(async () => (await import('./mirror-settings.tsx')).Mirr
 
 export const backupFeature: Feature = {
   settings: [
-    { command: 'backups.open', title: t('Backups'), icon: Archive, Content: Backups },
+    { command: 'backups.open', title: t('Backups'), icon: DatabaseBackup, Content: Backups },
     { command: 'mirror.open', title: t('Mirror'), icon: FolderSync, Content: Mirror },
   ],
 }

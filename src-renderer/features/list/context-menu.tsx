@@ -1,5 +1,5 @@
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { type CommandId, commands } from '../../../src-shared/ipc/commands.ts'
+import type { CommandId } from '../../../src-shared/ipc/commands.ts'
 import { useCommands } from '../../commands/commands.ts'
 import { useSelection } from '../../notes/selection.ts'
 import { Menu } from '../../ui/menu.tsx'
@@ -15,26 +15,17 @@ export interface MenuRequest {
 /** Position and target of the open context menu. */
 export const [useMenu, provideMenu] = createService<Store<MenuRequest | null>>()
 
-/** The commands offered for each kind of target. The palette has the same commands and labels. */
-const about: Readonly<Record<MenuRequest['about'], readonly CommandId[]>> = {
+/** The groups of commands offered for each kind of target. The palette has the same commands and labels. */
+const about: Readonly<Record<MenuRequest['about'], readonly (readonly CommandId[])[]>> = {
   note: [
-    'note.pin',
-    'note.notebook',
-    'note.tags',
-    'note.title',
-    'note.link',
-    'tab.detach',
-    'tab.detach-beside',
-    'note.window',
-    'note.history',
-    'note.export',
-    'note.trash',
-    'note.restore',
-    'note.purge',
+    ['tab.detach', 'tab.detach-beside', 'note.window'],
+    ['note.pin', 'note.title', 'note.tags', 'note.notebook'],
+    ['note.duplicate', 'note.link', 'note.history', 'note.export'],
+    ['note.archive', 'note.trash', 'note.restore', 'note.purge'],
   ],
-  notebook: ['note.new', 'notebook.new', 'notebook.rename', 'list.export', 'notebook.remove'],
-  tag: ['tag.rename', 'list.export', 'tag.remove'],
-  search: ['search.rename', 'search.remove'],
+  notebook: [['note.new', 'notebook.new'], ['notebook.rename', 'list.export'], ['notebook.remove']],
+  tag: [['tag.rename', 'list.export'], ['tag.remove']],
+  search: [['search.rename', 'search.remove']],
 }
 
 /** Commands that act on a single note; hidden when several are selected. */
@@ -42,6 +33,7 @@ const ofOneNote: ReadonlySet<CommandId> = new Set([
   'tab.detach',
   'tab.detach-beside',
   'note.title',
+  'note.duplicate',
   'note.link',
   'note.window',
   'note.history',
@@ -54,10 +46,14 @@ export function ContextMenu() {
   const picked = useStore(useSelection().picked)
   if (menu === null) return null
   const isSeveral = menu.about === 'note' && picked.size > 1
-  const items = commands
-    .filter(({ id }) => about[menu.about].includes(id) && !(isSeveral && ofOneNote.has(id)))
-    .filter(({ id }) => disabledReason(id) === null)
-    .map(({ id }) => menuItem(id))
+  const isOffered = (id: CommandId) =>
+    !(isSeveral && ofOneNote.has(id)) && disabledReason(id) === null
+  const items = about[menu.about]
+    .map((group) => group.filter(isOffered))
+    .filter((group) => group.length > 0)
+    .flatMap((group, index) =>
+      group.map((id, at) => ({ ...menuItem(id), startsGroup: index > 0 && at === 0 })),
+    )
   const label = t('{count, plural, one {# note} other {# notes}}', { count: picked.size })
   return (
     <Menu

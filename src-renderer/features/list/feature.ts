@@ -11,7 +11,7 @@ import { createSavedSearches, provideSearches, searchNameLengthMax } from './sav
 export function listFeature({ browse, notices, layout, dialogs }: Services): Feature {
   const searches = createSavedSearches(browse, notices)
   const field = createRef<HTMLInputElement>()
-  const show = (kind: 'all' | 'pinned' | 'trash') => (): void => {
+  const show = (kind: 'all' | 'pinned' | 'archive' | 'trash') => (): void => {
     browse.show({ kind })
     layout.showNotes('list')
   }
@@ -42,6 +42,7 @@ export function listFeature({ browse, notices, layout, dialogs }: Services): Fea
     commands: {
       'show.all': show('all'),
       'show.pinned': show('pinned'),
+      'show.archive': show('archive'),
       'show.trash': show('trash'),
       'sort.edited': () => browse.sortBy('edited'),
       'sort.created': () => browse.sortBy('created'),

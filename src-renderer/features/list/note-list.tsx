@@ -87,7 +87,12 @@ export function NoteList() {
   }, [at, current, virtual])
 
   if (phase === 'loading' && rows.length === 0) return <Loading />
-  const isFresh = draft > 0 && current === null && query === '' && filter.kind !== 'trash'
+  const isFresh =
+    draft > 0 &&
+    current === null &&
+    query === '' &&
+    filter.kind !== 'trash' &&
+    filter.kind !== 'archive'
   if (rows.length === 0 && !isFresh) return <Nothing />
   const move = (event: KeyboardEvent): void => {
     const where = event.key === 'Enter' ? whereFor(event) : 'here'
@@ -234,6 +239,11 @@ function emptyMessage(filter: Filter): readonly [string, string] {
       return [t('No notes yet'), t('Create a note, or drop files here to import them.')]
     case 'pinned':
       return [t('No pinned notes'), t('Pin a note to keep it at the top of the list.')]
+    case 'archive':
+      return [
+        t('No archived notes'),
+        t('Archived notes leave your lists, but search and links still find them.'),
+      ]
     case 'trash':
       return [t('Trash is empty'), t('Deleted notes stay here until you empty Trash.')]
     case 'review':

@@ -1,4 +1,4 @@
-import { GitMerge, Pin } from 'lucide-react'
+import { Archive, GitMerge, Pin } from 'lucide-react'
 import { type DragEvent, type MouseEvent, memo, type ReactNode } from 'react'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
@@ -89,6 +89,11 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
         <time dateTime={time} title={exactTime(time)}>
           {relativeTime(time, now)}
         </time>
+        {note.archived && (hit !== null || note.trashed) ? (
+          <span className="note-row-archived">
+            <Archive size={12} aria-hidden /> {t('Archived')}
+          </span>
+        ) : null}
         {openOn === null ? null : (
           <span className="note-row-open" title={t('Open on {device}', { device: openOn })}>
             {t('Open on {device}', { device: openOn })}

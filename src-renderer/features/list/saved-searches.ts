@@ -60,7 +60,7 @@ function isSavedSearch(value: unknown): value is SavedSearch {
   if (typeof name !== 'string' || typeof query !== 'string' || !filter) return false
   if (filter.kind === 'notebook') return typeof filter.notebook === 'string'
   if (filter.kind === 'tag') return typeof filter.tag === 'string'
-  return ['all', 'pinned', 'trash', 'review'].includes(filter.kind)
+  return ['all', 'pinned', 'archive', 'trash', 'review'].includes(filter.kind)
 }
 
 export const [useSearches, provideSearches] = createService<SavedSearches>()

@@ -1,4 +1,4 @@
-import { FolderInput, type LucideIcon, Pin, RotateCcw, Tag, Trash2, X } from 'lucide-react'
+import { Archive, FolderInput, type LucideIcon, Pin, RotateCcw, Tag, Trash2, X } from 'lucide-react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { CommandId } from '../../../src-shared/ipc/commands.ts'
 import { useCommands } from '../../commands/commands.ts'
@@ -14,6 +14,7 @@ const usual: Actions = [
   ['note.pin', Pin],
   ['note.notebook', FolderInput],
   ['note.tags', Tag],
+  ['note.archive', Archive],
   ['note.trash', Trash2],
 ]
 const inTrash: Actions = [

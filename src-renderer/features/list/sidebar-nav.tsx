@@ -1,4 +1,5 @@
 import {
+  Archive,
   Book,
   GitMerge,
   Hash,
@@ -86,6 +87,7 @@ export function SidebarNav({ children }: { readonly children: ReactNode }) {
     run('files.list')
     onChosen()
   }
+  const toArchive = forNotes(useTrash().archive)
   const toTrash = forNotes(useTrash().trashAll)
   return (
     <nav className="sidebar-nav" aria-label={t('Notes')}>
@@ -94,6 +96,10 @@ export function SidebarNav({ children }: { readonly children: ReactNode }) {
         {item({ kind: 'pinned' }, { label: t('Pinned'), icon: Pin, number: counts.pinned })}
         {children}
         <SidebarRow label={t('Attachments')} icon={Paperclip} opensDialog onShow={showFiles} />
+        {item(
+          { kind: 'archive' },
+          { label: t('Archive'), icon: Archive, number: counts.archive, target: toArchive },
+        )}
         {item(
           { kind: 'trash' },
           { label: t('Trash'), icon: Trash2, number: counts.trash, target: toTrash },

@@ -63,6 +63,7 @@ test('tag counts leave out trashed notes', () => {
   )
   expect(sidebarCountsOf(all)).toEqual({
     all: 2,
+    archive: 0,
     pinned: 1,
     notebooks: [],
     trash: 1,
@@ -122,4 +123,31 @@ test('a note is matched by a few letters, ignoring accents and word order', () =
   expect(notesNamed(all, 'notes cafe').map(({ id }) => id)).toEqual(['Café notes'])
   expect(notesNamed(all, 'bicyc').map(({ id }) => id)).toEqual(['Rear hub'])
   expect(notesNamed(all, '')).toHaveLength(3)
+})
+
+test('an archived note is listed and counted only in Archive and Conflicts, and a search finds it', () => {
+  const filed = { pinned: true, notebook: 'Work', tags: ['tax'], reviews: 1 }
+  const all = map(
+    note('kept', { ...filed, reviews: 0 }),
+    note('done', { ...filed, archived: true }),
+    note('gone', { ...filed, archived: true, trashed: true }),
+  )
+  const hits = ['done', 'gone'].map((id) => ({ id, excerpt: '' }))
+  for (const filter of [
+    { kind: 'all' },
+    { kind: 'pinned' },
+    { kind: 'notebook', notebook: 'Work' },
+    { kind: 'tag', tag: 'tax' },
+  ] as const) {
+    expect(ids(rowsOf(all, filter, '', []))).toEqual(['kept'])
+    expect(ids(rowsOf(all, filter, 'x', hits))).toEqual(['done'])
+  }
+  expect(ids(rowsOf(all, { kind: 'archive' }, '', []))).toEqual(['done'])
+  expect(ids(rowsOf(all, { kind: 'review' }, '', []))).toEqual(['done'])
+  expect(ids(rowsOf(all, { kind: 'trash' }, '', []))).toEqual(['gone'])
+  expect(sidebarCountsOf(all)).toEqual({
+    ...{ all: 1, pinned: 1, archive: 1, trash: 1, review: 1 },
+    notebooks: [{ name: 'Work', notes: 1 }],
+    tags: [{ tag: 'tax', notes: 1 }],
+  })
 })

@@ -202,8 +202,8 @@ export class NotesView {
       const key = this.metadata(id)
       if (key === null) continue
       const { trashed, tags, fields, updatedAt } = key
-      const { notebook, pinned } = fieldsWithDefaults(fields)
-      yield { id, trashed, tags, notebook, pinned, updatedAt }
+      const { notebook, pinned, archived } = fieldsWithDefaults(fields)
+      yield { id, trashed, tags, notebook, pinned, archived, updatedAt }
     }
   }
 
@@ -290,7 +290,10 @@ export class NotesView {
 }
 
 /** The fields that a page is filtered and sorted by. */
-type ListKey = Pick<NoteSummary, 'id' | 'trashed' | 'tags' | 'notebook' | 'pinned' | 'updatedAt'>
+type ListKey = Pick<
+  NoteSummary,
+  'id' | 'trashed' | 'tags' | 'notebook' | 'pinned' | 'archived' | 'updatedAt'
+>
 
 /** Where the next page begins; null after an empty one. */
 function cursorAfter(notes: readonly NoteSummary[]): string | null {

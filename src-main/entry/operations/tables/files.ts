@@ -11,6 +11,7 @@ import {
   linksPerRequestMax,
   noteIdSchema as note,
 } from '../../../../src-shared/ipc/schemas.ts'
+import { mergedBodyBytesMax } from '../../../../src-shared/notes/replicated/limits.ts'
 import type { Result } from '../../../core/requests/errors.ts'
 import { call, fallible, nothing, route, write } from '../operation.ts'
 import { filePath, flag, invalid, parameter, wait } from '../parameters.ts'
@@ -29,6 +30,7 @@ import {
 const address = string.max(2 * filePathLengthMax)
 const fileChunk = z.strictObject({ run, note, name: string.max(filePathLengthMax), ...chunk })
 const noteLinks = z.strictObject({ note, links: z.array(address).max(linksPerRequestMax) })
+const noteText = z.strictObject({ note, text: string.max(mergedBodyBytesMax) })
 const exportedNotes = z.strictObject({ ids: chosenNotesSchema.shape.ids.nullable() })
 const mark = z.strictObject({
   path: string.max(2 * filePathLengthMax + 1),
@@ -54,6 +56,8 @@ export const fileOperations = [
   }),
   // Resolves each link to a file, in order; null where there is none.
   call('files/look', noteLinks, ({ note, links }, { files }) => files.resolveLinks(note, links)),
+  // The text with which a copy of the note shows the same files.
+  call('files/relink', noteText, ({ note, text }, { files }) => files.relinkForCopy(note, text)),
   // The files that an export of these notes (null: all) would lack, because they are not on this device.
   call('files/missing', exportedNotes, ({ ids }, { transfer }) => transfer.missingFiles(ids)),
   // For each file that no note links to any more: how many older versions do, by path. Reads every note's history.

@@ -22,7 +22,7 @@ import { ProblemError } from '../problem.ts'
 const search = z.strictObject({
   query: string.max(queryLengthMax),
   within: z.discriminatedUnion('kind', [
-    z.strictObject({ kind: z.enum(['all', 'pinned', 'trash', 'review']) }),
+    z.strictObject({ kind: z.enum(['all', 'pinned', 'archive', 'trash', 'review']) }),
     z.strictObject({ kind: z.literal('notebook'), notebook: string.min(1).max(notebookLengthMax) }),
     z.strictObject({ kind: z.literal('tag'), tag: string.min(1).max(tagLengthMax) }),
   ]),

@@ -1,0 +1,36 @@
+import { errorText } from '../../../src-shared/i18n/fields.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import { hasName } from '../../../src-shared/notes/scope.ts'
+import { propertyTagsOf } from '../../../src-shared/notes/tags-property.ts'
+import { displayTitle } from '../../workspace/open-button.tsx'
+import type { Services } from '../../workspace/services.ts'
+import { copyTitle } from './copy-title.ts'
+
+/** Creates a copy of the note and opens it. The copy has a title of its own, so that links keep going to the original. */
+export async function duplicate(
+  { bridge, store, browse, workspace, router, layout, notices }: Services,
+  { id, title, tags, notebook, icon }: NoteSummary,
+): Promise<void> {
+  // The open note may have keystrokes that the device has yet to get.
+  const session = workspace.editors.session.get()
+  const isOpen = session?.id === id && session.status.get().phase === 'open'
+  const text = isOpen ? session.text : await bridge.call('links/text', { id })
+  if (text === null) return notices.notify(t('Couldn’t duplicate the note. It was deleted.'))
+  const body = await bridge.call('files/relink', { note: id, text })
+  const inText = propertyTagsOf(body)
+  const titles = Array.from(store.get().byId.values(), (note) => note.title)
+  const created = await bridge.call('notes/create', {
+    title: copyTitle(title || displayTitle(title), titles),
+    body,
+    tags: tags.filter((tag) => !hasName(inText, tag)),
+    notebook,
+    icon,
+  })
+  if (!created.ok) return notices.notify(errorText(created.error))
+  // The copy is neither pinned nor archived, and has no conflicts.
+  if (['pinned', 'archive', 'review'].includes(browse.get().filter.kind))
+    browse.show({ kind: 'all' })
+  layout.showNotes('main')
+  router.open(created.value.id, 'text')
+}

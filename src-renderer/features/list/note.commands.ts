@@ -1,0 +1,31 @@
+import { t, tIn } from '../../../src-shared/i18n/translate.ts'
+import { errorMessage } from '../../bridge/bridge.ts'
+import type { CommandTable } from '../../commands/commands.ts'
+import type { Services } from '../../workspace/services.ts'
+
+export function commands(services: Services): CommandTable {
+  const { store, selection, organise, trash, router, notices } = services
+  const areArchived = (): boolean => {
+    const ids = selection.chosen()
+    return ids.length > 0 && ids.every((id) => store.get().byId.get(id)?.archived)
+  }
+  const unlessInTrash = (): string | null =>
+    router.current()?.trashed ? t('Restore this note from Trash first.') : null
+  return {
+    'note.archive': {
+      run: () => void (areArchived() ? organise.unarchive : trash.archive)(selection.chosen()),
+      label: () => (areArchived() ? t('Unarchive') : tIn('verb', 'Archive')),
+      disabledReason: unlessInTrash,
+    },
+    'note.duplicate': {
+      run: () => {
+        const note = router.current()
+        if (note === undefined) return
+        import('./duplicate.ts')
+          .then(({ duplicate }) => duplicate(services, note))
+          .catch((error: unknown) => notices.notify(errorMessage(error)))
+      },
+      disabledReason: unlessInTrash,
+    },
+  }
+}
