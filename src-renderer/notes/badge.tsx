@@ -98,19 +98,30 @@ interface BadgeProps {
   readonly now: number
   /** Also shows why the note is not saved. */
   readonly full?: boolean
+  /** Shows its words only while some device lacks the note. A screen reader always gets them. */
+  readonly quiet?: boolean
 }
 
-export function Badge({ note, now, full = false }: BadgeProps) {
+export function Badge({ note, now, full = false, quiet = false }: BadgeProps) {
   const settled = useSettled(note)
   const notSaved = useNotSaved(note.id)
   if (notSaved !== null) return <NotSavedBadge notSaved={notSaved} full={full} />
   const waits = isWaitingLong(note, now)
+  const label = durabilityLabel(settled)
+  const isQuiet = quiet && isOnAllDevices(settled)
   return (
-    <span className={classes('badge', settled.state, waits && 'is-overdue')}>
+    <span
+      className={classes('badge', settled.state, waits && 'is-overdue', isQuiet && 'is-quiet')}
+      title={isQuiet ? label : undefined}
+    >
       <BadgeIcon durability={settled} waits={waits} />
-      <span>{durabilityLabel(settled)}</span>
+      <span className={isQuiet ? 'visually-hidden' : undefined}>{label}</span>
     </span>
   )
+}
+
+function isOnAllDevices({ state, members, filesOn }: Durability): boolean {
+  return filesOn === undefined && (state === 'all' || (state === 'saved' && members === 1))
 }
 
 /** Covers edits typed in this window. `id` is null for a draft. */

@@ -4,12 +4,14 @@ import { hasQuery } from '../../src-shared/notes/query.ts'
 import { unlessLost, type WindowBridge, whenConnected } from '../bridge/bridge.ts'
 import { createService } from '../ui/service.ts'
 import { createStore, type Readable } from '../ui/store.ts'
-import { createStoredChoice } from '../ui/stored.ts'
+import { createStoredChoice, createStoredFlag } from '../ui/stored.ts'
 import type { Filter } from './browse.ts'
 import type { Sort } from './list-sort.ts'
 
 export interface BrowseState {
   readonly sort: Sort
+  /** Oldest first, or from Z to A. */
+  readonly isReversed: boolean
   readonly filter: Filter
   readonly query: string
   /** The latest search result; kept until the next one arrives. */
@@ -27,6 +29,7 @@ export interface BrowseState {
 export interface BrowseStore extends Readable<BrowseState> {
   show(filter: Filter): void
   sortBy(sort: Sort): void
+  reverse(): void
   search(query: string): void
   /** Lets the device load its texts and build its index while the user is about to type. */
   prepare(): void
@@ -51,8 +54,10 @@ const noResults = { found: nothing, counted: nothing, resultQuery: '' }
 
 export function createBrowseStore(bridge: WindowBridge): BrowseStore {
   const storedSort = createStoredChoice<Sort>('quire.sort', ['edited', 'created', 'title'])
+  const storedReversal = createStoredFlag('quire.sort-reversed')
   const store = createStore<BrowseState>({
     sort: storedSort.get(),
+    isReversed: storedReversal.get(),
     filter: { kind: 'all' },
     query: '',
     ...noResults,
@@ -137,6 +142,10 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
     sortBy: (sort) => {
       store.merge({ sort })
       storedSort.set(sort)
+    },
+    reverse: () => {
+      storedReversal.set(!store.get().isReversed)
+      store.merge({ isReversed: storedReversal.get() })
     },
     search: (query) => {
       store.merge({ query })

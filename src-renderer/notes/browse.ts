@@ -6,7 +6,7 @@ import { inListOrder } from '../../src-shared/notes/list-order.ts'
 import { hasQuery, isFound, readQuery } from '../../src-shared/notes/query.ts'
 import { folded, isInScope, isListed, type Scope, tagsOf } from '../../src-shared/notes/scope.ts'
 import { escapeBidi } from '../ui/number-format.ts'
-import { byName, type Sort, sortedNotes } from './list-sort.ts'
+import { byName, reversed, type Sort, sortedNotes } from './list-sort.ts'
 import type { TreeRow } from './sidebar-tree.ts'
 
 /** Which notes the list shows. */
@@ -30,10 +30,12 @@ export function rowsOf(
   query: string,
   hits: readonly SearchHit[],
   sort: Sort = 'edited',
+  isReversed = false,
 ): readonly Row<NoteSummary>[] {
   if (!hasQuery(query)) {
     const notes = [...byId.values()].filter((note) => isListed(note, filter))
-    return sortedNotes(notes, sort).map(plainRow)
+    const sorted = sortedNotes(notes, sort)
+    return (isReversed ? reversed(sorted) : sorted).map(plainRow)
   }
   return hits.flatMap((hit) => {
     const note = byId.get(hit.id)

@@ -24,6 +24,12 @@ const orders: Readonly<Record<Exclude<Sort, 'edited'>, Compare>> = {
 /** The last result. The list is sorted again after each edit, and that is fast if it starts nearly in order. */
 let previous: readonly NoteSummary[] = []
 
+/** Turns a sorted list around. Pinned notes stay on top. */
+export function reversed(sorted: readonly NoteSummary[]): readonly NoteSummary[] {
+  const pinned = sorted.filter((note) => note.pinned)
+  return [...pinned.toReversed(), ...sorted.slice(pinned.length).reverse()]
+}
+
 export function sortedNotes(notes: readonly NoteSummary[], sort: Sort): readonly NoteSummary[] {
   if (sort === 'edited') return notes.toSorted(inListOrder)
   const unplaced = new Set(notes)

@@ -30,8 +30,9 @@ export function createSelection(
 ): NoteSelection {
   const picked = createStore<ReadonlySet<NoteId>>(new Set())
   const inList = (): readonly NoteId[] => {
-    const { filter, query, found, sort } = browse.get()
-    return rowsOf(store.get().byId, filter, query, found.hits, sort).map(({ note }) => note.id)
+    const { filter, query, found, sort, isReversed } = browse.get()
+    const rows = rowsOf(store.get().byId, filter, query, found.hits, sort, isReversed)
+    return rows.map(({ note }) => note.id)
   }
   const listed = (): readonly NoteId[] =>
     inList().filter((id) => picked.get().size === 0 || picked.get().has(id))

@@ -3,6 +3,8 @@ export interface MenuItem {
   readonly keys?: string | null
   /** Present if the items are alternatives. */
   readonly isChecked?: boolean
+  /** Present if the item is a switch. */
+  readonly isOn?: boolean
   /** A line parts it from the item above. */
   readonly startsGroup?: boolean
   readonly run: () => void

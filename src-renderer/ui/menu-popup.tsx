@@ -54,13 +54,16 @@ export function MenuPopup({ label, at, items, onClose }: MenuProps) {
                     {...(item.isChecked === undefined
                       ? {}
                       : { role: 'menuitemradio', 'aria-checked': item.isChecked })}
+                    {...(item.isOn === undefined
+                      ? {}
+                      : { role: 'menuitemcheckbox', 'aria-checked': item.isOn })}
                     onClick={() => {
                       onClose()
                       item.run()
                     }}
                   >
                     {item.label}
-                    {item.isChecked ? <Check size={15} aria-hidden /> : null}
+                    {item.isChecked || item.isOn ? <Check size={15} aria-hidden /> : null}
                     {item.keys ? <kbd>{item.keys}</kbd> : null}
                   </Menu.Item>
                 </Fragment>

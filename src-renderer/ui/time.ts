@@ -65,6 +65,11 @@ export function clockTime(iso: string): string {
   return Number.isNaN(at) ? '' : format(at, styles.clock)
 }
 
+/** "March", in local time. */
+export function monthName(at: number): string {
+  return format(at, styles.month)
+}
+
 export function sameDay(a: number, b: number): boolean {
   return new Date(a).toDateString() === new Date(b).toDateString()
 }
@@ -73,6 +78,7 @@ const styles = {
   weekday: { weekday: 'short' },
   day: { day: 'numeric', month: 'short' },
   dayOfYear: { day: 'numeric', month: 'short', year: 'numeric' },
+  month: { month: 'long' },
   clock: { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' },
   exact: { dateStyle: 'full', timeStyle: 'medium' },
 } as const satisfies Record<string, Intl.DateTimeFormatOptions>

@@ -83,7 +83,8 @@ export function createTrash(ports: TrashPorts): Trash {
     workspace.closeMissing(isFirst)
     isFirst = false
     if (activePage(workspace.get()).kind !== 'empty') return
-    const rows = rowsOf(byId, { kind: 'all' }, '', [], browse.get().sort)
+    const { sort, isReversed } = browse.get()
+    const rows = rowsOf(byId, { kind: 'all' }, '', [], sort, isReversed)
     const first = rows.find(({ note }) => note.id !== workspace.avoided && !leaving.has(note))
     if (first !== undefined) router.open(first.note.id)
     else if (byId.size === 0) workspace.openDraft(null)

@@ -163,6 +163,8 @@ export const commands = [
   entry('view', 'sort.edited', msg('Sort by date edited')),
   entry('view', 'sort.created', msg('Sort by date created')),
   entry('view', 'sort.title', msg('Sort by title')),
+  entry('view', 'sort.reverse', msg('Reverse the sort order')),
+  entry('view', 'view.compact', msg('Toggle compact rows')),
   entry('view', 'look.appearance', msg('Appearance…')),
   entry('view', 'settings.language', msg('Language…')),
   entry('view', 'settings.shortcuts', msg('Keyboard shortcuts…')),

@@ -11,7 +11,7 @@ import type { Public } from './public-schema.ts'
 import type { Status } from './status.ts'
 
 export interface NoteSummary extends Public<z.ZodObject<ReturnType<typeof summaryFields>>> {
-  /** The first words after the title line, one line, at most 160 characters. */
+  /** The first words after the title line, or else the properties; one line, at most 160 characters. */
   readonly preview: string
   /** Log index of the last command on this note; 0 while it exists only in this device's outbox. */
   readonly index: number

@@ -21,6 +21,9 @@ export interface FileInfo {
   readonly addedOn?: string
 }
 
+/** The picture that stands for a note in the list. */
+export type Thumbnail = Pick<FileInfo, 'hash' | 'type'>
+
 /** A file and the notes that link to it, including trashed notes. */
 export interface ListedFile extends FileInfo {
   readonly notes: readonly NoteId[]

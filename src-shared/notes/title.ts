@@ -5,6 +5,7 @@ import { fileNameOf } from '../markdown/paths.ts'
 import { markupOf, plainTextOf } from '../markdown/plain-text.ts'
 import { simplePlainText } from '../markdown/simple-text.ts'
 import { splitNoteEnding } from './file-names.ts'
+import { propertyPreview } from './property-preview.ts'
 import { titleLengthMax } from './replicated/limits.ts'
 import type { Note } from './replicated/note.ts'
 import { isInsidePair } from './replicated/splice.ts'
@@ -44,7 +45,7 @@ export function derivedTitle(text: string, path: string | null = null): string {
   return ''
 }
 
-/** The words after front matter and title, on one line and without the marks of Markdown. */
+/** The words after front matter and title, on one line and without the marks of Markdown. If there are none, the properties. */
 export function preview(text: string, title: string | null, path: string | null = null): string {
   return readHead(text, title, path).preview
 }
@@ -60,6 +61,7 @@ function readHead(text: string, given: string | null, path: string | null): Head
     words = onOneLine(first.words === title ? plain.slice(first.end) : plain)
     if (words.length > previewLengthMax) break
   }
+  if (words === '' && matter !== null) words = onOneLine(propertyPreview(matter, previewLengthMax))
   return { title: title ?? '', preview: cut(words, previewLengthMax) }
 }
 

@@ -8,6 +8,7 @@ import { keyLiesOpen } from '../../src-main/entry/shell/key-ring.ts'
 import { textField } from '../../src-shared/i18n/fields.ts'
 import { value } from '../app/support/devices.ts'
 import { deviceStates } from './device-states.ts'
+import { listStates } from './list-states.ts'
 import { settingsStates } from './settings-states.ts'
 import {
   command,
@@ -46,6 +47,7 @@ export const states: readonly State[] = [
   { name: 'first-run', isAlone: true, isEmpty: true },
   { name: 'notes', set: fill },
   { name: 'list', set: fill, pane: 'list' },
+  ...listStates,
   { name: 'sidebar', set: fill, pane: 'sidebar' },
   { name: 'alone', isAlone: true, set: fill },
   {

@@ -6,7 +6,7 @@ import { portableFileName } from '../../../src-shared/files/choosing.ts'
 import { addressOf, type FileRecord, validatePath } from '../../../src-shared/files/file.ts'
 import { type LinkHome, linksIn, linkTo, rehomed } from '../../../src-shared/files/links.ts'
 import type { WindowId } from '../../../src-shared/ipc/contract.ts'
-import type { AddedFile, FileInfo, ListedFile } from '../../../src-shared/ipc/files.ts'
+import type { AddedFile, FileInfo, ListedFile, Thumbnail } from '../../../src-shared/ipc/files.ts'
 import { draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
 import { isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import { portablePath } from '../../../src-shared/notes/file-names.ts'
@@ -26,6 +26,7 @@ import type { Attachments } from './attachments.ts'
 import { noSuchFile, notHere, tooManyUploads } from './errors.ts'
 import { type LinkingText, mentionsOf } from './mentions.ts'
 import type { ByteSource } from './storage/contents.ts'
+import { thumbnailOf } from './thumbnails.ts'
 import type { ProxyResolver } from './web/proxy.ts'
 import { RequestedImages } from './web/requested-images.ts'
 import { type WebImage, webPicture } from './web/web-image.ts'
@@ -120,6 +121,14 @@ export class FileApi {
   async linkedFrom(note: NoteId): Promise<readonly FileInfo[]> {
     const { attachments } = await this.#parts()
     return [...new Set(attachments.links.filesOf(note))].map((file) => attachments.info(file))
+  }
+
+  /** Loads no text. */
+  async thumbnails(notes: readonly NoteId[]): Promise<readonly (Thumbnail | null)[]> {
+    const member = await this.#parts()
+    return notes.map((id) =>
+      thumbnailOf(member.attachments, id, member.documents.get(id)?.text, homeIn(member, id)),
+    )
   }
 
   async list({ note, unused }: ListFiles): Promise<readonly ListedFile[]> {

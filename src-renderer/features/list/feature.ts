@@ -7,8 +7,10 @@ import type { Services } from '../../workspace/services.ts'
 import { type MenuRequest, provideMenu } from './context-menu.tsx'
 import { provideSearchField } from './list-pane.tsx'
 import { createSavedSearches, provideSearches, searchNameLengthMax } from './saved-searches.ts'
+import { createThumbnails, provideThumbnails } from './thumbnail.tsx'
+import { compactRows } from './virtual-rows.ts'
 
-export function listFeature({ browse, notices, layout, dialogs }: Services): Feature {
+export function listFeature({ bridge, browse, notices, layout, dialogs }: Services): Feature {
   const searches = createSavedSearches(browse, notices)
   const field = createRef<HTMLInputElement>()
   const show = (kind: 'all' | 'pinned' | 'archive' | 'trash') => (): void => {
@@ -38,6 +40,7 @@ export function listFeature({ browse, notices, layout, dialogs }: Services): Fea
       provideSearches(searches),
       provideMenu(createStore<MenuRequest | null>(null)),
       provideSearchField(field),
+      provideThumbnails(createThumbnails(bridge)),
     ],
     commands: {
       'show.all': show('all'),
@@ -47,6 +50,8 @@ export function listFeature({ browse, notices, layout, dialogs }: Services): Fea
       'sort.edited': () => browse.sortBy('edited'),
       'sort.created': () => browse.sortBy('created'),
       'sort.title': () => browse.sortBy('title'),
+      'sort.reverse': browse.reverse,
+      'view.compact': () => compactRows.set(!compactRows.get()),
       'find.all': () => {
         show('all')()
         // At once, or the next letters would go into the note. A field that was hidden until now takes the focus a frame later.

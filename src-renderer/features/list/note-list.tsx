@@ -1,5 +1,11 @@
-import { useVirtualizer } from '@tanstack/react-virtual'
-import { type KeyboardEvent, useEffect, useLayoutEffect, useMemo, useRef } from 'react'
+import {
+  type CSSProperties,
+  type KeyboardEvent,
+  useEffect,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+} from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { SearchResult } from '../../../src-shared/ipc/contract.ts'
 import { hasQuery, highlightPatterns, readQuery } from '../../../src-shared/notes/query.ts'
@@ -8,6 +14,7 @@ import { type Filter, type Row, rowsOf, titleOf } from '../../notes/browse.ts'
 import { useBrowse } from '../../notes/browse-store.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
 import { usePresence } from '../../session/presence-store.ts'
+import { classes } from '../../ui/button.tsx'
 import { rowForKey } from '../../ui/keys.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
@@ -16,12 +23,13 @@ import { useLayout } from '../../workspace/layout-store.ts'
 import { whereFor } from '../../workspace/open-options.ts'
 import { useRouter } from '../../workspace/router.ts'
 import { useWorkspace } from '../../workspace/workspace.ts'
+import { dateGroups } from './date-groups.ts'
 import { NoteRow } from './note-row.tsx'
 import { usePicking } from './picking.ts'
+import { RowSection } from './row-section.tsx'
+import { useVirtualRows } from './virtual-rows.ts'
 import './note-list.css'
 
-/** Must agree with note-list.css. */
-const rowHeight = 80
 /** The value of aria-setsize for an unknown size. */
 const unknownSize = -1
 /** How far Page Up and Page Down move. */
@@ -36,7 +44,7 @@ export function NoteList() {
   const router = useRouter()
   const { run } = useCommands()
   const { phase, first, byId } = useStore(useNoteStore())
-  const { filter, query, found, resultQuery, current, draft, sort } = useStore(browse)
+  const { filter, query, found, resultQuery, current, draft, sort, isReversed } = useStore(browse)
   const open = useStore(usePresence().open)
   const picking = usePicking()
   const { picked, click } = picking
@@ -44,32 +52,37 @@ export function NoteList() {
   const { hits } = found
   // The cached first rows can stand in only for the unfiltered list in its usual order.
   const isEarly =
-    phase === 'loading' && filter.kind === 'all' && !hasQuery(query) && sort === 'edited'
+    phase === 'loading' &&
+    filter.kind === 'all' &&
+    !hasQuery(query) &&
+    sort === 'edited' &&
+    !isReversed
   const rows = useMemo(
     (): readonly Row[] =>
       isEarly
         ? first.map((note) => ({ note, hit: null }))
-        : rowsOf(byId, filter, query, hits, sort),
-    [isEarly, first, byId, filter, query, hits, sort],
+        : rowsOf(byId, filter, query, hits, sort, isReversed),
+    [isEarly, first, byId, filter, query, hits, sort, isReversed],
   )
   const patterns = useMemo(() => highlightPatterns(readQuery(query)), [query])
   const scroller = useRef<HTMLDivElement>(null)
-  const virtual = useVirtualizer({
-    count: rows.length,
-    getScrollElement: () => scroller.current,
-    estimateSize: () => rowHeight,
-    getItemKey: (index) => rows[index]?.note.id ?? index,
-    overscan: 4,
-    paddingStart: 6,
-    paddingEnd: 44,
-  })
+  const dateKey = sort === 'created' ? 'createdAt' : 'updatedAt'
+  const isGrouped = sort !== 'title' && !hasQuery(query)
+  const today = new Date(now).setHours(0, 0, 0, 0)
+  const groups = useMemo(() => {
+    if (!isGrouped) return []
+    const dateOf = ({ note }: Row) =>
+      note.pinned && filter.kind !== 'pinned' ? null : note[dateKey]
+    return dateGroups(rows.map(dateOf), today)
+  }, [isGrouped, rows, filter, dateKey, today])
+  const { virtual, sections, isCompact, style } = useVirtualRows(scroller, rows, groups)
   const lastSeen = virtual.getVirtualItems().at(-1)?.index ?? 0
   useEffect(() => {
     if (hits.length > 0 && lastSeen >= hits.length - 1 - rowsAhead) browse.more()
   }, [hits, lastSeen, browse])
   const at = rows.findIndex((row) => row.note.id === current)
   const scrolledTo = useRef<string | null>(null)
-  const listKey = JSON.stringify([filter, resultQuery, sort])
+  const listKey = JSON.stringify([filter, resultQuery, sort, isReversed])
   const shown = useRef({ listKey, current })
   // A new list starts at its top, unless it was opened to show another note.
   useLayoutEffect(() => {
@@ -85,6 +98,14 @@ export function NoteList() {
     scrolledTo.current = current
     virtual.scrollToIndex(at, { align: 'auto' })
   }, [at, current, virtual])
+
+  // The other row height would leave the list at an unrelated place.
+  const wasCompact = useRef(isCompact)
+  useEffect(() => {
+    if (wasCompact.current === isCompact) return
+    wasCompact.current = isCompact
+    virtual.scrollToIndex(Math.max(0, at), { align: 'center' })
+  }, [isCompact, at, virtual])
 
   if (phase === 'loading' && rows.length === 0) return <Loading />
   const isFresh =
@@ -115,10 +136,31 @@ export function NoteList() {
     layout.reveal('main')
     router.focusText()
   }
+  const draw = (index: number) => {
+    const row = rows[index]
+    if (row === undefined) return null
+    return (
+      <NoteRow
+        id={rowId(row.note.id)}
+        row={row}
+        now={now}
+        time={row.note[dateKey]}
+        openOn={open.get(row.note.id) ?? null}
+        highlights={patterns}
+        isCurrent={row.note.id === current}
+        isPicked={picked.has(row.note.id)}
+        isCompact={isCompact}
+        position={index + 1}
+        size={isEarly ? unknownSize : rows.length}
+        onClick={click}
+      />
+    )
+  }
   return (
     <div
       ref={scroller}
-      className="note-list"
+      className={classes('note-list', isCompact && 'is-compact')}
+      style={style as CSSProperties}
       role="listbox"
       aria-multiselectable="true"
       tabIndex={0}
@@ -136,32 +178,9 @@ export function NoteList() {
     >
       {isFresh ? <FreshRow /> : null}
       <div className="note-list-all" role="presentation" style={{ height: virtual.getTotalSize() }}>
-        {virtual.getVirtualItems().map((item) => {
-          const row = rows[item.index]
-          if (row === undefined) return null
-          return (
-            <div
-              key={item.key}
-              className="note-list-slot"
-              role="presentation"
-              style={{ transform: `translateY(${item.start}px)` }}
-            >
-              <NoteRow
-                id={rowId(row.note.id)}
-                row={row}
-                now={now}
-                time={sort === 'created' ? row.note.createdAt : row.note.updatedAt}
-                openOn={open.get(row.note.id) ?? null}
-                highlights={patterns}
-                isCurrent={row.note.id === current}
-                isPicked={picked.has(row.note.id)}
-                position={item.index + 1}
-                size={isEarly ? unknownSize : rows.length}
-                onClick={click}
-              />
-            </div>
-          )
-        })}
+        {sections.map((section) => (
+          <RowSection key={section.group?.label ?? ''} {...section} draw={draw} />
+        ))}
       </div>
     </div>
   )

@@ -15,6 +15,7 @@ import { middleButton } from '../../workspace/open-options.ts'
 import { useRouter } from '../../workspace/router.ts'
 import { usePane } from '../../workspace/workspace.ts'
 import { useMenu } from './context-menu.tsx'
+import { Thumbnail } from './thumbnail.tsx'
 
 interface NoteRowProps {
   readonly id: string
@@ -29,6 +30,8 @@ interface NoteRowProps {
   readonly isCurrent: boolean
   /** Part of a multiple selection. */
   readonly isPicked: boolean
+  /** One line, without preview and thumbnail. */
+  readonly isCompact: boolean
   /** 1-based. The list is virtualised, so each row must tell screen readers its position. */
   readonly position: number
   readonly size: number
@@ -82,9 +85,14 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
         )}
         {note.pinned ? <Pin size={13} aria-label={t('Pinned')} className="note-row-pin" /> : null}
       </span>
-      <span className="note-row-preview" dir="auto">
-        {highlighted(escapeBidi(hit?.excerpt || note.preview), highlights)}
-      </span>
+      {props.isCompact ? null : (
+        <>
+          <span className="note-row-preview" dir="auto">
+            {highlighted(escapeBidi(hit?.excerpt || note.preview), highlights)}
+          </span>
+          <Thumbnail note={note} />
+        </>
+      )}
       <span className="note-row-foot">
         <time dateTime={time} title={exactTime(time)}>
           {relativeTime(time, now)}
@@ -99,7 +107,7 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
             {t('Open on {device}', { device: openOn })}
           </span>
         )}
-        {'durability' in note ? <Badge note={note} now={now} /> : null}
+        {'durability' in note ? <Badge note={note} now={now} quiet /> : null}
       </span>
     </div>
   )

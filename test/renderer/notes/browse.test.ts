@@ -151,3 +151,10 @@ test('an archived note is listed and counted only in Archive and Conflicts, and 
     tags: [{ tag: 'tax', notes: 1 }],
   })
 })
+
+test('reverse order keeps pinned notes on top, and leaves search results alone', () => {
+  const all = map(note('a'), note('b', { pinned: true }), note('c'), note('d', { pinned: true }))
+  const hits = ['a', 'c'].map((id) => ({ id, excerpt: '' }))
+  expect(ids(rowsOf(all, { kind: 'all' }, '', [], 'title', true))).toEqual(['d', 'b', 'c', 'a'])
+  expect(ids(rowsOf(all, { kind: 'all' }, 'x', hits, 'title', true))).toEqual(['a', 'c'])
+})

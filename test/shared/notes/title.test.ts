@@ -78,3 +78,23 @@ test('an image contributes only its alt text, not its width or file name', () =>
 test('a star in a list of the front matter is a letter, though YAML takes it for an alias', () => {
   expect(derivedTitle('---\ntitle: [*draft]\n---\nfirst')).toBe('first')
 })
+
+test.each([
+  [
+    'kind:\n  - "[[Board games]]"\n  - Old\ntype: []\nmaker:\nrating: 7',
+    'kind: Board games, Old · rating: 7',
+  ],
+  ['title: Dune\nby: ["[[People/Frank|Frank]]", \'Ann\']', 'by: Frank, Ann'],
+  ['cover: https://a.example/b.jpg\nyear: 1965', 'year: 1965 · cover: https://a.example/b.jpg'],
+  ['plot: >-\n  Sand\n  - and worms', 'plot: Sand - and worms'],
+  ['empty: ""', ''],
+])('a note with only the properties %j shows them as its preview', (properties, expected) => {
+  expect(preview(`---\n${properties}\n---\n`, null, 'Dune.md')).toBe(expected)
+  expect(preview(`---\n${properties}\n---\n# Dune\n`, null, 'Dune.md')).toBe(expected)
+  expect(preview(`---\n${properties}\n---\nWords`, null, 'Dune.md')).toBe('Words')
+})
+
+test('a preview of properties has the usual limit', () => {
+  const text = `---\nlist:\n${'  - abc\n'.repeat(1_000)}---\n`
+  expect(preview(text, 'Given')).toHaveLength(previewLengthMax)
+})

@@ -31,6 +31,7 @@ const address = string.max(2 * filePathLengthMax)
 const fileChunk = z.strictObject({ run, note, name: string.max(filePathLengthMax), ...chunk })
 const noteLinks = z.strictObject({ note, links: z.array(address).max(linksPerRequestMax) })
 const noteText = z.strictObject({ note, text: string.max(mergedBodyBytesMax) })
+const shownNotes = z.strictObject({ ids: z.array(note).max(linksPerRequestMax) })
 const exportedNotes = z.strictObject({ ids: chosenNotesSchema.shape.ids.nullable() })
 const mark = z.strictObject({
   path: string.max(2 * filePathLengthMax + 1),
@@ -56,6 +57,8 @@ export const fileOperations = [
   }),
   // Resolves each link to a file, in order; null where there is none.
   call('files/look', noteLinks, ({ note, links }, { files }) => files.resolveLinks(note, links)),
+  // The picture of each note for the list, in order; null where there is none.
+  call('files/thumbnails', shownNotes, ({ ids }, { files }) => files.thumbnails(ids)),
   // The text with which a copy of the note shows the same files.
   call('files/relink', noteText, ({ note, text }, { files }) => files.relinkForCopy(note, text)),
   // The files that an export of these notes (null: all) would lack, because they are not on this device.

@@ -1,0 +1,88 @@
+import { useEffect, useRef, useState, useSyncExternalStore } from 'react'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { FirstRow } from '../../../src-shared/ipc/contract.ts'
+import type { Thumbnail as Picture } from '../../../src-shared/ipc/files.ts'
+import { useBridge, type WindowBridge, whenConnected } from '../../bridge/bridge.ts'
+import { createLinkLookup, type LinkLookup } from '../../bridge/link-lookup.ts'
+import { createService } from '../../ui/service.ts'
+
+interface NoteVersion {
+  readonly id: NoteId
+  readonly version: string
+}
+
+type Thumbnails = LinkLookup<null, NoteVersion, Picture>
+
+const cachedMax = 5_000
+/** A note's picture is looked up again when its edits pause this long, in ms. */
+const pauseMs = 1_000
+/** Twice the size in the style sheet, for dense screens. */
+const stillSize = 80
+
+/** Only rows that are drawn ask for their picture, all in one call. */
+export function createThumbnails(bridge: WindowBridge): Thumbnails {
+  const lookup: Thumbnails = createLinkLookup(
+    cachedMax,
+    ({ id, version }) => `${id} ${version}`,
+    (_, notes) => bridge.call('files/thumbnails', { ids: notes.map(({ id }) => id) }),
+  )
+  bridge.subscribe('files', lookup.outdate)
+  whenConnected(bridge, lookup.outdate)
+  return lookup
+}
+
+export const [useThumbnails, provideThumbnails] = createService<Thumbnails>()
+
+/** The note's first attached picture, if it has one. */
+export function Thumbnail({ note }: { readonly note: FirstRow }) {
+  const { filesAt } = useBridge()
+  const picture = usePicture(note)
+  const [broken, setBroken] = useState<Picture | null>(null)
+  if (picture === null || picture === broken) return null
+  const url = filesAt + picture.hash
+  if (picture.type === 'image/gif') return <Still key={url} url={url} />
+  return (
+    <img
+      className="note-row-thumbnail"
+      src={url}
+      alt=""
+      decoding="async"
+      draggable={false}
+      onError={() => setBroken(picture)}
+    />
+  )
+}
+
+function usePicture({ id, rev, updatedAt }: FirstRow): Picture | null {
+  const thumbnails = useThumbnails()
+  const latest = `${rev} ${updatedAt}`
+  const [version, setVersion] = useState(latest)
+  useEffect(() => {
+    if (latest === version) return
+    const timer = setTimeout(() => setVersion(latest), pauseMs)
+    return () => clearTimeout(timer)
+  }, [latest, version])
+  const found = useSyncExternalStore(thumbnails.subscribe, () =>
+    thumbnails.target(null, { id, version }),
+  )
+  const last = useRef<Picture | null>(null)
+  if (found !== undefined) last.current = found
+  return last.current
+}
+
+/** The first frame, because an animation in the list would distract from the text. */
+function Still({ url }: { readonly url: string }) {
+  const canvas = useRef<HTMLCanvasElement>(null)
+  useEffect(() => {
+    const image = new Image()
+    image.onload = () => {
+      const side = Math.min(image.width, image.height)
+      const [x, y] = [(image.width - side) / 2, (image.height - side) / 2]
+      canvas.current
+        ?.getContext('2d')
+        ?.drawImage(image, x, y, side, side, 0, 0, stillSize, stillSize)
+    }
+    image.src = url
+  }, [url])
+  return <canvas ref={canvas} className="note-row-thumbnail" width={stillSize} height={stillSize} />
+}
