@@ -61,6 +61,11 @@ const conflict = object(() => ({
   now: string,
   before: string,
   after: string,
+  /** The text before both edits. Absent for a removal, where `theirs` is that text. */
+  original: string.optional(),
+  /** The range of `now` in the note's text with this device's pending edits, in UTF-16 units. */
+  from: int,
+  to: int,
 }))
 
 /** The user's choice for one conflict; `both` keeps the merged text. */
@@ -73,6 +78,7 @@ const merge = {
   rev: int,
   /** The device whose edit was merged into the committed text: the "mine" side. */
   deviceId: string,
+  /** When that edit was written, by its author's clock. The time of the merge is not recorded. */
   at: string,
 }
 
@@ -87,6 +93,8 @@ export const mergeReview = z.union([
     /** First and last revision that it was merged with. */
     over: z.tuple([int, int]),
     others: strings,
+    /** When the newest of those revisions was written; absent if this device does not know. The merge came after it. */
+    othersAt: string.optional(),
     /** Null: this device cannot show the two edits side by side. The text contains both. */
     places: z.array(conflict).nullable(),
     /** Another app's save, which may be stale, removed words. The text lacks them, and `theirs` has them. */

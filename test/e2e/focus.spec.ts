@@ -118,7 +118,7 @@ test('focus is kept when a review, a notice or a warning disappears', async ({ p
   await addTextConflict(device)
   await device.proxy.setStatus({ caution: 'The key lies open.' })
   await page.goto(device.open)
-  await press(page, 'Review')
+  await press(page, /^Review$/)
   await press(page, 'Keep both')
   await expect(button(page, 'Review')).toHaveCount(0)
   await expect(page.locator('[data-pane="main"] :focus')).toBeVisible()

@@ -5,6 +5,7 @@ import { fail } from '../../src-shared/base/outcome.ts'
 import { test } from './support/device-fixture.ts'
 import {
   addHistory,
+  addLateConflict,
   addTextConflict,
   addTitleConflict,
   shoppingHistory,
@@ -57,8 +58,10 @@ test('by keyboard: open the history, pick a version, restore it and undo that', 
   ])
   await page.keyboard.press('ArrowDown')
   await expect(page.locator('.version-text')).toContainText('oat milk')
+  await goTo(page, page.getByRole('button', { name: 'Changes', exact: true }))
+  await page.keyboard.press('Enter')
   await expect(page.locator('.cm-deletedChunk').first()).toContainText('milk')
-  await page.keyboard.press('ArrowDown')
+  await versions(page).press('ArrowDown')
   await expect(versions(page).getByRole('option', { selected: true })).toContainText('Desktop')
   await expect(page.locator('.version-text')).toContainText('the small potatoes')
   await goTo(page, page.getByRole('button', { name: 'Restore this version' }))
@@ -172,7 +175,7 @@ test('a conflict is announced, marked in the list, shown, and resolved by a choi
   await expect(page.getByText('2 conflicts between two devices.')).toBeVisible()
   const row = page.getByRole('option', { name: /Saturday market/ })
   await expect(row.getByLabel('Has conflicts')).toBeVisible()
-  await page.getByRole('button', { name: 'Review' }).press('Enter')
+  await page.getByRole('button', { name: 'Review', exact: true }).press('Enter')
   await expect(page.getByRole('button', { name: 'Keep both' })).toBeFocused()
   await expect(page.getByRole('dialog').getByText('oat milk, two bottles')).toBeVisible()
   const found = await new AxeBuilder({ page }).analyze()
@@ -198,7 +201,7 @@ test('each conflict has its own choice, a list navigates to it, and the notice i
   const strip = await page.getByText('2 conflicts between two devices.').boundingBox()
   const text = await page.locator('.cm-line').first().boundingBox()
   expect(strip?.y).toBeGreaterThan(text?.y ?? Number.POSITIVE_INFINITY)
-  await page.getByRole('button', { name: 'Review' }).click()
+  await page.getByRole('button', { name: 'Review', exact: true }).click()
   const [first, second] = [1, 2].map((at) => page.getByRole('group', { name: `Conflict ${at}` }))
   await first?.getByRole('radio', { name: /Laptop/ }).check()
   await second?.getByRole('radio', { name: 'Edit' }).check()
@@ -218,7 +221,7 @@ test('resolving a conflict by hand focuses the text and ends with Done', async (
   await device.addDevice('Desktop')
   const id = await addTextConflict(device)
   await page.goto(device.open)
-  await page.getByRole('button', { name: 'Review' }).click()
+  await page.getByRole('button', { name: 'Review', exact: true }).click()
   await page.getByRole('button', { name: 'Edit manually' }).click()
   await expect(page.locator('.cm-content')).toBeFocused()
   await page.keyboard.press('ControlOrMeta+End')
@@ -236,7 +239,7 @@ test('a conflict already resolved elsewhere says so and offers no choice', async
   await addTextConflict(device)
   device.proxy.responses['notes/resolve'] = () => fail(reviewedElsewhere)
   await page.goto(device.open)
-  await page.getByRole('button', { name: 'Review' }).click()
+  await page.getByRole('button', { name: 'Review', exact: true }).click()
   await page.getByRole('button', { name: 'Keep both' }).click()
   await expect(page.getByText(reviewedElsewhere.message)).toBeVisible()
 })
@@ -246,7 +249,7 @@ test('a title that lost a conflict can be restored', async ({ page, device }) =>
   const { id, lost } = await addTitleConflict(device)
   await page.goto(device.open)
   await expect(page.getByText('This note was renamed on two devices.')).toBeVisible()
-  await page.getByRole('button', { name: 'Review' }).click()
+  await page.getByRole('button', { name: 'Review', exact: true }).click()
   await expect(page.getByRole('dialog').getByText(lost)).toBeVisible()
   await page.getByRole('button', { name: 'Keep the other version' }).click()
   await expect
@@ -286,4 +289,106 @@ test('the slider reaches every version of a group that is longer than a page', a
   expect(device.proxy.requests('notes/history')).toHaveLength(3)
   await page.keyboard.press('ArrowDown')
   await expect(page.getByRole('slider')).toHaveAttribute('max', '1000')
+})
+
+test('a version is rendered without a way to change the note, and a late merge explains its time', async ({
+  page,
+  device,
+}) => {
+  await device.addDevice('Desktop')
+  await addLateConflict(device)
+  const before = await device.text()
+  await page.goto(device.open)
+  const timing = /The edit on Laptop was written offline .*\d\d:\d\d and merged after .*\d\d:\d\d/
+  await expect(page.getByText(timing)).toBeVisible()
+  await page.keyboard.press('ControlOrMeta+Shift+h')
+  await expect(versions(page).getByRole('option')).toHaveText([
+    /Laptop, 1 editWritten .*\d\d:\d\d, merged after .*\d\d:\d\d$/,
+    /Desktop, 1 edit$/,
+    /Laptop, 1 edit$/,
+  ])
+  await versions(page).press('End')
+  const version = page.getByRole('region', { name: 'Text of this version' })
+  await expect(version.getByRole('cell', { name: '40' })).toBeVisible()
+  await expect(version.getByRole('definition')).toHaveText(['Bergen', 'Ann, Bob'])
+  await expect(version.getByRole('img', { name: 'Route' })).toHaveJSProperty('naturalWidth', 240)
+  await expect(version.getByRole('checkbox')).toBeDisabled()
+  await version.getByText('Packing list').click()
+  await version.getByText('the timetable').click()
+  await page.getByRole('button', { name: 'Source', exact: true }).click()
+  await expect(page.locator('.version-text')).toContainText('| Ferry | 40 |')
+  expect(await device.notes()).toHaveLength(1)
+  expect(await device.text()).toBe(before)
+})
+
+test('a conflict is marked in the text, follows typing, and opens its review by mouse and by keyboard', async ({
+  page,
+  device,
+}) => {
+  await device.addDevice('Desktop')
+  await addTextConflict(device)
+  await page.goto(device.open)
+  const marked = page.locator('.cm-line:has(.conflict-text)')
+  const lines = [/oat milk, two bottles/, /dark rye/, /any rye/]
+  await expect(marked).toHaveText(lines)
+  const button = page.getByRole('button', { name: 'Review conflict 1' })
+  await page.locator('.cm-line').nth(1).click()
+  await page.keyboard.type('Go early.\n\n')
+  await expect(marked).toHaveText(lines)
+  const topOf = async (part: Locator) => (await part.boundingBox())?.y ?? Number.NaN
+  await expect
+    .poll(async () => Math.abs((await topOf(button)) - (await topOf(marked.first()))))
+    .toBeLessThan(12)
+  await button.click()
+  const conflict = (at: number) => page.getByRole('group', { name: `Conflict ${at}` })
+  await expect(conflict(1).getByRole('radio', { name: /^Both/ })).toBeFocused()
+  await expect(conflict(2).locator('.review-original')).toContainText('bread, if there is rye')
+  await expect(conflict(2).locator('mark')).toHaveText(['any', 'dark', 'dark', 'any'])
+  await page.keyboard.press('Escape')
+  await expect(page.locator('.cm-content')).toBeFocused()
+  await page.keyboard.press('Escape')
+  await goTo(page, page.getByRole('button', { name: 'Review conflict 2' }))
+  await page.keyboard.press('Enter')
+  await expect(conflict(2).getByRole('radio', { name: /^Both/ })).toBeFocused()
+  await page.getByRole('button', { name: 'Keep both' }).press('Enter')
+  await expect(marked).toHaveCount(0)
+  await expect(button).toHaveCount(0)
+})
+
+test('an old change is undone after a preview that warns of overlaps, and Undo brings it back', async ({
+  page,
+  device,
+}) => {
+  const texts = [
+    'Call Ann.\n\nMeet on Monday.\n',
+    'Call Ann.\n\nMeet on Friday.\n',
+    'Call Bob.\n\nMeet on Friday.\n',
+    'Call Bob.\n\nMeet on Sunday.\n',
+  ]
+  await addHistory(
+    device,
+    texts.map((text, at) => ({ age: 50 - 10 * at, by: 'Laptop', text })),
+  )
+  await openHistory(page, device)
+  const undo = page.getByRole('button', { name: 'Undo this change…' })
+  const preview = page.getByRole('dialog', { name: 'Undo this change?' })
+  await page.keyboard.press('End')
+  await expect(undo).toHaveAttribute('aria-disabled', 'true')
+  await page.keyboard.press('ArrowUp')
+  await undo.click()
+  await expect(preview.getByRole('alert')).toContainText('Later edits changed the same text.')
+  await page.keyboard.press('Escape')
+  await versions(page).press('ArrowUp')
+  await undo.click()
+  await expect(preview.locator('.cm-deletedChunk')).toHaveText('Call Bob.')
+  await expect(preview.locator('.cm-changedLine')).toHaveText('Call Ann.')
+  await expect(preview.getByRole('alert')).toHaveCount(0)
+  expect(await device.text()).toBe(texts[3])
+  await preview.getByRole('button', { name: 'Undo change' }).click()
+  await expect(page.getByText(/^Undid the change made/)).toBeVisible()
+  await expect.poll(device.text).toBe('Call Ann.\n\nMeet on Sunday.\n')
+  await expect(page.locator('.cm-content')).toBeFocused()
+  await expect(page.locator('.cm-content')).toContainText('Call Ann.')
+  await page.keyboard.press('ControlOrMeta+z')
+  await expect.poll(device.text).toBe(texts[3])
 })

@@ -23,6 +23,7 @@ import {
 import { groupStatus, threeMembers } from './support/group-statuses.ts'
 import {
   addHistory,
+  addLateConflict,
   addTextConflict,
   addTitleConflict,
   shoppingHistory,
@@ -317,7 +318,45 @@ export const states: readonly State[] = [
     go: async (page) => {
       await openNote(page, 'Saturday')
       await command(page, 'history')
+      await page.getByRole('button', { name: 'Changes', exact: true }).click()
       await page.locator('.version-text .cm-changedText').first().waitFor()
+    },
+  },
+  {
+    name: 'history-preview',
+    set: fillAnd(addLateConflict),
+    go: async (page) => {
+      await openNote(page, 'Trip to the coast')
+      await command(page, 'version history')
+      await page.locator('.version-text img').waitFor()
+    },
+  },
+  {
+    name: 'history-undoing',
+    set: withHistory,
+    go: async (page) => {
+      await openNote(page, 'Saturday')
+      await command(page, 'version history')
+      await page.getByRole('option', { name: /Desktop, 1 edit/ }).click()
+      await page.getByRole('button', { name: 'Undo this change…' }).click()
+      await page.locator('.revert-preview .cm-deletedChunk').first().waitFor()
+    },
+  },
+  {
+    name: 'conflict-marks',
+    set: fillAnd(addLateConflict),
+    go: async (page) => {
+      await openNote(page, 'Trip to the coast')
+      await page.getByRole('button', { name: 'Review conflict 1' }).waitFor()
+    },
+  },
+  {
+    name: 'review-of-mark',
+    set: fillAnd(addLateConflict),
+    go: async (page) => {
+      await openNote(page, 'Trip to the coast')
+      await page.getByRole('button', { name: 'Review conflict 1' }).click()
+      await page.getByRole('button', { name: 'Keep both' }).waitFor()
     },
   },
   {
@@ -389,7 +428,7 @@ export const states: readonly State[] = [
     set: fillAnd(addTextConflict),
     go: async (page) => {
       await openNote(page, 'Saturday')
-      await page.getByRole('button', { name: 'Review' }).click()
+      await page.getByRole('button', { name: 'Review', exact: true }).click()
       await page.getByRole('button', { name: 'Keep both' }).waitFor()
     },
   },
@@ -398,7 +437,7 @@ export const states: readonly State[] = [
     set: fillAnd(addTextConflict),
     go: async (page) => {
       await openNote(page, 'Saturday')
-      await page.getByRole('button', { name: 'Review' }).click()
+      await page.getByRole('button', { name: 'Review', exact: true }).click()
       await page
         .getByRole('group', { name: 'Conflict 1' })
         .getByRole('radio', { name: 'Edit' })
@@ -410,7 +449,7 @@ export const states: readonly State[] = [
     set: fillAnd(addTitleConflict),
     go: async (page) => {
       await openNote(page, 'Flour, water')
-      await page.getByRole('button', { name: 'Review' }).click()
+      await page.getByRole('button', { name: 'Review', exact: true }).click()
     },
   },
 ]

@@ -15,6 +15,8 @@ import { type NoteHistory, textAt } from './storage/note-history.ts'
 export interface Conflict extends Span {
   readonly mine: string
   readonly theirs: string
+  /** What stood there before both edits. A removal has only one edit. */
+  readonly original?: string
 }
 
 export interface Remerged {
@@ -81,14 +83,15 @@ export function remerged(
   rewrites: readonly Rewrite[],
 ): Remerged {
   const texts = followingRewrites([base, first, splice(base, changes)], rewrites)
-  const [, theirs, mine] = texts
+  const [original, theirs, mine] = texts
   const { text, conflicts: positions } = merge(...texts)
   const toFirst = diff(theirs, first)
   const isSame = text === result
-  const conflicts = positions.map(({ merged, committed, ours }) => ({
+  const conflicts = positions.map(({ base: before, merged, committed, ours }) => ({
     ...(isSame ? merged : mapRange(committed, toFirst)),
     mine: mine.slice(ours.from, ours.to),
     theirs: theirs.slice(committed.from, committed.to),
+    original: original.slice(before.from, before.to),
   }))
   return { isSame, conflicts }
 }

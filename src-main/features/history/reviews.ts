@@ -60,7 +60,9 @@ export function reviewsOf(history: ReviewedHistory, document: Document): readonl
     const reviewConflicts =
       conflicts === null ? null : conflicts.map((conflict) => toReviewConflict(conflict, text))
     const removal = isRemoval(record) && { isRemoval: true as const }
-    return { kind: 'text', ...common, base, over, others, places: reviewConflicts, ...removal }
+    const othersAt = history.known.get(over[1])?.version.at
+    const merged = { base, over, others, ...(othersAt !== undefined && { othersAt }) }
+    return { kind: 'text', ...common, ...merged, places: reviewConflicts, ...removal }
   })
 }
 
@@ -76,14 +78,14 @@ function authorsOf(
   return [...authors].sort()
 }
 
-function toReviewConflict({ from, to, mine, theirs }: Conflict, text: string): ReviewConflict {
+function toReviewConflict(conflict: Conflict, text: string): ReviewConflict {
+  const { from, to } = conflict
   const start = Math.max(text.lastIndexOf('\n', from - 1) + 1, from - contextLengthMax, 0)
   const newline = text.indexOf('\n', to)
   const end = Math.min(newline < 0 ? text.length : newline, to + contextLengthMax)
   const now = text.slice(from, to)
   return {
-    mine,
-    theirs,
+    ...conflict,
     now,
     before: text.slice(from === 0 ? 0 : start, from),
     after: text.slice(to, end),

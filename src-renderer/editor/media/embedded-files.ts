@@ -164,6 +164,17 @@ export async function fileWidget(
   return { toDOM: (view) => drawFollowing(view, widget, current) }
 }
 
+/** The address of the attached picture that a link in this note names; null if there is none to show. */
+export async function pictureUrl(state: EditorState, link: string): Promise<string | null> {
+  if (isExternalAddress(link)) return null
+  await new Promise<void>((resolve) =>
+    whenKnown(state, () => lookUp(state, link) !== undefined, resolve),
+  )
+  const file = lookUp(state, link)
+  const isShown = file?.isHere && !file.isTrashed && mediaKindOf(file.type) === 'picture'
+  return isShown ? (state.facet(filePorts)?.store.url(file) ?? null) : null
+}
+
 /** Draws the file anew when it changes. Its container does not say when it is discarded, so the element is held weakly. */
 function drawFollowing(
   view: EditorView,

@@ -8,6 +8,7 @@ import { __iconData as clipboard } from 'lucide-react/icons/clipboard-list'
 import { __iconData as copy } from 'lucide-react/icons/copy'
 import { __iconData as file } from 'lucide-react/icons/file'
 import { __iconData as flame } from 'lucide-react/icons/flame'
+import { __iconData as merge } from 'lucide-react/icons/git-merge'
 import { __iconData as info } from 'lucide-react/icons/info'
 import { __iconData as list } from 'lucide-react/icons/list'
 import { __iconData as pencil } from 'lucide-react/icons/pencil'
@@ -33,6 +34,7 @@ const icons = {
   flame,
   info,
   list,
+  merge,
   pencil,
   question,
   quote,

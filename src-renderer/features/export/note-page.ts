@@ -1,13 +1,10 @@
 /** A note as a page of its own, with its title, properties, pictures and embedded notes: what is printed and saved. */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
-import { linkInValue } from '../../../src-shared/markdown/front-matter-links.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { renderMarkdown } from '../../editor/preview/render-markdown.ts'
 import { element } from '../../editor/preview/widgets.ts'
-import { textsOf } from '../../editor/properties/property-edits.ts'
-import { readProperties } from '../../editor/properties/property-model.ts'
-import { labelOf } from '../../markdown/link-label.ts'
+import { propertyList } from '../../editor/properties/property-list.ts'
 import type { Embed } from '../../markdown/rendering.ts'
 
 export interface NoteText {
@@ -87,21 +84,4 @@ export async function notePage(note: NoteText, title: string, ports: PagePorts):
 function unlinkAnchors(root: HTMLElement): void {
   for (const each of root.querySelectorAll('[id]')) each.removeAttribute('id')
   for (const each of root.querySelectorAll('a[href^="#"]')) each.removeAttribute('href')
-}
-
-/** Empty properties are left out. */
-function propertyList(text: string): readonly HTMLElement[] {
-  const rows = (readProperties(text)?.list ?? []).flatMap((property) => {
-    const { name, value, valueSpan } = property
-    const values =
-      value.kind === 'other' ? [text.slice(valueSpan.from, valueSpan.to)] : textsOf(property)
-    const formatted = values.map((each) => {
-      const link = linkInValue(each)
-      return link === null ? each : labelOf(link)
-    })
-    return formatted.length === 0
-      ? []
-      : [element('dt', '', name), element('dd', '', formatted.join(', '))]
-  })
-  return rows.length === 0 ? [] : [element('dl', 'page-properties', rows)]
 }

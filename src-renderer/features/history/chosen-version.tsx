@@ -9,9 +9,10 @@ import { useCall } from '../../bridge/use-call.ts'
 import { difference } from '../../session/difference.ts'
 import type { NoteSession } from '../../session/session.ts'
 import { asUndoGroup } from '../../session/undo-groups.ts'
-import { Button } from '../../ui/button.tsx'
+import { Segments } from '../../ui/segments.tsx'
 import { useStore } from '../../ui/store.ts'
 import { exactTime } from '../../ui/time.ts'
+import { RenderedVersion } from './rendered-version.tsx'
 import { namesOf } from './version-group-list.tsx'
 import type { VersionGroup } from './version-groups.ts'
 import { VersionText } from './version-text.tsx'
@@ -29,31 +30,34 @@ interface ChosenVersionProps {
   readonly onChoose: (version: NoteVersion) => void
 }
 
-/** Compares one version with the start of its version group or with the current text. A slider selects the version. */
+/** Shows one version, or compares it with the start of its version group or with the current text. A slider selects the version. */
 export function ChosenVersion(props: ChosenVersionProps) {
   const { note, session, versionGroup, version, blocked, nameOf, onChoose } = props
-  const [isAgainstNow, compareNow] = useState(false)
+  const views = {
+    rendered: t('Preview'),
+    source: t('Source'),
+    changes: t('Changes'),
+    current: t('Compare with current'),
+  }
+  const [view, setView] = useState<keyof typeof views>('rendered')
   return (
     <>
       <div className="history-tools">
         {versionGroup.versions.length === 1 ? null : (
           <VersionSlider {...{ versionGroup, version, nameOf, onChoose }} />
         )}
-        <fieldset className="history-compare">
-          <legend className="visually-hidden">{t('Compare this version')}</legend>
-          <Button aria-pressed={!isAgainstNow} onClick={() => compareNow(false)}>
-            {t('Show changes')}
-          </Button>
-          <Button aria-pressed={isAgainstNow} onClick={() => compareNow(true)}>
-            {t('Compare with current')}
-          </Button>
-        </fieldset>
+        <Segments
+          label={t('View of this version')}
+          options={views}
+          value={view}
+          onChange={setView}
+        />
       </div>
-      {isAgainstNow ? (
-        <AgainstNow {...{ note, session, version, blocked }} />
-      ) : (
-        <WhatChanged {...{ note, versionGroup, version }} />
-      )}
+      {view === 'current' ? <AgainstNow {...{ note, session, version, blocked }} /> : null}
+      {view === 'changes' ? <WhatChanged {...{ note, versionGroup, version }} /> : null}
+      {view === 'rendered' || view === 'source' ? (
+        <WholeText {...{ note, session, version }} isRendered={view === 'rendered'} />
+      ) : null}
     </>
   )
 }
@@ -94,6 +98,21 @@ function VersionSlider({ versionGroup, version, nameOf, onChoose }: SliderProps)
   )
 }
 
+interface WholeTextProps extends Pick<ChosenVersionProps, 'note' | 'session' | 'version'> {
+  readonly isRendered: boolean
+}
+
+function WholeText({ note, session, version, isRendered }: WholeTextProps) {
+  const text = useText(note, version.rev)
+  if (text === null) return null
+  if (!text.ok) return <p className="history-hint">{text.error}</p>
+  return isRendered ? (
+    <RenderedVersion session={session} text={text.value} />
+  ) : (
+    <VersionText before={null} after={text.value} />
+  )
+}
+
 type WhatChangedProps = Pick<ChosenVersionProps, 'note' | 'versionGroup' | 'version'>
 
 function WhatChanged({ note, versionGroup, version }: WhatChangedProps) {
@@ -102,7 +121,7 @@ function WhatChanged({ note, versionGroup, version }: WhatChangedProps) {
   if (after === null || before === null) return null
   if (!after.ok) return <p className="history-hint">{after.error}</p>
   // If the earlier text is unavailable, show the version without a diff.
-  const known = before.ok ? before.value : after.value
+  const known = before.ok ? before.value : null
   return <VersionText before={known} after={after.value} />
 }
 

@@ -19,8 +19,9 @@ import { usePane } from '../../workspace/workspace.ts'
 import { ChosenVersion } from './chosen-version.tsx'
 import { ForgetDialog } from './forget-dialog.tsx'
 import { forgettingBlocked, retentionSentence } from './retained-history.ts'
-import { VersionGroupList } from './version-group-list.tsx'
-import { findVersion, groupVersions } from './version-groups.ts'
+import { RevertDialog } from './revert-dialog.tsx'
+import { namesOf, VersionGroupList } from './version-group-list.tsx'
+import { changeUpTo, findVersion, groupVersions } from './version-groups.ts'
 import './history.css'
 
 export interface OpenNoteProps extends DialogProps {
@@ -63,6 +64,14 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
   const unwritable = readOnlyReason ?? (note.trashed ? t('This note is in Trash.') : null)
   const blocked = isOpen ? unwritable : t('Open the note to restore a version.')
   const [isForgetting, setForgetting] = useState(false)
+  const [isReverting, setReverting] = useState(false)
+  const change = versionGroup && version ? changeUpTo(versionGroup, version, kept?.from ?? 1) : null
+  const unchangeable =
+    version === undefined || isCutOff
+      ? t('Select a version first.')
+      : change === null
+        ? t('There are no older versions.')
+        : null
   const now = useNow()
   /** Restores the version as one undo step of this window. */
   const restore = async ({ rev, at }: NoteVersion): Promise<void> => {
@@ -113,6 +122,9 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
           >
             {t('Delete older versions…')}
           </Button>
+          <Button blocked={blocked ?? unchangeable} onClick={() => setReverting(true)}>
+            {t('Undo this change…')}
+          </Button>
           <Button
             variant="main"
             blocked={
@@ -127,6 +139,14 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
           </Button>
         </DialogActions>
       </Dialog>
+      {!isReverting || change === null ? null : (
+        <RevertDialog
+          {...{ note, session, change }}
+          devices={namesOf(change, nameOf)}
+          onClose={() => setReverting(false)}
+          onReverted={onClose}
+        />
+      )}
       {!isForgetting || versionGroup === undefined || kept === null ? null : (
         <ForgetDialog
           {...{ note, versionGroup, kept }}

@@ -1,20 +1,22 @@
-import { useId, useState } from 'react'
+import { useId, useMemo, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Calls } from '../../../src-shared/ipc/calls.ts'
 import type { ConflictChoice, Review, ReviewConflict } from '../../../src-shared/ipc/history.ts'
-import { isInsidePair } from '../../../src-shared/notes/replicated/splice.ts'
 import { useNameOf, useReadOnlyReason } from '../../bridge/status.ts'
 import { Button, classes } from '../../ui/button.tsx'
 import { Dialog, DialogActions, type DialogProps, first } from '../../ui/dialog.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
-import { exactTime, relativeTimePhrase, useNow } from '../../ui/time.ts'
+import { exactTime, useNow } from '../../ui/time.ts'
 import { labelsOf, type ReviewLabels } from './review-labels.ts'
+import { highlightedSides, Side } from './review-side.tsx'
 import './review.css'
 
 export type ResolvedAs = Calls['notes/resolve']['params']['as']
 
-interface ReviewDialogProps extends DialogProps {
+export interface ReviewDialogProps extends DialogProps {
   readonly review: Review
+  /** The conflict that the user asked for, which gets the focus; null: none in particular. */
+  readonly place: number | null
   /** Number of pending reviews, including this one. */
   readonly left: number
   readonly onChoose: (as: ResolvedAs, choices?: readonly ConflictChoice[]) => void
@@ -23,10 +25,10 @@ interface ReviewDialogProps extends DialogProps {
 
 /** Shows what each device wrote in each conflict, and the merged text. The user chooses for each conflict or for all. */
 export function ReviewDialog(props: ReviewDialogProps) {
-  const { review, left, onChoose, onEdit, onClose } = props
+  const { review, place, left, onChoose, onEdit, onClose } = props
   const blocked = useReadOnlyReason()
   const now = useNow()
-  const labels = labelsOf(review, useNameOf(), relativeTimePhrase(review.at, now))
+  const labels = labelsOf(review, useNameOf(), now)
   const conflicts = review.kind === 'title' ? null : review.places
   const isVisible = review.kind === 'title' || conflicts !== null
   const [choices, setChoices] = useState<readonly ConflictChoice[]>(() =>
@@ -46,7 +48,7 @@ export function ReviewDialog(props: ReviewDialogProps) {
               )
             : null}
         </p>
-        <Sides {...{ review, labels, choices, choose }} />
+        <Sides {...{ review, place, labels, choices, choose }} />
       </div>
       <DialogActions>
         <Button variant="quiet" blocked={blocked} onClick={onEdit}>
@@ -66,7 +68,7 @@ export function ReviewDialog(props: ReviewDialogProps) {
         ) : null}
         {review.kind === 'title' ? null : (
           <Button
-            {...first}
+            {...(place === null && first)}
             variant="main"
             blocked={blocked}
             onClick={() => (isMixed ? onChoose('done', choices) : onChoose('both'))}
@@ -82,19 +84,23 @@ export function ReviewDialog(props: ReviewDialogProps) {
 interface SidesProps {
   readonly labels: ReviewLabels
   readonly review: Review
+  readonly place: number | null
   readonly choices: readonly ConflictChoice[]
   readonly choose: (at: number, choice: ConflictChoice) => void
 }
 
-function Sides({ review, labels, choices, choose }: SidesProps) {
+function Sides({ review, place, labels, choices, choose }: SidesProps) {
   if (review.kind === 'title') {
+    const [mine, theirs] = [escapeBidi(review.title ?? ''), escapeBidi(review.lost)]
+    const sides = highlightedSides({ mine, theirs, now: mine })
     return (
       <div className="review-conflict is-title is-pair">
+        <p className="review-original">{t('The title before both changes isn’t available.')}</p>
         <div className="review-option">
-          <Side name={labels.mine?.name ?? ''} text={escapeBidi(review.title ?? '')} />
+          <Side name={labels.mine?.name ?? ''} parts={sides.mine} />
         </div>
         <div className="review-option">
-          <Side name={labels.theirs.name} text={escapeBidi(review.lost)} />
+          <Side name={labels.theirs.name} parts={sides.theirs} />
         </div>
       </div>
     )
@@ -105,7 +111,7 @@ function Sides({ review, labels, choices, choose }: SidesProps) {
         {review.isRemoval
           ? t('The removed text can’t be shown here. It is in Version history.')
           : t(
-              'The edits can’t be compared on this device. Both are in the note, and every version is in Version history.',
+              'The original text isn’t available here, and the edits can’t be compared. Both are in the note, and every version is in Version history.',
             )}
       </p>
     )
@@ -118,6 +124,7 @@ function Sides({ review, labels, choices, choose }: SidesProps) {
           <ConflictChooser
             {...{ conflict, labels }}
             number={at + 1}
+            isRequested={at === place}
             choice={choices[at] ?? 'both'}
             onChoose={(choice) => choose(at, choice)}
           />
@@ -131,27 +138,51 @@ interface ConflictChooserProps {
   readonly labels: ReviewLabels
   readonly conflict: ReviewConflict
   readonly number: number
+  readonly isRequested: boolean
   readonly choice: ConflictChoice
   readonly onChoose: (choice: ConflictChoice) => void
 }
 
 /** Offers either side's text, the merged text, or a text that the user types. */
 function ConflictChooser(props: ConflictChooserProps) {
-  const { conflict, number, labels, choice, onChoose } = props
+  const { conflict, number, isRequested, labels, choice, onChoose } = props
   const name = useId()
   const isEdited = typeof choice === 'object'
-  const option = (as: 'mine' | 'theirs' | 'both', label: string, text: string) => (
+  const sides = useMemo(() => highlightedSides(conflict), [conflict])
+  const { before, after } = conflict
+  const option = (as: 'mine' | 'theirs' | 'both', label: string) => (
     <label className="review-option">
-      <input type="radio" name={name} checked={choice === as} onChange={() => onChoose(as)} />
-      <Side name={label} text={text} before={conflict.before} after={conflict.after} />
+      <input
+        type="radio"
+        name={name}
+        checked={choice === as}
+        onChange={() => onChoose(as)}
+        {...(isRequested && as === 'both' && first)}
+      />
+      <Side name={label} parts={sides[as]} {...{ before, after }} />
     </label>
   )
   return (
-    <fieldset className={classes('review-conflict', labels.mine === null && 'is-pair')}>
+    <fieldset
+      className={classes(
+        'review-conflict',
+        labels.mine === null && 'is-pair',
+        isRequested && 'is-requested',
+      )}
+    >
       <legend className="visually-hidden">{t('Conflict {number}', { number })}</legend>
-      {labels.mine === null ? null : option('mine', labels.mine.name, conflict.mine)}
-      {option('theirs', labels.theirs.name, conflict.theirs)}
-      {option('both', labels.current.name, conflict.now)}
+      {sides.original === null ? null : (
+        <div className="review-original">
+          <Side
+            name={t('Original, before both edits')}
+            parts={sides.original}
+            {...{ before, after }}
+          />
+        </div>
+      )}
+      {labels.mine === null ? null : option('mine', labels.mine.name)}
+      {option('theirs', labels.theirs.name)}
+      {option('both', labels.current.name)}
       <label className="review-option is-edit">
         <input
           type="radio"
@@ -171,33 +202,5 @@ function ConflictChooser(props: ConflictChooserProps) {
         />
       ) : null}
     </fieldset>
-  )
-}
-
-interface SideProps {
-  readonly name: string
-  readonly text: string
-  readonly before?: string
-  readonly after?: string
-}
-
-/** In UTF-16 units. A side can be megabytes on one line, which would hold up the window. */
-const visibleLengthMax = 8_192
-
-function shortened(label: string): string {
-  if (label.length <= visibleLengthMax) return label
-  return `${label.slice(0, visibleLengthMax - Number(isInsidePair(label, visibleLengthMax)))}…`
-}
-
-function Side({ name, text, before = '', after = '' }: SideProps) {
-  return (
-    <span className="review-side">
-      <span className="review-name">{name}</span>
-      <span className="review-text">
-        {before}
-        {before + text + after === '' ? <i>{t('Empty')}</i> : <mark>{shortened(text)}</mark>}
-        {after}
-      </span>
-    </span>
   )
 }

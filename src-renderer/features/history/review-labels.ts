@@ -3,6 +3,8 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Review } from '../../../src-shared/ipc/history.ts'
 import type { NameOf } from '../../bridge/status.ts'
 import { listed } from '../../ui/number-format.ts'
+import { relativeTimePhrase } from '../../ui/time.ts'
+import { isEarlier, shortTime, timePhrase } from './merge-times.ts'
 
 interface SideLabels {
   readonly name: string
@@ -18,12 +20,12 @@ export interface ReviewLabels {
   readonly current: SideLabels
 }
 
-export function labelsOf(review: Review, nameOf: NameOf, time: string): ReviewLabels {
+export function labelsOf(review: Review, nameOf: NameOf, now: number): ReviewLabels {
   if (review.kind === 'text' && review.isRemoval) {
     return {
       summary: t(
         'Another app saved this note {time} and removed text. It may have had an older version open.',
-        { time },
+        { time: relativeTimePhrase(review.at, now) },
       ),
       mine: null,
       theirs: { name: t('Before that save'), action: t('Restore removed text') },
@@ -32,11 +34,35 @@ export function labelsOf(review: Review, nameOf: NameOf, time: string): ReviewLa
   }
   const { summary, mine, theirs } = sidesOf(review, nameOf)
   return {
-    summary: `${summary} ${t('The edits were merged {time}.', { time })}`,
+    summary: `${summary} ${timingSentence(review, nameOf, now)}`,
     mine,
     theirs,
     current: { name: t('Both (current text)'), action: t('Keep both') },
   }
+}
+
+/** When the merged edit was written, and what is known about the time of the merge. */
+export function timingSentence(review: Review, nameOf: NameOf, now: number): string {
+  const written = timePhrase(review.at, now)
+  const othersAt = review.kind === 'text' ? review.othersAt : undefined
+  const after =
+    othersAt !== undefined && isEarlier(review.at, othersAt) ? shortTime(othersAt, now) : null
+  if (review.kind === 'text' && review.others.length === 0) {
+    return after === null
+      ? t('One edit was written {written} and merged afterward.', { written })
+      : t('One edit was written {written} and merged after {after}.', { written, after })
+  }
+  const device = nameOf(review.deviceId) ?? t('Removed device')
+  return after === null
+    ? t('The edit on {device} was written offline {written} and merged afterward.', {
+        device,
+        written,
+      })
+    : t('The edit on {device} was written offline {written} and merged after {after}.', {
+        device,
+        written,
+        after,
+      })
 }
 
 function sidesOf(review: Review, nameOf: NameOf): Omit<ReviewLabels, 'current'> {
@@ -47,7 +73,7 @@ function sidesOf(review: Review, nameOf: NameOf): Omit<ReviewLabels, 'current'> 
   const mine = sideOf([review.deviceId])
   if (review.kind === 'title') {
     const theirs = { name: t('Other device'), action: t('Keep the other version') }
-    return { summary: t('This note was renamed on two devices while offline.'), mine, theirs }
+    return { summary: t('This note was renamed on two devices.'), mine, theirs }
   }
   // One device made both, such as an edit in Quire and a save in the mirror folder.
   if (review.others.length === 0) {
@@ -59,6 +85,6 @@ function sidesOf(review: Review, nameOf: NameOf): Omit<ReviewLabels, 'current'> 
   }
   const theirs = sideOf(review.others)
   const names = { first: mine.name, second: theirs.name }
-  const summary = t('{first} and {second} both edited this text while offline.', names)
+  const summary = t('{first} and {second} both edited this text.', names)
   return { summary, mine, theirs }
 }

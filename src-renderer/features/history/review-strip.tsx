@@ -1,21 +1,30 @@
-import { useState } from 'react'
+import { useEffect, useState } from 'react'
 import { flushSync } from 'react-dom'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import type { ConflictChoice } from '../../../src-shared/ipc/history.ts'
 import { errorMessageOf, useBridge } from '../../bridge/bridge.ts'
-import { useReadOnlyReason } from '../../bridge/status.ts'
+import { useNameOf, useReadOnlyReason } from '../../bridge/status.ts'
 import { useNotices } from '../../ui/announce.ts'
 import { Button } from '../../ui/button.tsx'
+import { deferred } from '../../ui/deferred.tsx'
 import { useStore } from '../../ui/store.ts'
+import { useNow } from '../../ui/time.ts'
 import { useRouter } from '../../workspace/router.ts'
 import { usePane } from '../../workspace/workspace.ts'
-import { type ResolvedAs, ReviewDialog } from './review-dialog.tsx'
+import { type ConflictPlace, markAtCursor, markedIn } from './conflict-marks.ts'
+import type { ResolvedAs, ReviewDialogProps } from './review-dialog.tsx'
+import { timingSentence } from './review-labels.ts'
 import { reviewSentence, useReviews } from './reviews.ts'
+import { useConflictMarks } from './use-conflict-marks.ts'
+
+const ReviewDialog = deferred<ReviewDialogProps>(
+  async () => (await import('./review-dialog.tsx')).ReviewDialog,
+)
 
 /** Tells the user that several devices edited the same place, and offers an optional review. */
 export function ReviewStrip({ note }: { readonly note: NoteSummary }) {
-  return note.reviews === 0 ? null : <PendingReviews note={note} />
+  return note.reviews === 0 ? null : <PendingReviews key={note.id} note={note} />
 }
 
 function PendingReviews({ note }: { readonly note: NoteSummary }) {
@@ -23,15 +32,42 @@ function PendingReviews({ note }: { readonly note: NoteSummary }) {
   const notices = useNotices()
   const bridge = useBridge()
   const router = useRouter()
-  const { request } = usePane()
-  const reviews = useReviews(note)
-  const isOpen = useStore(request) === 'note.review'
+  const nameOf = useNameOf()
+  const now = useNow()
+  const pane = usePane()
+  const paneSession = useStore(pane.session)
+  const session = paneSession?.id === note.id ? paneSession : null
+  /** What the dialog is open at; `first`: at no conflict in particular. */
+  const [opened, open] = useState<ConflictPlace | 'first' | null>(null)
   /** The id of the review that the user is resolving by hand. */
   const [edited, setEdited] = useState<string | null>(null)
-  const [review] = reviews ?? []
-  const close = () => request.set(null)
+  const reviews = useReviews(note, opened !== null)
+  useConflictMarks(session, reviews, open)
+  const isRequested = useStore(pane.request) === 'note.review'
+  useEffect(() => {
+    if (!isRequested) return
+    pane.request.set(null)
+    open((session && markAtCursor(session.state)) ?? 'first')
+  }, [isRequested, pane.request, session])
+  const wanted = opened === 'first' ? null : opened
+  const review = reviews?.find(({ id }) => id === (wanted?.review ?? edited)) ?? reviews?.[0]
+  const close = () => open(null)
   if (review === undefined || reviews === null) return null
+  const place = wanted?.review === review.id ? wanted.place : null
   const isByHand = edited === review.id
+  const isMerge = review.kind === 'text' && !review.isRemoval
+  const editByHand = (): void => {
+    // Close first: the dialog restores the previous focus, and only then can the editor take it.
+    flushSync(close)
+    setEdited(review.id)
+    session?.change((state) => {
+      const mark = markedIn(state).marks.find(
+        (each) => each.review === review.id && each.place === (place ?? 0),
+      )
+      return state.update(mark ? { selection: { anchor: mark.from }, scrollIntoView: true } : {})
+    })
+    router.focusText()
+  }
   /** Without `choices`, which has a choice for each conflict, `as` applies to all. */
   const resolve = async (as: ResolvedAs, choices?: readonly ConflictChoice[]): Promise<void> => {
     const request = { id: note.id, review: review.id, as, ...(choices && { places: choices }) }
@@ -41,19 +77,25 @@ function PendingReviews({ note }: { readonly note: NoteSummary }) {
   return (
     <>
       <div className="note-strip is-below" role="status">
-        <p>{isByHand ? t('Edit the text, then choose Done.') : reviewSentence(reviews)}</p>
+        <p>
+          {isByHand ? t('Edit the text, then choose Done.') : reviewSentence(reviews)}
+          {isMerge && !isByHand ? (
+            <span className="conflict-timing"> {timingSentence(review, nameOf, now)}</span>
+          ) : null}
+        </p>
         {isByHand ? (
           <Button blocked={blocked} onClick={() => void resolve('done')}>
             {t('Done')}
           </Button>
         ) : null}
-        <Button variant={isByHand ? 'quiet' : 'plain'} onClick={() => request.set('note.review')}>
+        <Button variant={isByHand ? 'quiet' : 'plain'} onClick={() => open('first')}>
           {t('Review')}
         </Button>
       </div>
-      {isOpen ? (
+      {opened !== null ? (
         <ReviewDialog
           review={review}
+          place={place}
           left={reviews.length}
           onClose={close}
           key={review.id}
@@ -61,12 +103,7 @@ function PendingReviews({ note }: { readonly note: NoteSummary }) {
             if (reviews.length === 1) close()
             void resolve(as, choices)
           }}
-          onEdit={() => {
-            // Close first: the dialog restores the previous focus, and only then can the editor take it.
-            flushSync(close)
-            setEdited(review.id)
-            router.focusText()
-          }}
+          onEdit={editByHand}
         />
       ) : null}
     </>

@@ -4,9 +4,12 @@ import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import type { Review } from '../../../src-shared/ipc/history.ts'
 import { useCall } from '../../bridge/use-call.ts'
 
-/** The note's pending reviews, fetched again whenever the note changes; null until the first reply. */
-export function useReviews({ id, rev, index, reviews }: NoteSummary): readonly Review[] | null {
-  const version = [rev, index, reviews]
+/** The note's pending reviews, fetched again whenever the note changes or a review opens; null until the first reply. */
+export function useReviews(
+  { id, rev, index, reviews }: NoteSummary,
+  isOpen: boolean,
+): readonly Review[] | null {
+  const version = [rev, index, reviews, isOpen]
   const { data } = useCall('notes/reviews', { id }, { version })
   // A failed request does not close the dialog in which the user is choosing.
   const last = useRef<readonly Review[] | null>(null)

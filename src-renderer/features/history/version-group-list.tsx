@@ -1,4 +1,4 @@
-import { type KeyboardEvent, useId } from 'react'
+import { type KeyboardEvent, useId, useMemo } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NameOf } from '../../bridge/status.ts'
 import { classes } from '../../ui/button.tsx'
@@ -7,6 +7,7 @@ import { rowForKey } from '../../ui/keys.ts'
 import { listed } from '../../ui/number-format.ts'
 import { clockTime, exactTime, relativeTimePhrase } from '../../ui/time.ts'
 import { useScrollIntoView } from '../../ui/use-scroll-into-view.ts'
+import { mergedAfter, shortTime } from './merge-times.ts'
 import type { VersionGroup } from './version-groups.ts'
 
 interface VersionGroupListProps {
@@ -24,6 +25,7 @@ export function VersionGroupList(props: VersionGroupListProps) {
   const { versionGroups, chosen, newest, now, nameOf, onChoose } = props
   const id = useId()
   const chosenRow = useScrollIntoView<HTMLDivElement>(chosen)
+  const lateTimes = useMemo(() => mergedAfter(versionGroups), [versionGroups])
   const keys = (event: KeyboardEvent): void => {
     const next = rowForKey(event.key, chosen, versionGroups.length)
     if (next === undefined) return
@@ -42,6 +44,7 @@ export function VersionGroupList(props: VersionGroupListProps) {
     >
       {versionGroups.map((versionGroup, at) => {
         const when = relativeTimePhrase(versionGroup.newest.at, now)
+        const after = lateTimes[at] ?? null
         return (
           // biome-ignore lint/a11y/useKeyWithClickEvents: the list has the keys, as a listbox does.
           // biome-ignore lint/a11y/useFocusableInteractive: the focus stays on the list; aria-activedescendant points here.
@@ -65,6 +68,19 @@ export function VersionGroupList(props: VersionGroupListProps) {
                 count: versionGroup.versions.length,
               })}
             </span>
+            {after === null ? null : (
+              <span
+                className="version-late"
+                title={t(
+                  'Versions are listed in the order in which they synced. This one was written offline, or a device’s clock was wrong.',
+                )}
+              >
+                {t('Written {written}, merged after {after}', {
+                  written: shortTime(versionGroup.oldest.at, now),
+                  after: shortTime(after, now),
+                })}
+              </span>
+            )}
           </div>
         )
       })}

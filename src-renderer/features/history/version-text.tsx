@@ -10,7 +10,8 @@ import { difference, textOf } from '../../session/difference.ts'
 import { nonceOfPage } from '../../ui/nonce.ts'
 
 interface VersionTextProps {
-  readonly before: string
+  /** Null: `after` is shown whole, without differences. */
+  readonly before: string | null
   readonly after: string
   /** Restores one chunk of `before`; null if restoring is not possible now. */
   readonly onPart?: ((visible: Text, part: ChangeSet) => void) | null
@@ -33,7 +34,7 @@ export function VersionText({ before, after, onPart = null }: VersionTextProps) 
   const restore = useRef(onPart)
   restore.current = onPart
   const hasParts = onPart !== null
-  const isCompared = useMemo(() => isComparable(before, after), [before, after])
+  const isCompared = useMemo(() => before === null || isComparable(before, after), [before, after])
   // biome-ignore lint/correctness/useExhaustiveDependencies: the comparison is not rebuilt each time the current text changes.
   useEffect(() => {
     if (container.current === null) return
@@ -48,7 +49,7 @@ export function VersionText({ before, after, onPart = null }: VersionTextProps) 
         editorPhrases,
         longLines,
         shortenedLines(),
-        !isCompared
+        before === null || !isCompared
           ? []
           : unifiedMergeView({
               original: textOf(before),

@@ -85,3 +85,35 @@ export async function addTitleConflict(device: TestDevice): Promise<{ id: string
   if (review?.kind !== 'title') throw new Error('the renames made no conflict')
   return { id, lost: review.lost }
 }
+
+const tripPlan = (day: string, price: string) =>
+  `---\nplace: Bergen\ntravelers: [Ann, Bob]\n---\n# Trip to the coast\n\nThe cabin is booked. We leave on ${day} from the old harbor. Bring boots.\n\n| Item | Price |\n|---|---|\n| Ferry | ${price} |\n| Cabin | 300 |\n\n- [ ] pack, see [[Packing list]] and [the timetable](https://example.com)\n\n![Route](route.svg)\n`
+
+/**
+ * Creates a note with properties, a table, a task and a picture, and with conflicts in a sentence and a table row. This device's edit
+ * was written 30 minutes before `now`, and is merged after Desktop's of 2 minutes before.
+ */
+export async function addLateConflict(device: TestDevice, now = Date.now()): Promise<string> {
+  const route =
+    '<rect width="240" height="80" fill="#9cc"/><path d="M20 60 90 25l60 30 70-35" fill="none" stroke="#234"/>'
+  await device.attach(
+    'route.svg',
+    `<svg xmlns="http://www.w3.org/2000/svg" width="240" height="80">${route}</svg>`,
+  )
+  const versions = [
+    { age: 60, by: 'Laptop', text: tripPlan('Monday morning', '40') },
+    { age: 2, by: 'Desktop', text: tripPlan('Tuesday morning', '45') },
+  ]
+  const id = await addHistory(device, versions, now)
+  device.skip(liveMs + 1)
+  device.wallTime = new Date(now - 30 * 60_000).toISOString()
+  applied(
+    await device.api.notes.putText(
+      id,
+      { body: tripPlan('Sunday evening', '52'), baseRev: 1 },
+      wait,
+    ),
+  )
+  device.wallTime = null
+  return id
+}

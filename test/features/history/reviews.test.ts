@@ -68,6 +68,19 @@ test('each conflict shows both sides, the current text and its surrounding line'
   }
 })
 
+test('each conflict has its original and its range in the text with pending edits', async () => {
+  const { log, mine } = merged()
+  mine.type('', 'Pending. ')
+  const [review] = await reviewsAt(mine)
+  const places = review?.kind === 'text' ? (review.places ?? []) : []
+  expect(places.map(({ original }) => original)).toEqual(['milk', 'salt'])
+  expect(places.map(({ from, to }) => mine.document.text.slice(from, to))).toEqual([
+    'oat milk x2',
+    'salt, coarse\nsalt (sea)',
+  ])
+  expect(review).toMatchObject({ othersAt: log.note.recent.find(({ rev }) => rev === 2)?.at })
+})
+
 test('a conflict record is re-merged only once across edits and review requests', async () => {
   const { log, mine } = merged()
   let runs = 0

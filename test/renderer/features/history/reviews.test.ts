@@ -1,12 +1,25 @@
 import { expect, test } from 'vitest'
-import { labelsOf } from '../../../../src-renderer/features/history/review-labels.ts'
+import {
+  labelsOf,
+  timingSentence,
+} from '../../../../src-renderer/features/history/review-labels.ts'
 import { reviewSentence } from '../../../../src-renderer/features/history/reviews.ts'
 import type { Review, ReviewConflict } from '../../../../src-shared/ipc/history.ts'
 
-const conflict: ReviewConflict = { mine: 'a', theirs: 'b', now: 'ab', before: '', after: '' }
+const conflict: ReviewConflict = {
+  mine: 'a',
+  theirs: 'b',
+  now: 'ab',
+  before: '',
+  after: '',
+  from: 0,
+  to: 2,
+}
+const at = (hour: number, minute: number) => new Date(2026, 0, 1, hour, minute).toISOString()
+const now = Date.parse(at(15, 0))
 
 function review(conflicts: readonly ReviewConflict[] | null, others = ['2']): Review {
-  const common = { id: '3', rev: 3, deviceId: '1', at: '2026-01-01T10:00:00.000Z' }
+  const common = { id: '3', rev: 3, deviceId: '1', at: at(14, 2) }
   return { kind: 'text', ...common, base: 1, over: [2, 2], others, places: conflicts }
 }
 
@@ -26,7 +39,7 @@ test('more than two devices are counted', () => {
 })
 
 test('a title conflict is described as such', () => {
-  const common = { id: 'title', rev: 3, deviceId: '1', at: '2026-01-01T10:00:00.000Z' }
+  const common = { id: 'title', rev: 3, deviceId: '1', at: at(14, 2) }
   const renamed: Review = { kind: 'title', ...common, lost: 'A', title: 'B' }
   expect(reviewSentence([renamed])).toBe('This note was renamed on two devices.')
 })
@@ -34,8 +47,8 @@ test('a title conflict is described as such', () => {
 test('two edits on one device are not blamed on a second device', () => {
   const own = review([conflict], [])
   expect(reviewSentence([own])).toBe('1 conflict. Both edits were kept.')
-  expect(labelsOf(own, () => 'Laptop', 'just now')).toMatchObject({
-    summary: 'Two edits changed the same text. The edits were merged just now.',
+  expect(labelsOf(own, () => 'Laptop', now)).toMatchObject({
+    summary: 'Two edits changed the same text. One edit was written at 14:02 and merged afterward.',
     mine: { name: 'Later edit' },
     theirs: { name: 'Earlier edit' },
   })
@@ -46,5 +59,19 @@ test('removed words are never said to be kept', () => {
   expect(reviewSentence([review([conflict]), removal])).toBe(
     'A save from another app removed text. You can restore it.',
   )
-  expect(labelsOf(removal, () => 'Laptop', 'just now').current.action).toBe('Keep current text')
+  expect(labelsOf(removal, () => 'Laptop', now).current.action).toBe('Keep current text')
+})
+
+test('the time of an offline edit is never given as the time of its merge', () => {
+  const timing = (othersAt: string, today = now) =>
+    timingSentence({ ...review([conflict]), othersAt } as Review, () => 'Laptop', today)
+  expect(timing(at(14, 30))).toBe(
+    'The edit on Laptop was written offline at 14:02 and merged after 14:30.',
+  )
+  expect(timing(at(13, 0))).toBe(
+    'The edit on Laptop was written offline at 14:02 and merged afterward.',
+  )
+  expect(timing(at(24, 30), Date.parse(at(30, 0)))).toMatch(
+    /written offline on .*2026 at 14:02 and merged after 00:30\.$/,
+  )
 })

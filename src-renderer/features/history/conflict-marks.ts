@@ -1,0 +1,111 @@
+/** Marks the unresolved conflicts in the text of a note. The marks follow edits, and never change the text. */
+import {
+  type EditorState,
+  type Extension,
+  Prec,
+  StateEffect,
+  StateField,
+  type Text,
+} from '@codemirror/state'
+import { Decoration, EditorView } from '@codemirror/view'
+import type { Review, ReviewConflict } from '../../../src-shared/ipc/history.ts'
+import type { Span } from '../../../src-shared/markdown/span.ts'
+
+export interface ConflictPlace {
+  /** `Review.id`. */
+  readonly review: string
+  /** The position among that review's conflicts. */
+  readonly place: number
+}
+
+export interface ConflictMark extends ConflictPlace, Span {}
+
+interface Marked {
+  readonly marks: readonly ConflictMark[]
+  readonly open: (place: ConflictPlace) => void
+}
+
+/** Further conflicts are only in the review. */
+export const conflictMarksMax = 100
+
+export const unmarked: Marked = { marks: [], open: () => undefined }
+export const setMarked = StateEffect.define<Marked>()
+
+const field = StateField.define<Marked>({
+  create: () => unmarked,
+  update: (marked, { effects, changes }) => {
+    const set = effects.findLast((effect) => effect.is(setMarked))
+    if (set !== undefined) return set.value
+    if (changes.empty || marked.marks.length === 0) return marked
+    // Text typed at an edge belongs to the conflict, as it does when a version is chosen.
+    const marks = marked.marks.map((mark) => ({
+      ...mark,
+      from: changes.mapPos(mark.from, -1),
+      to: changes.mapPos(mark.to, 1),
+    }))
+    return { ...marked, marks }
+  },
+})
+
+export function markedIn(state: EditorState): Marked {
+  return state.field(field, false) ?? unmarked
+}
+
+const highlight = Decoration.mark({ class: 'conflict-text' })
+
+/** The highlights are the innermost elements, so that they do not split the cells of a table. */
+export const conflictMarks: Extension = [
+  field,
+  Prec.highest(
+    EditorView.decorations.from(field, ({ marks }) =>
+      Decoration.set(
+        marks.flatMap(({ from, to }) => (from < to ? highlight.range(from, to) : [])),
+        true,
+      ),
+    ),
+  ),
+]
+
+/** The device's offsets lag behind while the user types. A mark then stays where the edits have moved it. */
+export function marksFor(state: EditorState, reviews: readonly Review[]): readonly ConflictMark[] {
+  const known = markedIn(state).marks
+  const conflicts = reviews.flatMap((each) =>
+    (each.kind === 'text' ? (each.places ?? []) : []).map((conflict, place) => ({
+      review: each.id,
+      place,
+      conflict,
+    })),
+  )
+  return conflicts.slice(0, conflictMarksMax).flatMap(({ review, place, conflict }) => {
+    const span = isInPlace(state.doc, conflict)
+      ? conflict
+      : (known.find((mark) => mark.review === review && mark.place === place) ??
+        nearest(state.doc, conflict))
+    return span === null ? [] : { review, place, from: span.from, to: span.to }
+  })
+}
+
+/** The editor has line feeds where an old file has carriage returns. */
+function withLineFeeds(text: string): string {
+  return text.replaceAll('\r', '\n')
+}
+
+function isInPlace(doc: Text, { from, to, before, now, after }: ReviewConflict): boolean {
+  if (to > doc.length) return false
+  const found = doc.sliceString(from - before.length, to + after.length)
+  return withLineFeeds(found) === withLineFeeds(before + now + after)
+}
+
+function nearest(doc: Text, { from, before, now, after }: ReviewConflict): Span | null {
+  const [text, wanted] = [withLineFeeds(doc.toString()), withLineFeeds(before + now + after)]
+  const [start] = [text.lastIndexOf(wanted, from), text.indexOf(wanted, from)]
+    .filter((at) => at >= 0)
+    .map((at) => at + before.length)
+    .sort((one, other) => Math.abs(one - from) - Math.abs(other - from))
+  return start === undefined ? null : { from: start, to: start + now.length }
+}
+
+export function markAtCursor(state: EditorState): ConflictMark | null {
+  const { head } = state.selection.main
+  return markedIn(state).marks.find(({ from, to }) => from <= head && head <= to) ?? null
+}

@@ -1,0 +1,72 @@
+/** Finds the words to highlight in the versions of a conflict. */
+import { align } from '../../../src-shared/notes/editing/align.ts'
+import { effortMax } from '../../../src-shared/notes/editing/diff.ts'
+
+/** The parts of a text, joined, are that text. */
+export interface TextPart {
+  readonly text: string
+  readonly isDifferent: boolean
+}
+
+/** In scripts that separate words by spaces, a run of letters is one word. Every other character is its own. */
+const wordPattern = /[\w\u00c0-\u1fff]+|\s+|./gsu
+const graphemes = new Intl.Segmenter()
+
+function wordsOf(text: string): readonly string[] {
+  const characters = graphemes.segment(text)
+  const words: string[] = []
+  for (const { 0: word, index } of text.matchAll(wordPattern)) {
+    // A highlight must not take an emoji or an accented letter apart.
+    const isInside = word > '~' && characters.containing(index)?.index !== index
+    words.push(isInside ? (words.pop() ?? '') + word : word)
+  }
+  return words
+}
+
+/** For each of `words`: whether `other` lacks it at that place. */
+function lackedBy(words: readonly string[], other: string): readonly boolean[] {
+  const ids = new Map<string, number>()
+  const idOf = (word: string): number => ids.get(word) ?? ids.set(word, ids.size).size - 1
+  const lacked = words.map(() => false)
+  for (const { from, to } of align(words.map(idOf), wordsOf(other).map(idOf), effortMax)) {
+    lacked.fill(true, from, to)
+  }
+  return lacked
+}
+
+/** Marks the words of `text` that at least one of `others` does not have at that place. */
+export function differingWords(text: string, others: readonly string[]): readonly TextPart[] {
+  const words = wordsOf(text)
+  const lacked = others.map((other) => lackedBy(words, other))
+  return partsOf(words, (at) => lacked.some((each) => each[at]))
+}
+
+/** A merged text may hold the original's words twice, once for each side. Marks only what a side or a later edit brought in. */
+export function mergedWords(
+  text: string,
+  original: string,
+  sides: readonly string[],
+): readonly TextPart[] {
+  const old = new Set(wordsOf(original))
+  for (const side of sides.map(wordsOf)) {
+    const lacked = lackedBy(side, original)
+    for (const word of side.filter((_, at) => lacked[at])) old.delete(word)
+  }
+  const words = wordsOf(text)
+  const lacked = lackedBy(words, original)
+  return partsOf(words, (at) => lacked[at] === true && !old.has(words[at] ?? ''))
+}
+
+/** A space is marked only between two marked words. */
+function partsOf(words: readonly string[], isMarked: (at: number) => boolean): readonly TextPart[] {
+  const parts: TextPart[] = []
+  words.forEach((word, at) => {
+    const isDifferent =
+      word.trim() === ''
+        ? !word.includes('\n') && isMarked(at - 1) && isMarked(at + 1)
+        : isMarked(at)
+    const joined = parts.at(-1)?.isDifferent === isDifferent ? parts.pop() : undefined
+    parts.push({ text: (joined?.text ?? '') + word, isDifferent })
+  })
+  return parts
+}

@@ -1,0 +1,33 @@
+/** An edit carries the time at which it was written. When it was merged is not recorded, only what came before it. */
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { calendarDate, clockTime, sameDay } from '../../ui/time.ts'
+import type { VersionGroup } from './version-groups.ts'
+
+/** Whether the times would be shown in this order. They are shown by the minute. */
+export function isEarlier(one: string, other: string): boolean {
+  return Math.floor(Date.parse(one) / 60_000) < Math.floor(Date.parse(other) / 60_000)
+}
+
+/** For each version group, newest first: the latest time below it in the list, if it was begun before that time. Otherwise null. */
+export function mergedAfter(versionGroups: readonly VersionGroup[]): readonly (string | null)[] {
+  let latest: string | null = null
+  const times = versionGroups.toReversed().map(({ oldest, versions }) => {
+    const after = latest !== null && isEarlier(oldest.at, latest) ? latest : null
+    for (const { at } of versions) if (latest === null || isEarlier(latest, at)) latest = at
+    return after
+  })
+  return times.reverse()
+}
+
+/** "14:02", with the date unless it is today. */
+export function shortTime(iso: string, now: number): string {
+  return sameDay(Date.parse(iso), now) ? clockTime(iso) : `${calendarDate(iso)}, ${clockTime(iso)}`
+}
+
+/** The same for the middle of a sentence: "at 14:02", "on 14 Mar 2024 at 14:02". */
+export function timePhrase(iso: string, now: number): string {
+  const time = clockTime(iso)
+  return sameDay(Date.parse(iso), now)
+    ? t('at {time}', { time })
+    : t('on {date} at {time}', { date: calendarDate(iso), time })
+}

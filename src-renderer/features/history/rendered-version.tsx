@@ -1,0 +1,66 @@
+import type { EditorState } from '@codemirror/state'
+import { useLayoutEffect, useRef } from 'react'
+import { fileLinkOf } from '../../../src-shared/files/links.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { pictureUrl } from '../../editor/media/embedded-files.ts'
+import { renderMarkdown } from '../../editor/preview/render-markdown.ts'
+import { propertyList } from '../../editor/properties/property-list.ts'
+import { element } from '../../markdown/element.ts'
+import type { Embed } from '../../markdown/rendering.ts'
+import type { NoteSession } from '../../session/session.ts'
+import { escapeBidi } from '../../ui/number-format.ts'
+import { VersionText } from './version-text.tsx'
+
+/** A text is rendered in one step, so a longer one is shown as source. UTF-16 units. */
+export const renderedLengthMax = 100_000
+
+interface RenderedVersionProps {
+  /** Finds the note's pictures. */
+  readonly session: Pick<NoteSession, 'state'>
+  readonly text: string
+}
+
+/** A version as in the reading view, but only to look at: its boxes and links do nothing. */
+export function RenderedVersion({ session, text }: RenderedVersionProps) {
+  if (text.trim() === '') return <p className="history-hint">{t('This version is empty.')}</p>
+  if (text.length <= renderedLengthMax) return <Page {...{ session, text }} />
+  return (
+    <>
+      <p className="history-hint">
+        {t('This version is very long, so it is shown as plain text.')}
+      </p>
+      <VersionText before={null} after={text} />
+    </>
+  )
+}
+
+function Page({ session, text }: RenderedVersionProps) {
+  const container = useRef<HTMLElement>(null)
+  useLayoutEffect(() => {
+    const { element: page } = renderMarkdown(text, {
+      address: (anchor, address) => {
+        anchor.title = escapeBidi(address)
+      },
+      embed: (embed) => picture(session.state, embed),
+    })
+    page.prepend(...propertyList(text))
+    container.current?.replaceChildren(page)
+  }, [session, text])
+  return (
+    <section
+      ref={container}
+      className="version-text is-rendered"
+      aria-label={t('Text of this version')}
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, which needs the keyboard too.
+      tabIndex={0}
+    />
+  )
+}
+
+/** Other embeds stay links: an embedded note would show today's text inside an old version. */
+async function picture(state: EditorState, embed: Embed): Promise<Node | null> {
+  const { link, destination, alt, width } = embed
+  const src = await pictureUrl(state, link === null ? destination : fileLinkOf(link))
+  if (src === null) return null
+  return Object.assign(element('img'), { src, alt: alt || destination }, width && { width })
+}
