@@ -1,10 +1,4 @@
-import {
-  defaultKeymap,
-  moveLineDown,
-  moveLineUp,
-  toggleBlockComment,
-  toggleComment,
-} from '@codemirror/commands'
+import { defaultKeymap, toggleBlockComment, toggleComment } from '@codemirror/commands'
 import { markdownKeymap } from '@codemirror/lang-markdown'
 import { highlightSelectionMatches, searchKeymap } from '@codemirror/search'
 import { Compartment, EditorState, type Extension, type StateCommand } from '@codemirror/state'
@@ -24,13 +18,14 @@ import {
   undoWithGroups,
 } from '../session/undo-groups.ts'
 import { boundedMarkdown } from './bounded-markdown.ts'
-import { findPanel } from './find-panel.tsx'
+import { findPanel } from './find/find-panel.tsx'
 import { foundMarks } from './found-marks.ts'
 import { lineDirections } from './line-direction.ts'
 import { lineEnds } from './line-ends.ts'
 import { countedLists, indentAsWritten } from './list-keys.ts'
 import { longLines } from './long-lines.ts'
 import { markdownKeys, toggleTask } from './markdown-keys.ts'
+import { moveDown, moveUp } from './move-lines.ts'
 import { othersLayer } from './other-cursors.ts'
 import { editorPhrases } from './phrases.ts'
 import { livePreview } from './preview/live-preview.ts'
@@ -102,8 +97,8 @@ const editorKeys = [
   { key: 'Mod-z', run: undoWithGroups, preventDefault: true },
   { key: 'Mod-Shift-z', run: redoWithGroups, preventDefault: true },
   { key: 'Mod-y', run: redoWithGroups, preventDefault: true },
-  { key: 'Alt-ArrowUp', run: asOneUndoStep(moveLineUp) },
-  { key: 'Alt-ArrowDown', run: asOneUndoStep(moveLineDown) },
+  { key: 'Alt-ArrowUp', run: asOneUndoStep(moveUp) },
+  { key: 'Alt-ArrowDown', run: asOneUndoStep(moveDown) },
   { key: 'Mod-Enter', run: asOneUndoStep(toggleTask) },
   ...[...defaultKeymap, ...searchKeymap]
     .filter(({ key }) => !claimed.has(key ?? ''))

@@ -21,7 +21,8 @@ export const enter: StateCommand = ({ state, dispatch }) => {
     dispatch(state.update(typed, { scrollIntoView: true, userEvent: 'input' }))
     return true
   }
-  const split = state.selection.ranges.length === 1 ? splitMarks(state) : null
+  const split =
+    state.selection.ranges.length === 1 ? (overClosingMarks(state) ?? splitMarks(state)) : null
   const before = split === null ? null : state.update(split.spec, { filter: false })
   const middle = before?.state ?? state
   const broken =
@@ -87,6 +88,21 @@ function reopening({ newSelection }: Transaction, opening: string): TransactionS
 }
 
 const markedNode = /^(?:StrongEmphasis|Emphasis|Strikethrough|Highlight|InlineCode)$/
+
+/** In `**a |**` the space keeps the marks from closing. Removes it, and steps over them. Null elsewhere. */
+function overClosingMarks(state: EditorState): { spec: TransactionSpec; opening: string } | null {
+  const { head, empty } = state.selection.main
+  const line = state.doc.lineAt(head)
+  const from = line.from + state.sliceDoc(line.from, head).trimEnd().length
+  const marks = /^[*_~=]+(?=\s|$)/.exec(state.sliceDoc(head, line.to))?.[0]
+  if (!empty || from === head || from === line.from || marks === undefined) return null
+  const changes = { from, to: head }
+  const { selection } = splitMarks(state.update({ changes, filter: false }).state)?.spec ?? {}
+  const anchor = from + marks.length
+  const isOver = selection !== undefined && 'anchor' in selection && selection.anchor === anchor
+  const isMark = /Mark$/.test(syntaxTree(state).resolveInner(head, 1).name)
+  return isOver && !isMark ? { spec: { changes, selection: { anchor } }, opening: '' } : null
+}
 
 /** Closes the marks around the cursor, or steps over those that it touches. Null outside marked text. */
 function splitMarks(state: EditorState): { spec: TransactionSpec; opening: string } | null {

@@ -4,11 +4,13 @@ import {
   type Completion,
   type CompletionContext,
   type CompletionResult,
+  completionStatus,
   pickedCompletion,
+  startCompletion,
 } from '@codemirror/autocomplete'
 import { syntaxTree } from '@codemirror/language'
 import { EditorState, type Extension } from '@codemirror/state'
-import type { EditorView } from '@codemirror/view'
+import { EditorView } from '@codemirror/view'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { paragraphLengthMax } from '../../../src-shared/ipc/links.ts'
@@ -47,10 +49,19 @@ export function linkCompletion(ports: Ports): Extension {
     (await complete(context).catch(unlessLost)) ?? null
   const data = [{ autocomplete }]
   // A source that is always there would cost every key a second update.
-  return EditorState.languageData.of((state, at) =>
+  const source = EditorState.languageData.of((state, at) =>
     /\[\[[^\]\n]*$|#\S*$/.test(state.sliceDoc(Math.max(0, at - 250), at)) ? data : [],
   )
+  return [source, reopening]
 }
+
+/** CodeMirror opens the menu only for typed text. Deleting in a link's target opens it too. */
+const reopening = EditorView.updateListener.of(({ view, state, transactions }) => {
+  const isDeleted = transactions.some((each) => each.isUserEvent('delete.backward'))
+  if (!isDeleted || completionStatus(state) !== null) return
+  const { head } = state.selection.main
+  if (/\[\[[^[\]|\n]*$/.test(state.sliceDoc(Math.max(0, head - 250), head))) startCompletion(view)
+})
 
 async function completeLink(ports: Ports, context: CompletionContext) {
   const typed = context.matchBefore(/\[\[[^[\]|\n]*/)

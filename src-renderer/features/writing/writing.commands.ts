@@ -1,12 +1,12 @@
-import { moveLineDown, moveLineUp } from '@codemirror/commands'
 import { unfoldAll } from '@codemirror/language'
 import { openSearchPanel } from '@codemirror/search'
 import type { EditorView } from '@codemirror/view'
 import type { Command, CommandTable } from '../../commands/commands.ts'
-import { openReplace } from '../../editor/find-panel.tsx'
+import { openReplace } from '../../editor/find/find-panel.tsx'
 import { foldAll, toggleFold } from '../../editor/folding/fold-ranges.ts'
 import { insertTable, setLineKind } from '../../editor/formatting/block-commands.ts'
 import { makeLink, toggleMark, toggleTask } from '../../editor/markdown-keys.ts'
+import { moveDown, moveUp } from '../../editor/move-lines.ts'
 import { followAtCursor } from '../../editor/preview/following.ts'
 import { toggleReading, toggleSource } from '../../editor/preview/mode-switch.ts'
 import { startProperty } from '../../editor/properties/properties.ts'
@@ -30,8 +30,8 @@ export function commands({ workspace }: Services): CommandTable {
     'edit.redo': alsoInField('redo', redoWithGroups),
     'find.here': inEditor(openSearchPanel),
     'find.replace': inEditor(openReplace),
-    'line.up': inEditor(asOneUndoStep(moveLineUp)),
-    'line.down': inEditor(asOneUndoStep(moveLineDown)),
+    'line.up': inEditor(asOneUndoStep(moveUp)),
+    'line.down': inEditor(asOneUndoStep(moveDown)),
     'link.follow': inEditor((view) => followAtCursor(view, new KeyboardEvent('keydown'))),
     'view.reading': inEditor(toggleReading),
     'view.source': inEditor(toggleSource),

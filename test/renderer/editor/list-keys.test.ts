@@ -2,6 +2,7 @@ import { moveLineUp } from '@codemirror/commands'
 import { markdown, markdownLanguage } from '@codemirror/lang-markdown'
 import { syntaxTreeAvailable } from '@codemirror/language'
 import { EditorSelection, EditorState, type StateCommand } from '@codemirror/state'
+import fc from 'fast-check'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { isRightToLeft } from '../../../src-renderer/editor/line-direction.ts'
 import {
@@ -11,6 +12,7 @@ import {
   unnest,
 } from '../../../src-renderer/editor/list-keys.ts'
 import { markdownKeys, toggleMark } from '../../../src-renderer/editor/markdown-keys.ts'
+import { moveDown, moveUp } from '../../../src-renderer/editor/move-lines.ts'
 
 /** `|` is the cursor, or both ends of the selection. */
 function after(command: StateCommand, marked: string, times = 1): string {
@@ -177,4 +179,47 @@ test.each([
 test('a line’s direction follows its first letter', () => {
   expect(['שלום, Anna', '- [ ] مرحبا', '12 ש'].every(isRightToLeft)).toBe(true)
   expect(['Anna: שלום', '123', '', '日本'].some(isRightToLeft)).toBe(false)
+})
+
+test('an item moves with its nested items, past its whole neighbor', () => {
+  expect(after(moveUp, '- a\n  - a1\n- b|\n  - b1\n- c')).toBe('- b|\n  - b1\n- a\n  - a1\n- c')
+  expect(after(moveDown, '1. |a\n   - a1\n\n2. b\n   more')).toBe('1. b\n   more\n\n2. |a\n   - a1')
+  expect(after(moveDown, '> - a|\n>   - a1\n> - b')).toBe('> - b\n> - a|\n>   - a1')
+  expect(after(moveUp, 'text\n- a|\n  - a1')).toBe('text\n- a|\n  - a1')
+  expect(after(moveUp, 'text\n- a|')).toBe('- a|\ntext')
+  expect(after(moveUp, '- a\n  one\n  two|')).toBe('- a\n  two|\n  one')
+})
+
+test('moving only changes the order of the lines, and the cursor stays in its own', () => {
+  const line = fc.constantFrom(
+    '- a',
+    '- b',
+    '  - c',
+    '    - d',
+    '  more',
+    '',
+    'text',
+    '> - e',
+    '- - f',
+    '- ',
+  )
+  fc.assert(
+    fc.property(
+      fc.array(line, { minLength: 1, maxLength: 8 }),
+      fc.nat(),
+      fc.boolean(),
+      (lines, seed, isDown) => {
+        const marked = lines.map((each, at) => (at === seed % lines.length ? `${each}|` : each))
+        const moved = after(isDown ? moveDown : moveUp, marked.join('\n'))
+        expect(moved.split('\n').sort()).toEqual(marked.sort())
+      },
+    ),
+    { numRuns: 200 },
+  )
+})
+
+test('Enter behind a space at the end of bold words keeps them bold', () => {
+  expect(after(enter, '**a |**')).toBe('**a**\n|')
+  expect(after(enter, '- x ***a  |***')).toBe('- x ***a***\n- |')
+  expect(after(enter, '- 2 |* 3')).toContain('* 3')
 })

@@ -1,0 +1,269 @@
+import {
+  closeSearchPanel,
+  findNext,
+  findPrevious,
+  getSearchQuery,
+  openSearchPanel,
+  replaceAll,
+  replaceNext,
+  SearchQuery,
+  search,
+  setSearchQuery,
+} from '@codemirror/search'
+import {
+  type EditorState,
+  type Extension,
+  StateEffect,
+  type TransactionSpec,
+} from '@codemirror/state'
+import { type Command, EditorView, type Panel, runScopeHandlers } from '@codemirror/view'
+import { CaseSensitive, ChevronDown, ChevronUp, Regex, Replace, WholeWord, X } from 'lucide-react'
+import type { KeyboardEvent } from 'react'
+import { flushSync } from 'react-dom'
+import { createRoot } from 'react-dom/client'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { Button, IconButton } from '../../ui/button.tsx'
+import { formatShortcut } from '../../ui/keys.ts'
+import { createStore, type Readable, type Store, useStore } from '../../ui/store.ts'
+import { patternMatchesMax } from './pattern-matches.ts'
+import {
+  isPatternMode,
+  isSelected,
+  nearestPatternMatch,
+  nextPatternMatch,
+  patternResultOf,
+  patternSearch,
+  previousPatternMatch,
+  replaceAllPatternMatches,
+  replacePatternMatch,
+  setPatternMode,
+} from './pattern-search.ts'
+import './find-panel.css'
+
+/** Counting stops here: users do not step through more matches. */
+export const countedMatchesMax = 999
+
+/** CodeMirror's search, with a custom panel. */
+export const findPanel: Extension = [
+  search({ top: true, literal: true, createPanel }),
+  patternSearch,
+]
+
+const next: Command = (view) => nextPatternMatch(view) || findNext(view)
+const previous: Command = (view) => previousPatternMatch(view) || findPrevious(view)
+const replaceOne: Command = (view) => replacePatternMatch(view) || replaceNext(view)
+const replaceEvery: Command = (view) => replaceAllPatternMatches(view) || replaceAll(view)
+
+const showReplace = StateEffect.define()
+
+export function openReplace(view: EditorView): void {
+  openSearchPanel(view)
+  view.dispatch({ effects: showReplace.of(null) })
+}
+
+function createPanel(view: EditorView): Panel {
+  const dom = document.createElement('div')
+  const changes = createStore(0)
+  const replacing = createStore(false)
+  const root = createRoot(dom)
+  // Render synchronously, so that the next keystroke goes into the field and not into the note.
+  flushSync(() => root.render(<FindBar {...{ view, changes, replacing }} />))
+  return {
+    dom,
+    top: true,
+    mount: () => {
+      const field = dom.querySelector<HTMLInputElement>('[main-field]')
+      field?.focus()
+      field?.select()
+    },
+    update: ({ transactions }) => {
+      if (transactions.some(({ effects }) => effects.some((effect) => effect.is(showReplace))))
+        replacing.set(true)
+      changes.set(changes.get() + 1)
+    },
+    // Deferred, because React may be rendering during the editor's update.
+    destroy: () => void setTimeout(() => root.unmount()),
+  }
+}
+
+interface FindBarProps {
+  readonly view: EditorView
+  readonly changes: Readable<number>
+  readonly replacing: Store<boolean>
+}
+
+function FindBar({ view, changes, replacing }: FindBarProps) {
+  useStore(changes)
+  const isReplacing = useStore(replacing)
+  const query = getSearchQuery(view.state)
+  const isReadOnly = view.state.readOnly
+  const isPattern = isPatternMode(view.state)
+  const problem = patternProblem(view)
+  const change = (
+    part: Partial<ConstructorParameters<typeof SearchQuery>[0]>,
+    asPattern = isPattern,
+  ): void => {
+    const { search, replace, caseSensitive, wholeWord } = query
+    const changed = new SearchQuery({
+      search,
+      replace,
+      caseSensitive,
+      wholeWord,
+      ...part,
+      literal: true,
+    })
+    const isSought = part.replace === undefined
+    const revealed = isSought && !asPattern ? nearestMatch(view.state, changed) : {}
+    view.dispatch({ effects: [setPatternMode.of(asPattern), setSearchQuery.of(changed)] }, revealed)
+    if (isSought) nearestPatternMatch(view)
+  }
+  const keys = (event: KeyboardEvent): void => {
+    if (event.nativeEvent.isComposing) return
+    if (runScopeHandlers(view, event.nativeEvent, 'search-panel')) event.preventDefault()
+  }
+  const find = (event: KeyboardEvent): void => {
+    if (event.key !== 'Enter' || event.nativeEvent.isComposing) return
+    event.preventDefault()
+    if (event.shiftKey) previous(view)
+    else next(view)
+  }
+  return (
+    <search className="find" onKeyDown={keys}>
+      <div className="find-line">
+        <input
+          className="find-field"
+          aria-label={t('Find in this note')}
+          placeholder={t('Find')}
+          value={query.search}
+          spellCheck={false}
+          aria-invalid={problem !== null}
+          main-field="true"
+          onChange={(event) => change({ search: event.target.value })}
+          onKeyDown={find}
+        />
+        <span className="find-count" role="status">
+          {matchCountLabel(view, query)}
+        </span>
+        <IconButton
+          label={t('Previous match')}
+          keys={formatShortcut('Shift+Enter')}
+          onClick={() => previous(view)}
+        >
+          <ChevronUp size={17} aria-hidden />
+        </IconButton>
+        <IconButton
+          label={t('Next match')}
+          keys={formatShortcut('Enter')}
+          onClick={() => next(view)}
+        >
+          <ChevronDown size={17} aria-hidden />
+        </IconButton>
+        <IconButton
+          label={t('Match case')}
+          pressed={query.caseSensitive}
+          onClick={() => change({ caseSensitive: !query.caseSensitive })}
+        >
+          <CaseSensitive size={18} aria-hidden />
+        </IconButton>
+        <IconButton
+          label={t('Whole words')}
+          pressed={query.wholeWord}
+          onClick={() => change({ wholeWord: !query.wholeWord })}
+        >
+          <WholeWord size={18} aria-hidden />
+        </IconButton>
+        <IconButton
+          label={t('Regular expression')}
+          pressed={isPattern}
+          onClick={() => change({}, !isPattern)}
+        >
+          <Regex size={16} aria-hidden />
+        </IconButton>
+        <IconButton
+          label={t('Replace')}
+          pressed={isReplacing}
+          blocked={isReadOnly ? t('This note can’t be edited right now.') : null}
+          onClick={() => replacing.set(!isReplacing)}
+        >
+          <Replace size={16} aria-hidden />
+        </IconButton>
+        <IconButton
+          label={t('Close')}
+          keys={formatShortcut('Escape')}
+          onClick={() => closeSearchPanel(view)}
+        >
+          <X size={17} aria-hidden />
+        </IconButton>
+      </div>
+      {problem === null ? null : (
+        <p className="find-problem" role="alert">
+          {problem}
+        </p>
+      )}
+      {isReplacing && !isReadOnly ? (
+        <div className="find-line">
+          <input
+            className="find-field"
+            aria-label={t('Replace with')}
+            placeholder={t('Replace with')}
+            value={query.replace}
+            spellCheck={false}
+            onChange={(event) => change({ replace: event.target.value })}
+          />
+          <Button onClick={() => replaceOne(view)}>{t('Replace')}</Button>
+          <Button onClick={() => replaceEvery(view)}>{t('Replace all')}</Button>
+        </div>
+      ) : null}
+    </search>
+  )
+}
+
+/** Selects the first match from the start of the selection on, so that it stays in place while the query grows. */
+function nearestMatch(state: EditorState, query: SearchQuery): TransactionSpec {
+  if (!query.valid) return {}
+  for (const start of [state.selection.main.from, 0]) {
+    const match = query.getCursor(state, start).next()
+    if (match.done === true) continue
+    const { from, to } = match.value
+    const effects = EditorView.scrollIntoView(from, { yMargin: 80 })
+    return { selection: { anchor: from, head: to }, effects, userEvent: 'select.search' }
+  }
+  return {}
+}
+
+function patternProblem(view: EditorView): string | null {
+  const result = patternResultOf(view)
+  switch (result?.kind) {
+    case 'invalid':
+      return t('This isn’t a valid regular expression: {reason}', { reason: result.reason })
+    case 'too-slow':
+      return t('This pattern takes too long to match. Try a simpler one.')
+    case 'too-many':
+      return t('This pattern has more than {count, number} matches. Try a narrower one.', {
+        count: patternMatchesMax,
+      })
+    case 'failed':
+      return t('The search couldn’t be run.')
+    default:
+      return null
+  }
+}
+
+/** "2 of 5"; without a match at the cursor "5 found". */
+function matchCountLabel(view: EditorView, query: SearchQuery): string {
+  if (query.search === '' || !query.valid) return ''
+  const result = patternResultOf(view)
+  const matches = result?.kind === 'matches' ? result.matches.values() : null
+  const cursor = isPatternMode(view.state) ? matches : query.getCursor(view.state)
+  if (cursor === null) return ''
+  let [total, current] = [0, 0]
+  for (let match = cursor.next(); match.done !== true; match = cursor.next()) {
+    total += 1
+    if (isSelected(view.state, match.value)) current = total
+    if (total > countedMatchesMax) return t('{count}+ matches', { count: countedMatchesMax })
+  }
+  if (total === 0) return t('No matches')
+  return current === 0
+    ? t('{count, plural, one {# match} other {# matches}}', { count: total })
+    : t('{current} of {total}', { current, total })
+}

@@ -1,0 +1,76 @@
+/** Matches a regular expression in a text. It may take any time, so only the worker calls it. */
+
+export const patternMatchesMax = 50_000
+
+export interface PatternRequest {
+  readonly text: string
+  readonly pattern: string
+  readonly replacement: string
+  readonly caseSensitive: boolean
+  readonly wholeWord: boolean
+}
+
+/** Matches are in order, do not overlap, and split neither a character nor a CR LF. */
+export interface PatternMatch {
+  readonly from: number
+  readonly to: number
+  /** The replacement, with the match's groups filled in. */
+  readonly insert: string
+}
+
+export type PatternResult =
+  | { readonly kind: 'matches'; readonly matches: readonly PatternMatch[] }
+  | { readonly kind: 'invalid'; readonly reason: string }
+  | { readonly kind: 'too-many' | 'too-slow' | 'failed' }
+
+const wordCharacter = '[\\p{L}\\p{M}\\p{N}_]'
+
+export function matchPattern(request: PatternRequest): PatternResult {
+  const { text, pattern, replacement, caseSensitive, wholeWord } = request
+  const flags = caseSensitive ? 'gmu' : 'gimu'
+  let expression: RegExp
+  try {
+    // By itself first: `a)(b` would be valid inside the group.
+    expression = new RegExp(pattern, flags)
+    if (wholeWord)
+      expression = new RegExp(`(?<!${wordCharacter})(?:${pattern})(?!${wordCharacter})`, flags)
+  } catch (error) {
+    return { kind: 'invalid', reason: String(error).split(': ').at(-1) ?? '' }
+  }
+  const splits = (at: number): boolean =>
+    (text[at - 1] === '\r' && text[at] === '\n') || (text.codePointAt(at - 1) ?? 0) > 0xffff
+  const matches: PatternMatch[] = []
+  for (const match of text.matchAll(expression)) {
+    const end = match.index + match[0].length
+    // A CR LF belongs to the match that has its LF.
+    const from = match.index - (splits(match.index) ? 1 : 0)
+    const to = end - (splits(end) ? 1 : 0)
+    if (from === to && (from !== match.index || to !== end)) continue
+    if (matches.length === patternMatchesMax) return { kind: 'too-many' }
+    matches.push({ from, to, insert: expand(replacement, match) })
+  }
+  return { kind: 'matches', matches }
+}
+
+const escapes: Readonly<Record<string, string>> = {
+  $$: '$',
+  '\\n': '\n',
+  '\\t': '\t',
+  '\\\\': '\\',
+}
+
+/** A reference to a group that the pattern does not have stays as it is. */
+function expand(replacement: string, match: RegExpExecArray): string {
+  return replacement.replace(/\$(?:[$&]|\d\d?|<[^>]+>)|\\[nt\\]/g, (code) => {
+    if (code === '$&') return match[0]
+    if (code[1] === '<') {
+      const [name, groups = {}] = [code.slice(2, -1), match.groups]
+      return Object.hasOwn(groups, name) ? (groups[name] ?? '') : code
+    }
+    for (const length of [3, 2]) {
+      const group = Number(code.slice(1, length))
+      if (group < match.length) return (match[group] ?? '') + code.slice(length)
+    }
+    return escapes[code] ?? code
+  })
+}
