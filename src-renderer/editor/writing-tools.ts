@@ -9,6 +9,7 @@ import { slashMenu } from './formatting/slash-menu.ts'
 import { pairs } from './pairs.ts'
 import { propertiesPanel } from './properties/properties.ts'
 import { tables } from './tables/tables.ts'
+import { noteHead } from './title/note-head.ts'
 import { leavesBracketsOpen } from './view-settings.ts'
 import { viewUpdates } from './view-updates.ts'
 import { vimKeys } from './vim/vim-keys.ts'
@@ -29,6 +30,7 @@ export function writingTools({ usesVimKeys, attach }: WritingPorts): Extension {
     completion,
     tables,
     propertiesPanel,
+    noteHead,
     pairs(leavesBracketsOpen),
     pasting({ attach }),
     copying,

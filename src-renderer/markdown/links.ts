@@ -8,7 +8,7 @@ import { safeLink } from './safe-link.ts'
 type Label = readonly (Node | string)[]
 
 export function renderAddress({ ports }: Rendering, address: string, label: Label): HTMLElement {
-  const anchor = element('a', 'md-link', label)
+  const anchor = element('a', 'md-link is-external', label)
   const url = safeLink(address)
   if (ports.address !== undefined) ports.address(anchor, address)
   else if (url !== null) anchor.href = url.href

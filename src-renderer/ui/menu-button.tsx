@@ -3,19 +3,23 @@ import { IconButton } from './button.tsx'
 import { Menu } from './menu.tsx'
 import type { MenuProps } from './menu-items.ts'
 
-interface MenuButtonProps extends Pick<MenuProps, 'items'> {
+interface MenuButtonProps {
+  /** A function is asked when the menu opens. */
+  readonly items: MenuProps['items'] | (() => MenuProps['items'])
+  readonly blocked?: string | null
   readonly label: string
   readonly heading?: string
   /** The icon. */
   readonly children: ReactNode
 }
 
-export function MenuButton({ label, heading, items, children }: MenuButtonProps) {
+export function MenuButton({ label, heading, items, blocked = null, children }: MenuButtonProps) {
   const [at, setAt] = useState<DOMRect | null>(null)
   return (
     <>
       <IconButton
         label={label}
+        blocked={blocked}
         aria-haspopup="menu"
         aria-expanded={at !== null}
         onClick={({ currentTarget }) => setAt(currentTarget.getBoundingClientRect())}
@@ -23,7 +27,12 @@ export function MenuButton({ label, heading, items, children }: MenuButtonProps)
         {children}
       </IconButton>
       {at === null ? null : (
-        <Menu label={heading ?? null} at={at} items={items} onClose={() => setAt(null)} />
+        <Menu
+          label={heading ?? null}
+          at={at}
+          items={typeof items === 'function' ? items() : items}
+          onClose={() => setAt(null)}
+        />
       )}
     </>
   )

@@ -17,6 +17,8 @@ export interface NoteSummary extends Public<z.ZodObject<ReturnType<typeof summar
   readonly index: number
   /** The `#tags` in the text. Absent if there are none, or until the link index has read the note. */
   readonly inlineTags?: readonly string[]
+  /** Present if the note came from a file, whose name goes before its first line as the derived title. */
+  readonly hasFileName?: true
   /** Commands of this note that this device still holds in its outbox. */
   readonly pending: number
   /** Number of unreviewed merges. */

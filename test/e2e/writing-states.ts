@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test'
 import { reveal, type State } from './state-actions.ts'
+import { svgPicture } from './support/editor-page.ts'
 import { someNotes } from './support/sample-library.ts'
 import { everyConstruct, showcase } from './support/sample-notes.ts'
 import type { TestDevice } from './support/test-device.ts'
@@ -15,6 +16,28 @@ const afterKey = (key: string) => async (page: Page) => {
   await page.locator('.cm-content').press(key)
 }
 
+const titled = async (device: TestDevice) => {
+  const title = 'What to plant along the north wall, and what to leave alone'
+  const text =
+    'Press ![[icon.svg]] to see [[Plum tart]], or [the nursery](https://example.org) and www.example.org.'
+  await device.attach('icon.svg', svgPicture(20, 20))
+  await device.addAll([
+    {
+      title,
+      body: `---\nseason: spring\n---\n# ${title}\n${text}\n\n## Ferns\n\nShade suits them.`,
+      tags: ['garden'],
+      pinned: true,
+      age: 0,
+    },
+    ...someNotes,
+  ])
+}
+
+const afterClick = (name: string) => async (page: Page) => {
+  await reveal(page, 'main')
+  await page.getByRole('button', { name, exact: true }).click()
+}
+
 /** The editor. `writing-1440-light.png` is the README's picture. */
 export const writingStates: readonly State[] = [
   {
@@ -25,6 +48,20 @@ export const writingStates: readonly State[] = [
       await page.locator('.md-diagram img').first().waitFor({ state: 'attached' })
     },
   },
+  { name: 'writing-title', set: titled },
+  {
+    name: 'writing-find',
+    set: withText(showcase),
+    go: async (page) => {
+      await afterKey('ControlOrMeta+f')(page)
+      await page.keyboard.type('(cold')
+      await afterClick('Replace')(page)
+      await afterClick('Regular expression')(page)
+      await page.locator('.find-problem').waitFor()
+    },
+  },
+  { name: 'writing-menu', set: withText(showcase), go: afterClick('More actions') },
+  { name: 'writing-format', set: withText(showcase), go: afterClick('Format') },
   { name: 'writing-constructs', set: withText(everyConstruct) },
   { name: 'writing-source', set: withText(everyConstruct), go: afterKey('ControlOrMeta+Shift+E') },
   { name: 'writing-reading', set: withText(everyConstruct), go: afterKey('ControlOrMeta+e') },

@@ -10,6 +10,7 @@ import { icon } from '../preview/icons.ts'
 import { mediaSourceAt } from '../preview/inline-builder.ts'
 import { element, enterOnClick, enterSource, iconButton } from '../preview/widgets.ts'
 import { type FilesView, nameOf } from './file-store.ts'
+import { markIcon } from './inline-icons.ts'
 import { pictureEdge } from './picture-edge.ts'
 import { limitHeight, rememberSize, sizeOf } from './picture-sizes.ts'
 
@@ -71,6 +72,7 @@ export class FileWidget extends WidgetType {
     const isSame = old.#url === this.#url && old.#found.alt === alt && old.#found.link === link
     if (picture === null || width === null || !isSame || this.#file?.isTrashed) return false
     picture.width = width
+    markIcon(picture)
     return true
   }
 
@@ -103,6 +105,7 @@ export class FileWidget extends WidgetType {
       limitHeight(frame, sizeOf(url))
       // An SVG may have proportions but no width.
       if (!picture.hasAttribute('width')) picture.width = picture.naturalWidth
+      markIcon(picture)
       view.requestMeasure()
       if (size === null) keepCursorInSight(view, frame)
     })

@@ -27,7 +27,7 @@ export const addresses: Construct = {
     if (!isBare(url) || completeAddress(draw.text(url.from, url.to)) === null) return
     const { from, to } = url.parent?.name === 'Autolink' ? url.parent : url
     if (draw.isRevealed(from, to)) return draw.mark(url.from, url.to, 'md-link is-bare')
-    draw.clickable(url.from, url.to, 'md-link is-bare')
+    draw.clickable(url.from, url.to, 'md-link is-bare is-external')
     draw.hide(from, url.from)
     draw.hide(url.to, to)
   },

@@ -3,6 +3,7 @@ import type { EditorView } from '@codemirror/view'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Edit } from '../../../src-shared/markdown/edits.ts'
 import { frontMatterLengthMax } from '../../../src-shared/markdown/front-matter.ts'
+import { focusTextStart, focusTitle } from '../title/note-head.ts'
 import { panelEdit, propertiesField } from './properties-state.ts'
 import { type Properties, type Property, readProperties } from './property-model.ts'
 
@@ -52,7 +53,7 @@ export function editorOf(view: EditorView, name: string): EditProperty {
     )
 }
 
-/** Moves the focus to the value of the next or previous row; beyond the last, into the text. */
+/** Moves the focus to the value of the next or previous row; beyond the last into the text, before the first to the title. */
 export function focusRow(view: EditorView, from: Element, step: 1 | -1): void {
   const stops = [
     ...(from.closest('.properties')?.querySelectorAll<HTMLElement>('[data-stop]') ?? []),
@@ -60,11 +61,6 @@ export function focusRow(view: EditorView, from: Element, step: 1 | -1): void {
   const row = from.closest('.property') ?? from
   const next = stops[stops.findIndex((stop) => row.contains(stop)) + step]
   if (next !== undefined) next.focus()
-  else if (step === 1) focusText(view)
-}
-
-export function focusText(view: EditorView): void {
-  const anchor = view.state.field(propertiesField).properties?.source.length ?? 0
-  view.focus()
-  view.dispatch({ selection: { anchor }, scrollIntoView: true })
+  else if (step === 1) focusTextStart(view)
+  else focusTitle(view)
 }

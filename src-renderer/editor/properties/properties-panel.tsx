@@ -5,7 +5,8 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import { redoWithGroups, undoWithGroups } from '../../session/undo-groups.ts'
 import { matches } from '../../ui/keys.ts'
 import { tryToStore } from '../../ui/storage.ts'
-import { type EditError, editorOf, editProperties, focusRow, focusText } from './panel-actions.ts'
+import { focusTextStart } from '../title/note-head.ts'
+import { type EditError, editorOf, editProperties, focusRow } from './panel-actions.ts'
 import { foldedKey, type PropertiesState, propertiesField, setPanel } from './properties-state.ts'
 import { addProperty, removeProperty, renameProperty } from './property-edits.ts'
 import type { Properties } from './property-model.ts'
@@ -138,7 +139,7 @@ function panelKeys(view: EditorView, event: KeyboardEvent): void {
   const isWritten = !isDraft || target.value === target.defaultValue
   if (matches('CmdOrCtrl+Z', event) && isWritten) undoWithGroups(view)
   else if (matches('CmdOrCtrl+Shift+Z', event) && isWritten) redoWithGroups(view)
-  else if (key === 'Escape') focusText(view)
+  else if (key === 'Escape') focusTextStart(view)
   else if (key === 'Enter' && !event.shiftKey && !(target instanceof HTMLButtonElement)) {
     focusRow(view, target, 1)
   } else if (step !== null && leavesField(target, step)) focusRow(view, target, step)

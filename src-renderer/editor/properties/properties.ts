@@ -7,7 +7,7 @@ import {
   StateField,
   type Transaction,
 } from '@codemirror/state'
-import { type Command, Decoration, type DecorationSet, EditorView, keymap } from '@codemirror/view'
+import { type Command, Decoration, type DecorationSet, EditorView } from '@codemirror/view'
 import { editsOf, lineEndOf, mapSelection } from '../changes.ts'
 import { modeOf } from '../preview/mode.ts'
 import { redraw } from '../preview/revealing.ts'
@@ -106,23 +106,6 @@ const cursorGuard = scopedPlugin((view, signal) => {
   return { update }
 })
 
-function isOnFirstLine({ state }: EditorView): boolean {
-  const panel = panelOf(state)
-  return panel !== null && state.doc.lineAt(state.selection.main.from).from <= panel.source.length
-}
-
-const enterPanel: Command = (view) => {
-  const { main } = view.state.selection
-  if (!main.empty || !isOnFirstLine(view)) return false
-  const [here, start] = [main.head, view.state.doc.lineAt(main.head).from].map((at) =>
-    view.coordsAtPos(at),
-  )
-  if (here && start && here.top >= start.bottom) return false
-  const last = [...view.contentDOM.querySelectorAll<HTMLElement>('.properties [data-stop]')].at(-1)
-  last?.focus()
-  return last !== undefined
-}
-
 /** Opens the row for a new property. A note without front matter gets some. */
 export const startProperty: Command = (view) => {
   const { state } = view
@@ -146,16 +129,9 @@ export const startProperty: Command = (view) => {
   return true
 }
 
-const keys = keymap.of([
-  { key: 'ArrowUp', run: enterPanel },
-  // The first line of the text has no line above it to change places with.
-  { key: 'Alt-ArrowUp', run: isOnFirstLine },
-])
-
 export const propertiesPanel: Extension = [
   propertiesField,
   decorations,
   Prec.low(guard),
   cursorGuard,
-  Prec.high(keys),
 ]

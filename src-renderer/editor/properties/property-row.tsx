@@ -14,8 +14,9 @@ import {
 import { type KeyboardEvent, type MouseEvent, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { showMenu } from '../../ui/show-menu.tsx'
+import { focusTextStart } from '../title/note-head.ts'
 import { ListField } from './list-field.tsx'
-import { type EditError, type EditProperty, editorOf, focusText } from './panel-actions.ts'
+import { type EditError, type EditProperty, editorOf } from './panel-actions.ts'
 import { setPanel } from './properties-state.ts'
 import { convert, removeProperty, textsOf } from './property-edits.ts'
 import { type Property, type PropertyType, typeOf } from './property-model.ts'
@@ -68,7 +69,7 @@ export function PropertyRow({ view, property, rename, report }: PropertyRowProps
     view.focus()
   }
   const remove = (): void => {
-    focusText(view)
+    focusTextStart(view)
     edit(removeProperty)
   }
   const choose = (requested: PropertyType): void => {

@@ -7,7 +7,7 @@ import { IconButton } from '../../ui/button.tsx'
 import { useStore } from '../../ui/store.ts'
 import { usePane } from '../../workspace/workspace.ts'
 
-export function ModeButton({ keys }: { readonly keys: string | null }) {
+export function useIsReading(): boolean {
   const view = useStore(usePane().editor)
   const subscribe = useCallback(
     (listener: () => void) => {
@@ -16,10 +16,12 @@ export function ModeButton({ keys }: { readonly keys: string | null }) {
     },
     [view],
   )
-  const isReading = useSyncExternalStore(
-    subscribe,
-    () => view !== null && modeOf(view.state) === 'reading',
-  )
+  return useSyncExternalStore(subscribe, () => view !== null && modeOf(view.state) === 'reading')
+}
+
+export function ModeButton({ keys }: { readonly keys: string | null }) {
+  const view = useStore(usePane().editor)
+  const isReading = useIsReading()
   const toggle = (): void => {
     if (view === null) return
     view.focus()

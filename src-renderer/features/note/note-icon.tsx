@@ -30,7 +30,7 @@ export interface NoteFieldProps {
   readonly isWritable: boolean
 }
 
-/** The icon before the title. A click opens the icon picker. */
+/** The icon above the title. A click opens the icon picker. */
 export function NoteIcon({ note, isWritable }: NoteFieldProps) {
   const organise = useOrganise()
   const [isChoosing, setChoosing] = useState(false)

@@ -1,16 +1,20 @@
+import type { EditorView } from '@codemirror/view'
 import { type KeyboardEvent, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { titleLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
+import { derivedTitle, onOneLine } from '../../../src-shared/notes/title.ts'
 import { errorMessage, useBridge } from '../../bridge/bridge.ts'
+import { focusTextStart, type NoteHead, showOwnTitle } from '../../editor/title/note-head.ts'
+import { titlePlaceOf } from '../../editor/title/title-place.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
 import { announceRename } from '../../notes/rename-notice.ts'
 import type { NoteSession } from '../../session/session.ts'
 import { useNotices } from '../../ui/announce.ts'
+import { classes } from '../../ui/button.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { useSelected, useStore } from '../../ui/store.ts'
-import { useRouter } from '../../workspace/router.ts'
 import { usePane } from '../../workspace/workspace.ts'
 
 interface TitleFieldProps {
@@ -18,24 +22,26 @@ interface TitleFieldProps {
   /** Undefined for a draft. */
   readonly note: NoteSummary | undefined
   readonly isWritable: boolean
+  readonly view: EditorView
+  readonly head: NoteHead
 }
 
-function untitled(session: NoteSession, note: NoteSummary | undefined): string {
-  if (note !== undefined) return t('Empty note')
-  return session.status.get().phase === 'gone' ? t('Deleted note') : t('New note')
+/** Whether the caret is in the last row of a title that may wrap. */
+function isInLastRow(field: HTMLTextAreaElement): boolean {
+  const isOneRow = field.clientHeight < 2 * Number.parseFloat(getComputedStyle(field).lineHeight)
+  return isOneRow || field.selectionEnd === field.value.length
 }
 
 /**
- * An explicit title is the field's value. A title derived from the text or the file name is its placeholder, and its value while
- * it has the focus. Changing it renames the note; clearing the field returns to the derived title.
+ * Changing the field renames the note, and clearing it returns to the derived title. Where it stands in for the first line that the
+ * note takes its title from, it edits that line.
  */
-export function TitleField({ session, note, isWritable }: TitleFieldProps) {
+export function TitleField({ session, note, isWritable, view, head }: TitleFieldProps) {
   const bridge = useBridge()
   const notices = useNotices()
-  const router = useRouter()
   const { request } = usePane()
   const isRequested = useStore(request) === 'note.title'
-  const field = useRef<HTMLInputElement>(null)
+  const field = useRef<HTMLTextAreaElement>(null)
   /** Escape moves the focus before the field is drawn again. */
   const isCancelled = useRef(false)
   const [typed, setTyped] = useState<string | null>(null)
@@ -50,10 +56,12 @@ export function TitleField({ session, note, isWritable }: TitleFieldProps) {
   const given = waiting ?? (note === undefined || note.titleDerived ? '' : note.title)
   const derived = note?.titleDerived === true ? note.title : ''
   const isDerived = given === ''
-  // Typing replaces a derived title, which has just appeared in the field.
-  useLayoutEffect(() => {
-    if (isFocused && isDerived) field.current?.select()
-  }, [isFocused, isDerived])
+  const fileTitle = note?.hasFileName === true ? derived : ''
+  const early = cached !== null && cached !== derivedTitle(session.text) ? cached : ''
+  const own = given || fileTitle || early || null
+  useLayoutEffect(() => showOwnTitle(view, own), [view, own])
+  const shown = useStore(head.title)
+  const title = given || (shown ?? derived)
   useEffect(() => {
     if (!isRequested) return
     field.current?.focus()
@@ -64,9 +72,17 @@ export function TitleField({ session, note, isWritable }: TitleFieldProps) {
   const save = async (): Promise<void> => {
     setFocused(false)
     setTyped(null)
-    const requested = isCancelled.current ? given : (typed ?? given).trim()
+    const requested = isCancelled.current ? title : (typed ?? title).trim()
     isCancelled.current = false
-    if (requested === given || (given === '' && requested === derived)) return
+    if (requested === title || (isDerived && requested === '')) return
+    const place = titlePlaceOf(view.state)
+    if (place.kind === 'instead' && place.words !== null) {
+      view.dispatch({
+        changes: { ...place.words, insert: onOneLine(requested) },
+        userEvent: 'input.replace',
+      })
+      return
+    }
     // A note's first title is no news, unless it changed links.
     const isNews = (note?.title ?? '') !== ''
     try {
@@ -86,37 +102,49 @@ export function TitleField({ session, note, isWritable }: TitleFieldProps) {
       notices.notify(errorMessage(error))
     }
   }
-  const keys = (event: KeyboardEvent): void => {
-    if (event.key === 'Enter' && !event.nativeEvent.isComposing) {
+  const leave = (): void => {
+    // Saving may move the start of the text.
+    field.current?.blur()
+    focusTextStart(view)
+  }
+  const keys = (event: KeyboardEvent<HTMLTextAreaElement>): void => {
+    if (event.nativeEvent.isComposing) return
+    const hasModifier = event.shiftKey || event.altKey || event.ctrlKey || event.metaKey
+    const isDown = event.key === 'ArrowDown' && !hasModifier && isInLastRow(event.currentTarget)
+    if (event.key === 'Enter' || isDown) {
       event.preventDefault()
-      router.focusText()
+      leave()
     } else if (event.key === 'Escape') {
-      setTyped(given)
       isCancelled.current = true
-      router.focusText()
+      view.focus()
     }
   }
-  const placeholder = cached ?? (derived === '' ? untitled(session, note) : derived)
+  const isSpare = shown === null && !isFocused && typed === null
+  const placeholder = escapeBidi(cached ?? (isWritable ? t('Add a title') : t('Untitled')))
+  // While it is edited it holds the marks themselves, or the signs would be saved in their place.
+  const value = typed ?? (isFocused ? title : escapeBidi(title))
   return (
-    <input
-      ref={field}
-      className="title-field"
-      aria-label={t('Title')}
-      dir="auto"
-      title={
-        given === ''
-          ? t('The title comes from the first line or the file name. Type to change it.')
-          : escapeBidi(given)
-      }
-      placeholder={escapeBidi(placeholder)}
-      // While it is edited it holds the marks themselves, or the signs would be saved in their place.
-      value={typed ?? (isFocused ? given || derived : escapeBidi(given))}
-      maxLength={titleLengthMax}
-      readOnly={!isWritable}
-      onChange={(event) => setTyped(event.target.value)}
-      onFocus={() => setFocused(true)}
-      onBlur={() => void save()}
-      onKeyDown={keys}
-    />
+    <div className={classes('title-box', isSpare && 'is-spare')} data-text={value || placeholder}>
+      <textarea
+        ref={field}
+        className="title-field"
+        aria-label={t('Title')}
+        dir="auto"
+        rows={1}
+        tabIndex={isSpare ? -1 : 0}
+        placeholder={placeholder}
+        value={value}
+        maxLength={titleLengthMax}
+        readOnly={!isWritable}
+        onChange={(event) => setTyped(event.target.value.replace(/[\r\n]+/g, ' '))}
+        onFocus={({ target }) => {
+          setFocused(true)
+          // Typing replaces a derived title.
+          if (isDerived) target.select()
+        }}
+        onBlur={() => void save()}
+        onKeyDown={keys}
+      />
+    </div>
   )
 }

@@ -226,6 +226,7 @@ export class NotesView {
       ...metadata,
       ...head,
       titleDerived: title === null,
+      ...(note.origin?.path ? { hasFileName: true } : {}),
       pending: 0,
       reviews: note.conflicts.length,
     }
@@ -268,6 +269,7 @@ export class NotesView {
       id,
       ...head,
       titleDerived: title === null,
+      ...(draft.origin?.path ? { hasFileName: true } : {}),
       rev: note?.rev ?? 0,
       index,
       tags: this.#tags(id, tags),

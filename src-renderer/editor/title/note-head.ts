@@ -1,0 +1,119 @@
+/** The room above the text for the note's details and title field, which scrolls with it, and the keys that lead there. */
+import { type Extension, Prec } from '@codemirror/state'
+import { type Command, EditorView, keymap, ViewPlugin } from '@codemirror/view'
+import { createStore, type Store } from '../../ui/store.ts'
+import { element } from '../preview/widgets.ts'
+import { panelOf } from '../properties/properties-state.ts'
+import {
+  ownTitleOf,
+  setOwnTitle,
+  type TitlePlace,
+  textStart,
+  titlePlace,
+  titlePlaceOf,
+} from './title-place.ts'
+
+export interface NoteHead {
+  readonly dom: HTMLElement
+  /** What the field shows. Null while the first line is drawn as the title. */
+  readonly title: Store<string | null>
+  /** Call after filling `dom`, so that the text has its place before the editor scrolls. */
+  measure(): void
+}
+
+function shownTitle(place: TitlePlace): string | null {
+  return place.kind === 'line' ? null : place.title
+}
+
+/** The head lies over the text's top padding, the one offset that CodeMirror watches. */
+const plugin = ViewPlugin.define((view) => {
+  const { scrollDOM } = view
+  const dom = element('div', 'note-head')
+  const title = createStore(shownTitle(titlePlaceOf(view.state)))
+  let height = 0
+  const measure = (): void => {
+    const [before, now] = [height, dom.offsetHeight]
+    if (now === before || now === 0) return
+    height = now
+    const { scrollTop } = scrollDOM
+    scrollDOM.style.setProperty('--head-height', `${now}px`)
+    if (scrollTop > before) scrollDOM.scrollTop = scrollTop + now - before
+    view.requestMeasure()
+  }
+  const resizes = new ResizeObserver(measure)
+  resizes.observe(dom)
+  scrollDOM.prepend(dom)
+  return {
+    dom,
+    title,
+    measure,
+    update: ({ state }) => title.set(shownTitle(titlePlaceOf(state))),
+    destroy: () => {
+      resizes.disconnect()
+      dom.remove()
+    },
+  }
+})
+
+export function headOf(view: EditorView): NoteHead | null {
+  return view.plugin(plugin)
+}
+
+/** A note opens with its cursor at the very start. That must not bring out a line that the field stands in for. */
+export function showOwnTitle(view: EditorView, title: string | null): void {
+  const { state } = view
+  const known = ownTitleOf(state)
+  if (known === title) return
+  const effects = setOwnTitle.of(title)
+  const end = { anchor: state.doc.length }
+  const place = titlePlaceOf(state.update({ effects, selection: end }).state)
+  const isInLine =
+    known === undefined && place.kind === 'instead' && state.selection.main.to <= place.line.from
+  view.dispatch({ effects, ...(isInLine ? { selection: { anchor: place.line.to + 1 } } : {}) })
+}
+
+/** False if the first line is the title. */
+export function focusTitle(view: EditorView): boolean {
+  const field = headOf(view)?.dom.querySelector('textarea')
+  if (!field || titlePlaceOf(view.state).kind === 'line') return false
+  field.focus()
+  field.setSelectionRange(field.value.length, field.value.length)
+  view.scrollDOM.scrollTop = 0
+  return true
+}
+
+export function focusTextStart(view: EditorView): void {
+  view.dispatch({ selection: { anchor: textStart(view.state) }, scrollIntoView: true })
+  view.focus()
+}
+
+function isOnFirstLine({ state }: EditorView): boolean {
+  return state.doc.lineAt(state.selection.main.from).from <= textStart(state)
+}
+
+/** From the first row of the text to the last property, or else to the title. */
+const leaveUpwards: Command = (view) => {
+  const { main } = view.state.selection
+  if (!main.empty || !isOnFirstLine(view)) return false
+  const here = view.coordsAtPos(main.head, main.assoc || 1)
+  const start = view.coordsAtPos(view.state.doc.lineAt(main.head).from)
+  if (here && start && here.top >= start.bottom) return false
+  const last = [...view.contentDOM.querySelectorAll<HTMLElement>('.properties [data-stop]')].at(-1)
+  last?.focus()
+  return last !== undefined || focusTitle(view)
+}
+
+const keys = keymap.of([
+  { key: 'ArrowUp', run: leaveUpwards },
+  // The first line of the text has no line above it to change places with.
+  { key: 'Alt-ArrowUp', run: (view) => textStart(view.state) > 0 && isOnFirstLine(view) },
+])
+
+/** Scrolling to the start of the text shows the head too. */
+const scrolling = EditorView.scrollHandler.of(({ state, scrollDOM }, { head }, { y }) => {
+  if (head > (panelOf(state) === null ? textStart(state) : 0)) return false
+  scrollDOM.scrollTop = 0
+  return y !== 'nearest'
+})
+
+export const noteHead: Extension = [titlePlace, plugin, Prec.high(keys), scrolling]

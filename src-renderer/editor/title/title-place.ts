@@ -1,0 +1,143 @@
+/**
+ * Decides where a note's one title is drawn: in the title field, or by the first line of the text. It never changes the text, and
+ * hides only a line that has nothing but the words which the field shows.
+ */
+import { foldedRanges } from '@codemirror/language'
+import { type EditorState, type Line, StateEffect, StateField } from '@codemirror/state'
+import { Decoration, type DecorationSet, EditorView } from '@codemirror/view'
+import type { Span } from '../../../src-shared/markdown/span.ts'
+import { derivedTitle, onOneLine } from '../../../src-shared/notes/title.ts'
+import { isRevealed } from '../preview/revealing.ts'
+import { panelOf, propertiesField } from '../properties/properties-state.ts'
+import type { Properties } from '../properties/property-model.ts'
+
+/** A longer first line is prose, unless it is a heading or repeats the title. */
+export const titleLineLengthMax = 100
+/** How many empty lines may stand before the title's line. */
+export const blankLinesMax = 8
+
+export type TitlePlace =
+  /** The field shows the title, or offers to add one if the text does not begin with one. */
+  | { readonly kind: 'field'; readonly title: string }
+  /** The line is drawn as the title, and the field is not. */
+  | { readonly kind: 'line'; readonly line: Span }
+  /** The field stands in for the line. `words` is set if the note takes its title from them. */
+  | {
+      readonly kind: 'instead'
+      readonly title: string
+      readonly line: Span
+      readonly words: Span | null
+    }
+
+/** The title that the note has apart from its text: an explicit one, or its file's name. Null if it has none. */
+export const setOwnTitle = StateEffect.define<string | null>()
+
+/** Undefined until the window has said. */
+const ownTitle = StateField.define<string | null | undefined>({
+  create: () => undefined,
+  update: (title, { effects }) => {
+    const effect = effects.findLast((each) => each.is(setOwnTitle))
+    return effect === undefined ? title : effect.value
+  },
+})
+
+export function ownTitleOf(state: EditorState): string | null | undefined {
+  return state.field(ownTitle, false)
+}
+
+const otherBlock =
+  /^(?: {4}|\t)|^ *(?:[-*+] |\d{1,9}[.)] |[>|<]|```|~~~|\$\$|%%|(?:[-*_] *){3,}\r?$|\[[^\]]*\]:)|!\[/
+const tableRule = /^(?=.*\|)[ |:]*-[ |:-]*\r?$/
+const underline = /^ {0,3}(?:=+|-+)\s*$/
+const headingMark = /^ {0,3}#{1,6}[ \t]+/
+const propertyTitles = new WeakMap<Properties, string>()
+
+function propertyTitle(properties: Properties | null): string | null {
+  if (properties === null) return null
+  const title = propertyTitles.get(properties) ?? derivedTitle(properties.source)
+  propertyTitles.set(properties, title)
+  return title === '' ? null : title
+}
+
+/** The first line with text from `start` on; the first of all if there is none. */
+function firstLine({ doc }: EditorState, start: number): Line | null {
+  const first = doc.lineAt(start)
+  if (first.from < start) return null
+  for (let number = first.number; number <= doc.lines; number++) {
+    if (number > first.number + blankLinesMax) return null
+    if (/\S/.test(doc.line(number).text)) return doc.line(number)
+  }
+  return first
+}
+
+function isFolded(state: EditorState, { to }: Span): boolean {
+  let isFound = false
+  foldedRanges(state).between(to - 1, to, () => {
+    isFound = true
+  })
+  return isFound
+}
+
+export function titlePlaceOf(state: EditorState): TitlePlace {
+  const own = ownTitleOf(state)
+  if (own === undefined) return { kind: 'field', title: '' }
+  const { doc } = state
+  const { properties } = state.field(propertiesField)
+  const named = own ?? propertyTitle(properties)
+  const field: TitlePlace = { kind: 'field', title: named ?? '' }
+  const first = firstLine(state, properties?.source.length ?? 0)
+  if (first === null || first.length > 2_000) return field
+  const next = first.number < doc.lines ? doc.line(first.number + 1) : null
+  const below = next?.text.slice(0, 1_000) ?? ''
+  const mark = headingMark.exec(first.text)?.[0] ?? ''
+  const text = first.text.slice(mark.length).trimEnd()
+  if (otherBlock.test(first.text) || tableRule.test(below)) return field
+  if (named === null && mark === '' && text.length > titleLineLengthMax) return field
+  if (named !== null && !repeats(text, named)) return field
+
+  const line = { from: first.from, to: first.to }
+  const last = next !== null && mark === '' && underline.test(below) ? next : first
+  const whole = { from: first.from, to: last.to }
+  // The cursor needs a line to stand on, and a folded heading holds the way to its text.
+  const isNeeded =
+    last.number === doc.lines || isRevealed(state, whole.from, whole.to) || isFolded(state, whole)
+  if (isNeeded) return { kind: 'line', line }
+  if (named !== null) return { kind: 'instead', title: named, line: whole, words: null }
+  // Only the field can stand above the properties.
+  if (panelOf(state) === null || text === '' || derivedTitle(first.text) !== text) {
+    return { kind: 'line', line }
+  }
+  const from = first.from + mark.length
+  return { kind: 'instead', title: text, line: whole, words: { from, to: from + text.length } }
+}
+
+/** Whether the line has the title's words, in any case, and at most bold or italic marks around them. */
+function repeats(text: string, title: string): boolean {
+  const bare = /^(\*{1,3}|_{1,3})(.+)\1$/.exec(text)?.[2] ?? text
+  const wanted = onOneLine(title).toLowerCase()
+  return [text, bare].some((each) => onOneLine(each).toLowerCase() === wanted)
+}
+
+/** Where the text that is on the screen begins: behind the properties, and behind a line that the field stands in for. */
+export function textStart(state: EditorState): number {
+  const place = titlePlaceOf(state)
+  return place.kind === 'instead' ? place.line.to + 1 : (panelOf(state)?.source.length ?? 0)
+}
+
+const asTitle = Decoration.line({ class: 'title-line' })
+const hidden = Decoration.replace({ block: true })
+
+function decorate(state: EditorState): DecorationSet {
+  const place = titlePlaceOf(state)
+  if (place.kind === 'field') return Decoration.none
+  const { from, to } = place.line
+  return Decoration.set(place.kind === 'line' ? asTitle.range(from) : hidden.range(from, to))
+}
+
+const decorations = StateField.define<DecorationSet>({
+  create: decorate,
+  update: (_before, { state }) => decorate(state),
+  provide: (field) => EditorView.decorations.from(field),
+})
+
+export const titlePlace = [ownTitle, decorations]

@@ -1,0 +1,105 @@
+import { Ellipsis, History, Paperclip, Pin, Trash2, Type } from 'lucide-react'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { CommandId } from '../../../src-shared/ipc/commands.ts'
+import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import { useReadOnlyReason } from '../../bridge/status.ts'
+import { useCommands } from '../../commands/commands.ts'
+import { useOrganise } from '../../notes/organise.ts'
+import { IconButton } from '../../ui/button.tsx'
+import { MenuButton } from '../../ui/menu-button.tsx'
+import type { MenuItem } from '../../ui/menu-items.ts'
+import { ModeButton, useIsReading } from './mode-button.tsx'
+import { SavedButton } from './saved-button.tsx'
+
+type Groups = readonly (readonly CommandId[])[]
+
+const formats: Groups = [
+  [
+    'format.bold',
+    'format.italic',
+    'format.strikethrough',
+    'format.highlight',
+    'format.code',
+    'format.link',
+  ],
+  ['format.h1', 'format.h2', 'format.h3'],
+  ['format.bullets', 'format.numbers', 'format.checklist', 'format.quote', 'format.table'],
+]
+
+const ofNote: Groups = [
+  ['note.pin', 'note.notebook', 'note.property', 'note.link', 'note.duplicate'],
+  ['find.here', 'view.outline', 'view.source', 'note.history'],
+  ['tab.detach-beside', 'note.window'],
+  ['note.export', 'note.pdf', 'note.html', 'note.print'],
+  ['note.archive', 'note.trash'],
+]
+
+const ofTrashed: Groups = [
+  ['find.here', 'note.history'],
+  ['note.export', 'note.print'],
+  ['note.restore', 'note.purge'],
+]
+
+/** The toolbar of a note. In a narrow pane the buttons with `is-spare` leave their job to the menu. */
+export function NoteActions({ note }: { readonly note: NoteSummary }) {
+  const { button, keysOf, menuItem } = useCommands()
+  const blocked = useReadOnlyReason()
+  const organise = useOrganise()
+  const cannotWrite = useIsReading() ? t('Leave the reading view to edit this note.') : blocked
+  const itemsOf = (groups: Groups): readonly MenuItem[] =>
+    groups.flatMap((group, at) =>
+      group.map(menuItem).map((item, row) => ({
+        ...item,
+        startsGroup: at > 0 && row === 0,
+        // After the closing menu has returned the focus to its button, so that the command can take it.
+        run: () => queueMicrotask(item.run),
+      })),
+    )
+  return (
+    <div className="note-actions">
+      <SavedButton key={note.id} note={note} />
+      {note.trashed ? null : (
+        <>
+          <MenuButton label={t('Format')} blocked={cannotWrite} items={() => itemsOf(formats)}>
+            <Type size={17} aria-hidden />
+          </MenuButton>
+          <IconButton label={t('Attach a file')} blocked={cannotWrite} {...button('note.attach')}>
+            <Paperclip size={17} aria-hidden />
+          </IconButton>
+        </>
+      )}
+      <ModeButton keys={keysOf('view.reading')} />
+      <IconButton className="is-spare" label={t('Version history')} {...button('note.history')}>
+        <History size={17} aria-hidden />
+      </IconButton>
+      {note.trashed ? null : (
+        <>
+          <IconButton
+            className="is-spare"
+            label={note.pinned ? t('Unpin') : t('Pin note')}
+            keys={keysOf('note.pin')}
+            pressed={note.pinned}
+            blocked={blocked}
+            onClick={() => void organise.pin([note.id])}
+          >
+            <Pin size={17} aria-hidden fill={note.pinned ? 'currentColor' : 'none'} />
+          </IconButton>
+          <IconButton
+            className="is-spare"
+            label={t('Move to Trash')}
+            blocked={blocked}
+            {...button('note.trash')}
+          >
+            <Trash2 size={17} aria-hidden />
+          </IconButton>
+        </>
+      )}
+      <MenuButton
+        label={t('More actions')}
+        items={() => itemsOf(note.trashed ? ofTrashed : ofNote)}
+      >
+        <Ellipsis size={17} aria-hidden />
+      </MenuButton>
+    </div>
+  )
+}

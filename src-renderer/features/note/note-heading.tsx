@@ -1,0 +1,110 @@
+import { Book, FilePen } from 'lucide-react'
+import { useLayoutEffect } from 'react'
+import { createPortal } from 'react-dom'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import { useNameOf } from '../../bridge/status.ts'
+import { useCommands } from '../../commands/commands.ts'
+import { headOf } from '../../editor/title/note-head.ts'
+import { usePresence } from '../../session/presence-store.ts'
+import type { NoteSession } from '../../session/session.ts'
+import { escapeBidi } from '../../ui/number-format.ts'
+import { useSelected, useStore } from '../../ui/store.ts'
+import { exactTime, relativeTimePhrase, useIsBefore, useNow } from '../../ui/time.ts'
+import { usePane, useWorkspace } from '../../workspace/workspace.ts'
+import { NoteIcon } from './note-icon.tsx'
+import { TagsField } from './tags-field.tsx'
+import { TitleField } from './title-field.tsx'
+import './note-heading.css'
+
+interface NoteHeadingProps {
+  readonly session: NoteSession
+  /** Undefined for a draft. */
+  readonly note: NoteSummary | undefined
+  readonly isWritable: boolean
+}
+
+/** The note's details and its title, above the text. The details come first, because the title may be the text's first line. */
+export function NoteHeading({ session, note, isWritable }: NoteHeadingProps) {
+  const { run } = useCommands()
+  const view = useStore(usePane().editor)
+  const isEarly = useSelected(session.status, (status) => status.isEarly)
+  // The editor of the previous note is there for one more render.
+  const head = view?.state === session.state ? headOf(view) : null
+  useLayoutEffect(() => head?.measure(), [head])
+  if (view === null || head === null) return null
+  return createPortal(
+    <>
+      <div className="note-details">
+        {isEarly ? <span className="note-edited">{t('Loading your notes…')}</span> : null}
+        {note === undefined ? null : (
+          <>
+            <NoteIcon note={note} isWritable={isWritable} />
+            <Edited note={note} session={session} />
+            {note.notebook === null ? null : (
+              <button
+                type="button"
+                className="note-notebook"
+                disabled={!isWritable}
+                title={t('In {notebook}. Click to move to another notebook.', {
+                  notebook: escapeBidi(note.notebook),
+                })}
+                onClick={() => run('note.notebook')}
+              >
+                <Book size={13} aria-hidden /> <span>{escapeBidi(note.notebook)}</span>
+              </button>
+            )}
+            <TagsField note={note} isWritable={isWritable} />
+          </>
+        )}
+      </div>
+      <TitleField {...{ session, note, isWritable, view, head }} />
+    </>,
+    head.dom,
+  )
+}
+
+/** How long "Being edited on …" stays after the last remote step, in ms. */
+const remoteEditMs = 20_000
+
+function Edited({
+  note,
+  session,
+}: Pick<NoteHeadingProps, 'session'> & { readonly note: NoteSummary }) {
+  const nameOf = useNameOf()
+  const now = useNow()
+  const remoteEdit = useSelected(session.status, (status) => status.remoteEdit)
+  const isRecent = useIsBefore((remoteEdit?.at ?? 0) + remoteEditMs)
+  const presence = usePresence()
+  const workspace = useWorkspace()
+  const elsewhere = useStore(presence.open).get(note.id) ?? null
+  const isOtherPane = workspace
+    .get()
+    .panes.some(({ key }) => workspace.editors.of(key).session.get()?.author === remoteEdit?.author)
+  if (remoteEdit !== null && !isOtherPane && isRecent) {
+    const name = nameOf(remoteEdit.author)
+    return (
+      <span className="note-remote-edit">
+        <FilePen size={13} aria-hidden />
+        {name === null
+          ? t('Being edited elsewhere')
+          : t('Being edited on {device}', { device: name })}
+      </span>
+    )
+  }
+  if (elsewhere !== null) {
+    return (
+      <span
+        className="note-open-on"
+        title={t('Last edited: {time}', { time: exactTime(note.updatedAt) })}
+      >
+        {t('Open on {devices}', { devices: elsewhere })}
+      </span>
+    )
+  }
+  return (
+    <time className="note-edited" dateTime={note.updatedAt} title={exactTime(note.updatedAt)}>
+      {t('Edited {time}', { time: relativeTimePhrase(note.updatedAt, now) })}
+    </time>
+  )
+}

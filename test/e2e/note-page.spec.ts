@@ -1,0 +1,154 @@
+/** The note as one page: its title, its toolbar, and how links and icons look. */
+import { expect, type Page } from '@playwright/test'
+import { reveal } from './state-actions.ts'
+import { svgPicture, test } from './support/editor-page.ts'
+
+const title = (page: Page) => page.getByRole('textbox', { name: 'Title' })
+const menuItem = (page: Page, name: string) => page.getByRole('menuitem', { name })
+
+test('one title on the edge of the text stands in for an equal heading, and arrows lead to it and back', async ({
+  editor,
+  page,
+}) => {
+  const body = '# Sample\nFirst words\n'
+  await editor.open(body)
+  await expect(title(page)).toHaveValue('Sample')
+  await expect(editor.content).not.toContainText('Sample')
+  for (const width of [900, 1440]) {
+    await page.setViewportSize({ width, height: 800 })
+    const edges = async () => {
+      const parts = [title(page), page.locator('.note-edited'), editor.line('First words')]
+      return new Set(await Promise.all(parts.map(async (each) => (await each.boundingBox())?.x)))
+        .size
+    }
+    await expect.poll(edges).toBe(1)
+  }
+  await editor.content.focus()
+  for (const key of ['ArrowDown', 'Enter']) {
+    await editor.press('ArrowUp')
+    await expect(title(page)).toBeFocused()
+    await editor.press(key)
+    await editor.expectCursor('\n|First')
+  }
+  // The heading can still be reached, and then takes the place of the field.
+  await editor.press('ArrowLeft')
+  await expect(page.locator('.title-line')).toHaveText('# Sample')
+  await expect(page.locator('.title-box')).toHaveCSS('opacity', '0')
+  await editor.press('ArrowDown', 'ArrowUp')
+  await page.keyboard.type(' two\n')
+  await expect(editor.line('Sample')).toBeVisible()
+  await expect.poll(async () => (await editor.device.note(editor.id))?.title).toBe('Sample two')
+  expect(await editor.saved()).toBe(body)
+})
+
+test('the first line of a new note is its title, also above properties', async ({
+  editor,
+  page,
+  device,
+}) => {
+  await editor.open('Words')
+  const look = (element: Element) => {
+    const { x, y } = element.getBoundingClientRect()
+    return { x, y: Math.round(y), font: getComputedStyle(element).font }
+  }
+  const ofField = await title(page).evaluate(look)
+  await editor.content.press('Alt+n')
+  await expect(page.locator('.title-line')).toBeVisible()
+  await page.keyboard.type('Plums\nripe')
+  await expect(page.locator('.note-edited')).toBeVisible()
+  await expect.poll(() => page.locator('.title-line').evaluate(look)).toEqual(ofField)
+
+  const id = await device.add({ body: '---\nkind: fruit\n---\n# Pears\nhard' })
+  await page.getByRole('option', { name: /^Pears/ }).click()
+  await expect(title(page)).toHaveValue('Pears')
+  await title(page).fill('Quinces')
+  await editor.press('Enter')
+  await page.keyboard.type('very ')
+  await expect.poll(() => device.text(id)).toBe('---\nkind: fruit\n---\n# Quinces\nvery hard')
+  await expect(editor.content).not.toContainText('Quinces')
+})
+
+test('the toolbar formats and has the note’s commands, also in a narrow window', async ({
+  editor,
+  page,
+  device,
+}) => {
+  await editor.open('word')
+  await editor.enter('End')
+  await page.getByRole('button', { name: 'Format', exact: true }).click()
+  await expect(menuItem(page, 'Bold')).toContainText('Ctrl+B')
+  await menuItem(page, 'Heading 2').click()
+  await editor.expectCursor('## word|')
+  const choosing = page.waitForEvent('filechooser')
+  await page.getByRole('button', { name: 'Attach a file' }).click()
+  await (await choosing).setFiles({
+    name: 'a.txt',
+    mimeType: 'text/plain',
+    buffer: Buffer.from('a'),
+  })
+  await expect.poll(editor.saved).toContain('a.txt')
+  await page.setViewportSize({ width: 420, height: 800 })
+  await reveal(page, 'main')
+  await page.getByRole('button', { name: 'More actions' }).click()
+  await menuItem(page, 'Move to Trash').click()
+  await expect.poll(async () => (await device.note(editor.id))?.trashed).toBe(true)
+})
+
+test('web links have an arrow, and a dark icon turns light in dark mode', async ({
+  editor,
+  page,
+  device,
+}) => {
+  await device.add({ title: 'Other', body: '[inner](https://example.org) [[Sample]]' })
+  const body = 'Top\n\n[web](https://example.org) [[Other]] ![[icon.svg]]\n\n![[Other]]'
+  await editor.open(body, { 'icon.svg': svgPicture(24, 24) })
+  await expect(editor.content).toContainText('inner')
+  const marked = () =>
+    page
+      .locator('.md-link')
+      .evaluateAll((links) =>
+        links
+          .filter((link) => getComputedStyle(link, '::after').content !== 'none')
+          .map((link) => link.textContent),
+      )
+  await expect.poll(marked).toEqual(['web', 'inner'])
+  await page.emulateMedia({ colorScheme: 'dark' })
+  const icon = page.getByRole('img', { name: 'icon.svg' })
+  await expect(icon).toHaveCSS('filter', /invert/)
+  await expect(icon).toHaveCSS('background-color', 'rgba(0, 0, 0, 0)')
+})
+
+test('Find takes a regular expression, explains a bad one, and stops one that would never end', async ({
+  editor,
+  page,
+}) => {
+  const endless = `${'a'.repeat(60)}!`
+  await editor.open(`Ann Lee\nBo Chen\nCy Day\n${endless}`)
+  await editor.content.press('ControlOrMeta+f')
+  const bar = page.locator('.find')
+  const field = bar.getByLabel('Find in this note')
+  await bar.getByRole('button', { name: 'Regular expression' }).click()
+  await field.fill('(\\w+')
+  await expect(bar.getByRole('alert')).toContainText('isn’t a valid regular expression')
+  await field.fill('(a+)+$')
+  await expect(bar.getByRole('alert')).toContainText('takes too long')
+  await field.fill('(\\w+) (\\w+)')
+  await expect(bar.getByRole('status')).toHaveText('1 of 3')
+  await field.press('Enter')
+  await expect(page.locator('.cm-searchMatch-selected')).toHaveText('Bo Chen')
+  await bar.getByRole('button', { name: 'Replace', exact: true }).click()
+  await bar.getByLabel('Replace with').fill('$2,$1')
+  await bar.getByRole('button', { name: 'Replace', exact: true }).last().click()
+  await expect.poll(editor.saved).toBe(`Ann Lee\nChen,Bo\nCy Day\n${endless}`)
+  await bar.getByRole('button', { name: 'Replace all' }).click()
+  await expect.poll(editor.saved).toBe(`Lee,Ann\nChen,Bo\nDay,Cy\n${endless}`)
+})
+
+test('Backspace in a link offers the notes again', async ({ editor, page, device }) => {
+  await device.add({ title: 'Plum tart' })
+  await editor.open('See [[Plums]]')
+  await editor.enter('End')
+  await editor.press('ArrowLeft', 'ArrowLeft', 'Backspace')
+  await page.locator('.cm-tooltip-autocomplete li', { hasText: 'Plum tart' }).click()
+  await expect.poll(editor.saved).toBe('See [[Plum tart]]')
+})

@@ -1,0 +1,88 @@
+import { codeFolding, foldEffect } from '@codemirror/language'
+import { EditorState } from '@codemirror/state'
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { modes, setMode } from '../../../src-renderer/editor/preview/mode.ts'
+import { propertiesField } from '../../../src-renderer/editor/properties/properties-state.ts'
+import {
+  blankLinesMax,
+  setOwnTitle,
+  titleLineLengthMax,
+  titlePlace,
+  titlePlaceOf,
+} from '../../../src-renderer/editor/title/title-place.ts'
+
+function stateOf(doc: string, own: string | null): EditorState {
+  const extensions = [
+    EditorState.lineSeparator.of('\n'),
+    modes(),
+    codeFolding(),
+    propertiesField,
+    titlePlace,
+  ]
+  return EditorState.create({ doc, extensions }).update({ effects: setOwnTitle.of(own) }).state
+}
+
+const matter = '---\nkind: fruit\n---\n'
+
+test.each([
+  ['', null, 'line'],
+  ['Plums\nripe', null, 'line'],
+  ['# [[Plums]]\nripe', null, 'line'],
+  ['a'.repeat(titleLineLengthMax), null, 'line'],
+  ['a'.repeat(titleLineLengthMax + 1), null, 'field'],
+  [`${'\n'.repeat(blankLinesMax)}Plums`, null, 'line'],
+  [`${'\n'.repeat(blankLinesMax + 1)}Plums`, null, 'field'],
+  ['- [ ] plums', null, 'field'],
+  ['![[plums.png]]', null, 'field'],
+  ['a | b\n--|--', null, 'field'],
+  [`${matter}# Plums\nripe`, null, 'instead'],
+  [`${matter}# [[Plums]]\nripe`, null, 'line'],
+  ['---\ntitle: Pears\n---\nPlums\n', null, 'field'],
+  ['---\ntitle: Plums\n---\n# Plums\n', null, 'instead'],
+  ['', 'Plums', 'field'],
+  ['# Pears\n', 'Plums', 'field'],
+  ['# plums\r\nripe', 'Plums', 'instead'],
+  ['**Plums**\n', 'Plums', 'instead'],
+  ['Plums\n===\nripe', 'Plums', 'instead'],
+  ['# Plums', 'Plums', 'line'],
+])('%j with the own title %j: %s', (doc, own, kind) => {
+  expect(titlePlaceOf(stateOf(doc, own)).kind).toBe(kind)
+})
+
+test('the heading shows in source mode, and while it is folded', () => {
+  const state = stateOf('# Plums\nripe', 'Plums')
+  for (const effects of [setMode.of('source'), foldEffect.of({ from: 7, to: 12 })]) {
+    expect(titlePlaceOf(state.update({ effects }).state).kind).toBe('line')
+  }
+})
+
+test('a hidden line has only the words of the title, and a line follows it', () => {
+  const line = fc.constantFrom(
+    '',
+    'Plums',
+    '# Plums',
+    '# Plums #ripe',
+    '*Plums*',
+    '[Plums](a)',
+    'Plums %%b%%',
+    '===',
+    '- Plums',
+  )
+  const letters = (text: string) => text.replace(/[\s#*=]/g, '')
+  fc.assert(
+    fc.property(
+      fc.constantFrom('', matter),
+      fc.array(line, { maxLength: 4 }),
+      fc.constantFrom(null, 'Plums'),
+      (head, lines, own) => {
+        const doc = head + lines.join('\n')
+        const place = titlePlaceOf(stateOf(doc, own))
+        if (place.kind !== 'instead') return
+        expect(letters(doc.slice(place.line.from, place.line.to))).toBe(letters(place.title))
+        expect(doc[place.line.to]).toBe('\n')
+      },
+    ),
+    { numRuns: 300 },
+  )
+})
