@@ -10,6 +10,7 @@ import { areEqual, type Changes, isIdle, splice, weightOf } from '../replicated/
 import { diff } from './diff.ts'
 import { type Document, type TextStep, unknownAuthor, withSteps } from './document.ts'
 import { type CommonStart, commonFile } from './file-creation.ts'
+import { followingDate } from './kept-date.ts'
 import {
   type EarlierMerge,
   type RemoteChange,
@@ -44,6 +45,7 @@ export function advance(
   if (path === null) jump(walk)
   else for (const run of runsOf(path, document.client)) applyRun(walk, run)
   settleRest(walk)
+  followDate(walk, document.note)
   const moved = arrived(document, walk)
   if (moved.pending === pending) return moved
   const changes = path?.map((change) => change.changes) ?? []
@@ -325,6 +327,14 @@ function settleRest(walk: Walk): void {
     walk.firstSeq = last.seq + 1
     walk.isMapped = true
   }
+}
+
+/** With none of our commands confirmed, a new date comes from another device. */
+function followDate(walk: Walk, before: Note | null): void {
+  if (before === null || walk.confirmed > 0) return
+  const { commands, sentCount, note } = walk
+  walk.commands = followingDate(commands, sentCount, before.updatedAt, note.updatedAt)
+  walk.isMapped ||= walk.commands !== commands
 }
 
 /** Removes the first `count` commands from the queue because they were applied. */

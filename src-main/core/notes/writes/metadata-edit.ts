@@ -31,6 +31,13 @@ export function withMetadataEdits(
   return ok(next)
 }
 
+/** `after`, with the edit time of `before`: for changes that organize a note, and leave what it says. */
+export function keepingDate(before: Document, after: Edited, at: string): Edited {
+  const updatedAt = draftOfDocument(before)?.updatedAt
+  if (!after.ok || updatedAt === undefined) return after
+  return withMetadataEdits(after.value, [{ kind: 'dates', updatedAt }], at)
+}
+
 export function metadataEditsOf(document: Document, request: EditNote): readonly MetadataEdit[] {
   const edits: MetadataEdit[] = []
   if (request.title !== undefined) edits.push({ kind: 'title', title: request.title })

@@ -1,10 +1,10 @@
-/** Edits that Quire makes by itself after a rename. They are recorded, so that they yield to people's edits in a merge. */
+/** Edits that Quire makes by itself after a rename. They are recorded, so that they yield to people's edits in a merge, and keep the note's date. */
 import { ok } from '../../../../src-shared/base/outcome.ts'
 import type { Edit as TextEdit } from '../../../../src-shared/markdown/edits.ts'
 import { type Document, draftOfDocument } from '../../../../src-shared/notes/editing/document.ts'
 import { recording } from '../../../../src-shared/notes/editing/rewrites/records.ts'
 import { propertyTagsOf } from '../../../../src-shared/notes/tags-property.ts'
-import { settingEdit, withMetadataEdits } from './metadata-edit.ts'
+import { keepingDate, settingEdit, withMetadataEdits } from './metadata-edit.ts'
 import type { Edited } from './planned-edit.ts'
 import { withTextEdits } from './replacements.ts'
 
@@ -28,5 +28,6 @@ export function withRewrites(
   const setting = recording(draftOfDocument(document)?.fields ?? {}, client, replaced)
   // The record goes first, so that no device gets the text without it.
   const recorded = withMetadataEdits(document, [settingEdit(setting)], at)
-  return recorded.ok ? withTextEdits(recorded.value, edits, at) : recorded
+  if (!recorded.ok) return recorded
+  return keepingDate(document, withTextEdits(recorded.value, edits, at), at)
 }

@@ -26,6 +26,8 @@ export interface EditNote extends Partial<FieldValues> {
   readonly tags?: TagsEdit | readonly string[]
   /** `tags` means the note's own tags alone, as a backup holds them. */
   readonly keepsText?: true
+  /** The edit time stays as it is. */
+  readonly keepsDate?: boolean
   /** For a note that was written elsewhere before. ISO 8601 UTC. */
   readonly createdAt?: string
   readonly updatedAt?: string

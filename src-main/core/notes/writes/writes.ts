@@ -13,7 +13,7 @@ import type { Documents } from '../editing/documents.ts'
 import { type Fate, lastSeqOf, type OpenNote, type Waiter } from '../editing/open-note.ts'
 import { type IsLive, planChanges, planText } from './based-edit.ts'
 import { type ImportedFile, planFile } from './imported-file.ts'
-import { doesNotFit, withMetadataEdits } from './metadata-edit.ts'
+import { doesNotFit, keepingDate, withMetadataEdits } from './metadata-edit.ts'
 import { type Edit, offloaded, type PlannedEdit } from './planned-edit.ts'
 import { withNoteEdit, withoutDroppedTags } from './tag-edits.ts'
 import { appended, planMerge, type TextMerge } from './text-edits.ts'
@@ -127,7 +127,10 @@ export class Writes {
   }
 
   edit(id: NoteId, request: EditNote, wait: Wait): Promise<Result> {
-    return this.#edit(id, wait, (document, at) => withNoteEdit(document, document, request, at))
+    return this.#edit(id, wait, (document, at) => {
+      const edited = withNoteEdit(document, document, request, at)
+      return request.keepsDate ? keepingDate(document, edited, at) : edited
+    })
   }
 
   /** Trash, restore, purge, or forget older versions everywhere. */

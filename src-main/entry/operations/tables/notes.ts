@@ -32,6 +32,7 @@ import {
 } from '../../../../src-shared/notes/replicated/limits.ts'
 import type { Device } from '../../../app/device/open-device.ts'
 import { listLimitDefault, listLimitMax } from '../../../core/notes/reading/note-list.ts'
+import type { EditNote } from '../../../core/notes/writes/write-requests.ts'
 import { failWith, type Result } from '../../../core/requests/errors.ts'
 import type { Wait } from '../../../core/requests/wait.ts'
 import { renameAll } from '../../../features/links/rename-all.ts'
@@ -79,6 +80,11 @@ const wholeNote = named('Note', () => ({
 const writesOf = async (device: Device) => (await device.member()).writes()
 const mark = async (device: Device, id: NoteId, kind: 'trash' | 'restore' | 'purge', wait: Wait) =>
   (await writesOf(device)).editMetadata(id, { kind }, wait)
+
+/** In the window, only a new title counts as an edit. Tags do not, unlike in the API. */
+function organizing<Edit extends EditNote>(edit: Edit): Edit {
+  return { ...edit, keepsDate: edit.title === undefined && edit.updatedAt === undefined }
+}
 
 export const noteOperations = [
   // The top rows of the list, answered at once: while the device replays its log, the rows that it saved last.
@@ -158,10 +164,12 @@ export const noteOperations = [
         : device.notes.edit(id, edit, wait),
   }),
   write('notes/edit', noteEdit, ({ id, ...edit }, { notes }, { wait }) =>
-    notes.edit(id, edit, wait),
+    notes.edit(id, organizing(edit), wait),
   ),
   // Every edit is attempted, even if one fails.
-  write('notes/edit-all', noteEdits, ({ edits }, { notes }) => notes.editAll(edits)),
+  write('notes/edit-all', noteEdits, ({ edits }, { notes }) =>
+    notes.editAll(edits.map(organizing)),
+  ),
 
   write('notes/trash', deletion, (request, device, { wait }) =>
     deleteEach(request, (id) => mark(device, id, 'trash', wait)),
