@@ -145,7 +145,7 @@ function rewrite(
   const found = before.names.resolve(before.from, name)
   if (found?.by === 'id' || (found === null && meant === null) || isFile(link)) return null
   // Such a link only happens to reach its own note. Rewriting it would replace what the user typed.
-  if (site.isFirstLine && found?.note.id === before.from.id) return null
+  if (site.isFirstLine && found?.note.isDerived && found.note.id === before.from.id) return null
   if (isFormerOnly && found?.by !== 'former') return null
   const old = meant === null ? found?.note : before.names.get(meant)
   const note = old === undefined ? undefined : after.names.get(old.id)

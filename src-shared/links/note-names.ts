@@ -38,6 +38,8 @@ export interface NoteNames extends NotePath {
   readonly since: string
   readonly formerNames: readonly FormerName[]
   readonly aliases: readonly string[]
+  /** The name comes from the text's first line. */
+  readonly isDerived: boolean
 }
 
 /** True: an imported note is named by its title, no longer by its file. */
@@ -53,6 +55,8 @@ export const formerNamesMax = 32
 export type NamingInfo = Pick<Note, 'id' | 'origin' | 'fields' | 'createdAt'> & {
   /** As shown: explicit or derived. */
   readonly title: string
+  /** Null: the title is derived. */
+  readonly explicitTitle?: string | null
 }
 
 const none: readonly never[] = []
@@ -79,7 +83,15 @@ export function namesOf(note: NamingInfo, aliases: readonly string[] = none): No
     since,
     formerNames,
     aliases,
+    isDerived: note.explicitTitle === null && !isFileNamed,
   }
+}
+
+/** The name that links use, with the file's ending. */
+export function noteFileName(note: Pick<Note, 'origin' | 'fields'>, title: string): string {
+  const file = note.origin === null ? null : splitNoteEnding(fileNameOf(note.origin.path))
+  const name = file !== null && note.fields[renamedField] !== true ? file.stem : title
+  return name + (file?.ending || '.md')
 }
 
 export function pathOf({ folder, name }: NotePath): string {
