@@ -13,6 +13,8 @@ export interface Searchable {
   /** Its own and the inline ones. */
   readonly tags: readonly string[]
   readonly notebook: string | null
+  /** With its ending. Default: the title and `.md`. */
+  readonly fileName?: string
   readonly pinned: boolean
   readonly archived: boolean
   /** Number of unreviewed merges. */
@@ -22,7 +24,7 @@ export interface Searchable {
 }
 
 export type Condition = { readonly isPositive: boolean } & (
-  | { readonly kind: 'words'; readonly term: SearchTerm }
+  | { readonly kind: 'words' | 'title' | 'file' | 'path'; readonly term: SearchTerm }
   | { readonly kind: 'tag' | 'notebook'; readonly name: RegExp }
   | { readonly kind: 'is'; readonly what: keyof typeof states }
   /** Without a value, any note that has the property. */
@@ -85,13 +87,19 @@ function readTerm({ 0: all, groups = {} }: RegExpExecArray): Condition | null {
   }
   const name = (phrase ?? word).trim()
   const [field, state] = [key.toLowerCase(), name.toLowerCase()]
-  if (name === '' || (phrase === undefined && /^(?:-|(?:tag|notebook|is):)$/i.test(name)))
+  if (
+    name === '' ||
+    (phrase === undefined && /^(?:-|(?:tag|notebook|is|title|file|path):)$/i.test(name))
+  )
     return null
   if (field === 'tag' || field === 'notebook') {
     const start = field === 'tag' ? '^' : '(?:^|/)'
     const pattern = `${start}${patternOf(name.replace(/^#/, ''))}(?:/|$)`
     return { isPositive, kind: field, name: new RegExp(pattern, 'iu') }
   }
+  // `file:///` begins an address.
+  if ((field === 'title' || field === 'file' || field === 'path') && !name.startsWith('//'))
+    return { isPositive, kind: field, term: new SearchTerm(name) }
   if (field === 'is' && isState(state)) return { isPositive, kind: 'is', what: state }
   // With an unknown key, the colon is part of the search word.
   return termCondition(key === '' ? name : written, isPositive)
@@ -138,6 +146,13 @@ function holds(note: Searchable, condition: Condition): boolean {
       if (tags.some((tag) => pattern.test(`#${tag}`))) return true
       return (note.memo ?? new TextMemo()).contains(note.text, condition.term)
     }
+    case 'title':
+      return condition.term.pattern.test(title)
+    case 'file':
+    case 'path': {
+      const folder = condition.kind === 'path' && notebook !== null ? `${notebook}/` : ''
+      return condition.term.pattern.test(folder + (note.fileName ?? `${title}.md`))
+    }
     case 'tag':
       return tags.some((tag) => condition.name.test(tag))
     case 'notebook':
@@ -170,9 +185,12 @@ function positiveConditions(conditions: readonly Condition[]): readonly Conditio
   })
 }
 
+/** The words and phrases that are wanted anywhere in a note. */
+export function wantedTerms(conditions: readonly Condition[]): readonly SearchTerm[] {
+  return positiveConditions(conditions).flatMap((each) => (each.kind === 'words' ? each.term : []))
+}
+
 /** The patterns to highlight. */
 export function highlightPatterns(conditions: readonly Condition[]): readonly RegExp[] {
-  return positiveConditions(conditions).flatMap((each) =>
-    each.kind === 'words' ? [each.term.pattern] : [],
-  )
+  return wantedTerms(conditions).map(({ pattern }) => pattern)
 }

@@ -31,6 +31,21 @@ test('a search in a notebook names its scope, and one click shows results elsewh
   await expect(page.locator('.cm-content .found-mark')).toBeInViewport()
 })
 
+test('a misspelled search suggests the nearest word, and path: finds a note by its place', async ({
+  page,
+  device,
+}) => {
+  await device.add({ body: 'Formatting\nCallouts have a title' })
+  await device.add({ body: 'Bread', notebook: 'Kitchen', age: 5 })
+  await page.goto(device.open)
+  await field(page).fill('calouts')
+  await page.getByRole('button', { name: 'Did you mean “callouts”?' }).click()
+  await expect(field(page)).toHaveValue('callouts')
+  await expect(page.getByRole('option')).toHaveText([/^Formatting/])
+  await field(page).fill('path:kitchen/bread.md')
+  await expect(page.getByRole('option')).toHaveText([/^Bread/])
+})
+
 test('Enter right behind the last letter opens the first note that is found', async ({
   page,
   device,

@@ -18,7 +18,7 @@ const nearby = 600
 /** Of a longer text, in UTF-16 units, only the lines around a match in the source are parsed. */
 export const excerptParseLengthMax = 65_536
 
-/** Shows the matches that the title does not: the text around the first one, tags, the notebook. */
+/** Shows the matches that the title does not: the text around the rarest word, tags, the notebook. `patterns`: the rarest first. */
 export function excerptOf(note: Searchable, patterns: readonly RegExp[]): string {
   const { title, tags, notebook } = note
   const excerpt = excerptOfText(note, patterns)
@@ -30,9 +30,18 @@ export function excerptOf(note: Searchable, patterns: readonly RegExp[]): string
   return [...labels, excerpt || preview(note.text, title)].filter((part) => part !== '').join(' · ')
 }
 
-/** Shows plain text, unless the match is only in what is hidden: an address, a comment, a property. */
 function excerptOfText(note: Searchable, patterns: readonly RegExp[]): string {
-  if (patterns.length === 0) return ''
+  const unnamed = patterns.filter((word) => !word.test(note.title))
+  for (const word of new Set([...unnamed, ...patterns])) {
+    const excerpt = excerptAround(note, word, unnamed)
+    if (excerpt !== '') return excerpt
+  }
+  return ''
+}
+
+/** Shows plain text, unless the word is only in what is hidden: an address, a comment, a property. */
+function excerptAround(note: Searchable, word: RegExp, unnamed: readonly RegExp[]): string {
+  const patterns = [word]
   const { title, text, memo = new TextMemo() } = note
   const matter = frontMatterOf(text)
   const body = text.slice(matter?.end ?? 0)
@@ -40,10 +49,11 @@ function excerptOfText(note: Searchable, patterns: readonly RegExp[]): string {
     return excerptIn(body, patterns, plainLine) || excerptIn(body, patterns, onOneLine)
   }
   const read = excerptIn(withoutTitle(memo.plainText(text), title), patterns, onOneLine)
-  if (read !== '') return read
-  const unnamed = patterns.filter((word) => !word.test(title))
-  if (unnamed.length === 0) return ''
-  return (matter && excerptOfProperties(matter, unnamed)) || excerptIn(body, unnamed, onOneLine)
+  if (read !== '' || !unnamed.includes(word)) return read
+  const isProperty = matter !== null && word.test(text.slice(0, matter.end))
+  return (
+    (isProperty && excerptOfProperties(matter, unnamed)) || excerptIn(body, patterns, onOneLine)
+  )
 }
 
 /** The matching properties as the panel shows them, without YAML's quotes and dashes: "author: Kevin Kelly · genre: Science". */

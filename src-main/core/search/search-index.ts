@@ -32,6 +32,7 @@ export interface SearchIndexPorts {
   summary(id: NoteId): NoteSummary | null
   /** The text with pending edits; null: not in memory. */
   text(id: NoteId): string | null
+  fileName(id: NoteId, title: string): string
 }
 
 /**
@@ -111,11 +112,11 @@ export class SearchIndex {
   #currentRows(): readonly Row[] {
     if (this.#rows !== null && this.#changed.size === 0) return this.#rows
     this.#candidates = null
-    const { ids, summary, text } = this.#ports
+    const { ids, summary } = this.#ports
     const rows = this.#rows?.filter(({ id }) => !this.#changed.has(id)) ?? []
     for (const id of this.#rows === null ? ids() : this.#changed) {
       const note = summary(id)
-      if (note !== null) rows.push(new Row(note, text))
+      if (note !== null) rows.push(new Row(note, this.#ports))
     }
     this.#changed.clear()
     this.#rows = rows.sort(byAge)
@@ -168,9 +169,9 @@ class Row implements SearchCandidate {
   readonly memo = new TextMemo()
   signature: Signature | null = null
   titleSignature: Signature | null = null
-  readonly #textOf: SearchIndexPorts['text']
+  readonly #ports: SearchIndexPorts
 
-  constructor(note: NoteSummary, textOf: SearchIndexPorts['text']) {
+  constructor(note: NoteSummary, ports: SearchIndexPorts) {
     this.id = note.id
     this.title = copyString(note.title)
     this.tags = note.tags
@@ -180,15 +181,19 @@ class Row implements SearchCandidate {
     this.trashed = note.trashed
     this.reviews = note.reviews
     this.updatedAt = note.updatedAt
-    this.#textOf = textOf
+    this.#ports = ports
   }
 
   get text(): string {
-    return this.#textOf(this.id) ?? ''
+    return this.#ports.text(this.id) ?? ''
+  }
+
+  get fileName(): string {
+    return this.#ports.fileName(this.id, this.title)
   }
 
   sign(signer: Signer): void {
-    const text = this.#textOf(this.id)
+    const text = this.#ports.text(this.id)
     if (text === null || text.length > signedLengthMax) return
     const fields = [text, this.title, this.notebook ?? '', ...this.tags]
     this.signature = signer.sign(fields, [this.memo.fill(text)])

@@ -8,13 +8,14 @@ import {
 } from '../../../src-shared/ipc/contract.ts'
 import {
   type Condition,
-  highlightPatterns,
   isFound,
   readQuery,
   type Searchable,
+  wantedTerms,
 } from '../../../src-shared/notes/query.ts'
 import { isInScope, type Scope } from '../../../src-shared/notes/scope.ts'
 import { runsOf, type Signature, SignatureList } from '../../../src-shared/notes/signature.ts'
+import type { SearchTerm } from '../../../src-shared/notes/text-memo.ts'
 import { excerptOf } from './search-excerpts.ts'
 
 export interface SearchCandidate extends Searchable {
@@ -67,7 +68,6 @@ export async function search(
 ): Promise<SearchResult> {
   const conditions = readQuery(query)
   if (conditions.length === 0) return foundNothing
-  const terms = highlightPatterns(conditions)
   // A note that its signature lets through nearly always has the wanted words, so the others decide sooner.
   const inOrder = conditions.toSorted((a, b) => Number(a.isPositive) - Number(b.isPositive))
   const found: SearchCandidate[] = []
@@ -90,12 +90,23 @@ export async function search(
     if (waiting !== null) await waiting
   }
   const hits: SearchHit[] = []
+  const terms = rarestFirst(candidates, wantedTerms(conditions))
   for (const note of found.slice(0, limit)) {
     hits.push({ id: note.id, excerpt: excerptOf(note, terms) })
     const waiting = slice()
     if (waiting !== null) await waiting
   }
   return { hits, total: found.length, elsewhere, isComplete }
+}
+
+/** By the number of notes that may have them. Where the signatures cannot tell, a longer word counts as rarer. */
+function rarestFirst({ texts }: Candidates, terms: readonly SearchTerm[]): readonly RegExp[] {
+  const notesWith = (text: string): number =>
+    terms.length === 1 ? 0 : texts.mayHold(runsOf([text])).length
+  return terms
+    .map(({ text, pattern }) => ({ pattern, length: text.length, notes: notesWith(text) }))
+    .sort((a, b) => a.notes - b.notes || b.length - a.length)
+    .map(({ pattern }) => pattern)
 }
 
 /** The notes that their signatures do not rule out, those with all words in the title first. Reads no text. */
@@ -133,9 +144,10 @@ function isNamed(title: string, conditions: readonly Condition[]): boolean {
 /** The positions of the notes that the signatures do not rule out, ascending. */
 export function passing(signatures: SignatureList, conditions: readonly Condition[]): Int32Array {
   const positive = conditions.filter(({ isPositive }) => isPositive)
-  const terms = positive.flatMap((each) =>
-    each.kind === 'words' ? each.term.text : each.kind === 'property' ? each.key : [],
-  )
+  const terms = positive.flatMap((each) => {
+    if (each.kind === 'words' || each.kind === 'title') return each.term.text
+    return each.kind === 'property' ? each.key : []
+  })
   let positions = signatures.mayHold(runsOf(terms))
   for (const each of positive) {
     if (each.kind !== 'any') continue

@@ -20,6 +20,7 @@ import type { Writes } from '../../core/notes/writes/writes.ts'
 import { type ApiError, noSuchNote, type Result } from '../../core/requests/errors.ts'
 import type { Wait } from '../../core/requests/wait.ts'
 import type { SearchRequest } from '../../core/search/search.ts'
+import { type SuggestionRequest, suggest } from '../../core/search/suggestion.ts'
 import type { FileApi } from '../attachments/file-api.ts'
 import { namesTag, withInlineTags } from '../links/inline-tags.ts'
 import { movesAmong, withLinksRepaired } from '../links/moving.ts'
@@ -78,6 +79,13 @@ export class NotesApi {
     if (request.within?.kind === 'tag' || namesTag(request.query)) await links.index.read()
     await texts.loadAll()
     return view.search(request)
+  }
+
+  /** For a search without results: a near query that has some, or null. */
+  async suggest(request: SuggestionRequest): Promise<string | null> {
+    const { texts, view } = await this.#ports.member()
+    await texts.loadAll()
+    return suggest(view.searchIndex.candidates(), request, this.#ports.clock)
   }
 
   /** `linearizable` confirms the read with a majority, so that it includes every write committed before. */

@@ -27,6 +27,7 @@ import { dateGroups } from './date-groups.ts'
 import { NoteRow } from './note-row.tsx'
 import { usePicking } from './picking.ts'
 import { RowSection } from './row-section.tsx'
+import { SearchSuggestion } from './search-suggestion.tsx'
 import { useVirtualRows } from './virtual-rows.ts'
 import './note-list.css'
 
@@ -222,6 +223,7 @@ function Nothing() {
     <div className="note-list-empty" role="status">
       <p className="note-list-empty-title">{head}</p>
       <p>{more}</p>
+      {isSearch && found.elsewhere === 0 ? <SearchSuggestion key={resultQuery} /> : null}
     </div>
   )
 }

@@ -256,3 +256,17 @@ test('the list of the API takes the same queries, up to `queryLengthMax`', async
     error: { kind: 'malformed' },
   })
 })
+
+test('file: finds an imported note by its file, whatever its title', async () => {
+  const device = await house.start('Desktop')
+  const origin = {
+    path: 'Trips/2024-05.md',
+    bom: false,
+    imported: { source: 'vault', text: '0'.repeat(64), rev: 1 },
+  }
+  const note = { title: 'Lisbon', body: 'trams', tags: [], fields: { notebook: 'Trips' }, origin }
+  const { id } = applied(await (await device.member()).writes().create(note, wait))
+  const find = async (query: string) => (await device.notes.search({ query, limit: 9 })).hits
+  expect(await find('file:2024-05.md path:trips/2024 title:lisbon')).toMatchObject([{ id }])
+  expect(await find('file:lisbon')).toEqual([])
+})

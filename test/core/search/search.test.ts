@@ -13,6 +13,7 @@ import { isWellFormed } from '../../../src-shared/base/utf8.ts'
 import { searchLimitMax } from '../../../src-shared/ipc/contract.ts'
 import { highlightPatterns, readQuery } from '../../../src-shared/notes/query.ts'
 import { matchesInMarkdown } from '../../../src-shared/notes/search-matches.ts'
+import { Signer } from '../../../src-shared/notes/signature.ts'
 
 function clockThatCosts(msPerClockRead: number): { clock: Clock; turns: () => number } {
   let now = 0
@@ -341,4 +342,37 @@ test('a phrase is marked in the source across its markup', () => {
     'big red barn',
     'caf&eacute;',
   ])
+})
+
+test('title:, file: and path: look only there', async () => {
+  const notes = [
+    note('a', 'Plum cake', 'flour', { notebook: 'Kitchen/Sweet', fileName: '2024-plums.md' }),
+    note('b', 'Shopping', 'plum cake, see file:///tmp/list', { notebook: 'Town' }),
+  ]
+  const find = async (query: string) => ids(await search(notes, { query, limit: 10 }, free))
+  expect(await find('title:plum')).toEqual(['a'])
+  expect(await find('Title:"plum cake" flour')).toEqual(['a'])
+  expect(await find('plum -title:plum')).toEqual(['b'])
+  expect(await find('file:2024')).toEqual(['a'])
+  expect(await find('file:shopping.md')).toEqual(['b'])
+  expect(await find('file:cake OR file:kitchen')).toEqual([])
+  expect(await find('path:sweet/2024')).toEqual(['a'])
+  expect(await find('path:town')).toEqual(['b'])
+  expect(await find('file:///tmp')).toEqual(['b'])
+  expect(await find('flour title:')).toEqual(['a'])
+})
+
+test('an excerpt shows the word that the fewest notes have', async () => {
+  const signer = new Signer()
+  const signed = (id, text) => note(id, id, text, { signature: signer.sign([text]) })
+  const filler = 'and so on, '.repeat(40)
+  const notes = [
+    signed('a', `gardening first, ${filler}then a yak`),
+    signed('b', 'gardening'),
+    signed('c', 'more gardening'),
+  ]
+  for (const query of ['gardening yak', 'yak gardening']) {
+    const [hit] = await search(notes, { query, limit: 10 }, free)
+    expect(hit.excerpt).toMatch(/^….*then a yak$/)
+  }
 })

@@ -1,8 +1,7 @@
 /** The notes as this device shows them: the applied state with the pending commands on top. */
 
 import type { Clock } from '../../../../src-shared/base/clock.ts'
-import { type DeviceId, isNoteId, type NoteId } from '../../../../src-shared/base/ids.ts'
-import { isWallTime } from '../../../../src-shared/base/json.ts'
+import type { DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import { sleep, timeSlices } from '../../../../src-shared/base/time-slices.ts'
 import type {
@@ -11,6 +10,7 @@ import type {
   NoteSummary,
   SearchResult,
 } from '../../../../src-shared/ipc/contract.ts'
+import { noteFileName } from '../../../../src-shared/links/note-names.ts'
 import { type Document, draftOfDocument } from '../../../../src-shared/notes/editing/document.ts'
 import { copyString, type HeldNote, isLoaded } from '../../../../src-shared/notes/evicted-text.ts'
 import { fieldsWithDefaults } from '../../../../src-shared/notes/fields.ts'
@@ -32,6 +32,7 @@ import type { Documents } from '../editing/documents.ts'
 import { AgeOrder } from './age-order.ts'
 import type { DebouncedStatus } from './debounced-status.ts'
 import type { ListNotes, NoteDetail, NotePage } from './note-list.ts'
+import { cursorAfter, readCursor } from './page-cursor.ts'
 
 export interface NotesViewPorts {
   readonly state: () => NotesState
@@ -59,7 +60,10 @@ export interface NotesGroup {
   readonly debounced?: DebouncedStatus
 }
 
-export type NoteMetadata = Pick<Note, 'title' | 'tags' | 'fields' | 'trashed' | 'updatedAt'>
+export type NoteMetadata = Pick<
+  Note,
+  'title' | 'tags' | 'fields' | 'trashed' | 'updatedAt' | 'origin'
+>
 
 export class NotesView {
   readonly #ports: NotesViewPorts
@@ -82,6 +86,10 @@ export class NotesView {
       text: (id) => {
         const text = ports.documents.get(id)?.text ?? ports.state().notes.get(id)?.body
         return typeof text === 'string' ? text : null
+      },
+      fileName: (id, title) => {
+        const note = this.metadata(id)
+        return note === null ? '' : noteFileName(note, title)
       },
     })
   }
@@ -296,17 +304,3 @@ type ListKey = Pick<
   NoteSummary,
   'id' | 'trashed' | 'tags' | 'notebook' | 'pinned' | 'archived' | 'updatedAt'
 >
-
-/** Where the next page begins; null after an empty one. */
-function cursorAfter(notes: readonly NoteSummary[]): string | null {
-  const last = notes.at(-1)
-  if (last === undefined) return null
-  const { updatedAt, id } = last
-  return Buffer.from(`${updatedAt} ${id}`).toString('base64url')
-}
-
-function readCursor(cursor: string): Age | null {
-  const [updatedAt, id, ...rest] = Buffer.from(cursor, 'base64url').toString('latin1').split(' ')
-  if (!isWallTime(updatedAt) || id === undefined || !isNoteId(id)) return null
-  return rest.length === 0 ? { updatedAt, id } : null
-}

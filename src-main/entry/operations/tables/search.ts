@@ -50,6 +50,9 @@ const briefNotes = z.array(named('BriefNote', () => brief))
 
 export const searchOperations = [
   call('notes/search', search, (request, { notes }) => notes.search(request)),
+  call('notes/suggest', search.pick({ query: true, within: true }), (request, { notes }) =>
+    notes.suggest(request),
+  ),
   route('GET /v1/search', 'Search notes, title matches first', {
     params: { query, limit: integer(1, searchLimitMax, 100) },
     output: object(() => ({
