@@ -34,24 +34,26 @@ export function SelectionBar() {
       <span role="status">
         {t('{count, plural, one {# note} other {# notes}} selected', { count })}
       </span>
-      {(filter.kind === 'trash' ? inTrash : usual).map(([id, Icon]) => (
+      <span className="selection-actions">
+        {(filter.kind === 'trash' ? inTrash : usual).map(([id, Icon]) => (
+          <IconButton
+            key={id}
+            label={labelOf(id)}
+            keys={keysOf(id)}
+            blocked={disabledReason(id)}
+            onClick={() => run(id)}
+          >
+            <Icon size={16} aria-hidden />
+          </IconButton>
+        ))}
         <IconButton
-          key={id}
-          label={labelOf(id)}
-          keys={keysOf(id)}
-          blocked={disabledReason(id)}
-          onClick={() => run(id)}
+          label={t('Clear selection')}
+          keys={formatShortcut('Escape')}
+          onClick={() => picked.set(new Set())}
         >
-          <Icon size={16} aria-hidden />
+          <X size={16} aria-hidden />
         </IconButton>
-      ))}
-      <IconButton
-        label={t('Clear selection')}
-        keys={formatShortcut('Escape')}
-        onClick={() => picked.set(new Set())}
-      >
-        <X size={16} aria-hidden />
-      </IconButton>
+      </span>
     </div>
   )
 }
