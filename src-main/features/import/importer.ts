@@ -52,6 +52,7 @@ export interface ImportedNote {
   readonly createdAt?: string | undefined
   readonly updatedAt?: string | undefined
   readonly pinned?: boolean
+  readonly archived?: boolean
   readonly trashed?: boolean
 }
 

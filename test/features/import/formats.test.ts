@@ -182,6 +182,7 @@ test('a vault with a page that once came from Notion stays Markdown', async () =
 test('Keep: reads a translated tgz, finds a picture by its stem, and leaves out the twins', async () => {
   const note = {
     isTrashed: false,
+    isArchived: true,
     userEditedTimestampUsec: 1583298360000000,
     title: '',
     textContent: 'Milch\nBrot',
@@ -198,7 +199,9 @@ test('Keep: reads a translated tgz, finds a picture by its stem, and leaves out 
   )
   const { notes, files, formats } = await read('takeout.tgz', tgz)
   expect(formats).toEqual(['keep'])
-  expect(notes).toMatchObject([{ title: 'Milch', updatedAt: '2020-03-04T05:06:00.000Z' }])
+  expect(notes).toMatchObject([
+    { title: 'Milch', archived: true, updatedAt: '2020-03-04T05:06:00.000Z' },
+  ])
   expect(bare(notes[0]?.text)).toBe('Milch\nBrot\n\n![p.1.jpg](attachments/p.1.jpg)')
   expect(Object.values(files).map(String)).toEqual(['jpg'])
 })
@@ -208,7 +211,7 @@ test('Bear: converts its dialect outside code, and names an encrypted note', asy
   const { notes, lines } = await read(
     'b.bear2bk',
     zipOf({
-      'B/One.textbundle/info.json': info({ uniqueIdentifier: '1', pinned: 1 }),
+      'B/One.textbundle/info.json': info({ uniqueIdentifier: '1', pinned: 1, archived: 1 }),
       'B/One.textbundle/text.markdown':
         '# A/B\n#a/b, #two words# #ff00aa `#code ~x~` ~u~ ~~s~~ [[A/B]] [[Other/Part]] ![](assets/p%201.png)',
       'B/One.textbundle/assets/p 1.png': 'png',
@@ -216,7 +219,9 @@ test('Bear: converts its dialect outside code, and names an encrypted note', asy
       'B/Secret.textbundle/text.md': '',
     }),
   )
-  expect(notes).toMatchObject([{ title: 'A/B', pinned: true, tags: ['two words', 'a/b'] }])
+  expect(notes).toMatchObject([
+    { title: 'A/B', pinned: true, archived: true, tags: ['two words', 'a/b'] },
+  ])
   expect(bare(notes[0]?.text)).toBe(
     '# A/B\n#a/b, \\#two words# \\#ff00aa `#code ~x~` <u>u</u> ~~s~~ [[A B]] [[Other#Part]] ![](attachments/p%201.png)',
   )
@@ -268,6 +273,7 @@ test('Standard Notes: converts Super notes and nested tags, and names files and 
       content_type: 'Note',
       content: {
         title: 'Super',
+        archived: true,
         trashed: true,
         text: JSON.stringify({ root: { type: 'root', children } }),
       },
@@ -285,7 +291,7 @@ test('Standard Notes: converts Super notes and nested tags, and names files and 
     { uuid: 'e', content_type: 'Note', content: '004:abc' },
   ]
   const { notes, lines } = await read('backup.txt', JSON.stringify({ version: '004', items }))
-  expect(notes).toMatchObject([{ tags: ['food/cake'], trashed: true }])
+  expect(notes).toMatchObject([{ tags: ['food/cake'], archived: true, trashed: true }])
   expect(notes[0]?.text).toBe(
     '## a \\<b>\n\n**bold**\n[web](https://a.example)\n\n- [ ] open\n  - [x] done\n\n```js\na *b*\nc\n```\n\n(missing attachment: scan.pdf)',
   )

@@ -191,3 +191,21 @@ test('a destination notebook holds the folders, keeps attachments linked, and a 
       unchanged: 2,
     })
 })
+
+test('a note that was archived in its app arrives archived', async () => {
+  const device = await house.start('Laptop')
+  const keep = (title, isArchived) =>
+    JSON.stringify({
+      title,
+      isArchived,
+      isTrashed: false,
+      textContent: 'x',
+      userEditedTimestampUsec: 1,
+    })
+  const files = { 'Keep/a.json': keep('Done', true), 'Keep/b.json': keep('Open', false) }
+  value(await upload(device, 'takeout.zip', zipOf(files)))
+  expect(await notesOn(device)).toMatchObject([
+    { title: 'Done', archived: true },
+    { title: 'Open', archived: false },
+  ])
+})

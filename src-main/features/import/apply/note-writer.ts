@@ -113,7 +113,8 @@ export class NoteWriter {
       return writes.create(note, this.#wait(), id)
     }
     const metadata = converted ?? metadataIn(file)
-    const { title, tags = [], pinned = false, createdAt = null, updatedAt = null } = metadata
+    const { title, tags = [], createdAt = null, updatedAt = null } = metadata
+    const { pinned = false, archived = false } = metadata
     report.warn(file.path, metadata.warnings)
     const folder = converted ? folderOf(path) || null : notebookOfPath(path)
     const note = {
@@ -121,7 +122,7 @@ export class NoteWriter {
       title: title === null || title === derivedTitle(text, path) ? null : title,
       body: text,
       tags,
-      fields: toStoredFields({ pinned, notebook: inNotebook(destination, folder) }),
+      fields: toStoredFields({ pinned, archived, notebook: inNotebook(destination, folder) }),
       origin: from(place),
       ...datesOf({ createdAt, updatedAt }, file, clock.wall()),
     }

@@ -171,6 +171,7 @@ function* convert(
     createdAt,
     updatedAt,
     pinned: note.isPinned === true,
+    archived: note.isArchived === true,
     trashed: note.isTrashed === true,
   })
 }

@@ -185,6 +185,7 @@ function* convert(id: string, path: string, { items, notes, tags }: Backup): Gen
     createdAt: timeFrom(note.created_at),
     updatedAt: timeFrom(settingsOf(note).client_updated_at) ?? timeFrom(note.updated_at),
     pinned: flag(note, 'pinned') || flag(note, 'starred'),
+    archived: flag(note, 'archived'),
     trashed: flag(note, 'trashed'),
   })
 }

@@ -192,7 +192,7 @@ function* convert(
   const tags = [...metadata.tags, ...converted.tags]
   const [pinned, trashed] = [Boolean(bear?.pinned), Boolean(bear?.trashed)]
   yield* missing.itemsOf(
-    { path, key, title, text, tags, ...dates, pinned, trashed },
+    { path, key, title, text, tags, ...dates, pinned, archived: Boolean(bear?.archived), trashed },
     metadata.warnings,
   )
 }
