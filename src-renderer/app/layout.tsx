@@ -28,7 +28,11 @@ export function Panes({ sidebar, list, main, children }: PanesProps) {
   }, [sidebarWidth, listWidth])
   useEffect(() => {
     if (!isOver) return
-    frame.current?.querySelector<HTMLElement>('[data-pane="sidebar"] [aria-current]')?.focus()
+    const row = (selector: string) =>
+      frame.current?.querySelector<HTMLElement>(`[data-pane="sidebar"] ${selector}`)
+    // The current row may be in a collapsed section.
+    const first = row('[aria-current]') ?? row('nav button')
+    first?.focus()
     const close = (event: KeyboardEvent): void => {
       if (event.key === 'Escape') layout.closeOver()
     }

@@ -1,18 +1,16 @@
 import {
-  CalendarDays,
   DatabaseBackup,
   Download,
-  ListChecks,
+  MonitorSmartphone,
   PanelLeftClose,
   Settings,
   Upload,
-  Waypoints,
 } from 'lucide-react'
+
 import { t } from '../../src-shared/i18n/translate.ts'
 import { useCommands } from '../commands/commands.ts'
 import { BackupLine, MirrorLine } from '../features/backup/backup-line.tsx'
 import { SidebarNav } from '../features/list/sidebar-nav.tsx'
-import { SidebarRow } from '../features/list/sidebar-row.tsx'
 import { GroupPanel } from '../features/status/group-panel.tsx'
 import { IconButton } from '../ui/button.tsx'
 import { MenuButton } from '../ui/menu-button.tsx'
@@ -22,30 +20,26 @@ import './sidebar.css'
 
 export function Sidebar() {
   const { run, keysOf, menuItem, button } = useCommands()
-  const { mode } = useStore(useLayout())
+  const { mode, screen } = useStore(useLayout())
   return (
     <>
       <header className="pane-bar sidebar-bar">
         <p className="brand">Quire</p>
+        <IconButton
+          label={t('Manage devices')}
+          pressed={screen === 'devices'}
+          onClick={() => run('devices.open')}
+        >
+          <MonitorSmartphone size={17} aria-hidden />
+        </IconButton>
         {mode === 'narrow' ? null : (
           <IconButton label={t('Hide the sidebar')} {...button('view.sidebar')}>
             <PanelLeftClose size={17} aria-hidden />
           </IconButton>
         )}
       </header>
-      <section
-        className="sidebar-scroll"
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard.
-        tabIndex={0}
-        aria-label={t('Devices, notebooks and tags')}
-      >
-        <GroupPanel />
-        <SidebarNav>
-          <SidebarRow label={t('Today')} icon={CalendarDays} onShow={() => run('go.today')} />
-          <SidebarRow label={t('Tasks')} icon={ListChecks} onShow={() => run('go.tasks')} />
-          <SidebarRow label={t('Graph')} icon={Waypoints} onShow={() => run('go.graph')} />
-        </SidebarNav>
-      </section>
+      <GroupPanel />
+      <SidebarNav />
       <MirrorLine />
       <BackupLine />
       <footer className="sidebar-foot">

@@ -129,6 +129,8 @@ export function pageTitle(page: Page, { byId, first, phase }: NotesStoreState): 
     }
     case 'tasks':
       return t('Tasks')
+    case 'files':
+      return t('Attachments')
     case 'draft':
       return t('New note')
     case 'empty':

@@ -33,6 +33,7 @@ export function commands({ workspace, layout, router }: Services): CommandTable 
         workspace.canGo(tab(), 1) ? null : t('There is nothing to go forward to.'),
     },
     'go.tasks': inMain(() => workspace.open({ kind: 'tasks' })),
+    'files.list': inMain(() => workspace.open({ kind: 'files' })),
     'go.graph': inMain(() => workspace.open({ kind: 'graph', around: null })),
     'go.neighbours': inMain(() =>
       workspace.open({ kind: 'graph', around: router.current()?.id ?? null }, { where: 'beside' }),

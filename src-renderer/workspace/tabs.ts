@@ -7,6 +7,7 @@ export type Page =
   | { readonly kind: 'note'; readonly id: NoteId; readonly place?: SavedPosition }
   | { readonly kind: 'draft'; readonly draft: number }
   | { readonly kind: 'tasks' }
+  | { readonly kind: 'files' }
   /** `around`: the note whose neighbours are shown; null: all notes. */
   | { readonly kind: 'graph'; readonly around: NoteId | null }
   | { readonly kind: 'empty' }

@@ -73,7 +73,7 @@ export const commands = [
   ofNote('file', 'note.print', msg('Print…'), 'CmdOrCtrl+Alt+P'),
   entry('file', 'backups.open', msg('Backups…')),
   entry('file', 'mirror.open', msg('Mirror to a folder…')),
-  entry('file', 'files.list', msg('Attachments…')),
+  entry('file', 'files.list', msg('Show attachments')),
   entry('file', 'settings.open', msg('Settings…'), 'CmdOrCtrl+,'),
 
   ofNote('edit', 'edit.undo', msg('Undo'), 'CmdOrCtrl+Z', { keys: 'editor' }),

@@ -154,19 +154,23 @@ test('the list shows every file, filters by name, and saves only files that this
   device,
 }) => {
   device.proxy.responses['files/list'] = async () => [
-    ...Array.from({ length: 500 }, (_, at) => ({ ...info, path: `${at}.pdf`, notes: [] })),
+    ...Array.from({ length: 5_000 }, (_, at) => ({ ...info, path: `${at}.pdf`, notes: [] })),
     { ...info, isHere: false, notes: (await device.notes()).map(({ id }) => id) },
   ]
   await page.getByRole('navigation').getByRole('button', { name: 'Attachments' }).click()
-  const rows = page.locator('.file-rows li')
-  await expect(page.getByText('Show more')).toBeVisible()
-  await page.getByText('Show more').click()
-  await expect(rows).toHaveCount(501)
-  await page.getByLabel('Filter by file or note name').fill('499.PDF')
-  await expect(rows).toHaveText([/499\.pdf.*Save/])
+  const rows = page.locator('.file-grid li')
+  await expect(page.getByText('5,001 files')).toBeVisible()
+  await expect(rows.first()).toContainText('0.pdf')
+  await page.locator('.files').press('End')
+  await expect(page.getByText('a.pdf')).toBeInViewport()
+  await expect(rows.last()).toHaveAttribute('aria-posinset', '5001')
+  expect(await rows.count()).toBeLessThan(50)
+  await page.getByLabel('Filter by file or note name').fill('4999.PDF')
+  await expect(rows).toHaveText([/4999\.pdf/])
+  await expect(rows.getByRole('button', { name: 'Save' })).toHaveCount(1)
   await page.getByLabel('Filter by file or note name').fill('soup')
   await expect(rows).toHaveText([/a\.pdf/])
-  await expect(rows).not.toContainText('Save')
+  await expect(rows.getByRole('button', { name: /Save|Open/ })).toHaveCount(0)
 })
 
 test('the notice of an addition that was cut off can be dismissed', async ({ page, device }) => {

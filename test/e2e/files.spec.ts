@@ -168,9 +168,9 @@ test('a non-image file shows as a card that can be saved, and a missing file is 
 
 test('all files are listed, and one that is deleted comes back', async () => {
   await here.getByRole('navigation').getByRole('button', { name: 'Attachments' }).click()
-  const list = here.getByRole('dialog', { name: 'Attachments' })
+  const list = here.locator('.workspace-page')
   const row = list.getByRole('listitem').filter({ hasText: /report\.bin\s*9 bytes/ })
-  await expect(row).toContainText('9 bytes · On 2 of 2 devices')
+  await expect(row).toContainText('9 bytes · On both devices')
   await shoot('list')
   await row.getByRole('button', { name: 'Delete' }).click()
   await expect(row).toHaveCount(0)
@@ -184,7 +184,7 @@ test('all files are listed, and one that is deleted comes back', async () => {
     'Used in 1 older version',
   )
   await shoot('unused')
-  await list.getByRole('button', { name: 'Done' }).click()
+  await list.getByRole('button', { name: 'Back' }).click()
   expect(complaints).toEqual([])
 })
 

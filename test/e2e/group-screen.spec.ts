@@ -164,6 +164,7 @@ test('the sidebar names the leader, and reports less safety in the same update a
   await device.add({ body: 'hello' })
   await device.proxy.setStatus(groups.allHere)
   await page.goto(device.open)
+  await page.getByRole('button', { name: 'Device list' }).click()
   await expect(page.locator('.member', { hasText: 'Leader' })).toContainText('Up to date · Leader')
   await device.proxy.setStatus(groups.oneBehind)
   const panel = page.getByRole('region', { name: 'Your devices' })

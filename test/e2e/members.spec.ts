@@ -90,6 +90,8 @@ test('two more devices are added by their codes, and hold the notes', async () =
       .click()
     await expect(text(pageOf(device))).toContainText('milk')
   }
+  for (const device of [laptop, desktop, nas])
+    await pageOf(device).getByRole('button', { name: 'Device list' }).click()
   await expect(pageOf(laptop).locator('.member')).toHaveCount(3)
   await expect(pageOf(laptop).getByRole('option', { name: /Shopping/ })).toContainText(
     'On all 3 devices',

@@ -10,6 +10,7 @@ import { value } from '../app/support/devices.ts'
 import { deviceStates } from './device-states.ts'
 import { listStates } from './list-states.ts'
 import { settingsStates } from './settings-states.ts'
+import { sidebarStates } from './sidebar-states.ts'
 import {
   command,
   fill,
@@ -245,6 +246,7 @@ export const states: readonly State[] = [
   ...deviceStates,
   ...writingStates,
   ...settingsStates,
+  ...sidebarStates,
   {
     name: 'key-open',
     status: textField('caution', keyLiesOpen),

@@ -29,6 +29,8 @@ export interface NoteFiles {
   readonly inText: Extension
   /** Saves a copy outside the app. */
   save(file: FileInfo): void
+  /** Opens it in another program, or in a new tab. */
+  open(file: FileInfo): void
   /** Replaces the file everywhere in the open note. */
   replace(file: FileInfo, other: File): Promise<void>
   mark(file: FileInfo, as: 'kept' | 'trashed' | 'purged'): Promise<void>
@@ -51,6 +53,8 @@ export function createNoteFiles(ports: NoteFilesPorts): NoteFiles {
       .saveFile(outside(file))
       .then((saved) => saved.kind === 'failed' && notifyError(saved), notifyError)
   }
+  const openOutside = (file: FileInfo): void =>
+    void bridge.openFile(outside(file)).then(notices.report, notifyError)
   const track = <T>(session: NoteSession, addition: Promise<T>): Promise<T> => {
     additions.set(addition, session)
     return addition.finally(() => additions.delete(addition))
@@ -103,12 +107,12 @@ export function createNoteFiles(ports: NoteFilesPorts): NoteFiles {
       store,
       enlarge: (file, alt) => enlarged.set({ file, alt }),
       save,
-      open: (file) => void bridge.openFile(outside(file)).then(notices.report, notifyError),
+      open: openOutside,
       saveFromWeb,
       notify: notices.notify,
     }),
   ]
-  return { store, enlarged, inText, save, replace, mark, attach }
+  return { store, enlarged, inText, save, open: openOutside, replace, mark, attach }
 }
 
 function outside(file: FileInfo): OutsideFile {

@@ -6,6 +6,7 @@ import { useNotices } from '../../ui/announce.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
 import { useStore } from '../../ui/store.ts'
+import { usePane } from '../../workspace/workspace.ts'
 import { useFiles } from './note-files.ts'
 
 /** A picture as large as the window allows. */
@@ -14,6 +15,7 @@ export function PictureDialog() {
   const notices = useNotices()
   const enlarged = useStore(files.enlarged)
   useStore(files.store)
+  const isInNote = useStore(usePane().session) !== null
   const chooser = useRef<HTMLInputElement>(null)
   if (enlarged === null) return null
   const { file, alt } = enlarged
@@ -35,7 +37,9 @@ export function PictureDialog() {
             {t('Copy')}
           </Button>
         )}
-        <Button onClick={() => chooser.current?.click()}>{t('Replace…')}</Button>
+        {isInNote ? (
+          <Button onClick={() => chooser.current?.click()}>{t('Replace…')}</Button>
+        ) : null}
         <Button onClick={() => files.save(file)}>{t('Save…')}</Button>
         <Button variant="main" {...first} onClick={close}>
           {t('Done')}

@@ -1,16 +1,6 @@
-import {
-  Archive,
-  Book,
-  GitMerge,
-  Hash,
-  NotebookText,
-  Paperclip,
-  Pin,
-  Plus,
-  Search,
-  Trash2,
-} from 'lucide-react'
-import { type ReactNode, useRef } from 'react'
+import { Archive, Book, GitMerge, Hash, NotebookText, Pin, Search, Trash2 } from 'lucide-react'
+import { useRef } from 'react'
+
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { validateNotebook } from '../../../src-shared/notes/fields.ts'
@@ -29,7 +19,6 @@ import { useNoteStore } from '../../notes/notes-store.ts'
 import { useOrganise } from '../../notes/organise.ts'
 import { movedPath, type TreeRow, visibleRows } from '../../notes/sidebar-tree.ts'
 import { useNotices } from '../../ui/announce.ts'
-import { classes, IconButton } from '../../ui/button.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { createStoredList } from '../../ui/stored.ts'
@@ -37,18 +26,22 @@ import { useLayout } from '../../workspace/layout-store.ts'
 import { useTrash } from '../../workspace/trash.ts'
 import { useMenu } from './context-menu.tsx'
 import { useSearches } from './saved-searches.ts'
-import { type DropTarget, SidebarRow, type SidebarRowProps, useDrop } from './sidebar-row.tsx'
+import { SidebarPages, useCurrentPageRow } from './sidebar-pages.tsx'
+import { type DropTarget, SidebarRow, type SidebarRowProps } from './sidebar-row.tsx'
+import { SidebarSection } from './sidebar-section.tsx'
 import './sidebar-nav.css'
 
 const notebookType = 'application/x-quire-notebook'
 
 /**
  * The sidebar's filters: all notes, pinned, trash, saved searches, notebooks and tags. Most are drop targets for notes.
- * `children` are rows that open a page instead of filtering the list.
+ * One row is highlighted: the list's filter, or the open page.
  */
-export function SidebarNav({ children }: { readonly children: ReactNode }) {
+export function SidebarNav() {
   const layout = useLayout()
-  const isElsewhere = useStore(layout).screen !== 'notes'
+  const isCovered = useStore(layout).screen !== 'notes'
+  const pageRow = useCurrentPageRow()
+  const isElsewhere = isCovered || pageRow !== undefined
   const onChosen = () => layout.showNotes('list')
   const browse = useBrowse()
   const menu = useMenu()
@@ -83,10 +76,6 @@ export function SidebarNav({ children }: { readonly children: ReactNode }) {
       }}
     />
   )
-  const showFiles = (): void => {
-    run('files.list')
-    onChosen()
-  }
   const toArchive = forNotes(useTrash().archive)
   const toTrash = forNotes(useTrash().trashAll)
   return (
@@ -94,8 +83,7 @@ export function SidebarNav({ children }: { readonly children: ReactNode }) {
       <ul>
         {item({ kind: 'all' }, { label: t('All notes'), icon: NotebookText, number: counts.all })}
         {item({ kind: 'pinned' }, { label: t('Pinned'), icon: Pin, number: counts.pinned })}
-        {children}
-        <SidebarRow label={t('Attachments')} icon={Paperclip} opensDialog onShow={showFiles} />
+        <SidebarPages current={isCovered ? undefined : pageRow} />
         {item(
           { kind: 'archive' },
           { label: t('Archive'), icon: Archive, number: counts.archive, target: toArchive },
@@ -112,35 +100,33 @@ export function SidebarNav({ children }: { readonly children: ReactNode }) {
             )}
       </ul>
       {saved.length === 0 ? null : (
-        <>
-          <Heading label={t('Saved searches')} />
-          <ul>
-            {saved.map((search) => (
-              <SidebarRow
-                key={JSON.stringify([search.query, search.filter])}
-                label={escapeBidi(search.query)}
-                name={escapeBidi(search.name)}
-                icon={Search}
-                isCurrent={!isElsewhere && search === activeSearch}
-                onShow={() => {
-                  searches.show(search)
-                  onChosen()
-                }}
-                onMenu={(x, y) => {
-                  searches.show(search)
-                  menu.set({ about: 'search', x, y })
-                }}
-              />
-            ))}
-          </ul>
-        </>
+        <SidebarSection id="searches" label={t('Saved searches')}>
+          {saved.map((search) => (
+            <SidebarRow
+              key={JSON.stringify([search.query, search.filter])}
+              label={escapeBidi(search.query)}
+              name={escapeBidi(search.name)}
+              icon={Search}
+              isCurrent={!isElsewhere && search === activeSearch}
+              onShow={() => {
+                searches.show(search)
+                onChosen()
+              }}
+              onMenu={(x, y) => {
+                searches.show(search)
+                menu.set({ about: 'search', x, y })
+              }}
+            />
+          ))}
+        </SidebarSection>
       )}
-      <Heading label={t('Notebooks')} target={into(null)}>
-        <IconButton label={t('Add a notebook')} onClick={() => run('notebook.new')}>
-          <Plus size={14} aria-hidden />
-        </IconButton>
-      </Heading>
-      <ul>
+      <SidebarSection
+        id="notebooks"
+        label={t('Notebooks')}
+        target={into(null)}
+        add={{ label: t('Add a notebook'), run: () => run('notebook.new') }}
+        emptyText={phase === 'loading' ? null : t('No notebooks yet')}
+      >
         {branches('notebook', notebooks).map(({ path, ...row }) => {
           const target = either(
             into(path),
@@ -149,20 +135,14 @@ export function SidebarNav({ children }: { readonly children: ReactNode }) {
           const more = { ...row, icon: Book, target, onDrag: onDrag(path) }
           return item({ kind: 'notebook', notebook: path }, more)
         })}
-      </ul>
-      {notebooks.length > 0 || phase === 'loading' ? null : (
-        <p className="nav-empty">{t('No notebooks yet')}</p>
-      )}
+      </SidebarSection>
       {counts.tags.length === 0 ? null : (
-        <>
-          <Heading label={t('Tags')} />
-          <ul>
-            {branches('tag', tagRowsOf(counts)).map(({ path, ...row }) => {
-              const target = forNotes((ids) => organise.tag(ids, path))
-              return item({ kind: 'tag', tag: path }, { ...row, icon: Hash, target })
-            })}
-          </ul>
-        </>
+        <SidebarSection id="tags" label={t('Tags')}>
+          {branches('tag', tagRowsOf(counts)).map(({ path, ...row }) => {
+            const target = forNotes((ids) => organise.tag(ids, path))
+            return item({ kind: 'tag', tag: path }, { ...row, icon: Hash, target })
+          })}
+        </SidebarSection>
       )}
     </nav>
   )
@@ -223,20 +203,4 @@ function either(one: DropTarget, other: DropTarget): DropTarget {
     accepts: (data) => one.accepts(data) || other.accepts(data),
     drop: (data) => (one.accepts(data) ? one : other).drop(data),
   }
-}
-
-interface HeadingProps {
-  readonly label: string
-  readonly target?: DropTarget
-  readonly children?: ReactNode
-}
-
-function Heading({ label, target, children }: HeadingProps) {
-  const { isOver, ...dropping } = useDrop(target)
-  return (
-    <div className={classes('nav-heading', isOver && 'is-over')} {...dropping}>
-      <h2 className="side-heading">{label}</h2>
-      {children}
-    </div>
-  )
 }

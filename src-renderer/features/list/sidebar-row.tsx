@@ -1,5 +1,5 @@
 import { ChevronRight, type LucideIcon } from 'lucide-react'
-import { type DragEvent, type KeyboardEvent, memo, useState } from 'react'
+import { type DragEvent, type KeyboardEvent, memo, useEffect, useRef, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { classes } from '../../ui/button.tsx'
 import { formatNumber } from '../../ui/number-format.ts'
@@ -18,7 +18,6 @@ export interface SidebarRowProps {
   readonly icon: LucideIcon
   readonly number?: number
   readonly isCurrent?: boolean
-  readonly opensDialog?: boolean
   /** Present if the row has rows nested in it. */
   readonly branch?: { readonly isOpen: boolean; toggle(): void } | undefined
   readonly onShow: () => void
@@ -34,8 +33,12 @@ const indentMax = 5
 export function SidebarRow(props: SidebarRowProps) {
   const { label, name, depth = 0, icon, number = 0, branch, onShow, onMenu, onDrag } = props
   const { isOver, ...dropping } = useDrop(props.target)
+  const item = useRef<HTMLLIElement>(null)
+  useEffect(() => {
+    if (props.isCurrent) item.current?.scrollIntoView({ block: 'nearest' })
+  }, [props.isCurrent])
   return (
-    <li>
+    <li ref={item}>
       <button
         type="button"
         className={classes('nav-item', `depth-${Math.min(depth, indentMax)}`, isOver && 'is-over')}
@@ -43,7 +46,6 @@ export function SidebarRow(props: SidebarRowProps) {
         data-depth={depth}
         aria-current={props.isCurrent ? 'page' : undefined}
         aria-expanded={branch?.isOpen}
-        aria-haspopup={props.opensDialog ? 'dialog' : undefined}
         draggable={onDrag !== undefined}
         onDragStart={({ dataTransfer }) => onDrag?.(dataTransfer)}
         onClick={({ target }) =>
@@ -84,7 +86,10 @@ export function useDrop(target: DropTarget | undefined) {
   }
 }
 
-function moveByKey(event: KeyboardEvent<HTMLElement>, branch: SidebarRowProps['branch']): void {
+export function moveByKey(
+  event: KeyboardEvent<HTMLElement>,
+  branch: SidebarRowProps['branch'],
+): void {
   const { key, currentTarget: row } = event
   if (event.altKey || event.ctrlKey || event.metaKey || !/^(?:Arrow|Home|End)/.test(key)) return
   event.preventDefault()
@@ -92,7 +97,9 @@ function moveByKey(event: KeyboardEvent<HTMLElement>, branch: SidebarRowProps['b
     branch.toggle()
     return
   }
-  const rows = [...(row.closest('nav')?.querySelectorAll<HTMLElement>('.nav-item') ?? [])]
+  const rows = [
+    ...(row.closest('nav')?.querySelectorAll<HTMLElement>('.nav-item, .nav-fold') ?? []),
+  ]
   const at = rows.indexOf(row)
   const isParent = (other: HTMLElement) => Number(other.dataset.depth) < Number(row.dataset.depth)
   const next = {

@@ -1,4 +1,4 @@
-import { CloudOff, Settings2 } from 'lucide-react'
+import { ChevronRight, CloudOff } from 'lucide-react'
 import { useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { isCatchingUp } from '../../../src-shared/ipc/join-progress.ts'
@@ -7,65 +7,103 @@ import { useBridge } from '../../bridge/bridge.ts'
 import { useStatus } from '../../bridge/status.ts'
 import { useCommands } from '../../commands/commands.ts'
 import { useUnconfirmed } from '../../session/unconfirmed.ts'
-import { classes, IconButton } from '../../ui/button.tsx'
+import { classes } from '../../ui/button.tsx'
 import { Dot } from '../../ui/dot.tsx'
 import { useStore } from '../../ui/store.ts'
+import { createStoredFlag } from '../../ui/stored.ts'
 import { relativeTime, useNow } from '../../ui/time.ts'
-import { useLayout } from '../../workspace/layout-store.ts'
+import { isAway, noRoom, roomFor, type Summary } from './group-state.ts'
 import { memberLabel, withLeader } from './member-label.ts'
-import { useSentence } from './use-sentence.ts'
+import { useSummary } from './use-summary.ts'
 import './group-panel.css'
 
-/** The upper part of the sidebar: the status sentence, and one line per device. */
+const showsDevices = createStoredFlag('quire.shows-devices')
+
+/** The top of the sidebar: the status sentence and the leader, which unfold to a line per device. Devices in trouble always have theirs. */
 export function GroupPanel() {
-  const { run } = useCommands()
-  const isDevicesVisible = useStore(useLayout()).screen === 'devices'
   const status = useStatus()
   const isLost = useStore(useBridge().connection).kind === 'lost'
   const unsaved = useStore(useUnconfirmed().notSaved)
-  const saved = useSentence(status, isLost)
+  const isOpen = useStore(showsDevices)
+  const { state, sentence } = useSummary(status, isLost) ?? checking
   // Never delayed, in either direction: the badges show the same store at once.
-  const settled =
-    unsaved === null ? saved : t('Not saved yet. {reason}', { reason: unsaved.reason })
-  // At medium widths the device list is collapsed until the user expands it.
-  const [isOpen, setOpen] = useState(false)
-  const onDevices = () => run('devices.open')
-  const members = status?.members.filter((member) => !member.removed) ?? []
+  const text =
+    unsaved === null ? sentence : t('Not saved yet. {reason}', { reason: unsaved.reason })
+  const [kept, keep] = useState(noRoom)
+  const room = roomFor({ state, sentence: state === 'trouble' ? text : sentence }, kept)
+  if (room !== kept) keep(room)
+  const lines = status === null ? [] : linesOf(status)
+  const isListed = ({ member, unsent }: MemberLineProps): boolean =>
+    isOpen ||
+    (state === 'trouble' &&
+      (isAway(member) || (unsent !== null && status?.cluster.leaderId === null)))
   return (
     <section className={classes('group', isOpen && 'is-open')} aria-label={t('Your devices')}>
-      <div className="group-sentence" role="status" aria-live="polite">
-        {isLost ? <CloudOff size={15} aria-hidden className="group-lost" /> : null}
-        <p>{settled ?? t('Checking your devices…')}</p>
-      </div>
-      <div className="group-head">
-        <h2 className="side-heading">{t('Devices')}</h2>
+      <div
+        className={classes('group-summary', `is-${state}`, unsaved !== null && 'is-unsaved')}
+        data-room={room.sentence}
+      >
+        <div className="group-text">
+          <p className="group-sentence" role="status" aria-live="polite">
+            {text}
+          </p>
+          <div className="group-leader">
+            {lines.length === 0 ? null : <LeaderLine lines={lines} isLost={isLost} />}
+          </div>
+        </div>
         <button
           type="button"
           className="group-fold"
+          aria-label={t('Device list')}
           aria-expanded={isOpen}
-          onClick={() => setOpen(!isOpen)}
-        >
-          {isOpen
-            ? t('Hide')
-            : t('{count, plural, one {# device} other {# devices}}', { count: members.length })}
-        </button>
-        <IconButton label={t('Manage devices')} pressed={isDevicesVisible} onClick={onDevices}>
-          <Settings2 size={15} aria-hidden />
-        </IconButton>
+          onClick={() => showsDevices.set(!isOpen)}
+        />
       </div>
       <ul className="members">
-        {status &&
-          members.map((member) => (
-            <MemberLine
-              key={member.id}
-              member={displayed(member, status, members.length)}
-              total={status.notes.total}
-              unsent={member.isSelf && members.length > 1 ? unsentOf(status) : null}
-            />
-          ))}
+        {lines.filter(isListed).map((line) => (
+          <MemberLine key={line.member.id} {...line} />
+        ))}
       </ul>
     </section>
   )
+}
+
+const checking: Summary = { state: 'syncing', sentence: t('Checking your devices…') }
+
+function linesOf(status: Status): readonly MemberLineProps[] {
+  const members = status.members.filter((member) => !member.removed)
+  return members.map((member) => ({
+    member: displayed(member, status, members.length),
+    total: status.notes.total,
+    unsent: member.isSelf && members.length > 1 ? unsentOf(status) : null,
+  }))
+}
+
+interface LeaderLineProps {
+  readonly lines: readonly MemberLineProps[]
+  readonly isLost: boolean
+}
+
+/** A dot for each device, and the leader's name. A lone device leads nobody. */
+function LeaderLine({ lines, isLost }: LeaderLineProps) {
+  const leader = lines.find(({ member }) => member.isLeader)?.member
+  const label = leader === undefined ? t('No leader') : t('Leader: {name}', { name: leader.name })
+  return (
+    <p>
+      {isLost ? (
+        <CloudOff size={13} aria-hidden className="group-lost" />
+      ) : (
+        lines.map((line) => <MemberDot key={line.member.id} {...line} />)
+      )}
+      <span className="group-leader-name">{lines.length > 1 ? label : lines[0]?.member.name}</span>
+      <ChevronRight size={13} aria-hidden className="group-chevron" />
+    </p>
+  )
+}
+
+function MemberDot({ member, total }: Omit<MemberLineProps, 'unsent'>) {
+  const { online, isSelf } = member
+  return <Dot isCatchingUp={isCatchingUp(member, total)} {...{ online, isSelf }} />
 }
 
 function displayed(
@@ -103,11 +141,7 @@ function MemberLine({ member, total, unsent }: MemberLineProps) {
   return (
     <li>
       <button type="button" className="member" onClick={onOpen} title={t('Show details')}>
-        <Dot
-          isCatchingUp={isCatchingUp(member, total)}
-          online={member.online}
-          isSelf={member.isSelf}
-        />
+        <MemberDot member={member} total={total} />
         <span className="member-name">
           {member.name}
           {member.isSelf ? <span className="member-self"> {t('this device')}</span> : null}

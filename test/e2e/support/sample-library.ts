@@ -120,3 +120,11 @@ export function manyNotes(number: number): readonly SampleNote[] {
     age: at * 7,
   }))
 }
+
+/** More notebooks and tags than a sidebar has room for. */
+export const manyNotebooks: readonly SampleNote[] = Array.from({ length: 40 }, (_, at) => ({
+  body: `Minutes ${at + 1}`,
+  notebook: `Project ${at + 1}`,
+  tags: [`topic-${at + 1}`],
+  age: at,
+}))

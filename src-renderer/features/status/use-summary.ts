@@ -3,12 +3,13 @@ import { fieldText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'
 import { useSettled } from '../../ui/use-settled.ts'
+import { type GroupState, groupStateOf, type Summary } from './group-state.ts'
 
 /**
- * The device's status sentence; null until it is known. It follows the badge's rule, so that the two agree: less safety is shown
+ * The device's status sentence and its state; null until known. It follows the badge's rule, so that the two agree: less safety is shown
  * at once, anything else after it has settled.
  */
-export function useSentence(status: Status | null, isLost: boolean): string | null {
+export function useSummary(status: Status | null, isLost: boolean): Summary | null {
   const sentence = isLost
     ? t('Quire isn’t responding. Reconnecting…')
     : status && fieldText(status.steady, 'sentence')
@@ -19,7 +20,12 @@ export function useSentence(status: Status | null, isLost: boolean): string | nu
   useEffect(() => {
     if (visible === sentence && safety !== null) setDisplayedSafety(safety)
   }, [visible, sentence, safety])
-  return visible
+  const state = status === null || isLost ? 'trouble' : groupStateOf(status)
+  // The state belongs to the sentence, and waits with it.
+  const [lastState, setLastState] = useState<GroupState>(state)
+  const visibleState = visible === sentence ? state : lastState
+  if (visibleState !== lastState) setLastState(visibleState)
+  return visible === null ? null : { state: visibleState, sentence: visible }
 }
 
 /** How many devices have every note; less for edits that wait. Null during an election, which is usually over in a moment. */

@@ -1,0 +1,49 @@
+/** Which files the Attachments page shows, and in which order. */
+import { folded } from '../../../src-shared/base/fold.ts'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { mediaKindOf } from '../../../src-shared/files/media.ts'
+import { currentLocale } from '../../../src-shared/i18n/translate.ts'
+import type { ListedFile } from '../../../src-shared/ipc/files.ts'
+import { nameOf } from '../../editor/media/file-store.ts'
+
+/** All but `trash` leave out deleted files. */
+const choices = {
+  all: () => true,
+  pictures: ({ type }) => mediaKindOf(type) === 'picture',
+  others: ({ type }) => mediaKindOf(type) !== 'picture',
+  unused: ({ notes }) => notes.length === 0,
+  trash: () => true,
+} satisfies Record<string, (file: ListedFile) => boolean>
+
+export interface FileFilter {
+  readonly choice: keyof typeof choices
+  /** A part of the file's name, or of the title of a note that uses it. */
+  readonly query: string
+}
+
+export function filterFiles(
+  files: readonly ListedFile[],
+  { choice, query }: FileFilter,
+  titleOf: (note: NoteId) => string,
+): readonly ListedFile[] {
+  const wanted = folded(query.trim().normalize())
+  const matches = (name: string): boolean => folded(name.normalize()).includes(wanted)
+  const isFound = (file: ListedFile): boolean =>
+    wanted === '' || matches(nameOf(file)) || file.notes.some((id) => matches(titleOf(id)))
+  const isChosen = (file: ListedFile): boolean =>
+    file.isTrashed === (choice === 'trash') && choices[choice](file)
+  return files.filter(isChosen).filter(isFound)
+}
+
+/** By size, the largest comes first. */
+export function sortFiles(
+  files: readonly ListedFile[],
+  by: 'size' | 'name',
+): readonly ListedFile[] {
+  if (by === 'size') return files.toSorted((a, b) => b.size - a.size)
+  const { compare } = new Intl.Collator(currentLocale(), { numeric: true })
+  return files
+    .map((file) => ({ file, name: nameOf(file) }))
+    .sort((a, b) => compare(a.name, b.name))
+    .map(({ file }) => file)
+}

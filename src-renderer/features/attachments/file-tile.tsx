@@ -1,0 +1,170 @@
+import { Download, File, Film, Image, Music, Trash2, Undo2, X } from 'lucide-react'
+import { useState } from 'react'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { mediaKindOf } from '../../../src-shared/files/media.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { ListedFile } from '../../../src-shared/ipc/files.ts'
+import { nameOf } from '../../editor/media/file-store.ts'
+import { formatSize } from '../../editor/media/file-widget.ts'
+import { useNoteStore } from '../../notes/notes-store.ts'
+import { classes, IconButton } from '../../ui/button.tsx'
+import { Confirm } from '../../ui/confirm.tsx'
+import { MenuButton } from '../../ui/menu-button.tsx'
+import { formatNumber } from '../../ui/number-format.ts'
+import { useStore } from '../../ui/store.ts'
+import { displayTitle, OpenButton } from '../../workspace/open-button.tsx'
+import { useRouter } from '../../workspace/router.ts'
+import { useFiles } from './note-files.ts'
+
+interface FileTileProps {
+  readonly file: ListedFile
+  /** How many older note versions use the file, if no note uses it now. */
+  readonly versions: number
+}
+
+/** One file of the Attachments page. */
+export function FileTile({ file, versions }: FileTileProps) {
+  const attachments = useFiles()
+  const [isConfirming, setConfirming] = useState(false)
+  const mark = (as: 'kept' | 'trashed' | 'purged') => void attachments.mark(file, as)
+  const info = infoOf(file)
+  return (
+    <div className={classes('file-tile', file.isTrashed && 'is-deleted')}>
+      <Thumbnail file={file} />
+      <b title={nameOf(file)} dir="auto">
+        {nameOf(file)}
+      </b>
+      <p title={info}>{info}</p>
+      <Uses notes={file.notes} versions={versions} />
+      <div className="file-actions">
+        {file.isHere ? (
+          <IconButton label={t('Save…')} onClick={() => attachments.save(file)}>
+            <Download size={15} aria-hidden />
+          </IconButton>
+        ) : null}
+        {file.isTrashed ? (
+          <>
+            <IconButton label={t('Restore')} onClick={() => mark('kept')}>
+              <Undo2 size={15} aria-hidden />
+            </IconButton>
+            <IconButton label={t('Delete permanently…')} onClick={() => setConfirming(true)}>
+              <X size={15} aria-hidden />
+            </IconButton>
+          </>
+        ) : (
+          <IconButton label={t('Delete')} onClick={() => mark('trashed')}>
+            <Trash2 size={15} aria-hidden />
+          </IconButton>
+        )}
+      </div>
+      {isConfirming ? (
+        <Confirm
+          title={t('Permanently delete this file?')}
+          confirmLabel={t('Delete permanently')}
+          destroys
+          onClose={() => setConfirming(false)}
+          onConfirm={() => mark('purged')}
+        >
+          <p>
+            {file.notes.length === 0
+              ? t(
+                  '“{name}” will be deleted from all your devices, even if older versions of a note use it. This can’t be undone.',
+                  { name: nameOf(file) },
+                )
+              : t(
+                  '“{name}” is used in {count, plural, one {# note} other {# notes}} and will be deleted from all your devices. This can’t be undone.',
+                  { name: nameOf(file), count: file.notes.length },
+                )}
+          </p>
+        </Confirm>
+      ) : null}
+    </div>
+  )
+}
+
+function infoOf({ size, holders, members }: ListedFile): string {
+  if (members <= 1) return formatSize(size)
+  const onAll =
+    members === 2 ? t('On both devices') : t('On all {total} devices', { total: members })
+  const onSome = t('On {synced} of {total} devices', { synced: holders, total: members })
+  return `${formatSize(size)} · ${holders < members ? onSome : onAll}`
+}
+
+const icons = { picture: Image, sound: Music, film: Film, other: File }
+
+/** A click enlarges a picture, opens a document, and saves what is not safe to open. */
+function Thumbnail({ file }: Pick<FileTileProps, 'file'>) {
+  const { store, enlarged, open, save } = useFiles()
+  useStore(store)
+  const kind = mediaKindOf(file.type)
+  const Icon = icons[kind ?? 'other']
+  const name = nameOf(file)
+  if (!file.isHere) {
+    return (
+      <div className="file-thumbnail">
+        <Icon size={30} strokeWidth={1.4} aria-hidden />
+        {t('Not on this device yet')}
+      </div>
+    )
+  }
+  const url = kind === 'picture' ? store.url(file) : null
+  const show = (): void => {
+    if (url !== null) enlarged.set({ file, alt: name })
+    else if (store.opens(file)) open(file)
+    else save(file)
+  }
+  return (
+    <button
+      type="button"
+      className="file-thumbnail"
+      aria-label={t('Open {name}', { name })}
+      onClick={show}
+    >
+      {url === null ? (
+        <Icon size={30} strokeWidth={1.4} aria-hidden />
+      ) : (
+        <img
+          src={url}
+          alt=""
+          loading="lazy"
+          decoding="async"
+          draggable={false}
+          onError={() => store.failed(file)}
+        />
+      )}
+    </button>
+  )
+}
+
+interface UsesProps extends Pick<FileTileProps, 'versions'> {
+  readonly notes: readonly NoteId[]
+}
+
+/** The first note that uses the file, and a menu of the others. */
+function Uses({ notes, versions }: UsesProps) {
+  const router = useRouter()
+  const { byId } = useStore(useNoteStore())
+  const titleOf = (id: NoteId): string => displayTitle(byId.get(id)?.title ?? '')
+  const [first, ...others] = notes
+  if (first === undefined) {
+    const past = t('Used in {count, plural, one {# older version} other {# older versions}}', {
+      count: versions,
+    })
+    return <p className="file-uses">{versions > 0 ? past : t('Not used in any note')}</p>
+  }
+  return (
+    <div className="file-uses">
+      <OpenButton id={first} className="file-note">
+        {titleOf(first)}
+      </OpenButton>
+      {others.length === 0 ? null : (
+        <MenuButton
+          label={t('and {count, number} more', { count: others.length })}
+          items={others.map((id) => ({ label: titleOf(id), run: () => router.open(id, 'text') }))}
+        >
+          +{formatNumber(others.length)}
+        </MenuButton>
+      )}
+    </div>
+  )
+}

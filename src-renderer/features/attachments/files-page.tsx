@@ -1,0 +1,129 @@
+import { ArrowDownUp } from 'lucide-react'
+import { type ReactNode, useEffect, useMemo } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { ListedFile } from '../../../src-shared/ipc/files.ts'
+import { useBridge } from '../../bridge/bridge.ts'
+import { useCall, useQueries } from '../../bridge/use-call.ts'
+import { formatSize } from '../../editor/media/file-widget.ts'
+import { useNoteStore } from '../../notes/notes-store.ts'
+import { MenuButton } from '../../ui/menu-button.tsx'
+import { Segments } from '../../ui/segments.tsx'
+import { createStore, useStore } from '../../ui/store.ts'
+import { createStoredChoice } from '../../ui/stored.ts'
+import { useWorkspace } from '../../workspace/workspace.ts'
+import { type FileFilter, filterFiles, sortFiles } from './file-filter.ts'
+import { FileGrid } from './file-grid.tsx'
+import './files-page.css'
+
+/** Outlives the page, so that Back from a note finds the files as they were. */
+const lastFilter = createStore<FileFilter>({ choice: 'all', query: '' })
+const order = createStoredChoice('quire.files-by', ['size', 'name'])
+/** The least time between two refreshes while notes are being edited, in ms. */
+const usesGapMs = 2_000
+
+/** All pictures and other files, with the notes that use them. */
+export function FilesPage({ before }: { readonly before: ReactNode }) {
+  const workspace = useWorkspace()
+  const { byId } = useStore(useNoteStore())
+  const filter = useStore(lastFilter)
+  const by = useStore(order)
+  const { data: files, error } = useCall('files/list', null, { follows: { event: 'files' } })
+  const pastUses = useCall('files/past', null, { enabled: filter.choice === 'unused' }).data
+  useRefreshedUses()
+  const sorted = useMemo(() => sortFiles(files ?? [], by), [files, by])
+  const visible = useMemo(
+    () => filterFiles(sorted, filter, (id) => byId.get(id)?.title ?? ''),
+    [sorted, filter, byId],
+  )
+  // The page's code is loaded on first use, so it may arrive after the workspace has tried to focus it.
+  useEffect(() => workspace.focusIfRequested(), [workspace])
+  const sortItem = (to: typeof by, label: string) => ({
+    label,
+    isChecked: by === to,
+    run: () => order.set(to),
+  })
+  return (
+    <>
+      <header className="pane-bar page-bar">
+        {before}
+        <div className="page-title">
+          <h2>{t('Attachments')}</h2>
+          <span role="status">
+            {error ?? (files === null ? t('Loading…') : totalLabel(visible))}
+          </span>
+        </div>
+        <MenuButton
+          label={t('Sort attachments')}
+          items={[sortItem('size', t('Size')), sortItem('name', t('Name'))]}
+        >
+          <ArrowDownUp size={16} aria-hidden />
+        </MenuButton>
+      </header>
+      <div className="file-filters">
+        <Segments
+          label={t('Filter attachments')}
+          options={{
+            all: t('All'),
+            pictures: t('Images'),
+            others: t('Other files'),
+            unused: t('Unused'),
+            trash: t('Deleted'),
+          }}
+          value={filter.choice}
+          onChange={(choice) => lastFilter.merge({ choice })}
+        />
+        <input
+          type="search"
+          aria-label={t('Filter by file or note name')}
+          placeholder={t('File or note name')}
+          value={filter.query}
+          onChange={({ target }) => lastFilter.merge({ query: target.value })}
+        />
+      </div>
+      <FileGrid
+        files={visible}
+        listKey={JSON.stringify([filter, by])}
+        pastUses={pastUses ?? {}}
+        empty={files === null ? null : <NoFiles hasAny={files.length > 0} />}
+      />
+    </>
+  )
+}
+
+/** An edit in the other pane or on another device can change which notes use a file. */
+function useRefreshedUses(): void {
+  const bridge = useBridge()
+  const { refresh } = useQueries()
+  useEffect(() => {
+    let timer: ReturnType<typeof setTimeout> | undefined
+    const unsubscribe = bridge.subscribe('links', () => {
+      timer ??= setTimeout(() => {
+        timer = undefined
+        void refresh('files/list')
+      }, usesGapMs)
+    })
+    return () => {
+      unsubscribe()
+      clearTimeout(timer)
+    }
+  }, [bridge, refresh])
+}
+
+function NoFiles({ hasAny }: { readonly hasAny: boolean }) {
+  return (
+    <div className="page-empty">
+      <p>{hasAny ? t('No matching files') : t('No attachments yet')}</p>
+      {hasAny ? null : <p>{t('Paste or drop a file into a note to attach it.')}</p>}
+    </div>
+  )
+}
+
+function totalLabel(files: readonly ListedFile[]): string {
+  const bytes = files.reduce((sum, { size }) => sum + size, 0)
+  return files.length === 0
+    ? t('No files')
+    : t('{count, plural, one {# file} other {# files}}, {size}', {
+        count: files.length,
+        size: formatSize(bytes),
+      })
+}

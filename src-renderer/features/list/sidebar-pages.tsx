@@ -1,0 +1,64 @@
+import { CalendarDays, ListChecks, Paperclip, Waypoints } from 'lucide-react'
+import { useEffect, useState } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { useCommands } from '../../commands/commands.ts'
+import { useBrowse } from '../../notes/browse-store.ts'
+import { activePage, isSamePage, type Tabs } from '../../workspace/tabs.ts'
+import { useWorkspace } from '../../workspace/workspace.ts'
+import { SidebarRow } from './sidebar-row.tsx'
+
+const pageRows = [
+  { label: t('Tasks'), icon: ListChecks, command: 'go.tasks', page: { kind: 'tasks' } },
+  {
+    label: t('Graph'),
+    icon: Waypoints,
+    command: 'go.graph',
+    page: { kind: 'graph', around: null },
+  },
+  { label: t('Attachments'), icon: Paperclip, command: 'files.list', page: { kind: 'files' } },
+] as const
+
+type PageRow = (typeof pageRows)[number]
+
+/** The rows that open something in the main pane instead of filtering the list. */
+export function SidebarPages({ current }: { readonly current: PageRow | undefined }) {
+  const { run } = useCommands()
+  return (
+    <>
+      <SidebarRow label={t('Today')} icon={CalendarDays} onShow={() => run('go.today')} />
+      {pageRows.map((row) => (
+        <SidebarRow
+          key={row.command}
+          label={row.label}
+          icon={row.icon}
+          isCurrent={row === current}
+          onShow={() => run(row.command)}
+        />
+      ))}
+    </>
+  )
+}
+
+/** The row of the open page. There is none while a list that the user chose afterwards is the one to highlight. */
+export function useCurrentPageRow(): PageRow | undefined {
+  const workspace = useWorkspace()
+  const browse = useBrowse()
+  const [row, setRow] = useState(() => rowOf(workspace.get()))
+  useEffect(() => {
+    const followPage = (): void => setRow(rowOf(workspace.get()))
+    followPage()
+    return workspace.subscribe(followPage)
+  }, [workspace])
+  useEffect(() => {
+    let { filter } = browse.get()
+    return browse.subscribe(() => {
+      if (browse.get().filter !== filter) setRow(undefined)
+      filter = browse.get().filter
+    })
+  }, [browse])
+  return row
+}
+
+function rowOf(tabs: Tabs): PageRow | undefined {
+  return pageRows.find(({ page }) => isSamePage(page, activePage(tabs)))
+}

@@ -1,0 +1,40 @@
+/** How much of the group's status the sidebar shows without being asked, and how much room it keeps for it. */
+import type { MemberStatus, Status } from '../../../src-shared/ipc/status.ts'
+
+/** `syncing` passes by itself and comes with ordinary typing; `trouble` is worth the user's attention. */
+export type GroupState = 'well' | 'syncing' | 'trouble'
+
+export interface Summary {
+  readonly state: GroupState
+  readonly sentence: string
+}
+
+export function groupStateOf(status: Status): GroupState {
+  const { trouble, device, cluster, steady, replacements } = status
+  const members = status.members.filter(({ removed }) => !removed)
+  if (trouble !== null || device.role === 'removed' || replacements !== undefined) return 'trouble'
+  if (members.length <= 1) return 'well'
+  if (cluster.leaderId === null || members.some(isAway)) return 'trouble'
+  // Only the sentence tells whether attachments are under way.
+  return steady.sentenceI18n?.code === 'status.on-all' ? 'well' : 'syncing'
+}
+
+export function isAway({ isSelf, online, isApart }: MemberStatus): boolean {
+  return !isSelf && (online === false || isApart === true)
+}
+
+/**
+ * The summary whose room is kept, so that the rows below stay in place while the user types: syncing borrows the room of the last
+ * good state, and the room for trouble only grows until the trouble is over.
+ */
+export function roomFor(next: Summary, kept: Summary): Summary {
+  if (next.state === 'syncing') return kept.state === 'trouble' ? noRoom : kept
+  if (next.state !== kept.state) return next
+  const isKept =
+    next.state === 'well'
+      ? next.sentence === kept.sentence
+      : next.sentence.length <= kept.sentence.length
+  return isKept ? kept : next
+}
+
+export const noRoom: Summary = { state: 'well', sentence: '' }

@@ -1,0 +1,123 @@
+import { expect, type Page } from '@playwright/test'
+import { openSettings } from './settings-states.ts'
+import { test } from './support/device-fixture.ts'
+import { groupStatus, groups, threeMembers } from './support/group-statuses.ts'
+import { addFiles } from './support/sample-files.ts'
+import { manyNotebooks } from './support/sample-library.ts'
+
+const sidebar = (page: Page) => page.getByRole('navigation', { name: 'Notes' })
+const row = (page: Page, name: string | RegExp) => sidebar(page).getByRole('button', { name })
+
+test('the status takes two lines, keeps them while edits sync, unfolds, and never hides trouble', async ({
+  page,
+  device,
+}) => {
+  await device.add({ body: 'hello' })
+  await device.proxy.setStatus(groups.allHere)
+  await page.goto(device.open)
+  const panel = page.getByRole('region', { name: 'Your devices' })
+  const lines = panel.getByRole('listitem')
+  await expect(panel).toHaveText('All notes are on all 3 devices.Leader: Desktop')
+  await expect(panel.getByText('Leader: Desktop')).toBeInViewport({ ratio: 1 })
+  const box = await panel.boundingBox()
+  expect(box?.height).toBeLessThan(3 * 18)
+  await device.proxy.setStatus(groupStatus(threeMembers, { pending: 12 }))
+  await expect(panel).toContainText('12 edits are saved on this device and syncing.')
+  expect(await panel.boundingBox()).toEqual(box)
+
+  await device.proxy.setStatus(groups.oneBehind)
+  await expect(lines).toHaveText([/ThinkPad.*Offline/])
+  await device.proxy.setStatus(groups.noMajority)
+  await expect(lines).toHaveText([/3 edits not synced/, /Desktop.*Offline/, /ThinkPad.*Offline/])
+  await expect(panel.getByText('No leader')).toBeInViewport({ ratio: 1 })
+  await device.proxy.setStatus(groups.allHere)
+  await expect(lines).toHaveCount(0)
+
+  await panel.getByRole('button', { name: 'Device list' }).press('Enter')
+  await expect(lines).toHaveCount(3)
+  await page.reload()
+  await expect(lines).toHaveCount(3)
+  await panel.getByRole('button', { name: 'Device list' }).click()
+  await expect(lines).toHaveCount(0)
+})
+
+test('tags are in view below many notebooks, sections stay collapsed, and one row is highlighted', async ({
+  page,
+  device,
+}) => {
+  await device.addAll(manyNotebooks)
+  await page.goto(device.open)
+  await expect(row(page, /^topic/).first()).toBeInViewport()
+  await expect(row(page, /^topic/).nth(12)).not.toBeInViewport()
+  await row(page, 'Notebooks').click()
+  await page.reload()
+  await expect(row(page, /^topic/).nth(12)).toBeInViewport()
+  await expect(row(page, /^Project/)).toHaveCount(0)
+  await row(page, 'Tags').press('ArrowUp')
+  await page.keyboard.press('ArrowRight')
+  await expect(row(page, /^Project/)).toHaveCount(40)
+
+  const current = sidebar(page).locator('[aria-current]')
+  for (const name of [/^Tasks/, /^Pinned/, /^Tasks/, /^Graph/, /^All notes/, /^Attachments/]) {
+    await row(page, name).click()
+    await expect(current).toHaveText([name])
+  }
+  await page.reload()
+  await expect(page.getByText('No attachments yet')).toBeVisible()
+  await expect(current).toHaveText(['Attachments'])
+  await page.getByRole('option').first().click()
+  await expect(current).toHaveText([/^All notes/])
+})
+
+test('an attachment shows its picture and its notes, and is deleted for good only after a question', async ({
+  page,
+  device,
+}) => {
+  await addFiles(device)
+  await page.goto(device.open)
+  await row(page, 'Attachments').click()
+  const tile = (name: string) => page.locator('.file-tile', { hasText: name })
+  await expect(tile('coast.svg').locator('img')).toHaveJSProperty('naturalWidth', 900)
+  await page.getByRole('button', { name: 'Open coast.svg' }).click()
+  await expect(page.getByRole('dialog').getByRole('button')).toContainText(['Copy', 'Save…'])
+  await expect(page.getByRole('button', { name: 'Replace…' })).toHaveCount(0)
+  await page.keyboard.press('Escape')
+
+  await page.getByLabel('Filter by file or note name').fill('coast')
+  await tile('coast.svg').getByRole('button', { name: 'and 1 more' }).click()
+  await page.getByRole('menuitem').click()
+  await expect(page.locator('.cm-content')).toBeVisible()
+  await page.keyboard.press('Alt+ArrowLeft')
+  await expect(page.locator('.file-tile')).toHaveText([/coast\.svg/])
+  await page.getByLabel('Filter by file or note name').clear()
+
+  await expect(tile('receipt.pdf')).toContainText('Not used in any note')
+  await device.add({ body: 'Taxes\n\n![](receipt.pdf)' })
+  await expect(tile('receipt.pdf')).toContainText('Taxes')
+  await tile('receipt.pdf').getByRole('button', { name: 'Delete' }).click()
+  await page.getByRole('button', { name: 'Deleted' }).click()
+  await tile('receipt.pdf').getByRole('button', { name: 'Delete permanently…' }).click()
+  await expect(page.getByRole('dialog')).toContainText('is used in 1 note')
+  await page.getByRole('dialog').getByRole('button', { name: 'Delete permanently' }).click()
+  await expect(page.getByText('No matching files')).toBeVisible()
+})
+
+test('line width and accent color apply at once and are remembered', async ({ page, device }) => {
+  await device.add({ body: 'hello\n\nworld' })
+  await page.setViewportSize({ width: 1800, height: 800 })
+  await page.goto(device.open)
+  const line = page.locator('.cm-line').last()
+  const width = () => line.evaluate(({ clientWidth }) => clientWidth)
+  let before = 0
+  await line.waitFor()
+  await openSettings(page, 'appearance')
+  for (const name of ['Narrow', 'Medium', 'Wide', 'Full width']) {
+    await page.getByRole('radio', { name }).check()
+    await expect.poll(width).toBeGreaterThan(before)
+    before = await width()
+  }
+  await page.getByRole('radio', { name: 'Blue' }).check()
+  await page.reload()
+  await expect(page.locator('.cm-content')).toHaveCSS('--accent', '#265fae')
+  await expect.poll(width).toBe(before)
+})

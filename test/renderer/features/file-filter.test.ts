@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest'
+import {
+  type FileFilter,
+  filterFiles,
+  sortFiles,
+} from '../../../src-renderer/features/attachments/file-filter.ts'
+import type { ListedFile } from '../../../src-shared/ipc/files.ts'
+
+const files = [
+  { path: 'z/scan 10.png', type: 'image/png', size: 5, notes: ['Soup'] },
+  { path: 'z/scan 2.pdf', type: 'application/pdf', size: 1, notes: [] },
+  { path: 'Cafe\u0301.png', type: 'image/png', size: 9, notes: [] },
+  { path: 'old.png', type: 'image/png', size: 2, notes: [], isTrashed: true },
+].map((file) => ({ isTrashed: false, ...file })) as unknown as ListedFile[]
+
+const sizes = (list: readonly ListedFile[]) => list.map(({ size }) => size)
+
+test.each<[FileFilter['choice'], string, number[]]>([
+  ['all', '', [5, 1, 9]],
+  ['pictures', '', [5, 9]],
+  ['others', '', [1]],
+  ['unused', '', [1, 9]],
+  ['trash', '', [2]],
+  ['all', ' CAFÉ ', [9]],
+  ['all', 'soup', [5]],
+  ['unused', 'scan', [1]],
+  ['all', 'z/', []],
+])('the filter %s with “%s”', (choice, query, expected) => {
+  expect(sizes(filterFiles(files, { choice, query }, String))).toEqual(expected)
+})
+
+test('files sort by size, or by name with numbers in their order', () => {
+  expect(sizes(sortFiles(files, 'size'))).toEqual([9, 5, 2, 1])
+  expect(sizes(sortFiles(files, 'name'))).toEqual([9, 2, 1, 5])
+})

@@ -1,0 +1,42 @@
+import { expect, test } from 'vitest'
+import {
+  type GroupState,
+  groupStateOf,
+  noRoom,
+  roomFor,
+} from '../../../src-renderer/features/status/group-state.ts'
+import type { Status } from '../../../src-shared/ipc/status.ts'
+import { groupStatus, groups, threeMembers } from '../../e2e/support/group-statuses.ts'
+
+test.each<[string, Partial<Status>, GroupState]>([
+  ['all devices are up to date', groups.allHere, 'well'],
+  ['a device is alone', groupStatus(threeMembers.slice(0, 1)), 'well'],
+  ['edits are under way', groupStatus(threeMembers, { pending: 2 }), 'syncing'],
+  ['a new device catches up', groups.catchingUp, 'syncing'],
+  ['a device is offline', groups.oneBehind, 'trouble'],
+  ['an offline device has every note', groups.fiveDevices, 'trouble'],
+  ['there is no majority', groups.noMajority, 'trouble'],
+  ['this device was removed', groups.removed, 'trouble'],
+  ['a lone disk is full', groupStatus(threeMembers.slice(0, 1), { trouble: 'Full.' }), 'trouble'],
+  ['an attachment cannot sync', { ...groups.allHere, replacements: [] }, 'trouble'],
+])('the state when %s', (_, status, state) => {
+  expect(groupStateOf(status as Status)).toBe(state)
+})
+
+test('syncing keeps the room, and trouble gives none back until it is over', () => {
+  const steps: readonly [GroupState, sentence: string, room: string][] = [
+    ['well', 'On all.', 'On all.'],
+    ['syncing', 'Your edits are syncing.', 'On all.'],
+    ['trouble', 'Pi is offline.', 'Pi is offline.'],
+    ['trouble', 'Syncing. Pi is offline.', 'Syncing. Pi is offline.'],
+    ['trouble', 'Pi is offline.', 'Syncing. Pi is offline.'],
+    ['syncing', 'Pi is catching up.', ''],
+    ['well', 'On all.', 'On all.'],
+  ]
+  let kept = noRoom
+  for (const [state, sentence, room] of steps) {
+    kept = roomFor({ state, sentence }, kept)
+    expect(kept.sentence).toBe(room)
+    expect(roomFor({ state, sentence }, kept), 'settled').toBe(kept)
+  }
+})
