@@ -7,6 +7,7 @@ import { dailyFeature } from '../features/daily/feature.tsx'
 import { devicesFeature } from '../features/devices/feature.ts'
 import { graphFeature } from '../features/graph/feature.tsx'
 import { historyFeature } from '../features/history/feature.ts'
+import { originsButton } from '../features/history/open-origins.tsx'
 import { importFeature } from '../features/import/feature.tsx'
 import { linksFeature } from '../features/links/feature.tsx'
 import { listFeature } from '../features/list/feature.ts'
@@ -33,6 +34,7 @@ export function createFeatures(services: Services): readonly Feature[] {
     attachments,
     { editor: writingTools({ usesVimKeys, attach: (files, at) => void attach(files, at) }) },
     historyFeature,
+    { editor: originsButton(services) },
     linksFeature(services),
     outlineFeature,
     graphFeature,

@@ -53,6 +53,48 @@ export interface RevertPreview {
   readonly isOverlapping: boolean
 }
 
+/** Where some parts of a selection came from. */
+export interface TextOrigin {
+  /**
+   * `added`: typed or pasted in `version`. `created`, `imported`: part of the first version. `older`: part of `version`, the oldest
+   * that is kept. `unavailable`: older than what this device has of the history. `pending`: saved only on this device so far.
+   */
+  readonly kind: 'added' | 'created' | 'imported' | 'older' | 'unavailable' | 'pending'
+  /** Of edits that follow each other closely, the last. */
+  readonly version: NoteVersion | null
+  /** The version that last moved or restored the text; null if none did. */
+  readonly placed: NoteVersion | null
+  /** Relative to the selection, in order. */
+  readonly spans: readonly { readonly from: number; readonly to: number }[]
+}
+
+/** A note that held the words at `rev` and has them no longer. `at` and the device are those of that version. */
+export type DeletedMatch = Public<typeof deletedMatch>
+export const deletedMatch = object(() => ({
+  noteId: string,
+  rev: int,
+  at: string,
+  deviceId: string,
+  deviceName: string.optional(),
+  excerpt: string,
+  /** The next version, which deleted the words; null while that is saved only on this device, or is not known here. */
+  deleted: noteVersion.nullable(),
+}))
+
+export interface DeletedSearchProgress {
+  readonly query: string
+  readonly state: 'running' | 'done' | 'canceled'
+  /** In notes. */
+  readonly searched: number
+  readonly total: number
+  /** The latest deletion first. */
+  readonly matches: readonly DeletedMatch[]
+  /** The search ended at its limit of matches. */
+  readonly hasMore: boolean
+  /** False: some versions are only on devices that cannot be reached. */
+  readonly isComplete: boolean
+}
+
 /** One conflict in a merge. `before` and `after` are the surrounding text on the same lines. */
 export type ReviewConflict = Public<typeof conflict>
 const conflict = object(() => ({

@@ -8,6 +8,7 @@ import { keyLiesOpen } from '../../src-main/entry/shell/key-ring.ts'
 import { textField } from '../../src-shared/i18n/fields.ts'
 import { value } from '../app/support/devices.ts'
 import { deviceStates } from './device-states.ts'
+import { historyQuestionStates } from './history-question-states.ts'
 import { listStates } from './list-states.ts'
 import { settingsStates } from './settings-states.ts'
 import { sidebarStates } from './sidebar-states.ts'
@@ -244,6 +245,7 @@ export const states: readonly State[] = [
     isEmpty: true,
   },
   ...deviceStates,
+  ...historyQuestionStates,
   ...writingStates,
   ...settingsStates,
   ...sidebarStates,

@@ -292,11 +292,12 @@ export class Device {
     this.#events.status()
   }
 
-  /** Closes the window's notes and cancels its uploads. */
+  /** Closes the window's notes and cancels its uploads and its search. */
   windowClosed(window: WindowId): void {
     this.transfer.windowClosed(window)
     this.files.windowClosed(window)
     this.windows.windowClosed(window)
+    void this.member().then(({ deletedSearches }) => deletedSearches.end(window))
   }
 
   #makeMemberships(disk: HostDisk): CurrentMembership {

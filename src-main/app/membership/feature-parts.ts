@@ -4,6 +4,7 @@ import { FirstRows } from '../../core/notes/reading/first-rows.ts'
 import { NotesView } from '../../core/notes/reading/notes-view.ts'
 import { Attachments } from '../../features/attachments/attachments.ts'
 import { notesDir } from '../../features/data-dir/recover.ts'
+import { DeletedSearches } from '../../features/history/deleted/searches.ts'
 import { HistoryFetcher } from '../../features/history/history-fetcher.ts'
 import { HistoryView } from '../../features/history/history-view.ts'
 import { createLinks, type Links } from '../../features/links/links.ts'
@@ -22,6 +23,11 @@ export function createFeatureParts(parts: EditingParts) {
     history,
     fetcher,
     offload,
+  })
+  const deletedSearches = new DeletedSearches({
+    ...{ history, fetcher, documents, texts, clock, log },
+    notes: () => machine.state.notes,
+    isClosed: () => parts.self.isClosed,
   })
   const attachments = createAttachments(parts)
   const debounced = new DebouncedStatus({
@@ -50,7 +56,17 @@ export function createFeatureParts(parts: EditingParts) {
       events.notes([id])
     },
   })
-  return { ...parts, fetcher, historyView, attachments, debounced, view, firstRows, links }
+  return {
+    ...parts,
+    fetcher,
+    historyView,
+    deletedSearches,
+    attachments,
+    debounced,
+    view,
+    firstRows,
+    links,
+  }
 }
 
 function createAttachments(parts: EditingParts): Attachments {

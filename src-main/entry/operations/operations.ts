@@ -5,6 +5,7 @@ import { deviceOperations } from './tables/devices.ts'
 import { editingOperations } from './tables/editing.ts'
 import { fileOperations } from './tables/files.ts'
 import { historyOperations } from './tables/history.ts'
+import { historySearchOperations } from './tables/history-search.ts'
 import { importOperations } from './tables/imports.ts'
 import { linkOperations } from './tables/links.ts'
 import { noteOperations } from './tables/notes.ts'
@@ -18,6 +19,7 @@ export const operations = [
   ...searchOperations,
   ...linkOperations,
   ...historyOperations,
+  ...historySearchOperations,
   ...dailyOperations,
   ...fileOperations,
   ...importOperations,

@@ -74,7 +74,7 @@ export class HistoryView {
   async versions(id: NoteId, request: ListVersions): Promise<Outcome<HistoryPage, ApiError>> {
     const before = request.cursor === null ? Number.POSITIVE_INFINITY : Number(request.cursor)
     if (Number.isNaN(before)) return fail({ kind: 'malformed', message: 'cursor: invalid' })
-    const history = await this.#whole(id)
+    const history = await this.whole(id)
     if (history === null)
       return this.#ports.documents.get(id) === undefined ? fail(noSuchNote) : ok(none)
     const all = versionsOf(history).filter(({ rev }) => rev < before)
@@ -92,7 +92,7 @@ export class HistoryView {
     if (rev < 1 || rev > note.rev) return fail(noSuchVersion(rev, note.rev))
     if (rev < oldestRetainedRev(note)) return fail(forgotten)
     let history = await this.#ports.history.read(note)
-    if (!hasTextAt(history, rev)) history = (await this.#whole(id)) ?? history
+    if (!hasTextAt(history, rev)) history = (await this.whole(id)) ?? history
     const text = textAt(history, rev)
     const version = history.known.get(rev)?.version
     if (text === null || version === undefined) return fail(notHere)
@@ -108,10 +108,20 @@ export class HistoryView {
     if (from < oldestRetainedRev(note)) return fail(forgotten)
     let history = await this.#ports.history.read(note)
     if (changesBetween(history, from, note.rev) === null)
-      history = (await this.#whole(id)) ?? history
+      history = (await this.whole(id)) ?? history
     const [before, changes] = [textAt(history, from), changesBetween(history, from, to)]
     if (before === null || changes === null) return fail(notHere)
     return ok({ from, to, history, before, changes })
+  }
+
+  /** Fetches what is missing from other members. Null: the note is not committed. */
+  async whole(id: NoteId): Promise<NoteHistory | null> {
+    const { history, fetcher } = this.#ports
+    const note = await this.#ports.note(id)
+    if (note === undefined) return null
+    const noteHistory = await history.read(note)
+    if (noteHistory.isComplete || !(await fetcher.fetch(id))) return noteHistory
+    return history.read((await this.#ports.note(id)) ?? note)
   }
 
   /** The note with its pending edits, as of now; null if there is none. */
@@ -160,17 +170,8 @@ export class HistoryView {
     const isKnown = note.conflicts.every(
       (record) => record.kind === 'title' || hasTextAt(history, record.base),
     )
-    const whole = isKnown ? null : await this.#whole(note.id)
+    const whole = isKnown ? null : await this.whole(note.id)
     return withMerges(whole ?? history, this.#ports.offload)
-  }
-
-  async #whole(id: NoteId): Promise<NoteHistory | null> {
-    const { history, fetcher } = this.#ports
-    const note = await this.#ports.note(id)
-    if (note === undefined) return null
-    const noteHistory = await history.read(note)
-    if (noteHistory.isComplete || !(await fetcher.fetch(id))) return noteHistory
-    return history.read((await this.#ports.note(id)) ?? note)
   }
 }
 

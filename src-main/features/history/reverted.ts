@@ -1,33 +1,21 @@
-/**
- * Takes an old change out of today's text.
- *
- * [R1] What was written after the change is neither lost nor doubled.
- * [R2] If no later edit overlaps the change, the result is exactly the text before it, with the later edits.
- */
+/** Takes an old change out of today's text [H6] [H7]. */
 import { diff } from '../../../src-shared/notes/editing/diff.ts'
 import { merge } from '../../../src-shared/notes/editing/merging/merge.ts'
-import { composeAll } from '../../../src-shared/notes/editing/text.ts'
 import {
   type Changes,
-  insertedBy,
   invert,
   normalise,
   removedBy,
   type Section,
   splice,
 } from '../../../src-shared/notes/replicated/splice.ts'
+import { composed, type Replacement, replacementsOf } from './replacements.ts'
 
 export interface Reverted {
   /** Applies to today's text. */
   readonly changes: Changes
   /** Later edits changed the same passages, so the texts were merged by words, like offline edits. */
   readonly isOverlapping: boolean
-}
-
-interface Replacement {
-  readonly from: number
-  readonly to: number
-  readonly insert: string
 }
 
 /** `change` leads away from the text `before`, and `later` from there to today's text. */
@@ -47,31 +35,6 @@ export function reverted(
     return { changes: diff(now, merge(after, before, now).text), isOverlapping: true }
   }
   return { changes: shifted(undoing, kept, now.length), isOverlapping: false }
-}
-
-function composed(text: string, [first, ...rest]: readonly Changes[]): Changes {
-  return first === undefined ? normalise([text.length]) : composeAll([first, ...rest])
-}
-
-/** What really differs, in order: a passage that was typed or pasted again is no change. */
-function replacementsOf(text: string, changes: Changes): readonly Replacement[] {
-  return joined(changes, 0).flatMap(({ from, to, insert }) =>
-    joined(diff(text.slice(from, to), insert), from),
-  )
-}
-
-/** Adjacent sections become one replacement. */
-function joined(changes: Changes, start: number): readonly Replacement[] {
-  const found: Replacement[] = []
-  let to = start
-  for (const section of changes) {
-    const from = to
-    to += typeof section === 'number' ? section : section[0]
-    if (typeof section === 'number') continue
-    const last = found.at(-1)?.to === from ? found.pop() : undefined
-    found.push({ from: last?.from ?? from, to, insert: (last?.insert ?? '') + insertedBy(section) })
-  }
-  return found
 }
 
 function overlap(

@@ -13,6 +13,7 @@ import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import { encodeNote } from '../../../src-shared/notes/replicated/snapshot-codec.ts'
 import { encodeRecord } from '../../storage/store/record-file.ts'
 import { decodedMarkdown } from '../export/markdown-file.ts'
+import { reinsertion } from '../history/deleted/reinsertion.ts'
 import { remerged } from '../history/remerge.ts'
 import { reverted } from '../history/reverted.ts'
 import { encodeFrames } from '../history/storage/frames.ts'
@@ -35,6 +36,7 @@ export const works: readonly ((...args: never) => unknown)[] = [
   mentionsIn,
   rebased,
   rebasedFile,
+  reinsertion,
   remerged,
   reverted,
   textInfoOf,

@@ -22,6 +22,7 @@ import { makeLink, markedNodes, toggleMark } from '../markdown-keys.ts'
 import { tableAt } from '../tables/find-table.ts'
 import { isLineKind, type LineKind, setLineKind } from './block-commands.ts'
 import { isWithin } from './context.ts'
+import { selectionActions } from './selection-actions.ts'
 
 interface Tool {
   readonly label: string
@@ -89,6 +90,7 @@ export function ToolbarButtons({ view }: { readonly view: EditorView }) {
       {spanTools.map(button)}
       {isInTable ? null : <span className="selection-toolbar-gap" />}
       {isInTable ? null : lineTools.map(button)}
+      {state.facet(selectionActions).map(button)}
     </>
   )
 }

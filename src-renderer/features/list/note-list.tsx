@@ -24,6 +24,7 @@ import { whereFor } from '../../workspace/open-options.ts'
 import { useRouter } from '../../workspace/router.ts'
 import { useWorkspace } from '../../workspace/workspace.ts'
 import { dateGroups } from './date-groups.ts'
+import { FindDeletedButton } from './find-deleted-button.tsx'
 import { NoteRow } from './note-row.tsx'
 import { usePicking } from './picking.ts'
 import { RowSection } from './row-section.tsx'
@@ -224,6 +225,7 @@ function Nothing() {
       <p className="note-list-empty-title">{head}</p>
       <p>{more}</p>
       {isSearch && found.elsewhere === 0 ? <SearchSuggestion key={resultQuery} /> : null}
+      {isSearch && found.elsewhere === 0 ? <FindDeletedButton /> : null}
     </div>
   )
 }

@@ -117,3 +117,15 @@ export async function addLateConflict(device: TestDevice, now = Date.now()): Pro
   device.wallTime = null
   return id
 }
+
+/** Makes reading any history wait, as on a slow disk, until the result is called. */
+export async function holdHistory(device: TestDevice): Promise<() => void> {
+  const { history } = await device.api.member()
+  const read = history.read.bind(history)
+  let release = (): void => undefined
+  const released = new Promise<void>((resolve) => {
+    release = resolve
+  })
+  history.read = (note) => released.then(() => read(note))
+  return release
+}

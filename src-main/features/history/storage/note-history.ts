@@ -39,6 +39,8 @@ export interface NoteHistory {
   readonly texts: ReadonlyMap<number, string>
   /** Every revision that is kept is known. */
   readonly isComplete: boolean
+  /** The first version is an imported file. */
+  readonly isImported?: boolean
 }
 
 /** `frames` are in file order. Revisions newer than `note` are left out. */
@@ -46,7 +48,7 @@ export function historyOf(note: Note, frames: readonly HistoryFrame[]): NoteHist
   const known = new Map<number, Known>()
   const texts = new Map<number, string>([[note.rev, note.body]])
   const authors = new Authors()
-  let rev = 0
+  let [rev, isImported] = [0, false]
   for (const frame of frames) {
     if (frame.kind === 'gap' || frame.kind === 'start') rev = frame.rev
     else if (frame.kind === 'text') texts.set(frame.rev, frame.body)
@@ -66,10 +68,12 @@ export function historyOf(note: Note, frames: readonly HistoryFrame[]): NoteHist
         shrank: shrinkOf(changes ?? []),
       }
       known.set(rev, { version, changes, removed })
-      if (command.kind === 'note.create') texts.set(rev, command.body)
+      if (command.kind !== 'note.create') continue
+      texts.set(rev, command.body)
+      isImported = command.origin !== null
     }
   }
-  return historyWith({ note, known, texts, isComplete: false }, note)
+  return historyWith({ note, known, texts, isComplete: false, isImported }, note)
 }
 
 /** Adds the recent changes from the note's record, which may be newer than `history`. */
@@ -84,7 +88,7 @@ export function historyWith(history: NoteHistory, note: Note): NoteHistory {
   const from = oldestRetainedRev(note)
   for (const rev of known.keys()) if (rev < from) known.delete(rev)
   for (const rev of texts.keys()) if (rev < from) texts.delete(rev)
-  return { note, known, texts, isComplete: known.size === note.rev - from + 1 }
+  return { ...history, note, known, texts, isComplete: known.size === note.rev - from + 1 }
 }
 
 function shrinkOf(changes: Changes): number {

@@ -1,0 +1,56 @@
+/** Questions to the history: where a text came from, and which notes once held it. */
+
+import { z } from 'zod'
+import { deletedMatch } from '../../../../src-shared/ipc/history.ts'
+import { tracedLengthMax } from '../../../../src-shared/ipc/history-limits.ts'
+import { boolean, int, object, string } from '../../../../src-shared/ipc/public-schema.ts'
+import { readDeletedQuery } from '../../../../src-shared/notes/deleted-query.ts'
+import { queryLengthMax } from '../../../../src-shared/notes/query.ts'
+import { putBack } from '../../../features/history/deleted/put-back.ts'
+import {
+  deletedMatchesDefault,
+  deletedMatchesMax,
+} from '../../../features/history/deleted/search.ts'
+import { textOrigins } from '../../../features/history/text-origins.ts'
+import { call, fallible, nothing, route } from '../operation.ts'
+import { integer, invalid, parameter, required } from '../parameters.ts'
+import { oneNote } from '../shared-schemas.ts'
+
+const selection = oneNote.extend({ from: int.min(0), text: string.min(1).max(tracedLengthMax) })
+const words = { query: string.max(queryLengthMax) }
+const query = parameter({ type: 'string', maxLength: queryLengthMax }, (text, name) =>
+  text !== null && text.length <= queryLengthMax && readDeletedQuery(text) !== null
+    ? text
+    : invalid(name, `words to search for, at most ${queryLengthMax} characters`),
+)
+
+export const historySearchOperations = [
+  fallible('history/origins', selection, async ({ id, ...selected }, device) =>
+    textOrigins(await device.member(), id, selected),
+  ),
+  route('GET /v1/history/search', 'Find text that was deleted from notes', {
+    params: { query: required(query), limit: integer(1, deletedMatchesMax, deletedMatchesDefault) },
+    output: object(() => ({ matches: z.array(deletedMatch), hasMore: boolean, complete: boolean })),
+    run: async ({ query, limit }, device, { http }) => {
+      const { deletedSearches } = await device.member()
+      const found = await deletedSearches.search(query, limit, http.req.raw.signal)
+      return { ...found, complete: found.isComplete && found.state === 'done' }
+    },
+  }),
+  call('history/search', z.strictObject(words), async ({ query }, device, { window }) =>
+    (await device.member()).deletedSearches.start(window, query),
+  ),
+  call('history/search-progress', nothing, async (_, device, { window }) =>
+    (await device.member()).deletedSearches.progress(window),
+  ),
+  call('history/search-cancel', nothing, async (_, device, { window }) =>
+    (await device.member()).deletedSearches.cancel(window),
+  ),
+  call('history/search-end', nothing, async (_, device, { window }) =>
+    (await device.member()).deletedSearches.end(window),
+  ),
+  fallible('history/put-back', oneNote.extend(words), async ({ id, query }, device, { window }) => {
+    const member = await device.member()
+    return putBack(member, member.writes(window), id, query)
+  }),
+] as const

@@ -1,0 +1,94 @@
+/** Finds the newest version of a note that held words which it has no longer. */
+import type { Slice } from '../../../../src-shared/base/time-slices.ts'
+import type { Span } from '../../../../src-shared/markdown/span.ts'
+import {
+  type DeletedQuery,
+  findPhrase,
+  findWords,
+} from '../../../../src-shared/notes/deleted-query.ts'
+import type { Document } from '../../../../src-shared/notes/editing/document.ts'
+import { copyString } from '../../../../src-shared/notes/evicted-text.ts'
+import { isInsidePair } from '../../../../src-shared/notes/replicated/splice.ts'
+import { TextMemo } from '../../../../src-shared/notes/text-memo.ts'
+import { type PastText, pastTexts } from '../past-texts.ts'
+import type { NoteHistory } from '../storage/note-history.ts'
+
+/** A phrase is found if it is at most this long in the text, with its white space. In UTF-16 units, like the next ones. */
+export const matchLengthMax = 4_096
+export const excerptLengthMax = 240
+const excerptBefore = 80
+/** A longer text is not parsed to see whether it still has the phrase between hidden marks. */
+const parsedLengthMax = 65_536
+
+export interface Held {
+  readonly rev: number
+  readonly text: string
+  readonly match: Span
+}
+
+export interface Pace {
+  readonly slice: Slice
+  isCanceled(): boolean
+}
+
+/** The phrase counts first. If no version has it, all its words on one line do, unless a line has them today. */
+export async function lastHeld(
+  history: NoteHistory,
+  document: Document | undefined,
+  query: DeletedQuery,
+  { slice, isCanceled }: Pace,
+): Promise<Held | null> {
+  const today = document?.text ?? history.note.body
+  if (findPhrase(query, today) !== null) return null
+  const areWordsGone = query.words.length > 1 && findWords(query, today) === null
+  let byWords: Held | null = null
+  for (const past of pastTexts(history, document)) {
+    if (history.known.has(past.rev)) {
+      const held = find(past, (text) => findPhrase(query, text))
+      if (held !== null) return isRead(query, today) ? null : held
+      if (areWordsGone) byWords ??= find(past, (text) => findWords(query, text))
+    }
+    const waiting = slice()
+    if (waiting !== null) await waiting
+    if (isCanceled()) return null
+  }
+  return byWords
+}
+
+/** The later text had no match, so only the lines around the difference are searched. */
+function find(
+  { rev, text, undoing }: PastText,
+  search: (text: string) => Span | null,
+): Held | null {
+  const [head, tail] = [undoing?.[0], undoing?.at(-1)].map((section) =>
+    typeof section === 'number' ? Math.max(0, section - matchLengthMax) : 0,
+  ) as [number, number]
+  const start = head === 0 ? 0 : text.lastIndexOf('\n', head) + 1
+  const end = text.indexOf('\n', text.length - tail)
+  const found = search(text.slice(start, end < 0 ? undefined : end))
+  return found && { rev, text, match: { from: start + found.from, to: start + found.to } }
+}
+
+/** Making one word of a phrase bold does not delete the phrase. */
+function isRead({ phrase }: DeletedQuery, text: string): boolean {
+  return text.length <= parsedLengthMax && new TextMemo().contains(text, phrase)
+}
+
+/** The lines of the match, cut to `excerptLengthMax`. */
+export function excerptOf({ text, match }: Held): string {
+  const whole = (at: number): number => (isInsidePair(text, at) ? at - 1 : at)
+  const lineStart = text.lastIndexOf('\n', match.from) + 1
+  const lineEnd = text.indexOf('\n', match.to)
+  const end = lineEnd < 0 ? text.length : lineEnd
+  let from = lineStart
+  if (end - lineStart > excerptLengthMax && match.from - lineStart > excerptBefore) {
+    from = whole(match.from - excerptBefore)
+    from += text.slice(from, match.from).indexOf(' ') + 1
+  }
+  const to =
+    end - from <= excerptLengthMax - Number(from > lineStart)
+      ? end
+      : whole(from + excerptLengthMax - 2)
+  const words = text.slice(from, to).replace(/\s+/g, ' ').trim()
+  return copyString(`${from > lineStart ? '…' : ''}${words}${to < end ? '…' : ''}`)
+}

@@ -1,0 +1,115 @@
+/** Puts a passage that a search for deleted text has found back into its note. */
+import type { Clock } from '../../../../src-shared/base/clock.ts'
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { Offload } from '../../../../src-shared/base/offload.ts'
+import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { sleep, timeSlices } from '../../../../src-shared/base/time-slices.ts'
+import { userError } from '../../../../src-shared/i18n/fields.ts'
+import { message } from '../../../../src-shared/i18n/message.ts'
+import type { Span } from '../../../../src-shared/markdown/span.ts'
+import { findPhrase, readDeletedQuery } from '../../../../src-shared/notes/deleted-query.ts'
+import { diff } from '../../../../src-shared/notes/editing/diff.ts'
+import type { Document } from '../../../../src-shared/notes/editing/document.ts'
+import { mapRange } from '../../../../src-shared/notes/editing/map-range.ts'
+import {
+  type Changes,
+  invert,
+  replacing,
+  splice,
+} from '../../../../src-shared/notes/replicated/splice.ts'
+import { pushed } from '../../../core/notes/writes/based-edit.ts'
+import { offloaded } from '../../../core/notes/writes/planned-edit.ts'
+import type { Writes } from '../../../core/notes/writes/writes.ts'
+import { type ApiError, noSuchNote } from '../../../core/requests/errors.ts'
+import { changesSince } from '../current-text.ts'
+import type { HistoryView } from '../history-view.ts'
+import { oldestShownRev, walkSliceMs } from '../past-texts.ts'
+import { historyWith, type NoteHistory } from '../storage/note-history.ts'
+import { type Held, lastHeld } from './last-held.ts'
+import { type Reinsertion, reinsertion } from './reinsertion.ts'
+
+/** Deletions with at most this pause between them are one, as when Backspace is held down. */
+export const deletionPauseMsMax = 3_000
+
+export interface PutBackPorts {
+  readonly historyView: Pick<HistoryView, 'whole' | 'document'>
+  readonly offload: Offload
+  readonly clock: Clock
+}
+
+/** Resolves to the passage's range in the text. */
+export async function putBack(
+  { historyView, offload, clock }: PutBackPorts,
+  writes: Pick<Writes, 'changeAmended'>,
+  id: NoteId,
+  words: string,
+): Promise<Outcome<Span, ApiError>> {
+  const [read, document] = [await historyView.whole(id), await historyView.document(id)]
+  if (read === null || !document?.note) return fail(noSuchNote)
+  const history = historyWith(read, document.note)
+  const query = readDeletedQuery(words)
+  const pace = {
+    slice: timeSlices(clock, walkSliceMs, () => sleep(clock)),
+    isCanceled: () => false,
+  }
+  const held = query && (await lastHeld(history, document, query, pace))
+  if (query === null || held === null) return fail(nothingToPutBack)
+  let range: Span = { from: 0, to: 0 }
+  const finish = (now: Document, { at, insert }: Reinsertion, time: string) => {
+    range = { from: at, to: at + insert.length }
+    return pushed(now, { changes: replacing(now.text.length, at, at, insert) }, time)
+  }
+  const edit = offloaded(offload, (now) => {
+    const oldest = oldestShownRev(now.note ?? history.note, now)
+    if (held.rev < oldest || findPhrase(query, now.text) !== null) return fail(nothingToPutBack)
+    const args = deletionAround(held, history, now, oldest)
+    return ok({
+      work: reinsertion,
+      args,
+      length: Math.max(args[0].length, now.text.length),
+      finish,
+    })
+  })
+  const written = await writes.changeAmended(id, edit, { ms: 0 })
+  return written.ok ? ok(range) : written
+}
+
+/** The change after `held`, with the deletions that came right before and after it. */
+function deletionAround(
+  held: Held,
+  history: NoteHistory,
+  document: Document,
+  oldest: number,
+): Parameters<typeof reinsertion> {
+  const { known } = history
+  const isDeletion = (rev: number): boolean =>
+    known
+      .get(rev)
+      ?.changes?.every((section) => typeof section === 'number' || section.length === 1) === true
+  const timeOf = (rev: number): number => Date.parse(known.get(rev)?.version.at ?? '')
+  const goesOn = (rev: number): boolean =>
+    isDeletion(rev) &&
+    isDeletion(rev + 1) &&
+    Math.abs(timeOf(rev + 1) - timeOf(rev)) <= deletionPauseMsMax
+  const since = changesSince(history, document, held.rev) ?? [diff(held.text, document.text)]
+  let { text, match, rev } = held
+  const earlier: Changes[] = []
+  for (; rev > oldest && goesOn(rev); rev--) {
+    const { changes, removed } = known.get(rev) as { changes: Changes; removed: string }
+    const undoing = invert(changes, removed)
+    text = splice(text, undoing)
+    match = mapRange(match, undoing)
+    earlier.push(changes)
+  }
+  let count = 1
+  while (goesOn(held.rev + count)) count++
+  return [text, match, [...earlier.reverse(), ...since.slice(0, count)], since.slice(count)]
+}
+
+const nothingToPutBack: ApiError = userError(
+  'not-now',
+  message(
+    'history.nothing-to-put-back',
+    'This text is in the note again, or its version was deleted.',
+  ),
+)

@@ -1,0 +1,106 @@
+/** Says how a deleted passage goes back into today's text [H9]. */
+import type { Span } from '../../../../src-shared/markdown/span.ts'
+import { type Changes, splice } from '../../../../src-shared/notes/replicated/splice.ts'
+import { composed, type Replacement, replacementsOf } from '../replacements.ts'
+
+export interface Reinsertion {
+  readonly at: number
+  readonly insert: string
+}
+
+/** Of a longer line that was edited, only the sentences of the match come back. In UTF-16 units. */
+export const wholeLineLengthMax = 200
+
+/** `deletion` leads away from `old`, which has the words at `match`, and `later` from there to today's text. */
+export function reinsertion(
+  old: string,
+  match: Span,
+  deletion: readonly Changes[],
+  later: readonly Changes[],
+): Reinsertion {
+  const made = composed(old, deletion)
+  const after = splice(old, made)
+  const since = composed(after, later)
+  const today = splice(after, since)
+  const [first, second] = [replacementsOf(old, made), replacementsOf(after, since)]
+  const place = (at: number): number => mapped(mapped(at, first), second)
+  const hits = first.filter(({ from, to }) => from < match.to && match.from < to)
+  const gone = {
+    from: Math.min(match.from, hits[0]?.from ?? match.from),
+    to: Math.max(match.to, hits.at(-1)?.to ?? match.to),
+  }
+  const [hit] = hits
+  if (hit?.insert === '' && hits.length === 1) {
+    // A plain deletion is taken back exactly, if what stood on both sides of it still does.
+    const at = place(hit.from)
+    const [left, right] = [Math.max(1, hit.from - gone.from), Math.max(1, gone.to - hit.to)]
+    const around = (text: string, from: number, to: number): string =>
+      `${text.slice(Math.max(0, from - left), from)}\0${text.slice(to, to + right)}`
+    if (around(old, hit.from, hit.to) === around(today, at, at)) {
+      return { at, insert: old.slice(hit.from, hit.to) }
+    }
+  }
+  return asPassage(old, trimmed(old, gone), today, place)
+}
+
+/** Whole lines or sentences, before those that stand at their place today. */
+function asPassage(
+  old: string,
+  gone: Span,
+  today: string,
+  place: (at: number) => number,
+): Reinsertion {
+  const lines = { from: lineStart(old, gone.from), to: lineEnd(old, gone.to) }
+  const isLong = lines.to - lines.from > wholeLineLengthMax
+  const { from, to } = isLong ? sentencesAround(old, gone, lines) : lines
+  const passage = old.slice(from, to)
+  const at = place(from)
+  const isInLine = at > lineStart(today, at) || at < lineEnd(today, at)
+  if ((from > lines.from || to < lines.to) && isInLine) {
+    const isAfterWord = /\S/.test(today.charAt(at - 1))
+    const isBeforeWord = /\S/.test(today.charAt(at))
+    return { at, insert: `${isAfterWord ? ' ' : ''}${passage}${isBeforeWord ? ' ' : ''}` }
+  }
+  const lineBreak = /\r?\n/.exec(today)?.[0] ?? /\r?\n/.exec(old)?.[0] ?? '\n'
+  const isParagraph =
+    /^\r?\n\r?\n/.test(old.slice(to, to + 4)) || /\n\r?\n$/.test(old.slice(0, from).slice(-3))
+  const isItem = /^\s*(?:[-*+|>]|\d+[.)])\s/.test(passage)
+  const gap = lineBreak.repeat(isParagraph && !isItem ? 2 : 1)
+  if (at > lineStart(today, at) && at === lineEnd(today, at)) return { at, insert: gap + passage }
+  return { at: lineStart(today, at), insert: passage + (isInLine ? gap : lineBreak) }
+}
+
+function sentencesAround(text: string, inner: Span, lines: Span): Span {
+  const ends = /[.!?]\s+|[。！？]/g
+  const before = [...text.slice(lines.from, inner.from).matchAll(ends)].at(-1)
+  const [after] = text.slice(inner.to - 1, lines.to).matchAll(ends)
+  return {
+    from: lines.from + (before === undefined ? 0 : before.index + before[0].length),
+    to: after === undefined ? lines.to : inner.to + after.index,
+  }
+}
+
+/** A position inside a replacement goes to its start. */
+function mapped(at: number, replacements: readonly Replacement[]): number {
+  let shift = 0
+  for (const { from, to, insert } of replacements) {
+    if (at <= from || at < to) return Math.min(at, from) + shift
+    shift += insert.length - (to - from)
+  }
+  return at + shift
+}
+
+function trimmed(text: string, { from, to }: Span): Span {
+  const part = text.slice(from, to)
+  return { from: to - part.trimStart().length, to: from + part.trimEnd().length }
+}
+
+function lineStart(text: string, at: number): number {
+  return at === 0 ? 0 : text.lastIndexOf('\n', at - 1) + 1
+}
+
+function lineEnd(text: string, at: number): number {
+  const end = text.indexOf('\n', at)
+  if (end < 0) return text.length
+  return end > at && text[end - 1] === '\r' ? end - 1 : end
+}

@@ -1,0 +1,130 @@
+/** One search for deleted text in all notes [H8]. It runs in time slices. */
+import type { Clock } from '../../../../src-shared/base/clock.ts'
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import { sleep, timeSlices } from '../../../../src-shared/base/time-slices.ts'
+import type { DeletedMatch, DeletedSearchProgress } from '../../../../src-shared/ipc/history.ts'
+import { type DeletedQuery, readDeletedQuery } from '../../../../src-shared/notes/deleted-query.ts'
+import { isPurging } from '../../../../src-shared/notes/editing/document.ts'
+import { type HeldNote, isLoaded } from '../../../../src-shared/notes/evicted-text.ts'
+import type { Documents } from '../../../core/notes/editing/documents.ts'
+import type { TextEviction } from '../../../core/state/text-eviction.ts'
+import type { HistoryFetcher } from '../history-fetcher.ts'
+import { oldestShownRev, walkSliceMs } from '../past-texts.ts'
+import type { History } from '../storage/history.ts'
+import { historyWith, type NoteHistory } from '../storage/note-history.ts'
+import { excerptOf, lastHeld, type Pace } from './last-held.ts'
+
+export const deletedMatchesDefault = 100
+export const deletedMatchesMax = 1_000
+/** After so many histories could not be fetched, a search asks the other devices no more: each try may take seconds. */
+export const failedFetchesMax = 3
+
+export interface SearchPorts {
+  notes(): ReadonlyMap<NoteId, HeldNote>
+  readonly documents: Pick<Documents, 'get'>
+  readonly texts: Pick<TextEviction, 'wholeIfReadable'>
+  readonly history: Pick<History, 'read'>
+  readonly fetcher: Pick<HistoryFetcher, 'fetch'>
+  readonly clock: Pick<Clock, 'now' | 'after'>
+  isClosed(): boolean
+}
+
+export class DeletedSearch {
+  readonly #ports: SearchPorts
+  readonly #query: string
+  readonly #limit: number
+  readonly #pace: Pace
+  readonly #ids: readonly NoteId[]
+  readonly #matches: DeletedMatch[] = []
+  #state: DeletedSearchProgress['state'] = 'running'
+  #searched = 0
+  #failedFetches = 0
+  #isComplete = true
+
+  constructor(ports: SearchPorts, query: string, limit: number) {
+    const { clock } = ports
+    this.#ports = ports
+    this.#query = query
+    this.#limit = limit
+    this.#pace = {
+      slice: timeSlices(clock, walkSliceMs, () => sleep(clock)),
+      isCanceled: () => this.#state === 'canceled' || ports.isClosed(),
+    }
+    // A note that was never edited has no deleted text. The latest edits are searched first.
+    this.#ids = [...ports.notes().values()]
+      .filter(({ id, rev }) => rev > 1 || ports.documents.get(id) !== undefined)
+      .sort((a, b) => Number(a.updatedAt < b.updatedAt) - Number(a.updatedAt > b.updatedAt))
+      .map(({ id }) => id)
+  }
+
+  async run(): Promise<void> {
+    const query = readDeletedQuery(this.#query)
+    try {
+      for (const id of this.#ids) {
+        if (query === null || this.#matches.length > this.#limit) break
+        await this.#searchNote(id, query)
+        await this.#pace.slice()
+        if (this.#pace.isCanceled()) return
+        this.#searched++
+      }
+      this.#state = 'done'
+    } finally {
+      this.cancel()
+    }
+  }
+
+  cancel(): void {
+    if (this.#state === 'running') this.#state = 'canceled'
+  }
+
+  progress(): DeletedSearchProgress {
+    const timeOf = ({ deleted, at }: DeletedMatch): number => Date.parse(deleted?.at ?? at)
+    const matches = this.#matches.filter((match) => this.#isKept(match))
+    return {
+      query: this.#query,
+      state: this.#state,
+      searched: this.#searched,
+      total: this.#ids.length,
+      matches: matches.sort((a, b) => timeOf(b) - timeOf(a)).slice(0, this.#limit),
+      hasMore: this.#matches.length > this.#limit,
+      isComplete: this.#isComplete,
+    }
+  }
+
+  #isKept({ noteId, rev }: DeletedMatch): boolean {
+    const [note, document] = [this.#ports.notes().get(noteId), this.#ports.documents.get(noteId)]
+    if (note === undefined || (document !== undefined && isPurging(document))) return false
+    return rev >= oldestShownRev(note, document)
+  }
+
+  async #searchNote(noteId: NoteId, query: DeletedQuery): Promise<void> {
+    const read = await this.#read(noteId)
+    const [note, open] = [this.#ports.notes().get(noteId), this.#ports.documents.get(noteId)]
+    if (note === undefined) return
+    this.#isComplete &&= read?.isComplete === true
+    if (read === null) return
+    // The note may have changed while its file was read.
+    const newest = open?.note ?? (isLoaded(note) ? note : read.note)
+    const history = newest === read.note ? read : historyWith(read, newest)
+    const held = await lastHeld(history, open?.note ? open : undefined, query, this.#pace)
+    const version = held && history.known.get(held.rev)?.version
+    if (!version) return
+    const { rev, at, deviceId, deviceName } = version
+    const deleted = history.known.get(rev + 1)?.version ?? null
+    const author = deviceName === undefined ? { deviceId } : { deviceId, deviceName }
+    this.#matches.push({ noteId, rev, at, ...author, excerpt: excerptOf(held), deleted })
+  }
+
+  /** Leaves an evicted text evicted. */
+  async #read(id: NoteId): Promise<NoteHistory | null> {
+    const { notes, texts, history, fetcher } = this.#ports
+    const held = notes().get(id)
+    const note = held === undefined || isLoaded(held) ? held : await texts.wholeIfReadable(held)
+    if (!note) return null
+    const here = await history.read(note)
+    if (here.isComplete || this.#failedFetches >= failedFetchesMax) return here
+    if (await fetcher.fetch(id)) return history.read(note)
+    this.#failedFetches++
+    return here
+  }
+}

@@ -1,0 +1,35 @@
+/** Recorded changes as a list of what they replaced. */
+import { diff } from '../../../src-shared/notes/editing/diff.ts'
+import { composeAll } from '../../../src-shared/notes/editing/text.ts'
+import { type Changes, insertedBy, normalise } from '../../../src-shared/notes/replicated/splice.ts'
+
+export interface Replacement {
+  readonly from: number
+  readonly to: number
+  readonly insert: string
+}
+
+export function composed(text: string, [first, ...rest]: readonly Changes[]): Changes {
+  return first === undefined ? normalise([text.length]) : composeAll([first, ...rest])
+}
+
+/** What really differs, in order: a passage that was typed or pasted again is no change. */
+export function replacementsOf(text: string, changes: Changes): readonly Replacement[] {
+  return joined(changes, 0).flatMap(({ from, to, insert }) =>
+    joined(diff(text.slice(from, to), insert), from),
+  )
+}
+
+/** Adjacent sections become one replacement. */
+function joined(changes: Changes, start: number): readonly Replacement[] {
+  const found: Replacement[] = []
+  let to = start
+  for (const section of changes) {
+    const from = to
+    to += typeof section === 'number' ? section : section[0]
+    if (typeof section === 'number') continue
+    const last = found.at(-1)?.to === from ? found.pop() : undefined
+    found.push({ from: last?.from ?? from, to, insert: (last?.insert ?? '') + insertedBy(section) })
+  }
+  return found
+}

@@ -1,0 +1,121 @@
+/** Says which device added a selected text, and when. */
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { type Slice, sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
+import { userError } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
+import type { NoteVersion, TextOrigin } from '../../../src-shared/ipc/history.ts'
+import type { Span } from '../../../src-shared/markdown/span.ts'
+import type { Document } from '../../../src-shared/notes/editing/document.ts'
+import { type ApiError, noSuchNote } from '../../core/requests/errors.ts'
+import type { HistoryView } from './history-view.ts'
+import { oldestShownRev, pastTexts, walkSliceMs } from './past-texts.ts'
+import { historyWith, type NoteHistory } from './storage/note-history.ts'
+import { type Part, TextTrace } from './text-trace.ts'
+
+/** One device's edits with at most this pause between them are one origin. */
+export const originPauseMsMax = 5 * 60_000
+
+export interface OriginPorts {
+  readonly historyView: Pick<HistoryView, 'whole' | 'document'>
+  readonly clock: Clock
+}
+
+/** `from` is where the window has the text. Edits that it has not seen may have shifted it. */
+export async function textOrigins(
+  { historyView, clock }: OriginPorts,
+  id: NoteId,
+  { from, text }: { readonly from: number; readonly text: string },
+): Promise<Outcome<readonly TextOrigin[], ApiError>> {
+  const [read, document] = [await historyView.whole(id), await historyView.document(id)]
+  if (document === null) return fail(noSuchNote)
+  const [start] = [document.text.indexOf(text, from), document.text.lastIndexOf(text, from)]
+    .filter((at) => at >= 0)
+    .sort((a, b) => Math.abs(a - from) - Math.abs(b - from))
+  if (start === undefined) return fail(changedMeanwhile)
+  if (read === null || document.note === null) {
+    return ok([
+      { kind: 'pending', version: null, placed: null, spans: [{ from: 0, to: text.length }] },
+    ])
+  }
+  const slice = timeSlices(clock, walkSliceMs, () => sleep(clock))
+  const selection = { from: start, to: start + text.length }
+  const origins = grouped(
+    await traced(historyWith(read, document.note), document, selection, slice),
+  )
+  const visible = origins.filter(({ spans }) =>
+    spans.some(({ from, to }) => text.slice(from, to).trim() !== ''),
+  )
+  return ok(visible.length > 0 ? visible : origins)
+}
+
+/** One origin for each part. */
+async function traced(
+  history: NoteHistory,
+  document: Document,
+  selection: Span,
+  slice: Slice,
+): Promise<TextOrigin[]> {
+  const trace = new TextTrace(document.text, selection)
+  let reached = history.note.rev
+  for (const { rev, undoing, text } of pastTexts(history, document)) {
+    if (undoing === null || trace.isDone) break
+    trace.undo(rev + 1, undoing, text)
+    reached = rev
+    const waiting = slice()
+    if (waiting !== null) await waiting
+  }
+  const versionOf = (rev: number | null) => history.known.get(rev ?? 0)?.version ?? null
+  const origin = (kind: TextOrigin['kind'], rev: number, part: Part): TextOrigin => ({
+    kind,
+    version: kind === 'unavailable' ? null : versionOf(rev),
+    placed: versionOf(part.placedBy),
+    spans: [{ from: part.offset, to: part.offset + part.to - part.from }],
+  })
+  const isOldest = reached === oldestShownRev(history.note, document) && history.known.has(reached)
+  const first = history.isImported ? 'imported' : 'created'
+  const rest = !isOldest ? 'unavailable' : reached > 1 ? 'older' : first
+  return [
+    ...trace.present.map((part) => origin(rest, reached, part)),
+    ...[...trace.added].map((part) =>
+      origin(part.rev > history.note.rev ? 'pending' : 'added', part.rev, part),
+    ),
+  ]
+}
+
+/** In the order of the text. */
+function grouped(parts: TextOrigin[]): readonly TextOrigin[] {
+  const groups: (TextOrigin & { spans: Span[] })[] = []
+  const latest = new Map<string, (typeof groups)[number]>()
+  const timeOf = (version: NoteVersion | null): number =>
+    version === null ? 0 : Date.parse(version.at)
+  for (const part of parts.sort((a, b) => (a.version?.rev ?? 0) - (b.version?.rev ?? 0))) {
+    const key = `${part.kind} ${part.version?.deviceId} ${part.placed?.rev}`
+    const group = latest.get(key)
+    if (group && Math.abs(timeOf(part.version) - timeOf(group.version)) <= originPauseMsMax) {
+      Object.assign(group, { version: part.version }).spans.push(...part.spans)
+    } else {
+      const created = { ...part, spans: [...part.spans] }
+      groups.push(created)
+      latest.set(key, created)
+    }
+  }
+  return groups
+    .map((group) => ({ ...group, spans: joined(group.spans) }))
+    .sort((a, b) => (a.spans[0]?.from ?? 0) - (b.spans[0]?.from ?? 0))
+}
+
+function joined(spans: Span[]): readonly Span[] {
+  const found: Span[] = []
+  for (const { from, to } of spans.sort((a, b) => a.from - b.from)) {
+    const last = found.at(-1)?.to === from ? found.pop() : undefined
+    found.push({ from: last?.from ?? from, to })
+  }
+  return found
+}
+
+const changedMeanwhile: ApiError = userError(
+  'changed-meanwhile',
+  message('history.selection-changed', 'This text has just changed. Select it again.'),
+)

@@ -1,0 +1,144 @@
+/** Follows a selection back through a note's versions, to the ones that added its parts. */
+import { firstWhere } from '../../../src-shared/base/collections.ts'
+import type { Span } from '../../../src-shared/markdown/span.ts'
+import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'
+import { type Replacement, replacementsOf } from './replacements.ts'
+
+/** Shorter text may equal deleted text by chance, so it does not count as moved, unless it is a whole line that was added at once. In UTF-16 units. */
+export const movedLengthMin = 16
+export const movedLineLengthMin = 3
+/** Bounds on the added parts that are still looked for in older versions: their number, and the length of their texts. */
+const candidatesMax = 1_000
+const comparedLengthMax = 16 * 2 ** 20
+
+/** A part of the selection, at its range in the text that the walk has reached. */
+export interface Part extends Span {
+  /** Its start in the selection. */
+  readonly offset: number
+  /** The newest revision that moved or restored it. */
+  readonly placedBy: number | null
+}
+
+export interface AddedPart extends Part {
+  readonly rev: number
+}
+
+/** An added part that may be older. `line`: what was inserted on its line, without the white space around it. */
+interface Candidate {
+  readonly line: Span & { readonly text: string; readonly isWhole: boolean }
+  /** The whole text of its revision; an older one that equals it was restored. */
+  readonly text: string
+}
+
+export class TextTrace {
+  /** The parts that the text reached so far still has. */
+  present: Part[]
+  readonly added = new Set<AddedPart>()
+  readonly #candidates = new Map<AddedPart, Candidate>()
+  #text: string
+  #comparedLength = 0
+
+  constructor(text: string, selection: Span) {
+    this.#text = text
+    this.present = [{ ...selection, offset: 0, placedBy: null }]
+  }
+
+  /** Older versions can change nothing. */
+  get isDone(): boolean {
+    return this.present.length === 0 && this.#candidates.size === 0
+  }
+
+  /** Steps back over the revision `rev`: `undoing` leads to the text `before`. */
+  undo(rev: number, undoing: Changes, before: string): void {
+    let shift = 0
+    const edits = replacementsOf(this.#text, undoing).map((edit) => {
+      const shiftBefore = shift
+      shift += edit.insert.length - (edit.to - edit.from)
+      return { ...edit, shift: shiftBefore }
+    })
+    const count = this.#candidates.size
+    const parts = this.present
+    this.present = []
+    for (const part of parts) {
+      let { from } = part
+      let next = firstWhere(edits, (edit) => edit.to > from)
+      while (from < part.to) {
+        const edit = edits[next]
+        const isAdded = edit !== undefined && edit.from <= from
+        const to = Math.min(part.to, isAdded ? edit.to : (edit?.from ?? part.to))
+        const piece = { ...part, from, to, offset: part.offset + from - part.from }
+        if (!isAdded) this.present.push(shifted(piece, edit?.shift ?? shift))
+        else this.#add({ ...piece, rev }, edit)
+        if (isAdded) next++
+        from = to
+      }
+    }
+    if (this.#candidates.size > count) this.#comparedLength += this.#text.length
+    this.#recognize(rev, edits, before)
+    this.#text = before
+  }
+
+  /** Line by line, because a moved passage may have been edited. */
+  #add(part: AddedPart, edit: Span): void {
+    const text = this.#text
+    for (let from = part.from; from < part.to; ) {
+      const lineEnd = text.indexOf('\n', from) + 1 || text.length
+      const lineStart = from === 0 ? 0 : text.lastIndexOf('\n', from - 1) + 1
+      const [start, end] = [Math.max(edit.from, lineStart), Math.min(edit.to, lineEnd)]
+      const inserted = text.slice(start, end)
+      const line = {
+        from: end - inserted.trimStart().length,
+        to: start + inserted.trimEnd().length,
+      }
+      const to = Math.min(part.to, lineEnd)
+      const piece = { ...part, from, to, offset: part.offset + from - part.from }
+      this.added.add(piece)
+      const mayBeHeld =
+        this.#candidates.size < candidatesMax && this.#comparedLength < comparedLengthMax
+      if (line.to - line.from >= movedLineLengthMin && mayBeHeld) {
+        const isWhole = text.slice(lineStart, lineEnd).trim() === inserted.trim()
+        this.#candidates.set(piece, { line: { ...line, text: inserted.trim(), isWhole }, text })
+      }
+      from = to
+    }
+  }
+
+  /** Goes on with the added parts that `before` has: where this revision deleted them, or because it was restored as a whole. */
+  #recognize(
+    rev: number,
+    edits: readonly (Replacement & { readonly shift: number })[],
+    before: string,
+  ): void {
+    const deletions = edits.filter(({ insert }) => insert.length >= movedLineLengthMin)
+    let [compared, isRestored]: [string | null, boolean] = [null, false]
+    for (const [part, { line, text }] of this.#candidates) {
+      if (text.length === before.length && text !== compared)
+        [compared, isRestored] = [text, text === before]
+      let shift = isRestored && text === compared ? 0 : null
+      for (const { from, insert, shift: by } of shift === null ? deletions : []) {
+        const at = positionIn(insert, line, part.rev - rev <= 1)
+        if (at >= 0) shift ??= from + by + at - line.from
+      }
+      const [from, to] = [Math.max(part.from, line.from), Math.min(part.to, line.to)]
+      if (shift === null || from >= to) continue
+      this.#candidates.delete(part)
+      this.added.delete(part)
+      const offset = part.offset + from - part.from
+      this.present.push(shifted({ from, to, offset, placedBy: part.placedBy ?? part.rev }, shift))
+    }
+  }
+}
+
+function shifted(part: Part, by: number): Part {
+  return by === 0 ? part : { ...part, from: part.from + by, to: part.to + by }
+}
+
+function positionIn(
+  deleted: string,
+  { text, isWhole }: Candidate['line'],
+  isAtOnce: boolean,
+): number {
+  const at = deleted.indexOf(text)
+  if (at < 0 || text.length >= movedLengthMin) return at
+  return isAtOnce && isWhole && deleted.split('\n').some((line) => line.trim() === text) ? at : -1
+}

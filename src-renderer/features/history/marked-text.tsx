@@ -1,0 +1,29 @@
+import type { ReactNode } from 'react'
+import type { Span } from '../../../src-shared/markdown/span.ts'
+import { escapeBidi } from '../../ui/number-format.ts'
+import './answers.css'
+
+/** A quotation from a note. `spans` are in order, and are highlighted. */
+export function MarkedText({
+  text,
+  spans,
+}: {
+  readonly text: string
+  readonly spans: readonly Span[]
+}) {
+  const parts: ReactNode[] = []
+  let at = 0
+  for (const { from, to } of spans) {
+    parts.push(
+      escapeBidi(text.slice(at, from)),
+      <mark key={from}>{escapeBidi(text.slice(from, to))}</mark>,
+    )
+    at = to
+  }
+  return (
+    <blockquote className="answer-text" dir="auto">
+      {parts}
+      {escapeBidi(text.slice(at))}
+    </blockquote>
+  )
+}

@@ -1,0 +1,42 @@
+import type { Extension } from '@codemirror/state'
+import { History } from 'lucide-react'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { shortcutOf } from '../../../src-shared/ipc/commands.ts'
+import { tracedLengthMax } from '../../../src-shared/ipc/history-limits.ts'
+import { selectionActions } from '../../editor/formatting/selection-actions.ts'
+import { deferred } from '../../ui/deferred.tsx'
+import type { Services } from '../../workspace/services.ts'
+import { openHistory } from './open-history.tsx'
+import type { OriginsProps } from './origins-dialog.tsx'
+
+const Origins = deferred<OriginsProps>(
+  async () => (await import('./origins-dialog.tsx')).OriginsDialog,
+)
+
+/** Shows where the selected text came from; without a selection, the line of the cursor. */
+export function openOrigins(services: Services): void {
+  const { workspace, notices, dialogs } = services
+  const session = workspace.editors.session.get()
+  const id = session?.id
+  if (!session || !id) return
+  const { doc, selection } = session.state
+  const { from, to } = selection.main.empty ? doc.lineAt(selection.main.head) : selection.main
+  const text = session.text.slice(from, to)
+  if (text.trim() === '') {
+    notices.notify(t('Select some text first.'))
+  } else if (text.length > tracedLengthMax) {
+    notices.notify(t('Select at most {count, number} characters.', { count: tracedLengthMax }))
+  } else {
+    const onShow = (rev: number) => openHistory(services, { id, rev })
+    dialogs.open((props) => <Origins {...props} {...{ id, session, from, text, onShow }} />)
+  }
+}
+
+export function originsButton(services: Services): Extension {
+  const run = (): boolean => {
+    openOrigins(services)
+    return true
+  }
+  const keys = shortcutOf('note.origin')
+  return selectionActions.of({ label: t('Where did this come from?'), Icon: History, keys, run })
+}

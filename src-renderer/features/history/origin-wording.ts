@@ -1,0 +1,57 @@
+/** What the window says and quotes about the origin of a text. */
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { NoteVersion, TextOrigin } from '../../../src-shared/ipc/history.ts'
+import type { Span } from '../../../src-shared/markdown/span.ts'
+import { isInsidePair } from '../../../src-shared/notes/replicated/splice.ts'
+import type { NameOf } from '../../bridge/status.ts'
+import { calendarDate, clockTime } from '../../ui/time.ts'
+
+/** The parameters of a sentence about a version. */
+export function deviceAndTime(
+  { deviceId, deviceName, at }: Pick<NoteVersion, 'deviceId' | 'deviceName' | 'at'>,
+  nameOf: NameOf,
+) {
+  const device = nameOf(deviceId) ?? deviceName ?? t('Removed device')
+  return { device, time: `${calendarDate(at)}, ${clockTime(at)}` }
+}
+
+export function originSentence({ kind, version }: TextOrigin, nameOf: NameOf): string {
+  if (kind === 'pending') return t('Added on this device, and not synced yet')
+  if (version === null) return t('From an older version, which is on a device that is offline')
+  const { device, time } = deviceAndTime(version, nameOf)
+  if (kind === 'older') return t('Already there on {time}. Older versions were deleted.', { time })
+  if (kind === 'imported') return t('Imported on {device}, {time}', { device, time })
+  if (kind === 'created')
+    return t('In the first version, saved on {device}, {time}', { device, time })
+  return t('Added on {device}, {time}', { device, time })
+}
+
+/** In UTF-16 units. */
+export const quotedLengthMax = 280
+const quotedBefore = 60
+
+/** The lines of the selection that hold `spans`, cut to `quotedLengthMax`. */
+export function quotation(
+  text: string,
+  spans: readonly Span[],
+): { text: string; spans: readonly Span[] } {
+  const whole = (at: number): number => (isInsidePair(text, at) ? at - 1 : at)
+  const marked = spans.flatMap(({ from, to }) => {
+    const part = text.slice(from, to)
+    const span = { from: to - part.trimStart().length, to: from + part.trimEnd().length }
+    return span.from < span.to ? span : []
+  })
+  const [first, last] = [marked[0]?.from ?? 0, marked.at(-1)?.to ?? 0]
+  const start = text.lastIndexOf('\n', first) + 1
+  const end = text.includes('\n', last) ? text.indexOf('\n', last) : text.length
+  const from = end - start <= quotedLengthMax ? start : whole(Math.max(start, first - quotedBefore))
+  const to = whole(Math.min(end, from + quotedLengthMax))
+  const lead = from > start ? '…' : ''
+  const shift = lead.length - from
+  return {
+    text: `${lead}${text.slice(from, to)}${to < end ? '…' : ''}`,
+    spans: marked
+      .filter((span) => span.from < to)
+      .map((span) => ({ from: span.from + shift, to: Math.min(span.to, to) + shift })),
+  }
+}

@@ -1,0 +1,91 @@
+import { useState } from 'react'
+import { errorText } from '../../../src-shared/i18n/fields.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { TextOrigin } from '../../../src-shared/ipc/history.ts'
+import { useNameOf } from '../../bridge/status.ts'
+import { useCall } from '../../bridge/use-call.ts'
+import { useNoteStore } from '../../notes/notes-store.ts'
+import type { NoteSession } from '../../session/session.ts'
+import { Button, ShowMore } from '../../ui/button.tsx'
+import { Dialog, type DialogProps } from '../../ui/dialog.tsx'
+import { useSelected } from '../../ui/store.ts'
+import { MarkedText } from './marked-text.tsx'
+import { deviceAndTime, originSentence, quotation } from './origin-wording.ts'
+
+export interface OriginsProps extends DialogProps {
+  readonly id: string
+  readonly session: NoteSession
+  /** The selection. */
+  readonly from: number
+  readonly text: string
+  readonly onShow: (rev: number) => void
+}
+
+const originsPerPage = 50
+
+/** Lists the devices and times that wrote the parts of a selection. */
+export function OriginsDialog({ id, session, from, text, onShow, onClose }: OriginsProps) {
+  const isSent = useSelected(session.status, ({ unsent }) => unsent === 0)
+  // A pending part gets its version when the revision rises.
+  const rev = useSelected(useNoteStore(), ({ byId }) => byId.get(id)?.rev)
+  const [pendingAt, setPendingAt] = useState(rev)
+  const { data, error } = useCall(
+    'history/origins',
+    { id, from, text },
+    { enabled: isSent, version: pendingAt },
+  )
+  const origins = data?.ok ? data.value : []
+  if (pendingAt !== rev && origins.some(({ kind }) => kind === 'pending')) setPendingAt(rev)
+  const [count, setCount] = useState(originsPerPage)
+  const waiting = isSent
+    ? t('Looking through the versions…')
+    : t('Your latest edits aren’t saved yet.')
+  const message = error ?? (data === null ? waiting : data.ok ? null : errorText(data.error))
+  return (
+    <Dialog title={t('Where did this come from?')} placement="top" onClose={onClose}>
+      <div className="dialog-body" aria-live="polite">
+        {message === null ? null : <p>{message}</p>}
+        <ul className="answers">
+          {origins.slice(0, count).map((origin) => (
+            <Origin
+              key={origin.spans[0]?.from}
+              {...{ origin, text, onShow }}
+              isOnly={origins.length === 1}
+            />
+          ))}
+        </ul>
+        <ShowMore count={origins.length - count} onClick={() => setCount(count + originsPerPage)} />
+      </div>
+    </Dialog>
+  )
+}
+
+interface OriginProps extends Pick<OriginsProps, 'text' | 'onShow'> {
+  readonly origin: TextOrigin
+  readonly isOnly: boolean
+}
+
+function Origin({ origin, text, isOnly, onShow }: OriginProps) {
+  const nameOf = useNameOf()
+  const { version, placed } = origin
+  const quoted = quotation(text, origin.spans)
+  return (
+    <li className="answer">
+      <MarkedText text={quoted.text} spans={isOnly ? [] : quoted.spans} />
+      <div className="answer-foot">
+        <span>{originSentence(origin, nameOf)}</span>
+        {version === null ? null : (
+          <Button onClick={() => onShow(version.rev)}>{t('Show version')}</Button>
+        )}
+      </div>
+      {placed === null ? null : (
+        <div className="answer-foot">
+          <span>
+            {t('Moved or added again on {device}, {time}', deviceAndTime(placed, nameOf))}
+          </span>
+          <Button onClick={() => onShow(placed.rev)}>{t('Show version')}</Button>
+        </div>
+      )}
+    </li>
+  )
+}

@@ -1,0 +1,43 @@
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import { attempt, useBridge } from '../../bridge/bridge.ts'
+import { useNoteStore } from '../../notes/notes-store.ts'
+import type { NoteSession } from '../../session/session.ts'
+import { useNotices } from '../../ui/announce.ts'
+import { useLayout } from '../../workspace/layout-store.ts'
+import { useRouter } from '../../workspace/router.ts'
+import { useWorkspace } from '../../workspace/workspace.ts'
+
+/** Opens the note, and puts the deleted passage that has the words back into it. */
+export function usePutBack(): (note: NoteSummary, query: string) => Promise<void> {
+  const [bridge, store, notices] = [useBridge(), useNoteStore(), useNotices()]
+  const [router, layout, workspace] = [useRouter(), useLayout(), useWorkspace()]
+  return async ({ id, trashed }, query) => {
+    if (trashed && !notices.report(await store.restore([id]))) return
+    router.openAt(id)
+    layout.showNotes('main')
+    // Only an open session records the change for Undo.
+    await whenOpened(workspace.editors.session.get())
+    const put = await attempt(bridge.call('history/put-back', { id, query }))
+    if (!put.ok) return notices.notify(put.error)
+    const { from, to } = put.value
+    if (router.current()?.id === id) router.openAt(id, { at: { offset: from, length: to - from } })
+    notices.notify(
+      trashed ? t('Put the text back, and restored its note from Trash.') : t('Put the text back.'),
+    )
+  }
+}
+
+function whenOpened(session: NoteSession | null): Promise<void> {
+  if (session === null) return Promise.resolve()
+  return new Promise((resolve) => {
+    const check = (): void => {
+      const { phase, isEarly, problem } = session.status.get()
+      if ((phase === 'opening' || isEarly) && problem === null) return
+      stop()
+      resolve()
+    }
+    const stop = session.status.subscribe(check)
+    check()
+  })
+}

@@ -1,0 +1,118 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import {
+  deletionPauseMsMax,
+  putBack,
+} from '../../../../src-main/features/history/deleted/put-back.ts'
+import { wholeLineLengthMax } from '../../../../src-main/features/history/deleted/reinsertion.ts'
+import { createDocument } from '../../../../src-shared/notes/editing/opening.ts'
+import { historyOfTexts, portsOf } from '../versions.ts'
+
+/** The text afterwards, and what was inserted; null if nothing is put back. */
+async function restored(texts: Parameters<typeof historyOfTexts>[0], query: string, oldest = 1) {
+  const note = historyOfTexts(texts, oldest)
+  const opening = { noteId: 'a'.repeat(32), client: 'laptop', version: 0 }
+  const created = {
+    title: null,
+    body: '',
+    tags: [],
+    fields: {},
+    origin: null,
+    at: '2024-01-01T00:00:00.000Z',
+  }
+  let document = { ...createDocument(opening, created).value, ...note.document }
+  document.note.seqs = {}
+  document.pending.sentCount = 0
+  const changeAmended = async (_id, edit) => {
+    const edited = edit(document, created.at)
+    if (edited.ok) document = edited.value
+    return edited
+  }
+  const range = await putBack(portsOf(note), { changeAmended }, 'note', query)
+  return range.ok ? { text: document.text, ...range.value } : null
+}
+
+test.each([
+  ['a line', ['a\nplumber 555\nb\n', 'a\nb\n', 'z\na\nb\nc\n'], 'z\na\nplumber 555\nb\nc\n'],
+  ['all lines of one deletion', ['a\nx\nplumber\ny\nb', 'a\nb'], 'a\nx\nplumber\ny\nb'],
+  [
+    'words in a line',
+    ['Call the plumber now', 'Call now', 'Do: Call now!'],
+    'Do: Call the plumber now!',
+  ],
+  ['a line without its neighbor', ['a\nplumber\nx\nb\n', 'a\nx\nb\n', 'a\nb\n'], 'a\nplumber\nb\n'],
+  [
+    'the line of a replaced word',
+    ['a\n- the plumber\n', 'a\n- the roofer\n'],
+    'a\n- the plumber\n- the roofer\n',
+  ],
+  [
+    'a paragraph',
+    ['a\n\nThe plumber\n\nb', 'a\n\nThe roofer\n\nb'],
+    'a\n\nThe plumber\n\nThe roofer\n\nb',
+  ],
+  ['a line with CR LF', ['a\r\nplumber\r\n', 'a\r\nroofer\r\n'], 'a\r\nplumber\r\nroofer\r\n'],
+  ['all of an emptied note', ['a\nplumber\n', ''], 'a\nplumber\n'],
+])('%s comes back at its place', async (_, texts, text) => {
+  expect((await restored(texts, 'plumber'))?.text).toBe(text)
+})
+
+test('of a long line, only the sentence comes back', async () => {
+  const put = async (length: number) => {
+    const start = `${'x'.repeat(length - 22)}. `
+    const texts = [`${start}Ask the plumber. Go.`, `${start}Ask the roofer. Go.`]
+    return (await restored(texts, 'plumber')).text.replaceAll(start, '')
+  }
+  expect(await put(wholeLineLengthMax)).toBe('Ask the plumber. Go.\nAsk the roofer. Go.')
+  expect(await put(wholeLineLengthMax + 1)).toBe('Ask the plumber. Ask the roofer. Go.')
+})
+
+test('what Backspace deleted letter by letter comes back whole, up to a pause', async () => {
+  const text = 'Call the plumber at 5'
+  const typed = (afterMs: number) =>
+    Array.from({ length: 18 }, (_, n) => ({ text: text.slice(0, 21 - n), afterMs }))
+  expect((await restored(typed(deletionPauseMsMax), 'plumber')).text).toBe(text)
+  expect((await restored(typed(deletionPauseMsMax + 1), 'plumber')).text).toBe(
+    'Call the plumber\nCall',
+  )
+  // What only deleted versions held stays deleted.
+  expect((await restored(typed(1), 'plumber', 3)).text).toBe('Call the plumber at')
+})
+
+test('nothing is put back twice', async () => {
+  expect(await restored(['plumber', '', 'The plumber'], 'plumber')).toBeNull()
+})
+
+test('putting back is one insertion of old text, which has the words', async () => {
+  const words = fc.array(
+    fc.constantFrom('milk ', 'oat ', 'plumber ', '😀', '. ', '\n', '\n\n', '\r\n', '\n- '),
+    { maxLength: 6 },
+  )
+  const edits = fc.array(fc.tuple(fc.nat(), fc.nat(8), words, fc.boolean()), {
+    minLength: 1,
+    maxLength: 6,
+  })
+  let count = 0
+  await fc.assert(
+    fc.asyncProperty(words, words, edits, async (head, tail, steps) => {
+      const parts = [...head, 'plumber ', ...tail]
+      const texts = [{ text: parts.join('') }]
+      for (const [at, removed, added, isDeletion] of steps) {
+        parts.splice(at % (parts.length + 1), removed, ...(isDeletion ? [] : added))
+        texts.push({ text: parts.join(''), afterMs: 1 })
+      }
+      const today = parts.join('')
+      const put = await restored(texts, 'plumber')
+      expect(put === null).toBe(today.includes('plumber'))
+      if (put === null) return
+      count++
+      expect(put.text.slice(0, put.from) + put.text.slice(put.to)).toBe(today)
+      expect(put.text).toContain('plumber')
+      expect(texts.some(({ text }) => text.includes(put.text.slice(put.from, put.to).trim()))).toBe(
+        true,
+      )
+    }),
+    { numRuns: Number(process.env.RUNS ?? 500) },
+  )
+  expect(count).toBeGreaterThan(50)
+})

@@ -1,0 +1,39 @@
+/** A note's history made of texts, without a device. */
+import { diff } from '../../../src-shared/notes/editing/diff.ts'
+import { removedBy } from '../../../src-shared/notes/replicated/splice.ts'
+
+export interface Written {
+  readonly text: string
+  readonly by?: string
+  /** By default, an hour after the last version. */
+  readonly afterMs?: number
+}
+
+/** `oldest`: the first version that is kept. */
+export function historyOfTexts(written: readonly (string | Written)[], oldest = 1, id = 'note') {
+  const all = written.map((each): Written => (typeof each === 'string' ? { text: each } : each))
+  const known = new Map()
+  let time = Date.UTC(2024, 0, 1)
+  all.forEach(({ text, by = 'laptop', afterMs = 3_600_000 }, at) => {
+    time += afterMs
+    const changes = at < oldest ? null : diff(all[at - 1].text, text)
+    const version = { rev: at + 1, deviceId: by, at: new Date(time).toISOString() }
+    const removed = changes === null ? '' : removedBy(all[at - 1].text, changes)
+    if (at + 1 >= oldest) known.set(at + 1, { version, changes, removed })
+  })
+  const [rev, body] = [all.length, all.at(-1).text]
+  const historyStart = oldest > 1 ? { rev: oldest } : undefined
+  const note = { id, rev, body, recent: [], updatedAt: '', historyStart }
+  const history = { note, known, texts: new Map([[rev, body]]), isComplete: true }
+  const document = { note, text: body, pending: { base: rev, baseText: body, commands: [] } }
+  return { history, document }
+}
+
+/** What `putBack` and `textOrigins` need, for such a history. */
+export function portsOf({ history, document }: ReturnType<typeof historyOfTexts>) {
+  return {
+    historyView: { whole: async () => history, document: async () => document },
+    clock: { now: () => 0 },
+    offload: { lengthMin: Number.POSITIVE_INFINITY },
+  }
+}
