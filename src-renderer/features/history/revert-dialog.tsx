@@ -49,7 +49,7 @@ export function RevertDialog(props: RevertDialogProps) {
       <div className="dialog-body revert-summary">
         <p>
           {t(
-            'This takes back the change made on {devices} {time} and keeps all later edits. The current text would change as shown below.',
+            'This takes back what {devices} changed {time} and keeps all later edits. The current text would change as shown below.',
             { devices, time },
           )}
         </p>

@@ -86,11 +86,11 @@ export async function addTitleConflict(device: TestDevice): Promise<{ id: string
   return { id, lost: review.lost }
 }
 
-const tripPlan = (day: string, price: string) =>
-  `---\nplace: Bergen\ntravelers: [Ann, Bob]\n---\n# Trip to the coast\n\nThe cabin is booked. We leave on ${day} from the old harbor. Bring boots.\n\n| Item | Price |\n|---|---|\n| Ferry | ${price} |\n| Cabin | 300 |\n\n- [ ] pack, see [[Packing list]] and [the timetable](https://example.com)\n\n![Route](route.svg)\n`
+const tripPlan = (place: string, day: string, price: string) =>
+  `---\nplace: ${place}\ntravelers: [Ann, Bob]\n---\n# Trip to the coast\n\nThe cabin is booked. We leave on ${day} from the old harbor. Bring boots.\n\n| Item | Price |\n|---|---|\n| Ferry | ${price} |\n| Cabin | 300 |\n\n- [ ] pack, see [[Packing list]] and [the timetable](https://example.com)\n\n![Route](route.svg)\n`
 
 /**
- * Creates a note with properties, a table, a task and a picture, and with conflicts in a sentence and a table row. This device's edit
+ * Creates a note with properties, a table, a task and a picture, and with conflicts in a property, a sentence and a table row. This device's edit
  * was written 30 minutes before `now`, and is merged after Desktop's of 2 minutes before.
  */
 export async function addLateConflict(device: TestDevice, now = Date.now()): Promise<string> {
@@ -101,8 +101,8 @@ export async function addLateConflict(device: TestDevice, now = Date.now()): Pro
     `<svg xmlns="http://www.w3.org/2000/svg" width="240" height="80">${route}</svg>`,
   )
   const versions = [
-    { age: 60, by: 'Laptop', text: tripPlan('Monday morning', '40') },
-    { age: 2, by: 'Desktop', text: tripPlan('Tuesday morning', '45') },
+    { age: 60, by: 'Laptop', text: tripPlan('Bergen', 'Monday morning', '40') },
+    { age: 2, by: 'Desktop', text: tripPlan('Molde', 'Tuesday morning', '45') },
   ]
   const id = await addHistory(device, versions, now)
   device.skip(liveMs + 1)
@@ -110,7 +110,7 @@ export async function addLateConflict(device: TestDevice, now = Date.now()): Pro
   applied(
     await device.api.notes.putText(
       id,
-      { body: tripPlan('Sunday evening', '52'), baseRev: 1 },
+      { body: tripPlan('Bodø', 'Sunday evening', '52'), baseRev: 1 },
       wait,
     ),
   )
