@@ -202,7 +202,7 @@ test('Keep: reads a translated tgz, finds a picture by its stem, and leaves out 
   expect(notes).toMatchObject([
     { title: 'Milch', archived: true, updatedAt: '2020-03-04T05:06:00.000Z' },
   ])
-  expect(bare(notes[0]?.text)).toBe('Milch\nBrot\n\n![p.1.jpg](attachments/p.1.jpg)')
+  expect(bare(notes[0]?.text)).toBe('Milch\nBrot\n\n![p.1.jpg](../attachments/p.1.jpg)')
   expect(Object.values(files).map(String)).toEqual(['jpg'])
 })
 
@@ -223,7 +223,7 @@ test('Bear: converts its dialect outside code, and names an encrypted note', asy
     { title: 'A/B', pinned: true, archived: true, tags: ['two words', 'a/b'] },
   ])
   expect(bare(notes[0]?.text)).toBe(
-    '# A/B\n#a/b, \\#two words# \\#ff00aa `#code ~x~` <u>u</u> ~~s~~ [[A B]] [[Other#Part]] ![](attachments/p%201.png)',
+    '# A/B\n#a/b, \\#two words# \\#ff00aa `#code ~x~` <u>u</u> ~~s~~ [[A B]] [[Other#Part]] ![](../attachments/p%201.png)',
   )
   expect(lines).toEqual([expect.stringMatching(/Secret.*encrypted/)])
 })
