@@ -52,7 +52,9 @@ test('the first line of a new note is its title, also above properties', async (
     return { x, y: Math.round(y), font: getComputedStyle(element).font }
   }
   const ofField = await title(page).evaluate(look)
-  await editor.content.press('Alt+n')
+  await title(page).fill('Typed last')
+  await editor.press('Alt+n')
+  await expect.poll(async () => (await device.note(editor.id))?.title).toBe('Typed last')
   await expect(page.locator('.title-line')).toBeVisible()
   await page.keyboard.type('Plums\nripe')
   await expect(page.locator('.note-edited')).toBeVisible()

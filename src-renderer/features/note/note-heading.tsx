@@ -1,5 +1,5 @@
 import { Book, FilePen } from 'lucide-react'
-import { useLayoutEffect } from 'react'
+import { useLayoutEffect, useMemo } from 'react'
 import { createPortal } from 'react-dom'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
@@ -30,7 +30,7 @@ export function NoteHeading({ session, note, isWritable }: NoteHeadingProps) {
   const view = useStore(usePane().editor)
   const isEarly = useSelected(session.status, (status) => status.isEarly)
   // The editor of the previous note is there for one more render.
-  const head = view?.state === session.state ? headOf(view) : null
+  const head = useMemo(() => (view?.state === session.state ? headOf(view) : null), [view, session])
   useLayoutEffect(() => head?.measure(), [head])
   if (view === null || head === null) return null
   return createPortal(

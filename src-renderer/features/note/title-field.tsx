@@ -1,5 +1,12 @@
 import type { EditorView } from '@codemirror/view'
-import { type KeyboardEvent, useEffect, useLayoutEffect, useRef, useState } from 'react'
+import {
+  type KeyboardEvent,
+  useEffect,
+  useEffectEvent,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from 'react'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
@@ -75,12 +82,10 @@ export function TitleField({ session, note, isWritable, view, head }: TitleField
     const requested = isCancelled.current ? title : (typed ?? title).trim()
     isCancelled.current = false
     if (requested === title || (isDerived && requested === '')) return
-    const place = titlePlaceOf(view.state)
+    const place = titlePlaceOf(session.state)
     if (place.kind === 'instead' && place.words !== null) {
-      view.dispatch({
-        changes: { ...place.words, insert: onOneLine(requested) },
-        userEvent: 'input.replace',
-      })
+      const changes = { ...place.words, insert: onOneLine(requested) }
+      session.change((state) => state.update({ changes, userEvent: 'input.replace' }))
       return
     }
     // A note's first title is no news, unless it changed links.
@@ -102,6 +107,9 @@ export function TitleField({ session, note, isWritable, view, head }: TitleField
       notices.notify(errorMessage(error))
     }
   }
+  // A shortcut can open another note while the field has the focus, and a removed field gets no blur.
+  const saveIfFocused = useEffectEvent(() => isFocused && void save())
+  useEffect(() => () => void saveIfFocused(), [])
   const leave = (): void => {
     // Saving may move the start of the text.
     field.current?.blur()
