@@ -31,7 +31,7 @@ export const historyQuestionStates: readonly State[] = [
       await openNote(page, 'Saturday')
       await page.locator('.cm-line', { hasText: 'candles' }).click()
       await page.keyboard.press('ControlOrMeta+a')
-      await page.keyboard.press('ControlOrMeta+Shift+y')
+      await page.keyboard.press('ControlOrMeta+Shift+Y')
       await page.getByText('Added on Desktop').waitFor()
     },
   },
