@@ -142,6 +142,7 @@ test('no text bypasses the catalogue, and no layout breaks with text that is 40 
     'view.outline': '.workspace',
     'go.backlinks': '.backlinks',
     'note.history': 'dialog[open], .history',
+    'find.deleted': '.deleted-search',
     'note.notebook': 'dialog[open]',
     'notebook.new': 'dialog[open]',
     'note.switch': 'dialog[open]',

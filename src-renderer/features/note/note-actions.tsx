@@ -28,14 +28,14 @@ const formats: Groups = [
 
 const ofNote: Groups = [
   ['note.pin', 'note.notebook', 'note.property', 'note.link', 'note.duplicate'],
-  ['find.here', 'view.outline', 'view.source', 'note.history'],
+  ['find.here', 'view.outline', 'view.source', 'note.history', 'note.origin'],
   ['tab.detach-beside', 'note.window'],
   ['note.export', 'note.pdf', 'note.html', 'note.print'],
   ['note.archive', 'note.trash'],
 ]
 
 const ofTrashed: Groups = [
-  ['find.here', 'note.history'],
+  ['find.here', 'note.history', 'note.origin'],
   ['note.export', 'note.print'],
   ['note.restore', 'note.purge'],
 ]
