@@ -4,6 +4,7 @@ import {
   MonitorSmartphone,
   PanelLeftClose,
   Settings,
+  SquareTerminal,
   Upload,
 } from 'lucide-react'
 
@@ -56,6 +57,7 @@ export function Sidebar() {
           <Settings size={17} aria-hidden />
         </IconButton>
         <button type="button" className="foot-commands" onClick={() => run('app.commands')}>
+          <SquareTerminal size={17} aria-hidden />
           <span>{t('Commands')}</span>{' '}
           {keysOf('app.commands') === null ? null : <kbd>{keysOf('app.commands')}</kbd>}
         </button>

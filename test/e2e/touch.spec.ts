@@ -1,0 +1,109 @@
+import { expect, type Page } from '@playwright/test'
+import { openSettings } from './settings-states.ts'
+import { command, devices, reveal } from './state-actions.ts'
+import { test } from './support/device-fixture.ts'
+import { groups } from './support/group-statuses.ts'
+import { addFiles } from './support/sample-files.ts'
+
+test.use({ hasTouch: true, viewport: { width: 420, height: 800 } })
+
+/** Runs in the page. The uncovered controls that miss a touch 21 px from their middle, or reach out of the window. */
+function measure(): { readonly count: number; readonly small: readonly string[] } {
+  const controls = (
+    document.querySelector('[role=menu]') ?? document
+  ).querySelectorAll<HTMLElement>(
+    'button, input:enabled, select, summary, [role=tab], [role=option], [role^=menuitem], .tab-close, .nav-item-toggle',
+  )
+  const small: string[] = []
+  let count = 0
+  for (const control of controls) {
+    if (control.closest('.cm-line') !== null || !control.checkVisibility()) continue
+    const target = control.closest('label') ?? control
+    target.scrollIntoView({ block: 'center' })
+    const { x, y, width, height, right } = target.getBoundingClientRect()
+    const isHit = (dx: number, dy: number): boolean =>
+      target.contains(document.elementFromPoint(x + width / 2 + dx, y + height / 2 + dy))
+    if (!isHit(0, 0) && right <= innerWidth) continue
+    count++
+    if (right > innerWidth || [-21, 21].some((by) => !isHit(by, 0) || !isHit(0, by))) {
+      const name = control.ariaLabel ?? control.textContent
+      small.push(`${control.className} “${name}” ${width}×${height}`)
+    }
+  }
+  return { count, small }
+}
+
+async function expectLargeTargets(page: Page, place: string): Promise<void> {
+  await page.evaluate(() => {
+    const ending = document
+      .getAnimations()
+      .filter(({ effect }) => effect?.getTiming().iterations === 1)
+    return Promise.allSettled(ending.map(({ finished }) => finished))
+  })
+  const { count, small } = await page.evaluate(measure)
+  expect.soft(small, place).toEqual([])
+  expect.soft(count, place).toBeGreaterThan(2)
+}
+
+test('on a touch screen, rows, buttons, menus, tabs and chips take touches across 44 px', async ({
+  page,
+  device,
+}) => {
+  page.setDefaultTimeout(30_000)
+  const button = (name: string) => page.getByRole('button', { name, exact: true })
+  await addFiles(device)
+  const body =
+    '---\nwith: [Mira, Jo]\nday: 2026-05-01\npaid: true\n---\nTrip\n\n- [ ] Book the ferry\n'
+  await device.add({ body, title: 'Island', notebook: 'Travel/North', tags: ['sea', 'summer'] })
+  await device.proxy.setStatus(groups.oneBehind)
+  await page.goto(device.open)
+  await page.getByLabel('Search all notes').fill('island')
+  await page.locator('mark').first().waitFor()
+  await expectLargeTargets(page, 'list')
+  await page
+    .getByRole('option', { name: /ferry|Trip/ })
+    .first()
+    .tap()
+  await page.locator('.property-chip').first().waitFor()
+  await expectLargeTargets(page, 'note')
+  await page.locator('.note-actions [aria-haspopup=menu]').last().tap()
+  await page.getByRole('menuitem').first().waitFor()
+  await expectLargeTargets(page, 'menu')
+  await page.keyboard.press('Escape')
+  await page.locator('.cm-content').press('ControlOrMeta+f')
+  await page.locator('.find-field').first().waitFor()
+  await expectLargeTargets(page, 'find')
+  await page.keyboard.press('Escape')
+  await page.keyboard.press('ControlOrMeta+k')
+  await page.getByRole('dialog').getByRole('option').first().waitFor()
+  await expectLargeTargets(page, 'palette')
+  await page.keyboard.press('Escape')
+  await command(page, 'version history')
+  await page.getByRole('listbox', { name: 'Versions' }).getByRole('option').first().waitFor()
+  await expectLargeTargets(page, 'history')
+  await page.keyboard.press('Escape')
+  await command(page, 'new tab')
+  await command(page, 'show tasks')
+  await page.getByText('Book the ferry').last().waitFor()
+  await expectLargeTargets(page, 'tasks')
+  await command(page, 'show attachments')
+  await button('Open coast.svg').waitFor()
+  await expectLargeTargets(page, 'attachments')
+  for (const name of ['appearance', 'editor', 'backups'] as const) {
+    await openSettings(page, name)
+    await expectLargeTargets(page, name)
+    await page.keyboard.press('Escape')
+  }
+  await reveal(page, 'sidebar')
+  await expectLargeTargets(page, 'sidebar')
+  await page.setViewportSize({ width: 1280, height: 800 })
+  await page
+    .getByRole('option', { name: /ferry|Trip/ })
+    .first()
+    .tap()
+  await page.locator('.property-chip').first().waitFor()
+  await expectLargeTargets(page, 'wide')
+  await devices(page)
+  await page.locator('.member-card').first().waitFor()
+  await expectLargeTargets(page, 'devices')
+})
