@@ -33,6 +33,7 @@ export function GroupPanel() {
   const room = roomFor({ state, sentence: state === 'trouble' ? text : sentence }, kept)
   if (room !== kept) keep(room)
   const lines = status === null ? [] : linesOf(status)
+  const isRemoved = status?.device.role === 'removed'
   const isListed = ({ member, unsent }: MemberLineProps): boolean =>
     isOpen ||
     (state === 'trouble' &&
@@ -48,7 +49,7 @@ export function GroupPanel() {
             {text}
           </p>
           <div className="group-leader">
-            {lines.length === 0 ? null : <LeaderLine lines={lines} isLost={isLost} />}
+            {lines.length === 0 ? null : <LeaderLine {...{ lines, isLost, isRemoved }} />}
           </div>
         </div>
         <button
@@ -82,12 +83,14 @@ function linesOf(status: Status): readonly MemberLineProps[] {
 interface LeaderLineProps {
   readonly lines: readonly MemberLineProps[]
   readonly isLost: boolean
+  readonly isRemoved: boolean
 }
 
-/** A dot for each device, and the leader's name. A lone device leads nobody. */
-function LeaderLine({ lines, isLost }: LeaderLineProps) {
+/** A dot for each device, and the leader's name. A lone device leads nobody, and a removed one does not know who leads. */
+function LeaderLine({ lines, isLost, isRemoved }: LeaderLineProps) {
   const leader = lines.find(({ member }) => member.isLeader)?.member
-  const label = leader === undefined ? t('No leader') : t('Leader: {name}', { name: leader.name })
+  const leading = leader === undefined ? t('No leader') : t('Leader: {name}', { name: leader.name })
+  const label = isRemoved ? t('Devices') : lines.length > 1 ? leading : lines[0]?.member.name
   return (
     <p>
       {isLost ? (
@@ -95,7 +98,7 @@ function LeaderLine({ lines, isLost }: LeaderLineProps) {
       ) : (
         lines.map((line) => <MemberDot key={line.member.id} {...line} />)
       )}
-      <span className="group-leader-name">{lines.length > 1 ? label : lines[0]?.member.name}</span>
+      <span className="group-leader-name">{label}</span>
       <ChevronRight size={13} aria-hidden className="group-chevron" />
     </p>
   )
