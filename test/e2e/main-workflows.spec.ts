@@ -103,6 +103,7 @@ const jobs: Readonly<Record<string, Job>> = {
     await device.add({ body: 'hello' })
     await page.goto(device.open)
     await expect(page.getByText('All notes are on all 3 devices.')).toBeVisible()
+    await hands.press(button(page, 'Device list'))
     await hands.press(button(page, /Laptop/))
     await expect(page.getByRole('dialog')).toBeVisible()
   },
