@@ -74,6 +74,10 @@ test('archived notes leave the list, come back with Undo or Unarchive, and are f
   await rows.first().click({ button: 'right' })
   await page.getByRole('menuitem', { name: 'Unarchive' }).click()
   await expect(titles).toHaveText(['Lease'])
+  await rows.first().click()
+  await expect(page.getByText('This note is archived.')).toBeVisible()
+  await page.getByRole('button', { name: 'Unarchive' }).click()
+  await expect(page.getByText('No archived notes')).toBeVisible()
 })
 
 test('Duplicate opens a copy with a title of its own, and links keep going to the original', async ({

@@ -1,5 +1,8 @@
 /** The list's groups, thumbnails, compact rows, menus and archive. */
-import { command, fill, reveal, type State } from './state-actions.ts'
+import { value } from '../app/support/devices.ts'
+import { upload, zipOf } from '../features/import/exports.ts'
+import { command, fill, openNote, reveal, type State } from './state-actions.ts'
+import { sampleVault } from './support/sample-vault.ts'
 import type { TestDevice } from './support/test-device.ts'
 
 const day = 24 * 60
@@ -20,6 +23,15 @@ async function fillVaried(device: TestDevice): Promise<void> {
 }
 
 export const listStates: readonly State[] = [
+  {
+    name: 'vault',
+    set: async (device) => {
+      value(await upload(device.api, 'Vault.zip', zipOf(sampleVault)))
+      await device.synced()
+    },
+    go: (page) => openNote(page, 'Why walking helps me think'),
+    pane: 'main',
+  },
   {
     name: 'list-menu',
     set: fillVaried,

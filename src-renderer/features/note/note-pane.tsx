@@ -6,6 +6,7 @@ import { useReadOnlyReason } from '../../bridge/status.ts'
 import { useCommands } from '../../commands/commands.ts'
 import { NotSavedBadge, useNotSaved } from '../../notes/badge.tsx'
 import { useNoteStore } from '../../notes/notes-store.ts'
+import { useOrganise } from '../../notes/organise.ts'
 import type { NoteSession } from '../../session/session.ts'
 import { useNotices } from '../../ui/announce.ts'
 import { Button } from '../../ui/button.tsx'
@@ -85,6 +86,7 @@ function NoteStrip({ session, note }: SessionProps) {
   const router = useRouter()
   const notices = useNotices()
   const trash = useTrash()
+  const organise = useOrganise()
   const phase = useSelected(session.status, (status) => status.phase)
   const problem = useSelected(session.status, (status) => status.problem)
   const { run } = useCommands()
@@ -107,6 +109,14 @@ function NoteStrip({ session, note }: SessionProps) {
         <p>
           {problem} {t('Your changes are kept in this window while Quire tries again.')}
         </p>
+      </div>
+    )
+  }
+  if (note?.archived && !note.trashed) {
+    return (
+      <div className="note-strip" role="status">
+        <p>{t('This note is archived.')}</p>
+        <Button onClick={() => void organise.unarchive([note.id])}>{t('Unarchive')}</Button>
       </div>
     )
   }
