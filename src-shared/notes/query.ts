@@ -1,5 +1,6 @@
 /** Parses search queries and tests notes against them, for both matching and highlighting. docs/search.md has the syntax. */
 import { frontMatterOf, listUnder } from '../markdown/front-matter.ts'
+import { tasksOf } from '../markdown/structure.ts'
 import { patternOf } from './letter-patterns.ts'
 import { SearchTerm, TextMemo } from './text-memo.ts'
 
@@ -29,8 +30,14 @@ export type Condition = { readonly isPositive: boolean } & (
   | { readonly kind: 'is'; readonly what: keyof typeof states }
   /** Without a value, any note that has the property. */
   | { readonly kind: 'property'; readonly key: string; readonly value: RegExp | null }
-  /** All conditions of one of the options hold. */
-  | { readonly kind: 'any'; readonly options: readonly (readonly Condition[])[] }
+  /** The property has a number or a date beyond `bound`. */
+  | { readonly kind: 'below' | 'above'; readonly key: string; readonly bound: string }
+  /** All conditions of one of the options hold; with `within`, in one such part of the text. */
+  | {
+      readonly kind: 'any'
+      readonly options: readonly (readonly Condition[])[]
+      readonly within?: keyof typeof parts
+    }
 )
 
 const states = {
@@ -40,13 +47,29 @@ const states = {
   archived: ({ archived }: Searchable) => archived,
 }
 
-/** Parentheses group only around an `OR`, so that `(draft)` is still found as it is written. */
+const taskTexts = (text: string, isDone?: boolean): readonly string[] =>
+  tasksOf(text).flatMap((task) => (task.isDone === (isDone ?? task.isDone) ? task.text : []))
+
+const parts = {
+  content: (text: string) => [text],
+  line: (text: string) => text.split('\n'),
+  task: (text: string) => taskTexts(text),
+  'task-todo': (text: string) => taskTexts(text, false),
+  'task-done': (text: string) => taskTexts(text, true),
+}
+
+/** The operators that take a word, a phrase or parentheses. */
+const operators = ['tag', 'notebook', 'title', 'file', 'path', ...Object.keys(parts)].join('|')
+const bareOperator = new RegExp(`^(?:-|(?:is|${operators}):)$`, 'i')
+
+/** Otherwise, parentheses group only around an `OR`, so that `(draft)` is still found as it is written. */
 const inGroup = '(?:"[^"]*"|[^()"])*'
 const terms = new RegExp(
   [
     String.raw`(?<sign>-?)(?:\((?=${inGroup}\sOR\s)(?<group>${inGroup})(?:\)(?!\S)|$)`,
+    String.raw`(?<operator>${operators}):\((?<operands>${inGroup})(?:\)|$)`,
     String.raw`\[(?<property>"[^"]+"|[^\s[\]:"][^[\]:"]*)(?::(?!//)(?<value>(?:\[\[[^[\]]*\]\]|[^[\]])*)(?:\]|$)|\])(?!\S)`,
-    String.raw`(?:(?<key>[a-zA-Z]+):)?(?:"(?<phrase>[^"]*)(?:"|$)|(?<word>\S+)))`,
+    String.raw`(?:(?<key>task-todo|task-done|[a-zA-Z]+):)?(?:"(?<phrase>[^"]*)(?:"|$)|(?<word>\S+)))`,
   ].join('|'),
   'gu',
 )
@@ -55,29 +78,35 @@ const terms = new RegExp(
 export function readQuery(query: string): readonly Condition[] {
   // Many keyboards produce curly quotes.
   const typed = query.replace(/[“”„]/g, '"')
-  if (typed.trim() === 'OR') return [termCondition('OR', true)]
+  if (isJoiner(typed.trim())) return [termCondition(typed.trim(), true)]
   const options = readOptions(typed)
   return options.length > 1 ? [{ isPositive: true, kind: 'any', options }] : (options[0] ?? [])
 }
 
-/** The conditions between the `OR`s. */
-function readOptions(query: string): Condition[][] {
+function isJoiner(word: string): boolean {
+  return word === 'OR' || word === 'AND'
+}
+
+/** The conditions between the `OR`s. `key`: the operator of words that have none. */
+function readOptions(query: string, key = ''): Condition[][] {
   const options: Condition[][] = [[]]
   for (const term of query.matchAll(terms)) {
-    const condition = term[0] === 'OR' ? null : readTerm(term)
+    const condition = isJoiner(term[0]) ? null : readTerm(term, key)
     if (term[0] === 'OR') options.push([])
     if (condition !== null) options.at(-1)?.push(condition)
   }
   return options.filter((option) => option.length > 0)
 }
 
-function readTerm({ 0: all, groups = {} }: RegExpExecArray): Condition | null {
-  const { sign = '', group, property, value, key = '', phrase, word = '' } = groups
+function readTerm({ 0: all, groups = {} }: RegExpExecArray, outerKey: string): Condition | null {
+  const { sign = '', group, property, value, key = outerKey, phrase, word = '' } = groups
+  const { operator = '', operands = group } = groups
   const isPositive = sign === ''
   const written = all.slice(sign.length)
-  if (group !== undefined) {
-    const options = readOptions(group)
-    return options.length === 0 ? null : { isPositive, kind: 'any', options }
+  if (operands !== undefined) {
+    const options = readOptions(operands, isPart(operator) ? '' : operator)
+    if (options.length === 0) return null
+    return { isPositive, kind: 'any', options, ...(isPart(operator) ? { within: operator } : {}) }
   }
   if (property !== undefined) {
     const options = propertyConditions(property, value ?? '')
@@ -87,11 +116,9 @@ function readTerm({ 0: all, groups = {} }: RegExpExecArray): Condition | null {
   }
   const name = (phrase ?? word).trim()
   const [field, state] = [key.toLowerCase(), name.toLowerCase()]
-  if (
-    name === '' ||
-    (phrase === undefined && /^(?:-|(?:tag|notebook|is|title|file|path):)$/i.test(name))
-  )
-    return null
+  if (name === '' || (phrase === undefined && bareOperator.test(name))) return null
+  if (isPart(field))
+    return { isPositive, kind: 'any', within: field, options: [[termCondition(name, true)]] }
   if (field === 'tag' || field === 'notebook') {
     const start = field === 'tag' ? '^' : '(?:^|/)'
     const pattern = `${start}${patternOf(name.replace(/^#/, ''))}(?:/|$)`
@@ -119,6 +146,9 @@ function propertyConditions(property: string, values: string): Condition[] {
   const key = unquoted(property).toLowerCase()
   return (/^\s*"[^"]*"\s*$/.test(values) ? [values] : values.split(' OR ')).map((written) => {
     const term = unquoted(written)
+    const [, side, bound] = /^([<>])\s*(-?\d[\d.-]*)$/.exec(written.trim()) ?? []
+    if (bound !== undefined)
+      return { isPositive: true, kind: side === '<' ? 'below' : 'above', key, bound }
     const value = term === '' ? null : new RegExp(wordEdge + patternOf(term) + wordEdge, 'iu')
     return { isPositive: true, kind: 'property', key, value }
   })
@@ -131,6 +161,19 @@ export function hasQuery(query: string): boolean {
 
 function isState(name: string): name is keyof typeof states {
   return Object.hasOwn(states, name)
+}
+
+function isPart(name: string): name is keyof typeof parts {
+  return Object.hasOwn(parts, name)
+}
+
+/** The first operator in the query that other apps know and Quire does not; null: none. */
+export function unknownOperator(query: string): string | null {
+  return (
+    /(?<![^\s(-])(?:section|block|match-case|ignore-case):|(?<!\S)\/\S.*\/(?!\S)/.exec(
+      query,
+    )?.[0] ?? null
+  )
 }
 
 export function isFound(note: Searchable, conditions: readonly Condition[]): boolean {
@@ -161,9 +204,30 @@ function holds(note: Searchable, condition: Condition): boolean {
       return states[condition.what](note)
     case 'property':
       return hasProperty(note.text, condition.key, condition.value)
-    case 'any':
-      return condition.options.some((option) => isFound(note, option))
+    case 'below':
+    case 'above': {
+      const matter = frontMatterOf(note.text)
+      const values = matter === null ? [] : listUnder(matter, condition.key)
+      const side = condition.kind === 'above' ? 1 : -1
+      return values.some((value) => Math.sign(difference(value, condition.bound)) === side)
+    }
+    case 'any': {
+      const { options, within } = condition
+      if (within === undefined) return options.some((option) => isFound(note, option))
+      return parts[within](note.text).some((text) =>
+        options.some((option) => isFound({ ...noFields, text }, option)),
+      )
+    }
   }
+}
+
+const noFields = { title: '', tags: [], notebook: null, pinned: false, archived: false, reviews: 0 }
+
+/** Of two numbers, or of two dates as far as `bound` goes; otherwise NaN. */
+function difference(value: string, bound: string): number {
+  if (!/^\d{4}-\d\d/.test(value)) return value.trim() === '' ? Number.NaN : +value - +bound
+  const start = value.slice(0, bound.length)
+  return /^\d{4}(?:-|$)/.test(bound) ? Number(start > bound) - Number(start < bound) : Number.NaN
 }
 
 function hasProperty(text: string, key: string, value: RegExp | null): boolean {

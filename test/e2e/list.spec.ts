@@ -1,6 +1,7 @@
 /** The list of notes: where it starts, several selected notes, and dragging a note into the text. */
 import AxeBuilder from '@axe-core/playwright'
 import { expect } from '@playwright/test'
+import { run } from '../app/support/operations.ts'
 import { test } from './support/device-fixture.ts'
 
 test('search results and a notebook start at their top, although an old note is open', async ({
@@ -66,4 +67,25 @@ test('a note that is dragged into the text becomes a link there', async ({ page,
     .getByRole('option', { name: 'Packing list' })
     .dragTo(page.locator('.cm-line', { hasText: 'See' }))
   await expect.poll(() => device.text(trip)).toBe('Trip\n\nSee [[Packing list]]\n\nEnd')
+})
+
+test('the list follows an old note to the top when it is typed in; a tag rename is no edit from elsewhere', async ({
+  page,
+  device,
+}) => {
+  const others = Array.from({ length: 40 }, (_, at) => ({ body: `Note ${at}`, age: at + 1 }))
+  await device.addAll([...others, { body: 'Oldest\n#trip ', age: 9_000 }])
+  await page.goto(device.open)
+  await page.getByRole('listbox').focus()
+  await page.keyboard.press('End')
+  const row = page.getByRole('option', { name: /^Oldest/ })
+  await expect(row).toBeInViewport()
+  await page.locator('.cm-content').click()
+  await page.keyboard.press('ControlOrMeta+End')
+  await page.keyboard.type('x')
+  await expect(page.getByRole('option', { name: /^Note 0/ })).toBeInViewport()
+  await expect(row).toBeInViewport()
+  await run(device.api, 'names/rename', { what: 'tag', from: 'trip', to: 'travel' })
+  await expect(page.locator('.cm-content')).toContainText('#travel')
+  await expect(page.locator('time.note-edited')).toBeVisible()
 })

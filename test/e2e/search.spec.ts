@@ -44,6 +44,14 @@ test('a misspelled search suggests the nearest word, and path: finds a note by i
   await expect(page.getByRole('option')).toHaveText([/^Formatting/])
   await field(page).fill('path:kitchen/bread.md')
   await expect(page.getByRole('option')).toHaveText([/^Bread/])
+  await field(page).fill('section:(bread)')
+  await expect(page.getByText('“section:” isn’t a search operator')).toBeVisible()
+  await field(page).fill('')
+  await page.getByRole('button', { name: 'Filters' }).click()
+  await page.getByRole('menuitem', { name: 'In a notebook' }).click()
+  await expect(field(page)).toBeFocused()
+  await page.keyboard.type('kitchen')
+  await expect(page.getByRole('option')).toHaveText([/^Bread/])
 })
 
 test('Enter right behind the last letter opens the first note that is found', async ({

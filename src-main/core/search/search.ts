@@ -146,7 +146,7 @@ export function passing(signatures: SignatureList, conditions: readonly Conditio
   const positive = conditions.filter(({ isPositive }) => isPositive)
   const terms = positive.flatMap((each) => {
     if (each.kind === 'words' || each.kind === 'title') return each.term.text
-    return each.kind === 'property' ? each.key : []
+    return 'key' in each ? each.key : []
   })
   let positions = signatures.mayHold(runsOf(terms))
   for (const each of positive) {

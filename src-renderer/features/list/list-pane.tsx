@@ -13,6 +13,7 @@ import { useSelected, useStore } from '../../ui/store.ts'
 import type { PageProps } from '../../workspace/feature.tsx'
 import { NoteList } from './note-list.tsx'
 import { useSearches } from './saved-searches.ts'
+import { SearchOptions } from './search-options.tsx'
 import { SelectionBar } from './selection-bar.tsx'
 import { SortButton } from './sort-button.tsx'
 import './list-pane.css'
@@ -63,6 +64,11 @@ function SearchField() {
     list?.focus()
     list?.querySelector<HTMLElement>('.note-row')?.click()
   }
+  const begin = (start: string): void => {
+    browse.search(start)
+    // The menu gives the focus back when it closes.
+    requestAnimationFrame(() => box.current?.querySelector('input')?.focus())
+  }
   const keys = (event: KeyboardEvent): void => {
     if (event.key === 'Escape' && query !== '') {
       event.preventDefault()
@@ -89,7 +95,9 @@ function SearchField() {
         onKeyDown={keys}
         onFocus={browse.prepare}
       />
-      {query === '' ? null : (
+      {query === '' ? (
+        <SearchOptions onChoose={begin} />
+      ) : (
         <IconButton label={t('Clear search')} onClick={() => browse.search('')}>
           <X size={14} aria-hidden />
         </IconButton>

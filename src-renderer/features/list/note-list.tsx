@@ -7,16 +7,14 @@ import {
   useRef,
 } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { SearchResult } from '../../../src-shared/ipc/contract.ts'
 import { hasQuery, highlightPatterns, readQuery } from '../../../src-shared/notes/query.ts'
 import { useCommands } from '../../commands/commands.ts'
-import { type Filter, type Row, rowsOf, titleOf } from '../../notes/browse.ts'
+import { type Row, rowsOf, titleOf } from '../../notes/browse.ts'
 import { useBrowse } from '../../notes/browse-store.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
 import { usePresence } from '../../session/presence-store.ts'
 import { classes } from '../../ui/button.tsx'
 import { rowForKey } from '../../ui/keys.ts'
-import { escapeBidi } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { useNow } from '../../ui/time.ts'
 import { useLayout } from '../../workspace/layout-store.ts'
@@ -24,11 +22,10 @@ import { whereFor } from '../../workspace/open-options.ts'
 import { useRouter } from '../../workspace/router.ts'
 import { useWorkspace } from '../../workspace/workspace.ts'
 import { dateGroups } from './date-groups.ts'
-import { FindDeletedButton } from './find-deleted-button.tsx'
+import { EmptyList } from './empty-list.tsx'
 import { NoteRow } from './note-row.tsx'
 import { usePicking } from './picking.ts'
 import { RowSection } from './row-section.tsx'
-import { SearchSuggestion } from './search-suggestion.tsx'
 import { useVirtualRows } from './virtual-rows.ts'
 import './note-list.css'
 
@@ -101,6 +98,17 @@ export function NoteList() {
     virtual.scrollToIndex(at, { align: 'auto' })
   }, [at, current, virtual])
 
+  // Typing moves the open note's row, and the list follows it.
+  const wasAt = useRef({ at, current })
+  useEffect(() => {
+    const before = wasAt.current
+    wasAt.current = { at, current }
+    const isTyped = workspace.editors.session.get()?.status.get().remoteEdit === null
+    const isInEditor = document.activeElement?.closest('.cm-editor') != null
+    if (before.current === current && at >= 0 && at < before.at && isTyped && isInEditor)
+      virtual.scrollToIndex(at, { align: 'auto' })
+  }, [at, current, virtual, workspace])
+
   // The other row height would leave the list at an unrelated place.
   const wasCompact = useRef(isCompact)
   useEffect(() => {
@@ -116,7 +124,7 @@ export function NoteList() {
     query === '' &&
     filter.kind !== 'trash' &&
     filter.kind !== 'archive'
-  if (rows.length === 0 && !isFresh) return <Nothing />
+  if (rows.length === 0 && !isFresh) return <EmptyList />
   const move = (event: KeyboardEvent): void => {
     const where = event.key === 'Enter' ? whereFor(event) : 'here'
     if (where !== 'here' && at >= 0) {
@@ -212,74 +220,4 @@ function Loading() {
       ))}
     </div>
   )
-}
-
-function Nothing() {
-  const { filter, query, resultQuery, found } = useStore(useBrowse())
-  const isSearch = hasQuery(query)
-  if (isSearch && query.trim() !== resultQuery)
-    return <div className="note-list-empty" role="status" />
-  const [head, more] = isSearch ? foundNothing(query, filter, found) : emptyMessage(filter)
-  return (
-    <div className="note-list-empty" role="status">
-      <p className="note-list-empty-title">{head}</p>
-      <p>{more}</p>
-      {isSearch && found.elsewhere === 0 ? <SearchSuggestion key={resultQuery} /> : null}
-      {isSearch && found.elsewhere === 0 ? <FindDeletedButton /> : null}
-    </div>
-  )
-}
-
-function foundNothing(
-  typed: string,
-  filter: Filter,
-  found: SearchResult,
-): readonly [string, string] {
-  const query = typed.trim()
-  if (!found.isComplete) {
-    return [
-      t('No results yet for “{query}”', { query }),
-      t('The search took too long. Try a more specific search.'),
-    ]
-  }
-  if (found.elsewhere > 0) {
-    return [
-      t('No results for “{query}” in “{place}”', { query, place: titleOf(filter) }),
-      t('Other notes match your search.'),
-    ]
-  }
-  return [
-    t('No results for “{query}”', { query }),
-    filter.kind === 'trash'
-      ? t('Check the spelling or try other words.')
-      : t('Check the spelling or try other words. Notes in Trash aren’t searched.'),
-  ]
-}
-
-function emptyMessage(filter: Filter): readonly [string, string] {
-  switch (filter.kind) {
-    case 'all':
-      return [t('No notes yet'), t('Create a note, or drop files here to import them.')]
-    case 'pinned':
-      return [t('No pinned notes'), t('Pin a note to keep it at the top of the list.')]
-    case 'archive':
-      return [
-        t('No archived notes'),
-        t('Archived notes leave your lists, but search and links still find them.'),
-      ]
-    case 'trash':
-      return [t('Trash is empty'), t('Deleted notes stay here until you empty Trash.')]
-    case 'review':
-      return [t('No conflicts'), t('Notes with conflicting edits from two devices appear here.')]
-    case 'notebook':
-      return [
-        t('No notes in “{notebook}”', { notebook: escapeBidi(filter.notebook) }),
-        t('Create a note, or drag notes to this notebook.'),
-      ]
-    case 'tag':
-      return [
-        t('No notes tagged “{tag}”', { tag: escapeBidi(filter.tag) }),
-        t('Add tags below a note’s title.'),
-      ]
-  }
 }

@@ -376,3 +376,41 @@ test('an excerpt shows the word that the fewest notes have', async () => {
     expect(hit.excerpt).toMatch(/^….*then a yak$/)
   }
 })
+
+test.each([
+  ['plum AND tart', 'ab'],
+  ['AND', 'b'],
+  ['content:pie', ''],
+  ['content:plum', 'ab'],
+  ['line:(plum tart)', 'b'],
+  ['line:(plum -tart)', 'a'],
+  ['plum -line:(plum tart)', 'a'],
+  ['line:(tart plum', 'b'],
+  ['task:hotel', 'ab'],
+  ['task-todo:hotel', 'a'],
+  ['task-done:(book hotel)', 'b'],
+  ['task-todo:code', ''],
+  ['title:(pie OR list)', 'ab'],
+  ['file:(pie -list)', 'a'],
+  ['[rating:>6]', 'b'],
+  ['[rating:<10]', 'a'],
+  ['[due:<2027-03]', 'a'],
+  ['[due:>2027-02]', ''],
+  ['[due:>2026]', 'a'],
+  ['[rating:>2027-01]', ''],
+])('the operators of %s', async (query, found) => {
+  const signer = new Signer()
+  const notes = [
+    [
+      'a',
+      'Pie',
+      '---\nrating: 6\ndue: 2027-02-28\n---\nplum\ntart\n- [ ] hotel\n\n```\n- [ ] code\n```',
+    ],
+    ['b', 'List', '---\nrating: 10\n---\nplum and tart\n- [x] book the hotel'],
+  ].map(([id, title, text]) => note(id, title, text, { signature: signer.sign([text, title]) }))
+  expect(
+    ids(await search(notes, { query, limit: 10 }, free))
+      .sort()
+      .join(''),
+  ).toBe(found)
+})

@@ -1,0 +1,87 @@
+/** What the list says when it has no rows. */
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { SearchResult } from '../../../src-shared/ipc/contract.ts'
+import { hasQuery, unknownOperator } from '../../../src-shared/notes/query.ts'
+import { type Filter, titleOf } from '../../notes/browse.ts'
+import { useBrowse } from '../../notes/browse-store.ts'
+import { escapeBidi } from '../../ui/number-format.ts'
+import { useStore } from '../../ui/store.ts'
+import { FindDeletedButton } from './find-deleted-button.tsx'
+import { SearchSuggestion } from './search-suggestion.tsx'
+
+export function EmptyList() {
+  const { filter, query, resultQuery, found } = useStore(useBrowse())
+  const isSearch = hasQuery(query)
+  if (isSearch && query.trim() !== resultQuery)
+    return <div className="note-list-empty" role="status" />
+  const [head, more] = isSearch ? foundNothing(query, filter, found) : emptyMessage(filter)
+  return (
+    <div className="note-list-empty" role="status">
+      <p className="note-list-empty-title">{head}</p>
+      <p>{more}</p>
+      {isSearch && found.elsewhere === 0 ? <SearchSuggestion key={resultQuery} /> : null}
+      {isSearch && found.elsewhere === 0 ? <FindDeletedButton /> : null}
+    </div>
+  )
+}
+
+function foundNothing(
+  typed: string,
+  filter: Filter,
+  found: SearchResult,
+): readonly [string, string] {
+  const query = typed.trim()
+  if (!found.isComplete) {
+    return [
+      t('No results yet for “{query}”', { query }),
+      t('The search took too long. Try a more specific search.'),
+    ]
+  }
+  if (found.elsewhere > 0) {
+    return [
+      t('No results for “{query}” in “{place}”', { query, place: titleOf(filter) }),
+      t('Other notes match your search.'),
+    ]
+  }
+  const operator = unknownOperator(query)
+  if (operator !== null) {
+    return [
+      t('No results for “{query}”', { query }),
+      t('“{operator}” isn’t a search operator in Quire, so it was searched as text.', { operator }),
+    ]
+  }
+  return [
+    t('No results for “{query}”', { query }),
+    filter.kind === 'trash'
+      ? t('Check the spelling or try other words.')
+      : t('Check the spelling or try other words. Notes in Trash aren’t searched.'),
+  ]
+}
+
+function emptyMessage(filter: Filter): readonly [string, string] {
+  switch (filter.kind) {
+    case 'all':
+      return [t('No notes yet'), t('Create a note, or drop files here to import them.')]
+    case 'pinned':
+      return [t('No pinned notes'), t('Pin a note to keep it at the top of the list.')]
+    case 'archive':
+      return [
+        t('No archived notes'),
+        t('Archived notes leave your lists, but search and links still find them.'),
+      ]
+    case 'trash':
+      return [t('Trash is empty'), t('Deleted notes stay here until you empty Trash.')]
+    case 'review':
+      return [t('No conflicts'), t('Notes with conflicting edits from two devices appear here.')]
+    case 'notebook':
+      return [
+        t('No notes in “{notebook}”', { notebook: escapeBidi(filter.notebook) }),
+        t('Create a note, or drag notes to this notebook.'),
+      ]
+    case 'tag':
+      return [
+        t('No notes tagged “{tag}”', { tag: escapeBidi(filter.tag) }),
+        t('Add tags below a note’s title.'),
+      ]
+  }
+}
