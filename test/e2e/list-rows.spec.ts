@@ -95,6 +95,6 @@ test('Duplicate opens a copy with a title of its own, and links keep going to th
   await page.getByRole('menuitem', { name: 'Duplicate' }).click()
   await expect(page.getByRole('option', { selected: true })).toContainText('Bread copy')
   expect(await device.note(2)).toMatchObject({ title: 'Bread copy', ...filed })
-  expect(await device.text(2)).toBe('# Bread\nRye')
+  expect(await device.text(2)).toBe('# Bread copy\nRye')
   expect(JSON.stringify(await linksOn(device.api).of(menu))).toContain(bread)
 })

@@ -164,7 +164,8 @@ test('editor settings apply at once and at the next start', async ({ page, conte
 
   const next = await context.newPage()
   await next.goto(device.open)
-  await expect(text(next)).toHaveText(/^\s*\d{4}-\d\d-\d\d\s*Plans$/)
+  await expect(next.getByLabel('Title')).toHaveValue(/^\d{4}-\d\d-\d\d$/)
+  await expect(text(next)).toHaveText('Plans')
   await expect(text(next)).toHaveAttribute('contenteditable', 'false')
 })
 

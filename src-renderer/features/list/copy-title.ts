@@ -2,6 +2,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import { titleLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { isInsidePair } from '../../../src-shared/notes/replicated/splice.ts'
 import { folded } from '../../../src-shared/notes/scope.ts'
+import { startBehindTitle } from '../../../src-shared/notes/title.ts'
 
 /** "Plan copy", then "Plan copy 2": the first that is none of `titles`. A long title is shortened to make room. */
 export function copyTitle(original: string, titles: Iterable<string>): string {
@@ -13,4 +14,12 @@ export function copyTitle(original: string, titles: Iterable<string>): string {
     const name = named(original.slice(0, isInsidePair(original, room) ? room - 1 : room).trimEnd())
     if (!taken.has(folded(name))) return name
   }
+}
+
+/** A first line that is nothing but the old title gets the new one, because the window shows that line as the title. */
+export function withTitleLine(text: string, from: string, to: string): string {
+  const end = startBehindTitle(text, from)
+  const line = text.slice(text.lastIndexOf('\n', end - 1) + 1, end)
+  const isTitle = from !== '' && line.replace(/^#{1,6}[ \t]+/, '') === from
+  return isTitle ? text.slice(0, end - from.length) + to + text.slice(end) : text
 }

@@ -3,9 +3,10 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { hasName } from '../../../src-shared/notes/scope.ts'
 import { propertyTagsOf } from '../../../src-shared/notes/tags-property.ts'
+import { derivedTitle } from '../../../src-shared/notes/title.ts'
 import { displayTitle } from '../../workspace/open-button.tsx'
 import type { Services } from '../../workspace/services.ts'
-import { copyTitle } from './copy-title.ts'
+import { copyTitle, withTitleLine } from './copy-title.ts'
 
 /** Creates a copy of the note and opens it. The copy has a title of its own, so that links keep going to the original. */
 export async function duplicate(
@@ -17,11 +18,12 @@ export async function duplicate(
   const isOpen = session?.id === id && session.status.get().phase === 'open'
   const text = isOpen ? session.text : await bridge.call('links/text', { id })
   if (text === null) return notices.notify(t('Couldn’t duplicate the note. It was deleted.'))
-  const body = await bridge.call('files/relink', { note: id, text })
-  const inText = propertyTagsOf(body)
   const titles = Array.from(store.get().byId.values(), (note) => note.title)
+  const name = copyTitle(title || displayTitle(title), titles)
+  const body = withTitleLine(await bridge.call('files/relink', { note: id, text }), title, name)
+  const inText = propertyTagsOf(body)
   const created = await bridge.call('notes/create', {
-    title: copyTitle(title || displayTitle(title), titles),
+    ...(derivedTitle(body) === name ? {} : { title: name }),
     body,
     tags: tags.filter((tag) => !hasName(inText, tag)),
     notebook,

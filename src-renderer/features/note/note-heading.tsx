@@ -3,7 +3,7 @@ import { useLayoutEffect, useMemo } from 'react'
 import { createPortal } from 'react-dom'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
-import { useNameOf } from '../../bridge/status.ts'
+import { useNameOf, useStatusStore } from '../../bridge/status.ts'
 import { useCommands } from '../../commands/commands.ts'
 import { headOf } from '../../editor/title/note-head.ts'
 import { usePresence } from '../../session/presence-store.ts'
@@ -11,7 +11,7 @@ import type { NoteSession } from '../../session/session.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { useSelected, useStore } from '../../ui/store.ts'
 import { exactTime, relativeTimePhrase, useIsBefore, useNow } from '../../ui/time.ts'
-import { usePane, useWorkspace } from '../../workspace/workspace.ts'
+import { usePane } from '../../workspace/workspace.ts'
 import { NoteIcon } from './note-icon.tsx'
 import { TagsField } from './tags-field.tsx'
 import { TitleField } from './title-field.tsx'
@@ -76,19 +76,15 @@ function Edited({
   const remoteEdit = useSelected(session.status, (status) => status.remoteEdit)
   const isRecent = useIsBefore((remoteEdit?.at ?? 0) + remoteEditMs)
   const presence = usePresence()
-  const workspace = useWorkspace()
+  const self = useSelected(useStatusStore(), (status) => status?.device.id)
   const elsewhere = useStore(presence.open).get(note.id) ?? null
-  const isOtherPane = workspace
-    .get()
-    .panes.some(({ key }) => workspace.editors.of(key).session.get()?.author === remoteEdit?.author)
-  if (remoteEdit !== null && !isOtherPane && isRecent) {
-    const name = nameOf(remoteEdit.author)
+  // Other panes, scripts and updated links change the text too, but are no news.
+  const name = remoteEdit === null || remoteEdit.author === self ? null : nameOf(remoteEdit.author)
+  if (name !== null && isRecent) {
     return (
       <span className="note-remote-edit">
         <FilePen size={13} aria-hidden />
-        {name === null
-          ? t('Being edited elsewhere')
-          : t('Being edited on {device}', { device: name })}
+        {t('Being edited on {device}', { device: name })}
       </span>
     )
   }
