@@ -20,6 +20,8 @@ export interface NotesStoreState {
 }
 
 export interface NotesStore extends Readable<NotesStoreState> {
+  /** The notes as the device has them now; `byId` can lag behind by a moment. */
+  latest(): Promise<NotesStoreState['byId']>
   edit(edit: NoteEdit): Promise<ErrorMessage>
   editAll(edits: readonly NoteEdit[]): Promise<ErrorMessage>
   /** Renames a notebook or a tag, and those nested in it. */
@@ -80,6 +82,11 @@ export function createNotesStore(
   return {
     get: store.get,
     subscribe: store.subscribe,
+    latest: () =>
+      bridge.call('notes/list', null).then(
+        (list) => new Map(list.map((note) => [note.id, note])),
+        () => store.get().byId, // the write that follows reports the error
+      ),
     edit: (edit) => errorMessageOf(bridge.call('notes/edit', edit)),
     editAll: (edits) => errorMessageOf(bridge.call('notes/edit-all', { edits })),
     renameAll: (change) => errorMessageOf(bridge.call('names/rename', change)),

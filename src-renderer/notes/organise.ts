@@ -1,16 +1,34 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { NoteEdit, NoteSummary, TagsEdit } from '../../src-shared/ipc/contract.ts'
-import { type FieldName, fieldsIn } from '../../src-shared/notes/fields.ts'
-import { type NameChange, renamedName } from '../../src-shared/notes/replicated/renaming.ts'
-import { isInNotebook, isSameName, type Scope, tagsOf } from '../../src-shared/notes/scope.ts'
+import type { NameChange } from '../../src-shared/notes/replicated/renaming.ts'
+import {
+  isInNotebook,
+  isListed,
+  isSameName,
+  isUnderTag,
+  type Scope,
+} from '../../src-shared/notes/scope.ts'
 import { type Notices, undoAction } from '../ui/announce.ts'
 import { createService } from '../ui/service.ts'
 import { storedArray } from '../ui/storage.ts'
 import type { Readable } from '../ui/store.ts'
 import { createStored } from '../ui/stored.ts'
+import { titleOf } from './browse.ts'
 import type { BrowseStore } from './browse-store.ts'
+import { createRename, isVisibleMerge, type NameFollower } from './name-changes.ts'
 import type { NotesStore } from './notes-store.ts'
+import {
+  broughtText,
+  movedText,
+  pinnedText,
+  unarchivedText,
+  untaggedText,
+} from './organise-texts.ts'
+import { undoEdits, undoOfRestore } from './undo-edits.ts'
+
+/** A row of the sidebar that notes can be moved to. */
+export type Place = Extract<Scope, { kind: 'all' | 'pinned' | 'archive' | 'notebook' }>
 
 /** Bulk actions on notes. Each is one operation with one Undo. */
 export interface Organise {
@@ -19,6 +37,8 @@ export interface Organise {
   pin(ids: readonly NoteId[]): Promise<void>
   unarchive(ids: readonly NoteId[]): Promise<void>
   file(ids: readonly NoteId[], notebook: string | null): Promise<void>
+  /** Makes the notes appear in that list, taking them out of Trash and Archive as needed. */
+  bring(ids: readonly NoteId[], to: Place): Promise<void>
   setIcon(id: NoteId, icon: string | null): Promise<void>
   /** Adds the tag to all the notes. With `toggles`, removes it instead if all of them have it. */
   tag(ids: readonly NoteId[], tag: string, toggles?: 'toggles'): Promise<void>
@@ -27,12 +47,29 @@ export interface Organise {
   /** Moves its notes to the parent notebook, or to no notebook. */
   removeNotebook(name: string): Promise<void>
   renameTag(from: string, to: string): Promise<void>
+  /** Removes it and the tags nested in it. Texts are not rewritten. */
   removeTag(tag: string): Promise<void>
+  /** How many notes outside Trash have the tag, or one nested in it, in their text. */
+  countInTexts(tag: string): number
+  /** Whether the rename would join two notebooks or tags. */
+  merges(change: NameChange): boolean
+  /** Adds a follower of this window's renames. */
+  onRename(follower: NameFollower): void
 }
 
 export const [useOrganise, provideOrganise] = createService<Organise>()
 
 const key = 'quire.notebooks'
+
+/** What an action does besides its edits. */
+interface More {
+  /** The filter to show afterwards, if the edits remove the current notebook or tag. */
+  readonly scope?: Scope
+  /** What becomes of the names of notebooks. */
+  readonly renamed?: (name: string) => string
+  /** Notes to take out of Trash first. */
+  readonly restores?: readonly NoteId[]
+}
 
 export function createOrganise(store: NotesStore, browse: BrowseStore, notices: Notices): Organise {
   const empty = createStored(key, { read: storedNames })
@@ -41,57 +78,53 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
   const every = (): readonly NoteSummary[] => [...store.get().byId.values()]
   const save = (names: readonly string[]): void => empty.set([...new Set(names)])
 
-  /** `scope`: the filter to show afterwards, if the edits remove the current notebook or tag. */
-  const action = async (edits: readonly NoteEdit[], done: string, scope?: Scope): Promise<void> => {
-    const before = edits.map((edit) => undoing(edit, store.get().byId.get(edit.id)))
-    const [was, names] = [browse.get().filter, empty.get()]
+  const followers: NameFollower[] = [
+    (what, renamed) => {
+      if (what === 'tag') return () => undefined
+      const before = empty.get()
+      const after = before.map(renamed).filter((name) => name !== '')
+      save(after)
+      return () =>
+        save([
+          ...empty.get().filter((name) => before.includes(name) || !after.includes(name)),
+          ...before.filter((name) => renamed(name) !== name),
+        ])
+    },
+  ]
+  const follow: NameFollower = (what, renamed) => {
+    const undos = followers.map((follower) => follower(what, renamed))
+    return () => {
+      for (const undo of undos) undo()
+    }
+  }
+  const rename = createRename({ store, browse, notices, empty, follow })
+  const countInTexts = (tag: string): number =>
+    every().filter(
+      ({ trashed, inlineTags = [] }) =>
+        !trashed && inlineTags.some((each) => isUnderTag(each, tag)),
+    ).length
+
+  const action = async (
+    edits: readonly NoteEdit[],
+    done: string,
+    more: More = {},
+  ): Promise<void> => {
+    const { scope, renamed, restores = [] } = more
+    const made = edits.flatMap((edit) => notesOf([edit.id]).map((before) => ({ edit, before })))
+    const was = browse.get().filter
+    if (restores.length > 0 && !notices.report(await store.restore(restores))) return
     if (edits.length > 0 && !notices.report(await store.editAll(edits))) return
+    const trashAgain = await undoOfRestore(store, restores)
+    const unfollow = renamed && follow('notebook', renamed)
     if (scope !== undefined) browse.show(scope)
     notices.notify(
       done,
-      undoAction(() => {
-        save(names)
+      undoAction(async () => {
+        unfollow?.()
         if (scope !== undefined) browse.show(was)
-        if (before.length === 0) return
-        void store.editAll(before).then(notices.report)
+        return (await undoEdits(store, made)) ?? trashAgain()
       }),
     )
-  }
-
-  const rename = async (change: NameChange): Promise<void> => {
-    const { what, from, to } = change
-    const renamed = (name: string) => renamedName(name, change, isSameName)
-    const [was, names, notes] = [browse.get().filter, empty.get(), every()]
-    if (!notices.report(await store.renameAll(change))) return
-    if (what === 'notebook') save(names.map(renamed))
-    browse.show(what === 'tag' ? { kind: 'tag', tag: to } : { kind: 'notebook', notebook: to })
-    const undo = async (): Promise<void> => {
-      save(names)
-      browse.show(was)
-      if (what === 'tag' && !notices.report(await store.restoreInlineTags())) return
-      const again = isMerge(notes, change)
-        ? await store.editAll(notes.flatMap((note) => unrenaming(note, what, renamed)))
-        : await store.renameAll({ what, from: to, to: from })
-      notices.report(again)
-    }
-    notices.notify(
-      t('Renamed “{from}” to “{to}”.', { from, to }),
-      undoAction(() => void undo()),
-    )
-  }
-
-  const moveNotebook = (from: string, to: string | null, done: string): Promise<void> => {
-    const inIt = every().filter(({ notebook }) => isInNotebook(notebook, from))
-    const moved = (name: string) => `${to ?? ''}${name.slice(from.length)}`.replace(/^\//, '')
-    const edits = inIt.map(({ id, notebook }) => ({ id, notebook: moved(notebook ?? '') || null }))
-    const acting = action(
-      edits,
-      done,
-      to === null ? { kind: 'all' } : { kind: 'notebook', notebook: to },
-    )
-    const names = empty.get().map((name) => (isInNotebook(name, from) ? moved(name) : name))
-    save(names.filter((name) => name !== ''))
-    return acting
   }
 
   return {
@@ -99,33 +132,35 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
     pin: (ids) => {
       const notes = notesOf(ids)
       const pinned = !notes.every((note) => note.pinned)
-      const message = pinned ? t('Pinned to the top.') : t('Unpinned.')
       return action(
         notes.map(({ id }) => ({ id, pinned })),
-        message,
+        pinnedText(notes.length, pinned),
       )
     },
     unarchive: (ids) =>
       action(
         ids.map((id) => ({ id, archived: false })),
-        t('{count, plural, =1 {Unarchived.} other {Unarchived # notes.}}', { count: ids.length }),
+        unarchivedText(ids.length),
       ),
-    file: (ids, notebook) => {
-      const count = ids.length
-      const done =
-        notebook === null
-          ? t(
-              '{count, plural, =1 {Moved out of the notebook.} other {Moved # notes out of the notebook.}}',
-              { count },
-            )
-          : t(
-              '{count, plural, =1 {Moved to “{notebook}”.} other {Moved # notes to “{notebook}”.}}',
-              { count, notebook },
-            )
-      return action(
+    file: (ids, notebook) =>
+      action(
         ids.map((id) => ({ id, notebook })),
-        done,
+        movedText(ids.length, notebook),
+      ),
+    bring: async (ids, to) => {
+      const notes = notesOf(ids).filter(
+        (note) => !isListed(note, to) || (to.kind === 'notebook' && note.notebook !== to.notebook),
       )
+      if (notes.length === 0)
+        return notices.notify(t('Already in “{name}”.', { name: titleOf(to) }))
+      const fields = {
+        archived: to.kind === 'archive',
+        ...(to.kind === 'pinned' ? { pinned: true } : {}),
+        ...(to.kind === 'notebook' ? { notebook: to.notebook } : {}),
+      }
+      const restores = notes.filter(({ trashed }) => trashed).map(({ id }) => id)
+      const edits = notes.map(({ id }) => ({ id, ...fields }))
+      await action(edits, broughtText(notes, to), { restores })
     },
     setIcon: (id, icon) =>
       action(
@@ -144,7 +179,7 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
       return action(
         edits,
         isOff
-          ? t('Removed “{tag}” from {count, plural, one {# note} other {# notes}}.', { tag, count })
+          ? untaggedText(count, tag)
           : t('Tagged {count, plural, one {# note} other {# notes}} with “{tag}”.', { tag, count }),
       )
     },
@@ -155,79 +190,45 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
     renameNotebook: (from, to) => rename({ what: 'notebook', from, to }),
     removeNotebook: (name) => {
       const above = name.includes('/') ? name.slice(0, name.lastIndexOf('/')) : null
-      return moveNotebook(
-        name,
-        above,
-        t('Removed the notebook “{name}”. Its notes were kept.', { name }),
-      )
+      const renamed = (each: string): string =>
+        isInNotebook(each, name)
+          ? `${above ?? ''}${each.slice(name.length)}`.replace(/^\//, '')
+          : each
+      const edits = every()
+        .filter(({ notebook }) => isInNotebook(notebook, name))
+        .map(({ id, notebook }) => ({ id, notebook: renamed(notebook ?? '') || null }))
+      const scope: Scope = above === null ? { kind: 'all' } : { kind: 'notebook', notebook: above }
+      const done = t('Removed the notebook “{name}”. Its notes were kept.', { name })
+      return action(edits, done, { scope, renamed })
     },
     renameTag: (from, to) => rename({ what: 'tag', from, to }),
-    removeTag: (tag) => {
-      const inText = every().filter(
-        ({ trashed, inlineTags = [] }) =>
-          !trashed && inlineTags.some((each) => isSameName(each, tag)),
+    removeTag: async (tag) => {
+      const edits = every().flatMap(({ id, tags }) => {
+        const remove = tags.filter((each) => isUnderTag(each, tag))
+        return remove.length === 0 ? [] : { id, tags: { add: [], remove } }
+      })
+      const count = countInTexts(tag)
+      if (count === 0) {
+        return action(edits, t('Removed the tag “{tag}”.', { tag }), { scope: { kind: 'all' } })
+      }
+      // The list stays on the tag, and so shows the notes that are left to edit.
+      const stays = t(
+        '“#{tag}” stays in the text of {count, plural, one {# note} other {# notes}}.',
+        { tag, count },
       )
-      const done =
-        inText.length === 0
-          ? t('Removed the tag “{tag}”.', { tag })
-          : t('“#{tag}” stays in the text of {count, plural, one {# note} other {# notes}}.', {
-              tag,
-              count: inText.length,
-            })
-      return action(untagged(every(), tag), done, { kind: 'all' })
+      if (edits.length === 0) return notices.notify(`${t('Nothing was removed.')} ${stays}`)
+      await action(edits, `${untaggedText(edits.length, tag)} ${stays}`)
     },
+    countInTexts,
+    merges: (change) => isVisibleMerge(every(), empty.get(), change),
+    onRename: (follower) => void followers.push(follower),
   }
-}
-
-/** Whether the new name was in use. Renaming it back would then also move notes that were there before. */
-function isMerge(notes: readonly NoteSummary[], { what, from, to }: NameChange): boolean {
-  const isOther = (name: string | null) => isInNotebook(name, to) && !isInNotebook(name, from)
-  return notes.some((note) => (what === 'tag' ? tagsOf(note) : [note.notebook]).some(isOther))
-}
-
-/** The edit, if any, that gives a renamed note the names that `note` shows. */
-function unrenaming(
-  { id, notebook, tags }: NoteSummary,
-  what: NameChange['what'],
-  renamed: (name: string) => string,
-): NoteEdit[] {
-  if (what === 'notebook') {
-    return notebook === null || renamed(notebook) === notebook ? [] : [{ id, notebook }]
-  }
-  const add = tags.filter((tag) => renamed(tag) !== tag)
-  const remove = add.map(renamed).filter((tag) => !tags.includes(tag))
-  return add.length === 0 ? [] : [{ id, tags: { add, remove } }]
-}
-
-function untagged(notes: readonly NoteSummary[], from: string): NoteEdit[] {
-  return notes
-    .filter(({ tags }) => tags.some((tag) => isSameName(tag, from)))
-    .map(({ id, tags }) => ({ id, tags: retagging(tags, from, null) }))
 }
 
 /** Replaces the tag `from`, ignoring case, with `to`. Null removes the tag. */
 function retagging(tags: readonly string[], from: string, to: string | null): TagsEdit {
   const remove = tags.filter((tag) => isSameName(tag, from) && tag !== to)
   return { add: to === null ? [] : [to], remove }
-}
-
-/** The inverse of `edit`. */
-function undoing(edit: NoteEdit, note: NoteSummary | undefined): NoteEdit {
-  const { id, tags } = edit
-  if (note === undefined) return { id }
-  const before = Object.keys(fieldsIn(edit)).map((name) => [name, note[name as FieldName]])
-  return {
-    id,
-    ...(tags === undefined ? {} : { tags: untagging(tags, note.tags) }),
-    ...Object.fromEntries(before),
-  }
-}
-
-function untagging({ add, remove }: TagsEdit, before: readonly string[]): TagsEdit {
-  return {
-    add: remove.filter((tag) => before.includes(tag)),
-    remove: add.filter((tag) => !before.includes(tag)),
-  }
 }
 
 function storedNames(): readonly string[] {

@@ -1,12 +1,15 @@
+import type { NoteId } from '../../src-shared/base/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { Renamed } from '../../src-shared/ipc/links.ts'
 import { errorMessageOf, type WindowBridge } from '../bridge/bridge.ts'
 import { type Notices, undoAction } from '../ui/announce.ts'
+import { changedSince } from './undo-edits.ts'
 
 /** Says what was done and in how many notes links were updated, with one Undo for all of it. */
 export function announceRename(
   bridge: Pick<WindowBridge, 'call'>,
   notices: Notices,
+  id: NoteId,
   done: string,
   { updated, undo }: Renamed,
 ): void {
@@ -15,6 +18,16 @@ export function announceRename(
       ? ''
       : ` ${t('Updated links in {count, plural, one {# note} other {# notes}}.', { count: updated.length })}`
   if (undo === null) return notices.notify(done + links)
-  const run = () => errorMessageOf(bridge.call('links/undo', { undo })).then(notices.report)
+  const titleNow = (): Promise<string | undefined> =>
+    bridge.call('notes/list', null).then(
+      (notes) => notes.find((note) => note.id === id)?.title,
+      () => undefined,
+    )
+  const given = titleNow()
+  // A title that was changed again, here or on another device, stays.
+  const run = async (): Promise<string | null> =>
+    (await given) === (await titleNow())
+      ? errorMessageOf(bridge.call('links/undo', { undo }))
+      : changedSince(1, 1)
   notices.notify(done + links, undoAction(run))
 }

@@ -13,6 +13,8 @@ export interface Naming {
   /** Makes the typed text a name. Absent: it is a path of a notebook or tag. */
   readonly clean?: (typed: string) => string
   readonly validate: (name: string) => string | null
+  /** What to say if the name is in use, so that confirming merges the two. */
+  readonly mergeWarning?: (name: string) => string | null
   readonly done: (name: string) => void
 }
 
@@ -35,6 +37,8 @@ function NameDialog({ naming, onClose }: DialogProps & { readonly naming: Naming
   const [typed, setTyped] = useState(naming.name)
   const name = (naming.clean ?? cleanPath)(typed)
   const problem = name === '' ? t('Enter a name.') : validate(name)
+  const warning = problem === null ? (naming.mergeWarning?.(name) ?? null) : null
+  const labels = { save: t('Save'), create: t('Create'), rename: t('Rename') }
   return (
     <Dialog title={title} onClose={onClose}>
       <form
@@ -63,11 +67,12 @@ function NameDialog({ naming, onClose }: DialogProps & { readonly naming: Naming
             />
           </label>
           {typed === '' || problem === null ? null : <p role="alert">{problem}</p>}
+          {warning === null ? null : <p role="alert">{warning}</p>}
         </div>
         <DialogActions>
           <Button onClick={onClose}>{t('Cancel')}</Button>
           <Button variant="main" type="submit" blocked={problem}>
-            {{ save: t('Save'), create: t('Create'), rename: t('Rename') }[confirmLabel]}
+            {warning === null ? labels[confirmLabel] : t('Merge')}
           </Button>
         </DialogActions>
       </form>

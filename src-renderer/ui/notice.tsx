@@ -1,9 +1,9 @@
 import { X } from 'lucide-react'
 import { useEffect } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
-import { type Notice, type Notices, useNotices } from './announce.ts'
+import { type Notices, useNotices } from './announce.ts'
+import { listenForUndo } from './announce-keys.ts'
 import { Button, IconButton } from './button.tsx'
-import { matches } from './keys.ts'
 import { useStore } from './store.ts'
 import './notice.css'
 
@@ -14,7 +14,7 @@ const leftMs = 1_000
 export function NoticeBar() {
   const notices = useNotices()
   const notice = useStore(notices)
-  useEffect(() => listenForUndo(notices, notice), [notices, notice])
+  useEffect(() => listenForUndo(notices), [notices])
   useEffect(() => (notice === null ? undefined : clearLater(notices)), [notices, notice])
   return (
     <div className="notice-area" role="status" aria-live="polite">
@@ -25,6 +25,7 @@ export function NoticeBar() {
             <Button
               variant="quiet"
               onClick={() => {
+                if (notice.action?.undo) return void notices.undo()
                 notice.action?.run()
                 notices.clear()
               }}
@@ -50,26 +51,4 @@ function clearLater(notices: Notices): () => void {
     else notices.clear()
   }
   return () => clearTimeout(timer)
-}
-
-/** Ctrl/Cmd-Z runs the notice's Undo until the user types again; after that it applies to the text. */
-function listenForUndo(notices: Notices, notice: Notice | null): (() => void) | undefined {
-  const action = notice?.action
-  if (action?.isUndo !== true) return undefined
-  let isTyping = false
-  const listener = (event: KeyboardEvent): void => {
-    if (document.querySelector('dialog[open]') !== null) return
-    if (!matches('CmdOrCtrl+Z', event)) {
-      const { target, key } = event
-      const isInText = target instanceof HTMLElement && target.matches('input, [contenteditable]')
-      isTyping ||= isInText && !/^(?:Control|Meta|Shift|Alt)$/.test(key)
-    } else if (!isTyping) {
-      event.preventDefault()
-      event.stopPropagation()
-      action.run()
-      notices.clear()
-    }
-  }
-  addEventListener('keydown', listener, { capture: true })
-  return () => removeEventListener('keydown', listener, { capture: true })
 }

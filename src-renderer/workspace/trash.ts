@@ -9,7 +9,9 @@ import type { ErrorMessage } from '../bridge/bridge.ts'
 import { rowsOf } from '../notes/browse.ts'
 import type { BrowseState } from '../notes/browse-store.ts'
 import type { NotesStore } from '../notes/notes-store.ts'
+import { archivedText, restoredText } from '../notes/organise-texts.ts'
 import type { NoteSelection } from '../notes/selection.ts'
+import { changedSince, undoEdits, undoOfRestore } from '../notes/undo-edits.ts'
 import { type Notices, undoAction } from '../ui/announce.ts'
 import { createService } from '../ui/service.ts'
 import type { Readable } from '../ui/store.ts'
@@ -90,50 +92,57 @@ export function createTrash(ports: TrashPorts): Trash {
     else if (byId.size === 0) workspace.openDraft(null)
   })
 
+  /** Leaves out notes that were restored or deleted permanently since. */
+  const untrash = async (ids: readonly NoteId[]): Promise<ErrorMessage> => {
+    const now = await store.latest()
+    const still = ids.filter((id) => now.get(id)?.trashed)
+    const error = still.length === 0 ? null : await store.restore(still)
+    return error ?? changedSince(ids.length - still.length, ids.length)
+  }
+
   return {
     trash: async (id) => {
       if (!(await removeNotes([id], store.trash))) return
-      notices.notify(
-        t('Moved to Trash.'),
-        undoAction(() => {
-          void store.restore([id]).then((error) => notices.report(error) && router.open(id))
-        }),
-      )
+      const undo = async (): Promise<ErrorMessage> => {
+        const error = await untrash([id])
+        if (error === null) router.open(id)
+        return error
+      }
+      notices.notify(t('Moved to Trash.'), undoAction(undo))
     },
-    trashAll: async (ids) => {
-      if (!(await removeNotes(ids, store.trash))) return
+    trashAll: async (chosen) => {
+      const ids = chosen.filter((id) => store.get().byId.get(id)?.trashed !== true)
+      if (ids.length === 0 || !(await removeNotes(ids, store.trash))) return
       selection.picked.set(new Set())
       notices.notify(
         t('Moved {count, plural, one {# note} other {# notes}} to Trash.', { count: ids.length }),
-        undoAction(() => void store.restore(ids).then(notices.report)),
+        undoAction(() => untrash(ids)),
       )
     },
     archive: async (chosen) => {
       const ids = chosen.filter((id) => store.get().byId.get(id)?.archived === false)
       if (ids.length === 0) return
-      const mark = (archived: boolean) => store.editAll(ids.map((id) => ({ id, archived })))
+      const made = ids
+        .flatMap((id) => store.get().byId.get(id) ?? [])
+        .map((before) => ({ before, edit: { id: before.id, archived: true } }))
+      const mark = () => store.editAll(made.map(({ edit }) => edit))
       const { filter, query, current } = browse.get()
       const isOpen = current !== null && ids.includes(current)
       // The open note stays open, unless its row goes.
       const isLeaving =
         isOpen && !hasQuery(query) && !listsArchived(filter) && selection.inList().includes(current)
-      const isDone = isLeaving
-        ? await removeNotes(ids, () => mark(true))
-        : notices.report(await mark(true))
+      const isDone = isLeaving ? await removeNotes(ids, mark) : notices.report(await mark())
       if (!isDone) return
-      const undo = async (): Promise<void> => {
-        if (notices.report(await mark(false)) && isLeaving) router.open(current)
+      const undo = async (): Promise<ErrorMessage> => {
+        const error = await undoEdits(store, made)
+        if (error === null && isLeaving) router.open(current)
+        return error
       }
-      notices.notify(
-        t('{count, plural, =1 {Archived.} other {Archived # notes.}}', { count: ids.length }),
-        undoAction(() => void undo()),
-      )
+      notices.notify(archivedText(ids.length), undoAction(undo))
     },
     restore: async (ids) => {
       if (!notices.report(await store.restore(ids))) return
-      notices.notify(
-        t('{count, plural, one {Restored.} other {Restored # notes.}}', { count: ids.length }),
-      )
+      notices.notify(restoredText(ids.length), undoAction(await undoOfRestore(store, ids)))
     },
     purge: (ids) => removeNotes(ids, store.purge),
   }

@@ -99,7 +99,7 @@ test('focus is kept when a tag, a notebook or a search is removed', async ({ pag
   await expect(sidebar.getByRole('button', { name: /^Second/ })).toBeFocused()
   await sidebar.getByRole('button', { name: /^c/ }).focus()
   await page.keyboard.press('Shift+F10')
-  await page.getByRole('menuitem', { name: 'Remove this tag from all notes' }).press('Enter')
+  await page.getByRole('menuitem', { name: 'Remove this tag' }).press('Enter')
   await expect(page.getByText('Removed the tag “c”.')).toBeVisible()
   await expect(sidebar.getByRole('button', { name: /^c/ })).toHaveCount(0)
   await expect(sidebar.locator(':focus')).toBeVisible()

@@ -134,6 +134,22 @@ export const states: readonly State[] = [
     },
   },
   {
+    name: 'merge-tags',
+    set: async (device) => {
+      await device.add({ body: 'Plum cake', tags: ['food'] })
+      await device.add({ body: 'Bread', tags: ['cooking'], age: 3 })
+    },
+    go: async (page) => {
+      await page.locator('.nav-item[title="food"]').dispatchEvent('contextmenu')
+      await page.keyboard.press('Escape')
+      await page.keyboard.press('ControlOrMeta+k')
+      await page.getByRole('combobox', { name: 'Commands' }).fill('Rename this tag')
+      await page.keyboard.press('Enter')
+      await page.getByRole('textbox', { name: 'Name' }).fill('cooking')
+      await page.getByRole('button', { name: 'Merge' }).waitFor()
+    },
+  },
+  {
     name: 'from-elsewhere',
     set: async (device) => {
       const tags = ['Big Plans', 'food', 'größe', 'travel', 'house', 'letters', 'to read', 'later']

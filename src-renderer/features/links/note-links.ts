@@ -42,7 +42,7 @@ export function noteLinks(bridge: WindowBridge, ports: NoteLinksPorts): Extensio
     const renamed = await bridge.call('links/title-left', { id })
     if (!renamed.ok) notices.notify(errorText(renamed.error))
     else if (renamed.value.updated.length > 0)
-      announceRename(bridge, notices, t('Renamed.'), renamed.value)
+      announceRename(bridge, notices, id, t('Renamed.'), renamed.value)
   }
   /** What stands for the note between `[[` and `]]`. */
   const nameOf = async (id: NoteId, from: NoteId | null): Promise<string | undefined> => {

@@ -23,7 +23,11 @@ const about: Readonly<Record<MenuRequest['about'], readonly (readonly CommandId[
     ['note.duplicate', 'note.link', 'note.history', 'note.export'],
     ['note.archive', 'note.trash', 'note.restore', 'note.purge'],
   ],
-  notebook: [['note.new', 'notebook.new'], ['notebook.rename', 'list.export'], ['notebook.remove']],
+  notebook: [
+    ['note.new', 'notebook.new-inside'],
+    ['notebook.rename', 'list.export'],
+    ['notebook.remove'],
+  ],
   tag: [['tag.rename', 'list.export'], ['tag.remove']],
   search: [['search.rename', 'search.remove']],
 }

@@ -10,8 +10,16 @@ import { createSavedSearches, provideSearches, searchNameLengthMax } from './sav
 import { createThumbnails, provideThumbnails } from './thumbnail.tsx'
 import { compactRows } from './virtual-rows.ts'
 
-export function listFeature({ bridge, browse, notices, layout, dialogs }: Services): Feature {
+export function listFeature({
+  bridge,
+  browse,
+  notices,
+  layout,
+  dialogs,
+  organise,
+}: Services): Feature {
   const searches = createSavedSearches(browse, notices)
+  organise.onRename(searches.follow)
   const field = createRef<HTMLInputElement>()
   const show = (kind: 'all' | 'pinned' | 'archive' | 'trash') => (): void => {
     browse.show({ kind })

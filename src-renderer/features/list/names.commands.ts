@@ -1,7 +1,8 @@
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { isInlineTag } from '../../../src-shared/links/inline-tags.ts'
 import type { CommandTable } from '../../commands/commands.ts'
 import { notebookProblem, tagProblem } from '../../notes/name-problems.ts'
-import { type Naming, nameDialog } from '../../ui/name-dialog.tsx'
+import { nameDialog } from '../../ui/name-dialog.tsx'
 import type { Services } from '../../workspace/services.ts'
 
 /** The commands for the notebook or tag that is chosen in the sidebar. */
@@ -15,31 +16,62 @@ export function commands({ browse, organise, dialogs }: Services): CommandTable 
     return filter.kind === 'tag' ? filter.tag : ''
   }
   const ofNotebook = { label: t('Name (use / to nest notebooks)'), validate: notebookProblem }
-  const rename = (
-    naming: Pick<Naming, 'title' | 'label' | 'validate'>,
-    name: string,
-    action: (from: string, to: string) => Promise<void>,
-  ): void => {
-    const done = (to: string): void => void action(name, to)
-    dialogs.open(nameDialog({ ...naming, name, confirmLabel: 'rename', done }))
+  const create = (name: string): void => {
+    const naming = { ...ofNotebook, title: t('New notebook'), name, done: organise.addNotebook }
+    dialogs.open(nameDialog({ ...naming, confirmLabel: 'create' }))
   }
   return {
-    'notebook.new': () => {
-      const name = notebook() === '' ? '' : `${notebook()}/`
-      const naming = { ...ofNotebook, title: t('New notebook'), name, done: organise.addNotebook }
-      dialogs.open(nameDialog({ ...naming, confirmLabel: 'create' }))
+    'notebook.new': () => create(''),
+    'notebook.new-inside': () => create(`${notebook()}/`),
+    'notebook.rename': () => {
+      const from = notebook()
+      const dialog = nameDialog({
+        ...ofNotebook,
+        title: t('Rename this notebook'),
+        name: from,
+        confirmLabel: 'rename',
+        mergeWarning: (to) =>
+          organise.merges({ what: 'notebook', from, to })
+            ? t('“{to}” already exists. The notes of “{from}” will be moved into it.', { from, to })
+            : null,
+        done: (to) => void organise.renameNotebook(from, to),
+      })
+      dialogs.open(dialog)
     },
-    'notebook.rename': () =>
-      rename(
-        { ...ofNotebook, title: t('Rename this notebook') },
-        notebook(),
-        organise.renameNotebook,
-      ),
     'notebook.remove': () => void organise.removeNotebook(notebook()),
     'tag.rename': () => {
-      const naming = { title: t('Rename this tag'), label: t('Name'), validate: tagProblem }
-      rename(naming, tag(), organise.renameTag)
+      const from = tag()
+      const isInTexts = organise.countInTexts(from) > 0
+      const inlineProblem = (to: string): string | null =>
+        isInTexts && !isInlineTag(to)
+          ? t(
+              'This tag is used in the text of notes, where “#{to}” wouldn’t be a tag. Use letters, digits, “_”, “-” and “/”.',
+              { to },
+            )
+          : null
+      const dialog = nameDialog({
+        title: t('Rename this tag'),
+        label: t('Name'),
+        name: from,
+        confirmLabel: 'rename',
+        validate: (to) => tagProblem(to) ?? inlineProblem(to),
+        mergeWarning: (to) =>
+          organise.merges({ what: 'tag', from, to })
+            ? t('“{to}” already exists. The notes tagged “{from}” will get that tag instead.', {
+                from,
+                to,
+              })
+            : null,
+        done: (to) => void organise.renameTag(from, to),
+      })
+      dialogs.open(dialog)
     },
-    'tag.remove': () => void organise.removeTag(tag()),
+    'tag.remove': {
+      run: () => void organise.removeTag(tag()),
+      label: () =>
+        tag() !== '' && organise.countInTexts(tag()) > 0
+          ? t('Remove this tag, except from texts')
+          : t('Remove this tag'),
+    },
   }
 }

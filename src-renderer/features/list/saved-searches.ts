@@ -1,10 +1,12 @@
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { type Filter, sameFilter } from '../../notes/browse.ts'
 import type { BrowseStore } from '../../notes/browse-store.ts'
+import type { NameFollower } from '../../notes/name-changes.ts'
 import { type Notices, undoAction } from '../../ui/announce.ts'
 import { createService } from '../../ui/service.ts'
 import type { Readable } from '../../ui/store.ts'
 import { createStoredList } from '../../ui/stored.ts'
+import { renamedSearch } from './renamed-search.ts'
 
 export interface SavedSearch {
   readonly name: string
@@ -21,6 +23,7 @@ export interface SavedSearches extends Readable<readonly SavedSearch[]> {
   save(name: string): void
   /** Removes the one that the list shows. */
   remove(): void
+  readonly follow: NameFollower
 }
 
 export const searchNameLengthMax = 100
@@ -52,7 +55,23 @@ export function createSavedSearches(browse: BrowseStore, notices: Notices): Save
       const undo = undoAction(() => list.set([...list.get(), search]))
       notices.notify(t('Removed the saved search “{name}”.', { name: search.name }), undo)
     },
+    follow: (what, renamed) => {
+      const before = list.get()
+      const after = before.map((search) => ({ ...search, ...renamedSearch(search, what, renamed) }))
+      list.set(after)
+      const restored = (search: SavedSearch): SavedSearch => {
+        // By name first, because a merge can make two searches alike.
+        const alike = before.filter((_, at) => isSameSearch(after[at] ?? search, search))
+        const old = alike.find(({ name }) => name === search.name) ?? alike[0] ?? search
+        return { ...old, name: search.name }
+      }
+      return () => list.set(list.get().map(restored))
+    },
   }
+}
+
+function isSameSearch(one: SavedSearch, other: SavedSearch): boolean {
+  return one.query === other.query && sameFilter(one.filter, other.filter)
 }
 
 function isSavedSearch(value: unknown): value is SavedSearch {

@@ -16,7 +16,7 @@ import {
 import { useBrowse } from '../../notes/browse-store.ts'
 import { draggedNotes, isNotes } from '../../notes/drag-out.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
-import { useOrganise } from '../../notes/organise.ts'
+import { type Place, useOrganise } from '../../notes/organise.ts'
 import { movedPath, type TreeRow, visibleRows } from '../../notes/sidebar-tree.ts'
 import { useNotices } from '../../ui/announce.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
@@ -76,13 +76,35 @@ export function SidebarNav() {
       }}
     />
   )
-  const toArchive = forNotes(useTrash().archive)
-  const toTrash = forNotes(useTrash().trashAll)
+  const trash = useTrash()
+  const bringTo = (place: Place): DropTarget => forNotes((ids) => organise.bring(ids, place))
+  const toArchive = forNotes((ids) =>
+    ids.some((id) => byId.get(id)?.trashed)
+      ? organise.bring(ids, { kind: 'archive' })
+      : trash.archive(ids),
+  )
+  const toTrash = forNotes(trash.trashAll)
   return (
     <nav className="sidebar-nav" aria-label={t('Notes')}>
       <ul>
-        {item({ kind: 'all' }, { label: t('All notes'), icon: NotebookText, number: counts.all })}
-        {item({ kind: 'pinned' }, { label: t('Pinned'), icon: Pin, number: counts.pinned })}
+        {item(
+          { kind: 'all' },
+          {
+            label: t('All notes'),
+            icon: NotebookText,
+            number: counts.all,
+            target: bringTo({ kind: 'all' }),
+          },
+        )}
+        {item(
+          { kind: 'pinned' },
+          {
+            label: t('Pinned'),
+            icon: Pin,
+            number: counts.pinned,
+            target: bringTo({ kind: 'pinned' }),
+          },
+        )}
         <SidebarPages current={isCovered ? undefined : pageRow} />
         {item(
           { kind: 'archive' },
@@ -103,7 +125,7 @@ export function SidebarNav() {
         <SidebarSection id="searches" label={t('Saved searches')}>
           {saved.map((search) => (
             <SidebarRow
-              key={JSON.stringify([search.query, search.filter])}
+              key={JSON.stringify([search.name, search.query, search.filter])}
               label={escapeBidi(search.query)}
               name={escapeBidi(search.name)}
               icon={Search}
@@ -128,10 +150,7 @@ export function SidebarNav() {
         emptyText={phase === 'loading' ? null : t('No notebooks yet')}
       >
         {branches('notebook', notebooks).map(({ path, ...row }) => {
-          const target = either(
-            into(path),
-            forNotes((ids) => organise.file(ids, path)),
-          )
+          const target = either(into(path), bringTo({ kind: 'notebook', notebook: path }))
           const more = { ...row, icon: Book, target, onDrag: onDrag(path) }
           return item({ kind: 'notebook', notebook: path }, more)
         })}

@@ -35,7 +35,14 @@ export function SidebarRow(props: SidebarRowProps) {
   const { isOver, ...dropping } = useDrop(props.target)
   const item = useRef<HTMLLIElement>(null)
   useEffect(() => {
-    if (props.isCurrent) item.current?.scrollIntoView({ block: 'nearest' })
+    const row = item.current
+    if (!props.isCurrent || row === null) return
+    row.scrollIntoView({ block: 'nearest' })
+    // A renamed row is a new element. It takes the focus from the neighbour that `keepFocus` has chosen by then.
+    queueMicrotask(() => {
+      if (row.closest('.nav-rows')?.contains(document.activeElement))
+        row.querySelector('button')?.focus()
+    })
   }, [props.isCurrent])
   return (
     <li ref={item}>

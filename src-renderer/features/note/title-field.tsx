@@ -92,10 +92,11 @@ export function TitleField({ session, note, isWritable, view, head }: TitleField
     const isNews = (note?.title ?? '') !== ''
     try {
       const error = await session.retitle(requested, (renamed) => {
-        if (!isNews && renamed.updated.length === 0) return
+        if (session.id === null || (!isNews && renamed.updated.length === 0)) return
         announceRename(
           bridge,
           notices,
+          session.id,
           requested === '' ? t('Title removed.') : t('Renamed to “{title}”.', { title: requested }),
           renamed,
         )

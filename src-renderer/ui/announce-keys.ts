@@ -1,0 +1,49 @@
+import type { Notices } from './announce.ts'
+import { matches } from './keys.ts'
+
+const textFields =
+  'input:not([type="checkbox"], [type="radio"], [type="range"]), textarea, [contenteditable], .cm-editor'
+
+function isInText({ target }: Event): boolean {
+  return target instanceof Element && target.closest(textFields) !== null
+}
+
+/**
+ * Outside a text field, Ctrl/Cmd-Z takes back the latest step of the undo stack. In one it belongs to the text, except while a
+ * notice is about an undo and the step is newer than the typing.
+ */
+export function listenForUndo(notices: Notices): () => void {
+  /** The newest step before the latest typing, and before the latest key of any kind. */
+  let [beforeTyping, beforeKey] = [0, 0]
+  const unsubscribe = notices.subscribe(() => {
+    // The shortcut that led to this step did not edit the text.
+    if (notices.get()?.action?.undo) beforeKey = beforeTyping
+  })
+  const onTyping = (event: Event): void => {
+    if (!isInText(event) || document.querySelector('dialog[open]') !== null) return
+    beforeTyping = notices.nextUndo()
+    beforeKey = beforeTyping
+  }
+  const onKey = (event: KeyboardEvent): void => {
+    if (document.querySelector('dialog[open]') !== null) return
+    if (/^(?:Control|Meta|Shift|Alt)$/.test(event.key)) return
+    if (!matches('CmdOrCtrl+Z', event)) {
+      if (!event.ctrlKey && !event.metaKey) onTyping(event)
+      else if (isInText(event)) beforeKey = notices.nextUndo()
+      return
+    }
+    if (isInText(event) && !(notices.isAboutUndo() && notices.nextUndo() > beforeKey)) return
+    event.preventDefault()
+    event.stopPropagation()
+    // There is no redo, so a held key must not run through the stack.
+    if (!event.repeat) void notices.undo()
+  }
+  const listening = new AbortController()
+  const options = { capture: true, signal: listening.signal }
+  addEventListener('keydown', onKey, options)
+  for (const type of ['beforeinput', 'paste', 'cut']) addEventListener(type, onTyping, options)
+  return () => {
+    unsubscribe()
+    listening.abort()
+  }
+}
