@@ -112,6 +112,7 @@ function preservingRemoteEdits(transaction: Transaction): readonly Transaction[]
   return [transaction, rest]
 }
 
-function merged(base: Text, now: Text, target: Text): Text {
+/** `now` with the changes from `base` to `target`. */
+export function merged(base: Text, now: Text, target: Text): Text {
   return textOf(merge(base.toString(), now.toString(), target.toString()).text)
 }

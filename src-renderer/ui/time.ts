@@ -80,7 +80,7 @@ const styles = {
   dayOfYear: { day: 'numeric', month: 'short', year: 'numeric' },
   month: { month: 'long' },
   clock: { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' },
-  exact: { dateStyle: 'full', timeStyle: 'medium' },
+  exact: { dateStyle: 'full', timeStyle: 'medium', hourCycle: 'h23' },
 } as const satisfies Record<string, Intl.DateTimeFormatOptions>
 
 /** Cached, because creating a formatter takes longer than rendering a row of the list. */

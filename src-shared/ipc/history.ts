@@ -18,6 +18,18 @@ export const noteVersion = object(versionFields)
 export interface NoteVersion extends Public<typeof noteVersion> {
   /** How much shorter it made the text, in UTF-16 units; 0 when it did not. */
   readonly shrank: number
+  /** Only in a list of versions. Absent for the note's creation. */
+  readonly extent?: EditExtent
+  /** Only in a list of versions: this is the file that the note was imported from. */
+  readonly isImported?: true
+}
+
+/** The range of the earlier text from an edit's first change to its last, and how much it changed. In UTF-16 units. */
+export interface EditExtent {
+  readonly from: number
+  readonly to: number
+  readonly added: number
+  readonly removed: number
 }
 
 export interface HistoryPage {
@@ -46,6 +58,9 @@ export interface VersionWithText extends NoteVersion {
 
 /** What undoing an old change would do. */
 export interface RevertPreview {
+  /** The revisions that were asked for. */
+  readonly from: number
+  readonly to: number
   /** Today's text, with pending edits. */
   readonly current: string
   readonly text: string

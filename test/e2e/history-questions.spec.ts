@@ -45,7 +45,9 @@ test('an empty search leads to deleted text, which is put back and undone', asyn
   const match = page.getByRole('dialog').getByRole('listitem')
   await expect(match).toHaveText([/^HouseIn Trashplumber 555Deleted on Laptop/])
   await match.getByRole('button', { name: 'Put back' }).click()
-  await expect(page.getByText('Put the text back, and restored its note from Trash.')).toBeVisible()
+  await expect(
+    page.getByText('The text is back, and its note was restored from Trash.'),
+  ).toBeVisible()
   expect(await device.text(id)).toBe('House\nplumber 555\nroof\ndoor\n')
   await expect(page.locator('.cm-content')).toBeFocused()
   await page.keyboard.press('ControlOrMeta+z')
@@ -53,6 +55,30 @@ test('an empty search leads to deleted text, which is put back and undone', asyn
   await command(page, 'Find deleted')
   await match.getByRole('button', { name: 'Show version' }).click()
   await expect(page.getByRole('dialog', { name: 'Version history' })).toContainText('plumber 555')
+})
+
+test('a result shows what comes back, and the notice undoes putting it back', async ({
+  page,
+  device,
+}) => {
+  const texts = ['House\nThe roof. Ask about the keys.\n', 'House\nThe roof.\n']
+  await addHistory(
+    device,
+    texts.map((text, n) => ({ text, by: 'Laptop', age: 90 - 30 * n })),
+  )
+  await page.goto(device.open)
+  await page.locator('.cm-content').click()
+  await command(page, 'Find deleted')
+  await page.getByLabel('Words that you remember').fill('about the keys')
+  await page.keyboard.press('Enter')
+  await expect(page.getByRole('dialog').locator('mark')).toHaveText(['about the keys'])
+  await expect(page.locator('.answer-returning')).toHaveText(
+    '19 characters come back:Ask about the keys.',
+  )
+  await page.getByRole('button', { name: 'Put back' }).click()
+  await expect.poll(device.text).toBe(texts[0])
+  await page.locator('.notice').getByRole('button', { name: 'Undo' }).click()
+  await expect.poll(device.text).toBe(texts[1])
 })
 
 test('a search for deleted text can be canceled', async ({ page, device }) => {

@@ -10,6 +10,7 @@ import {
   addTitleConflict,
   shoppingHistory,
   shoppingList,
+  twoChanges,
 } from './support/sample-history.ts'
 import type { TestDevice } from './support/test-device.ts'
 
@@ -391,4 +392,35 @@ test('an old change is undone after a preview that warns of overlaps, and Undo b
   await expect(page.locator('.cm-content')).toContainText('Call Ann.')
   await page.keyboard.press('ControlOrMeta+z')
   await expect.poll(device.text).toBe(texts[3])
+})
+
+test('one change of an entry is undone alone, and the notice takes that back', async ({
+  page,
+  device,
+}) => {
+  await addHistory(device, twoChanges)
+  await openHistory(page, device)
+  await expect(page.locator('.version-text h1')).toHaveText('Trip')
+  await expect(page.locator('.history-slider')).toContainText(/ \d\d:\d\d$/)
+  await page.getByRole('slider').press('ArrowLeft')
+  await page.getByRole('button', { name: 'Undo this change…' }).click()
+  const preview = page.getByRole('dialog', { name: 'Undo this change?' })
+  const deletion = preview.getByRole('radio', { name: /^Deleted 45 characters/ })
+  await expect(deletion).toBeChecked()
+  await preview.getByRole('radio', { name: /^All 2 changes/ }).check()
+  await expect(preview).toContainText(
+    /between .*\d\d:\d\d and \d\d:\d\d.*removes 13 characters and restores 45/,
+  )
+  await expect(preview.locator('.version-legend > *')).toHaveText(['Added', 'Removed'])
+  const added = preview.locator('.cm-changedLine').first()
+  const color = await added.evaluate((line) => getComputedStyle(line).backgroundColor)
+  await page.evaluate(() => document.documentElement.style.setProperty('--accent-wash', 'pink'))
+  await expect(added).toHaveCSS('background-color', color)
+  await deletion.check()
+  await expect(preview).toContainText('It removes nothing and restores 45 characters.')
+  await preview.getByRole('button', { name: 'Undo change' }).click()
+  await expect.poll(device.text).toBe(`${twoChanges[0]?.text}Bring a hat.\n`)
+  await expect(page.locator('.cm-content')).toContainText('Maria')
+  await page.locator('.notice').getByRole('button', { name: 'Undo' }).click()
+  await expect.poll(device.text).toBe(twoChanges[2]?.text)
 })

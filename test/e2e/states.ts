@@ -29,6 +29,7 @@ import {
   addTextConflict,
   addTitleConflict,
   shoppingHistory,
+  twoChanges,
 } from './support/sample-history.ts'
 import { manyNotes, someNotes } from './support/sample-library.ts'
 import type { TestDevice } from './support/test-device.ts'
@@ -360,6 +361,18 @@ export const states: readonly State[] = [
       await page.getByRole('option', { name: /Desktop, 1 edit/ }).click()
       await page.getByRole('button', { name: 'Undo this change…' }).click()
       await page.locator('.revert-preview .cm-deletedChunk').first().waitFor()
+    },
+  },
+  {
+    name: 'history-undoing-one',
+    set: fillAnd((device) => addHistory(device, twoChanges)),
+    go: async (page) => {
+      await openNote(page, 'We leave on Friday')
+      await command(page, 'version history')
+      await page.getByRole('slider').waitFor()
+      await page.getByRole('button', { name: 'Undo this change…' }).click()
+      await page.getByRole('radio', { name: /^All/ }).check()
+      await page.locator('.revert-preview .cm-changedLine').first().waitFor()
     },
   },
   {

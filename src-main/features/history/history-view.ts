@@ -5,6 +5,7 @@ import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type {
   HistoryPage,
+  NoteVersion,
   RetainedHistory,
   Review,
   VersionWithText,
@@ -22,6 +23,7 @@ import type { Documents } from '../../core/notes/editing/documents.ts'
 import { type ApiError, noSuchNote } from '../../core/requests/errors.ts'
 import type { HistoryFetcher } from './history-fetcher.ts'
 import { type ReviewedHistory, withMerges } from './remerge.ts'
+import { extentOf } from './replacements.ts'
 import { reviewsOf } from './reviews.ts'
 import type { History } from './storage/history.ts'
 import {
@@ -78,7 +80,7 @@ export class HistoryView {
     if (history === null)
       return this.#ports.documents.get(id) === undefined ? fail(noSuchNote) : ok(none)
     const all = versionsOf(history).filter(({ rev }) => rev < before)
-    const versions = all.slice(0, request.limit)
+    const versions = all.slice(0, request.limit).map((version) => listed(history, version))
     const last = versions.at(-1)
     const isMore = all.length > versions.length && last !== undefined
     const { isComplete } = history
@@ -173,6 +175,12 @@ export class HistoryView {
     const whole = isKnown ? null : await this.whole(note.id)
     return withMerges(whole ?? history, this.#ports.offload)
   }
+}
+
+function listed({ known, isImported }: NoteHistory, version: NoteVersion): NoteVersion {
+  if (version.rev === 1 && isImported) return { ...version, isImported }
+  const changes = known.get(version.rev)?.changes
+  return changes ? { ...version, extent: extentOf(changes) } : version
 }
 
 function retainedOf({ note, known }: NoteHistory): RetainedHistory {

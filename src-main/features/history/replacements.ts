@@ -1,4 +1,5 @@
 /** Recorded changes as a list of what they replaced. */
+import type { EditExtent } from '../../../src-shared/ipc/history.ts'
 import { diff } from '../../../src-shared/notes/editing/diff.ts'
 import { composeAll } from '../../../src-shared/notes/editing/text.ts'
 import { type Changes, insertedBy, normalise } from '../../../src-shared/notes/replicated/splice.ts'
@@ -18,6 +19,16 @@ export function replacementsOf(text: string, changes: Changes): readonly Replace
   return joined(changes, 0).flatMap(({ from, to, insert }) =>
     joined(diff(text.slice(from, to), insert), from),
   )
+}
+
+export function extentOf(changes: Changes): EditExtent {
+  const all = joined(changes, 0)
+  return {
+    from: all[0]?.from ?? 0,
+    to: all.at(-1)?.to ?? 0,
+    added: all.reduce((sum, { insert }) => sum + insert.length, 0),
+    removed: all.reduce((sum, { from, to }) => sum + to - from, 0),
+  }
 }
 
 /** Adjacent sections become one replacement. */

@@ -33,7 +33,8 @@ export async function previewRevert(
   if (document === null) return fail(noSuchNote)
   const { args, length } = plan(change.value, document)
   const { changes, isOverlapping } = await offloadFor(offload, length).run(reverted, ...args)
-  return ok({ current: document.text, text: splice(document.text, changes), isOverlapping })
+  const current = document.text
+  return ok({ ...range, current, text: splice(current, changes), isOverlapping })
 }
 
 export async function revert(

@@ -11,7 +11,8 @@ import type { NoteSession } from '../../session/session.ts'
 import { asUndoGroup } from '../../session/undo-groups.ts'
 import { Segments } from '../../ui/segments.tsx'
 import { useStore } from '../../ui/store.ts'
-import { exactTime } from '../../ui/time.ts'
+import { useNow } from '../../ui/time.ts'
+import { shortTime } from './merge-times.ts'
 import { RenderedVersion } from './rendered-version.tsx'
 import { namesOf } from './version-group-list.tsx'
 import type { VersionGroup } from './version-groups.ts'
@@ -74,12 +75,13 @@ function VersionSlider({ versionGroup, version, nameOf, onChoose }: SliderProps)
     total: versions.length,
   })
   const who = namesOf({ devices: [version.deviceId] }, nameOf)
+  const when = shortTime(version.at, useNow())
   return (
     <div className="history-slider">
       <label htmlFor={id}>
         {label}
         <span>
-          {who}, {exactTime(version.at)}
+          {who}, {when}
         </span>
       </label>
       <input
@@ -88,7 +90,7 @@ function VersionSlider({ versionGroup, version, nameOf, onChoose }: SliderProps)
         min={1}
         max={versions.length}
         value={at}
-        aria-valuetext={`${label}, ${who}, ${exactTime(version.at)}`}
+        aria-valuetext={`${label}, ${who}, ${when}`}
         onChange={(event) => {
           const chosen = versions[versions.length - event.target.valueAsNumber]
           if (chosen !== undefined) onChoose(chosen)

@@ -1,10 +1,8 @@
-import { useMemo, useState } from 'react'
+import { useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import type { DeletedMatch, DeletedSearchProgress } from '../../../src-shared/ipc/history.ts'
-import { readDeletedQuery } from '../../../src-shared/notes/deleted-query.ts'
 import { queryLengthMax } from '../../../src-shared/notes/query.ts'
-import { matchesOf } from '../../../src-shared/notes/search-matches.ts'
 import { useNameOf, useReadOnlyReason } from '../../bridge/status.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
 import { Button } from '../../ui/button.tsx'
@@ -13,6 +11,8 @@ import { escapeBidi } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { MarkedText } from './marked-text.tsx'
 import { deviceAndTime } from './origin-wording.ts'
+import { queryMatches } from './query-matches.ts'
+import { ReturningText } from './returning-text.tsx'
 import { useDeletedSearch } from './use-deleted-search.ts'
 import { usePutBack } from './use-put-back.ts'
 
@@ -30,7 +30,6 @@ export function DeletedTextDialog({ query, onSearch, onShow, onClose }: DeletedT
   const { progress, problem, cancel } = useDeletedSearch(request)
   const { byId } = useStore(useNoteStore())
   const putBack = usePutBack()
-  const words = useMemo(() => readDeletedQuery(request.query)?.words ?? [], [request])
   const isRunning =
     request.query !== '' && problem === null && (progress?.state ?? 'running') === 'running'
   return (
@@ -77,7 +76,8 @@ export function DeletedTextDialog({ query, onSearch, onShow, onClose }: DeletedT
             return note === undefined ? null : (
               <Match
                 key={note.id}
-                {...{ note, match, words }}
+                {...{ note, match }}
+                query={progress.query}
                 onShow={() => onShow({ id: note.id, rev: match.rev })}
                 onPutBack={() => {
                   onClose()
@@ -113,7 +113,7 @@ function summaryOf(progress: DeletedSearchProgress | null): string {
 interface MatchProps {
   readonly note: NoteSummary
   readonly match: DeletedMatch
-  readonly words: readonly RegExp[]
+  readonly query: string
   readonly onShow: () => void
   readonly onPutBack: () => void
 }
@@ -121,7 +121,7 @@ interface MatchProps {
 function Match({
   note,
   match: { excerpt, deleted, ...held },
-  words,
+  query,
   onShow,
   onPutBack,
 }: MatchProps) {
@@ -135,7 +135,8 @@ function Match({
         </span>
         {note.trashed ? <small>{t('In Trash')}</small> : null}
       </h3>
-      <MarkedText text={excerpt} spans={matchesOf(words, excerpt)} />
+      <MarkedText text={excerpt} spans={queryMatches(query, excerpt)} />
+      <ReturningText id={note.id} {...{ query, excerpt }} />
       <div className="answer-foot">
         <span>
           {deleted === null

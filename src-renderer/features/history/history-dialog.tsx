@@ -18,10 +18,12 @@ import { relativeTimePhrase, useNow } from '../../ui/time.ts'
 import { usePane } from '../../workspace/workspace.ts'
 import { ChosenVersion } from './chosen-version.tsx'
 import { ForgetDialog } from './forget-dialog.tsx'
+import { changesOf, wholeChange } from './old-changes.ts'
 import { forgettingBlocked, retentionSentence } from './retained-history.ts'
 import { RevertDialog } from './revert-dialog.tsx'
-import { namesOf, VersionGroupList } from './version-group-list.tsx'
-import { changeUpTo, findVersion, groupVersions } from './version-groups.ts'
+import { takeBack } from './take-back.ts'
+import { VersionGroupList } from './version-group-list.tsx'
+import { findVersion, groupVersions } from './version-groups.ts'
 import './history.css'
 
 export interface OpenNoteProps extends DialogProps {
@@ -65,11 +67,12 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
   const blocked = isOpen ? unwritable : t('Open the note to restore a version.')
   const [isForgetting, setForgetting] = useState(false)
   const [isReverting, setReverting] = useState(false)
-  const change = versionGroup && version ? changeUpTo(versionGroup, version, kept?.from ?? 1) : null
+  const oldestKept = kept?.from ?? 1
+  const whole = versionGroup ? wholeChange(versionGroup, oldestKept) : null
   const unchangeable =
     version === undefined || isCutOff
       ? t('Select a version first.')
-      : change === null
+      : whole === null
         ? t('There are no older versions.')
         : null
   const now = useNow()
@@ -78,9 +81,13 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
     const found = await attempt(bridge.call('notes/version', { id: note.id, rev }))
     if (!found.ok) return notices.notify(found.error)
     const text = textOf(found.value.text)
+    const before = session.state.doc
     session.change((state) => asUndoGroup(state, difference(state.doc, text)))
     const time = relativeTimePhrase(at, Date.now())
-    notices.notify(t('Restored the version saved {time}.', { time }))
+    notices.notify(
+      t('Restored the version saved {time}.', { time }),
+      takeBack(session, before, text),
+    )
   }
   return (
     <>
@@ -139,10 +146,11 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
           </Button>
         </DialogActions>
       </Dialog>
-      {!isReverting || change === null ? null : (
+      {!isReverting || whole === null || versionGroup === undefined ? null : (
         <RevertDialog
-          {...{ note, session, change }}
-          devices={namesOf(change, nameOf)}
+          {...{ note, session, whole, nameOf }}
+          changes={changesOf(versionGroup, oldestKept)}
+          rev={version?.rev ?? whole.to}
           onClose={() => setReverting(false)}
           onReverted={onClose}
         />

@@ -31,3 +31,15 @@ export function timePhrase(iso: string, now: number): string {
     ? t('at {time}', { time })
     : t('on {date} at {time}', { date: calendarDate(iso), time })
 }
+
+/** "14:02–14:05", or one time if both are in the same minute. */
+export function clockRange(since: string, until: string): string {
+  const [from, to] = [clockTime(since), clockTime(until)]
+  return from === to ? to : `${from}–${to}`
+}
+
+/** Like `timePhrase`, for a period: "between 14:02 and 14:05". */
+export function periodPhrase(since: string, until: string, now: number): string {
+  if (!isEarlier(since, until)) return timePhrase(until, now)
+  return t('between {from} and {to}', { from: shortTime(since, now), to: clockTime(until) })
+}

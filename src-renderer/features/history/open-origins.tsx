@@ -13,6 +13,9 @@ const Origins = deferred<OriginsProps>(
   async () => (await import('./origins-dialog.tsx')).OriginsDialog,
 )
 
+/** How far outside the selection the other half of a pair of marks is looked for, in UTF-16 units. */
+const markReach = 2_000
+
 /** Shows where the selected text came from; without a selection, the line of the cursor. */
 export function openOrigins(services: Services): void {
   const { workspace, notices, dialogs } = services
@@ -27,8 +30,12 @@ export function openOrigins(services: Services): void {
   } else if (text.length > tracedLengthMax) {
     notices.notify(t('Select at most {count, number} characters.', { count: tracedLengthMax }))
   } else {
+    const around = {
+      before: doc.sliceString(Math.max(doc.lineAt(from).from, from - markReach), from),
+      after: doc.sliceString(to, Math.min(doc.lineAt(to).to, to + markReach)),
+    }
     const onShow = (rev: number) => openHistory(services, { id, rev })
-    dialogs.open((props) => <Origins {...props} {...{ id, session, from, text, onShow }} />)
+    dialogs.open((props) => <Origins {...props} {...{ id, session, from, text, around, onShow }} />)
   }
 }
 

@@ -1,6 +1,8 @@
 /** What the window says and quotes about the origin of a text. */
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteVersion, TextOrigin } from '../../../src-shared/ipc/history.ts'
+import { applyEdits, disjointEdits } from '../../../src-shared/markdown/edits.ts'
+import { markupOf } from '../../../src-shared/markdown/plain-text.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { isInsidePair } from '../../../src-shared/notes/replicated/splice.ts'
 import type { NameOf } from '../../bridge/status.ts'
@@ -28,9 +30,41 @@ export function originSentence({ kind, version }: TextOrigin, nameOf: NameOf): s
 
 /** In UTF-16 units. */
 export const quotedLengthMax = 280
-const quotedBefore = 60
+export const contextLengthMax = 24
 
-/** The lines of the selection that hold `spans`, cut to `quotedLengthMax`. */
+/** The rest of the lines on both sides of a selection. */
+export interface Surroundings {
+  readonly before: string
+  readonly after: string
+}
+
+/** Quotes parts of the selection without Markdown's marks. A part that has only marks is quoted as source. */
+export function plainQuotations(text: string, { before, after }: Surroundings) {
+  const lines = before + text + after
+  const markup = disjointEdits(markupOf(lines))
+  const inLines = (offset: number): number => {
+    const at = before.length + offset
+    let shift = 0
+    for (const { from, to, insert } of markup) {
+      if (at <= from) break
+      if (at < to) return from + shift
+      shift += insert.length - (to - from)
+    }
+    return at + shift
+  }
+  const start = inLines(0)
+  const plain = applyEdits(lines, markup).slice(start, inLines(text.length))
+  return (spans: readonly Span[]): ReturnType<typeof quotation> => {
+    const moved = spans.map(({ from, to }) => ({
+      from: inLines(from) - start,
+      to: inLines(to) - start,
+    }))
+    const quoted = quotation(plain, moved)
+    return quoted.spans.length > 0 ? quoted : quotation(text, spans)
+  }
+}
+
+/** The parts at `spans` with a few words of their lines on each side, cut to `quotedLengthMax`. */
 export function quotation(
   text: string,
   spans: readonly Span[],
@@ -44,8 +78,11 @@ export function quotation(
   const [first, last] = [marked[0]?.from ?? 0, marked.at(-1)?.to ?? 0]
   const start = text.lastIndexOf('\n', first) + 1
   const end = text.includes('\n', last) ? text.indexOf('\n', last) : text.length
-  const from = end - start <= quotedLengthMax ? start : whole(Math.max(start, first - quotedBefore))
-  const to = whole(Math.min(end, from + quotedLengthMax))
+  let from = whole(Math.max(start, first - contextLengthMax))
+  if (from > start) from += text.slice(from, first).indexOf(' ') + 1
+  let to = whole(Math.min(end, last + contextLengthMax, from + quotedLengthMax))
+  const wordEnd = text.lastIndexOf(' ', to)
+  if (to < end && wordEnd >= last) to = wordEnd
   const lead = from > start ? '…' : ''
   const shift = lead.length - from
   return {

@@ -1,4 +1,4 @@
-import { useState } from 'react'
+import { useMemo, useState } from 'react'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { TextOrigin } from '../../../src-shared/ipc/history.ts'
@@ -10,7 +10,12 @@ import { Button, ShowMore } from '../../ui/button.tsx'
 import { Dialog, type DialogProps } from '../../ui/dialog.tsx'
 import { useSelected } from '../../ui/store.ts'
 import { MarkedText } from './marked-text.tsx'
-import { deviceAndTime, originSentence, quotation } from './origin-wording.ts'
+import {
+  deviceAndTime,
+  originSentence,
+  plainQuotations,
+  type Surroundings,
+} from './origin-wording.ts'
 
 export interface OriginsProps extends DialogProps {
   readonly id: string
@@ -18,13 +23,15 @@ export interface OriginsProps extends DialogProps {
   /** The selection. */
   readonly from: number
   readonly text: string
+  readonly around: Surroundings
   readonly onShow: (rev: number) => void
 }
 
 const originsPerPage = 50
 
 /** Lists the devices and times that wrote the parts of a selection. */
-export function OriginsDialog({ id, session, from, text, onShow, onClose }: OriginsProps) {
+export function OriginsDialog({ id, session, from, text, around, onShow, onClose }: OriginsProps) {
+  const quote = useMemo(() => plainQuotations(text, around), [text, around])
   const isSent = useSelected(session.status, ({ unsent }) => unsent === 0)
   // A pending part gets its version when the revision rises.
   const rev = useSelected(useNoteStore(), ({ byId }) => byId.get(id)?.rev)
@@ -49,7 +56,7 @@ export function OriginsDialog({ id, session, from, text, onShow, onClose }: Orig
           {origins.slice(0, count).map((origin) => (
             <Origin
               key={origin.spans[0]?.from}
-              {...{ origin, text, onShow }}
+              {...{ origin, quote, onShow }}
               isOnly={origins.length === 1}
             />
           ))}
@@ -60,15 +67,16 @@ export function OriginsDialog({ id, session, from, text, onShow, onClose }: Orig
   )
 }
 
-interface OriginProps extends Pick<OriginsProps, 'text' | 'onShow'> {
+interface OriginProps extends Pick<OriginsProps, 'onShow'> {
+  readonly quote: ReturnType<typeof plainQuotations>
   readonly origin: TextOrigin
   readonly isOnly: boolean
 }
 
-function Origin({ origin, text, isOnly, onShow }: OriginProps) {
+function Origin({ origin, quote, isOnly, onShow }: OriginProps) {
   const nameOf = useNameOf()
   const { version, placed } = origin
-  const quoted = quotation(text, origin.spans)
+  const quoted = quote(origin.spans)
   return (
     <li className="answer">
       <MarkedText text={quoted.text} spans={isOnly ? [] : quoted.spans} />

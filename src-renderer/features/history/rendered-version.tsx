@@ -5,10 +5,12 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import { pictureUrl } from '../../editor/media/embedded-files.ts'
 import { renderMarkdown } from '../../editor/preview/render-markdown.ts'
 import { propertyList } from '../../editor/properties/property-list.ts'
+import { ownTitleOf } from '../../editor/title/title-place.ts'
 import { element } from '../../markdown/element.ts'
 import type { Embed } from '../../markdown/rendering.ts'
 import type { NoteSession } from '../../session/session.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
+import { withTitleHeading } from './title-heading.ts'
 import { VersionText } from './version-text.tsx'
 
 /** A text is rendered in one step, so a longer one is shown as source. UTF-16 units. */
@@ -37,12 +39,15 @@ export function RenderedVersion({ session, text }: RenderedVersionProps) {
 function Page({ session, text }: RenderedVersionProps) {
   const container = useRef<HTMLElement>(null)
   useLayoutEffect(() => {
-    const { element: page } = renderMarkdown(text, {
-      address: (anchor, address) => {
-        anchor.title = escapeBidi(address)
+    const { element: page } = renderMarkdown(
+      withTitleHeading(text, ownTitleOf(session.state) ?? null),
+      {
+        address: (anchor, address) => {
+          anchor.title = escapeBidi(address)
+        },
+        embed: (embed) => picture(session.state, embed),
       },
-      embed: (embed) => picture(session.state, embed),
-    })
+    )
     page.prepend(...propertyList(text))
     container.current?.replaceChildren(page)
   }, [session, text])

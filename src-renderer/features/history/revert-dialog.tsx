@@ -1,36 +1,50 @@
+import { useMemo, useState } from 'react'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import type { RevertPreview } from '../../../src-shared/ipc/history.ts'
 import { errorMessageOf, useBridge } from '../../bridge/bridge.ts'
+import type { NameOf } from '../../bridge/status.ts'
 import { useCall } from '../../bridge/use-call.ts'
+import { difference, textOf } from '../../session/difference.ts'
 import type { NoteSession } from '../../session/session.ts'
 import { useNotices } from '../../ui/announce.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions, type DialogProps, first } from '../../ui/dialog.tsx'
 import { useStore } from '../../ui/store.ts'
 import { useNow } from '../../ui/time.ts'
-import { timePhrase } from './merge-times.ts'
-import type { OldChange } from './version-groups.ts'
+import { ChangeList } from './change-list.tsx'
+import { periodPhrase } from './merge-times.ts'
+import type { OldChange } from './old-changes.ts'
+import { takeBack } from './take-back.ts'
+import { namesOf } from './version-group-list.tsx'
 import { VersionText } from './version-text.tsx'
 
 interface RevertDialogProps extends DialogProps {
   readonly note: NoteSummary
   readonly session: NoteSession
-  readonly change: OldChange
-  /** The names of the devices that made the change. */
-  readonly devices: string
+  /** The changes of a version group, newest first, and all of them as one. */
+  readonly changes: readonly OldChange[]
+  readonly whole: OldChange
+  /** The change that has this revision is offered first. */
+  readonly rev: number
+  readonly nameOf: NameOf
   readonly onReverted: () => void
 }
 
 /** Shows what undoing an old change would do to the current text, and does it on request. */
 export function RevertDialog(props: RevertDialogProps) {
-  const { note, session, change, devices, onClose, onReverted } = props
+  const { note, session, changes, whole, rev, nameOf, onClose, onReverted } = props
+  const [change, choose] = useState(changes.findLast(({ to }) => to >= rev) ?? whole)
+  const devices = namesOf(change, nameOf)
   const bridge = useBridge()
   const notices = useNotices()
   const request = { id: note.id, from: change.from, to: change.to }
   const version = [note.rev, useStore(session.edits)]
   const { data, error } = useCall('notes/revert-preview', request, { version, gcTime: 0 })
-  const preview = error === null && data?.ok ? data.value : null
+  const latest = error === null && data?.ok ? data.value : null
+  // The response for the change that was selected before stays until the next one comes.
+  const preview = latest?.from === change.from && latest.to === change.to ? latest : null
   const problem = error ?? (data === null || data.ok ? null : errorText(data.error))
   const isIdle = preview !== null && preview.text === preview.current
   const hint = isIdle
@@ -38,20 +52,27 @@ export function RevertDialog(props: RevertDialogProps) {
     : preview === null
       ? (problem ?? t('Preparing the preview…'))
       : null
-  const time = timePhrase(change.at, useNow())
+  const time = periodPhrase(change.since, change.until, useNow())
+  const effect = useMemo(() => preview && effectOf(preview), [preview])
   const revert = async (): Promise<void> => {
+    if (preview === null) return
     onReverted()
     const failure = await errorMessageOf(bridge.call('notes/revert', request))
-    notices.notify(failure ?? t('Undid the change made {time}. Later edits were kept.', { time }))
+    if (failure !== null) return notices.notify(failure)
+    notices.notify(
+      t('Undid the change made {time}. Later edits were kept.', { time }),
+      takeBack(session, textOf(preview.current), textOf(preview.text)),
+    )
   }
   return (
     <Dialog title={t('Undo this change?')} placement="wide" onClose={onClose}>
       <div className="dialog-body revert-summary">
         <p>
-          {t(
-            'This takes back what {devices} changed {time} and keeps all later edits. The current text would change as shown below.',
-            { devices, time },
-          )}
+          {t('This takes back what {devices} changed {time} and keeps all later edits.', {
+            devices,
+            time,
+          })}{' '}
+          <strong role="status">{effect}</strong>
         </p>
         {preview?.isOverlapping && !isIdle ? (
           <p className="revert-overlap" role="alert">
@@ -61,15 +82,20 @@ export function RevertDialog(props: RevertDialogProps) {
           </p>
         ) : null}
       </div>
-      <div className="history-text revert-preview">
-        {hint === null ? null : (
-          <p className="history-hint" role="status">
-            {hint}
-          </p>
+      <div className="history revert-preview">
+        {changes.length === 1 ? null : (
+          <ChangeList {...{ changes, whole, nameOf }} chosen={change} onChoose={choose} />
         )}
-        {preview === null || isIdle ? null : (
-          <VersionText before={preview.current} after={preview.text} />
-        )}
+        <div className="history-text">
+          {hint === null ? null : (
+            <p className="history-hint" role="status">
+              {hint}
+            </p>
+          )}
+          {preview === null || isIdle ? null : (
+            <VersionText before={preview.current} after={preview.text} />
+          )}
+        </div>
       </div>
       <DialogActions>
         <Button {...first} onClick={onClose}>
@@ -80,5 +106,18 @@ export function RevertDialog(props: RevertDialogProps) {
         </Button>
       </DialogActions>
     </Dialog>
+  )
+}
+
+function effectOf({ current, text }: RevertPreview): string | null {
+  let [removed, restored] = [0, 0]
+  difference(textOf(current), textOf(text)).iterChangedRanges((fromA, toA, fromB, toB) => {
+    removed += toA - fromA
+    restored += toB - fromB
+  })
+  if (removed + restored === 0) return null
+  return t(
+    'It removes {removed, plural, =0 {nothing} one {# character} other {# characters}} and restores {restored, plural, =0 {nothing} one {# character} other {# characters}}.',
+    { removed, restored },
   )
 }

@@ -1,3 +1,4 @@
+import { Text } from '@codemirror/state'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { attempt, useBridge } from '../../bridge/bridge.ts'
@@ -7,6 +8,7 @@ import { useNotices } from '../../ui/announce.ts'
 import { useLayout } from '../../workspace/layout-store.ts'
 import { useRouter } from '../../workspace/router.ts'
 import { useWorkspace } from '../../workspace/workspace.ts'
+import { takeBack } from './take-back.ts'
 
 /** Opens the note, and puts the deleted passage that has the words back into it. */
 export function usePutBack(): (note: NoteSummary, query: string) => Promise<void> {
@@ -17,13 +19,21 @@ export function usePutBack(): (note: NoteSummary, query: string) => Promise<void
     router.openAt(id)
     layout.showNotes('main')
     // Only an open session records the change for Undo.
-    await whenOpened(workspace.editors.session.get())
+    const session = workspace.editors.session.get()
+    await whenOpened(session)
+    const before = session?.state.doc
     const put = await attempt(bridge.call('history/put-back', { id, query }))
     if (!put.ok) return notices.notify(put.error)
     const { from, to } = put.value
     if (router.current()?.id === id) router.openAt(id, { at: { offset: from, length: to - from } })
+    const after = session?.state.doc
+    // If others wrote at the same moment, the difference is more than the passage.
+    const isExact = session && before && after?.replace(from, to, Text.empty).eq(before)
     notices.notify(
-      trashed ? t('Put the text back, and restored its note from Trash.') : t('Put the text back.'),
+      trashed
+        ? t('The text is back, and its note was restored from Trash.')
+        : t('The text is back in the note.'),
+      isExact && after ? takeBack(session, before, after) : null,
     )
   }
 }

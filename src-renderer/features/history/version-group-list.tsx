@@ -5,9 +5,9 @@ import { classes } from '../../ui/button.tsx'
 import { first } from '../../ui/dialog.tsx'
 import { rowForKey } from '../../ui/keys.ts'
 import { listed } from '../../ui/number-format.ts'
-import { clockTime, exactTime, relativeTimePhrase } from '../../ui/time.ts'
+import { exactTime, relativeTimePhrase } from '../../ui/time.ts'
 import { useScrollIntoView } from '../../ui/use-scroll-into-view.ts'
-import { mergedAfter, shortTime } from './merge-times.ts'
+import { clockRange, mergedAfter, shortTime } from './merge-times.ts'
 import type { VersionGroup } from './version-groups.ts'
 
 interface VersionGroupListProps {
@@ -60,14 +60,11 @@ export function VersionGroupList(props: VersionGroupListProps) {
           >
             <span className="version-when">
               {versionGroup.newest.rev === newest ? t('Current version') : when}
-              <span className="version-clock">{clockTimes(versionGroup)}</span>
+              <span className="version-clock">
+                {clockRange(versionGroup.oldest.at, versionGroup.newest.at)}
+              </span>
             </span>
-            <span className="version-who">
-              {namesOf(versionGroup, nameOf)},{' '}
-              {t('{count, plural, one {# edit} other {# edits}}', {
-                count: versionGroup.versions.length,
-              })}
-            </span>
+            <span className="version-who">{authorsOf(versionGroup, nameOf)}</span>
             {after === null ? null : (
               <span
                 className="version-late"
@@ -88,9 +85,11 @@ export function VersionGroupList(props: VersionGroupListProps) {
   )
 }
 
-function clockTimes({ oldest, newest }: VersionGroup): string {
-  const [from, to] = [clockTime(oldest.at), clockTime(newest.at)]
-  return from === to ? to : `${from}–${to}`
+function authorsOf(versionGroup: VersionGroup, nameOf: NameOf): string {
+  const device = namesOf(versionGroup, nameOf)
+  if (versionGroup.newest.isImported) return t('Imported on {device}', { device })
+  const count = versionGroup.versions.length
+  return `${device}, ${t('{count, plural, one {# edit} other {# edits}}', { count })}`
 }
 
 export function namesOf({ devices }: Pick<VersionGroup, 'devices'>, nameOf: NameOf): string {

@@ -54,26 +54,6 @@ export function findVersion(versionGroups: readonly VersionGroup[], rev: number)
   return { chosen, versionGroup, version }
 }
 
-/** What happened between two revisions. */
-export interface OldChange {
-  readonly from: number
-  readonly to: number
-  /** When `to` was written. */
-  readonly at: string
-  readonly devices: readonly DeviceId[]
-}
-
-/** The edits of a version group up to `version`. Null for the oldest kept revision, which has no text before it. */
-export function changeUpTo(
-  { oldest, versions }: VersionGroup,
-  { rev: to, at }: NoteVersion,
-  oldestKept: number,
-): OldChange | null {
-  const from = Math.max(oldest.rev - 1, oldestKept)
-  const edits = versions.filter(({ rev }) => from < rev && rev <= to)
-  return edits.length === 0 ? null : { from, to, at, devices: versionGroupOf(edits).devices }
-}
-
 /** Whether a version group ends between `versions[at]` and `later`. */
 function isBoundary(
   versions: readonly NoteVersion[],
@@ -82,6 +62,7 @@ function isBoundary(
   deleted: number,
 ): boolean {
   const version = versions[at] as NoteVersion
+  if (version.isImported) return true
   if (version.rev !== later.rev - 1 || gap(version, later) > pauseMs) return true
   if (deleted >= largeDeletionMin && version.shrank === 0) return true
   return version.deviceId !== later.deviceId && !isTurn(versions, at, later)

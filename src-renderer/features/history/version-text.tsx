@@ -7,7 +7,9 @@ import { longLines } from '../../editor/long-lines.ts'
 import { editorPhrases } from '../../editor/phrases.ts'
 import { shortenedLines } from '../../editor/shortened-lines.ts'
 import { difference, textOf } from '../../session/difference.ts'
+import { classes } from '../../ui/button.tsx'
 import { nonceOfPage } from '../../ui/nonce.ts'
+import './comparison.css'
 
 interface VersionTextProps {
   /** Null: `after` is shown whole, without differences. */
@@ -86,7 +88,13 @@ export function VersionText({ before, after, onPart = null }: VersionTextProps) 
       {isCompared ? null : (
         <p className="history-hint">{t('There are too many changes to highlight.')}</p>
       )}
-      <div className="version-text" ref={container} />
+      {before === null || !isCompared ? null : (
+        <p className="version-legend">
+          <ins>{t('Added')}</ins>
+          <del>{t('Removed')}</del>
+        </p>
+      )}
+      <div className={classes('version-text', before === '' && 'is-all-new')} ref={container} />
     </>
   )
 }

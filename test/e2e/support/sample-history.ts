@@ -129,3 +129,13 @@ export async function holdHistory(device: TestDevice): Promise<() => void> {
   history.read = (note) => released.then(() => read(note))
   return release
 }
+
+const trip = (middle: string, end = '') =>
+  `Trip\nWe leave on Friday.\n${middle}The train is at nine.\n${end}`
+
+/** Its newest entry has a deletion and, elsewhere, an addition. */
+export const twoChanges: readonly SampleVersion[] = [
+  { age: 60, by: 'Laptop', text: trip('Ask Maria about keys.\nPack the warm clothes.\n') },
+  { age: 4, by: 'Laptop', text: trip('') },
+  { age: 2, by: 'Laptop', text: trip('', 'Bring a hat.\n') },
+]

@@ -31,6 +31,8 @@ test('a revert is previewed, makes one new version, and changes nothing when it 
   const id = await written(device, 'Milk\nEggs\nTea\n', 'Milk\nTea\n', 'Milk\nTea\nRice\n')
   const [range, text] = [{ id, from: 1, to: 2 }, 'Milk\nEggs\nTea\nRice\n']
   expect(value(await run(device, 'notes/revert-preview', range))).toEqual({
+    from: 1,
+    to: 2,
     current: 'Milk\nTea\nRice\n',
     text,
     isOverlapping: false,

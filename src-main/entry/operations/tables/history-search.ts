@@ -6,7 +6,7 @@ import { tracedLengthMax } from '../../../../src-shared/ipc/history-limits.ts'
 import { boolean, int, object, string } from '../../../../src-shared/ipc/public-schema.ts'
 import { readDeletedQuery } from '../../../../src-shared/notes/deleted-query.ts'
 import { queryLengthMax } from '../../../../src-shared/notes/query.ts'
-import { putBack } from '../../../features/history/deleted/put-back.ts'
+import { previewPutBack, putBack } from '../../../features/history/deleted/put-back.ts'
 import {
   deletedMatchesDefault,
   deletedMatchesMax,
@@ -48,6 +48,9 @@ export const historySearchOperations = [
   ),
   call('history/search-end', nothing, async (_, device, { window }) =>
     (await device.member()).deletedSearches.end(window),
+  ),
+  fallible('history/put-back-preview', oneNote.extend(words), async ({ id, query }, device) =>
+    previewPutBack(await device.member(), id, query),
   ),
   fallible('history/put-back', oneNote.extend(words), async ({ id, query }, device, { window }) => {
     const member = await device.member()

@@ -1,7 +1,7 @@
 /** Puts a passage that a search for deleted text has found back into its note. */
 import type { Clock } from '../../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import type { Offload } from '../../../../src-shared/base/offload.ts'
+import { type Offload, offloadFor } from '../../../../src-shared/base/offload.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import { sleep, timeSlices } from '../../../../src-shared/base/time-slices.ts'
 import { userError } from '../../../../src-shared/i18n/fields.ts'
@@ -14,6 +14,7 @@ import { mapRange } from '../../../../src-shared/notes/editing/map-range.ts'
 import {
   type Changes,
   invert,
+  isInsidePair,
   replacing,
   splice,
 } from '../../../../src-shared/notes/replicated/splice.ts'
@@ -31,6 +32,9 @@ import { type Reinsertion, reinsertion } from './reinsertion.ts'
 /** Deletions with at most this pause between them are one, as when Backspace is held down. */
 export const deletionPauseMsMax = 3_000
 
+/** In UTF-16 units. */
+export const passageExcerptLengthMax = 300
+
 export interface PutBackPorts {
   readonly historyView: Pick<HistoryView, 'whole' | 'document'>
   readonly offload: Offload
@@ -44,16 +48,9 @@ export async function putBack(
   id: NoteId,
   words: string,
 ): Promise<Outcome<Span, ApiError>> {
-  const [read, document] = [await historyView.whole(id), await historyView.document(id)]
-  if (read === null || !document?.note) return fail(noSuchNote)
-  const history = historyWith(read, document.note)
-  const query = readDeletedQuery(words)
-  const pace = {
-    slice: timeSlices(clock, walkSliceMs, () => sleep(clock)),
-    isCanceled: () => false,
-  }
-  const held = query && (await lastHeld(history, document, query, pace))
-  if (query === null || held === null) return fail(nothingToPutBack)
+  const found = await find({ historyView, clock }, id, words)
+  if (!found.ok) return found
+  const { history, query, held } = found.value
   let range: Span = { from: 0, to: 0 }
   const finish = (now: Document, { at, insert }: Reinsertion, time: string) => {
     range = { from: at, to: at + insert.length }
@@ -72,6 +69,46 @@ export async function putBack(
   })
   const written = await writes.changeAmended(id, edit, { ms: 0 })
   return written.ok ? ok(range) : written
+}
+
+/** What `putBack` would insert. Of a long passage, the excerpt has the start and the end. */
+export async function previewPutBack(
+  ports: PutBackPorts,
+  id: NoteId,
+  words: string,
+): Promise<Outcome<{ readonly excerpt: string; readonly length: number }, ApiError>> {
+  const found = await find(ports, id, words)
+  if (!found.ok) return found
+  const { history, document, held } = found.value
+  const args = deletionAround(held, history, document, oldestShownRev(history.note, document))
+  const length = Math.max(args[0].length, document.text.length)
+  const { insert } = await offloadFor(ports.offload, length).run(reinsertion, ...args)
+  const passage = insert.trim()
+  const whole = (at: number): number => (isInsidePair(passage, at) ? at - 1 : at)
+  const half = passageExcerptLengthMax / 2
+  const excerpt =
+    passage.length <= passageExcerptLengthMax
+      ? passage
+      : `${passage.slice(0, whole(half))} … ${passage.slice(whole(passage.length - half))}`
+  return ok({ excerpt: excerpt.replace(/\s*\n\s*/g, '\n'), length: passage.length })
+}
+
+async function find(
+  { historyView, clock }: Omit<PutBackPorts, 'offload'>,
+  id: NoteId,
+  words: string,
+) {
+  const [read, document] = [await historyView.whole(id), await historyView.document(id)]
+  if (read === null || !document?.note) return fail(noSuchNote)
+  const history = historyWith(read, document.note)
+  const query = readDeletedQuery(words)
+  const pace = {
+    slice: timeSlices(clock, walkSliceMs, () => sleep(clock)),
+    isCanceled: () => false,
+  }
+  const held = query && (await lastHeld(history, document, query, pace))
+  if (query === null || held === null) return fail(nothingToPutBack)
+  return ok({ history, document, query, held })
 }
 
 /** The change after `held`, with the deletions that came right before and after it. */

@@ -137,5 +137,7 @@ test('imported text is known as such, and a selection has a limit', async () => 
   expect(value(await origins(text.slice(1)))).toMatchObject([
     { kind: 'imported', version: { rev: 1 } },
   ])
+  const { versions } = value(await run(device, 'notes/history', { id, cursor: null }))
+  expect(versions).toMatchObject([{ rev: 1, isImported: true }])
   expect(errorOf(await origins(text)).kind).toBe('malformed')
 })

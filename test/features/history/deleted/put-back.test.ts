@@ -2,6 +2,8 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   deletionPauseMsMax,
+  passageExcerptLengthMax,
+  previewPutBack,
   putBack,
 } from '../../../../src-main/features/history/deleted/put-back.ts'
 import { wholeLineLengthMax } from '../../../../src-main/features/history/deleted/reinsertion.ts'
@@ -115,4 +117,17 @@ test('putting back is one insertion of old text, which has the words', async () 
     { numRuns: Number(process.env.RUNS ?? 500) },
   )
   expect(count).toBeGreaterThan(50)
+})
+
+test('the preview has all of the passage that comes back, or the ends of a long one', async () => {
+  const preview = async (passage: string) =>
+    (await previewPutBack(portsOf(historyOfTexts([`a\n${passage}\nb`, 'a\nb'])), 'note', 'plumber'))
+      .value
+  expect(await preview('x\n\nplumber')).toEqual({ excerpt: 'x\nplumber', length: 10 })
+  const longest = 'plumber'.padEnd(passageExcerptLengthMax, 'x')
+  expect((await preview(longest)).excerpt).toBe(longest)
+  expect(await preview(`${longest}z`)).toEqual({
+    excerpt: expect.stringMatching(/^plumberx+ … x+z$/),
+    length: passageExcerptLengthMax + 1,
+  })
 })

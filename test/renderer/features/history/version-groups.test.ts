@@ -77,3 +77,13 @@ test('a missing version ends a group', () => {
 test('a clock set back does not join distant versions', () => {
   expect(revs(history({ after: 0 }, { after: -pauseMs - 1 }))).toHaveLength(2)
 })
+
+test('an import is a group of its own', () => {
+  const versions = history({ after: 0 }, { after: 1 }, { after: 1 })
+  expect(
+    revs(versions.map((each) => (each.rev === 1 ? { ...each, isImported: true } : each))),
+  ).toEqual([
+    [2, 3],
+    [1, 1],
+  ])
+})

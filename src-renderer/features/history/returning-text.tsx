@@ -1,0 +1,44 @@
+import { useEffect, useRef, useState } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { useCall } from '../../bridge/use-call.ts'
+import { MarkedText } from './marked-text.tsx'
+
+interface ReturningTextProps {
+  readonly id: string
+  readonly query: string
+  /** What the result already quotes. */
+  readonly excerpt: string
+}
+
+/** Shows what "Put back" would insert, if that is not the excerpt. Asks only once it is in sight, as each answer walks a history. */
+export function ReturningText({ id, query, excerpt }: ReturningTextProps) {
+  const container = useRef<HTMLDivElement>(null)
+  const [isSeen, setSeen] = useState(false)
+  useEffect(() => {
+    const observer = new IntersectionObserver((entries) => {
+      if (entries.some(({ isIntersecting }) => isIntersecting)) setSeen(true)
+    })
+    if (container.current !== null) observer.observe(container.current)
+    return () => observer.disconnect()
+  }, [])
+  const { data } = useCall(
+    'history/put-back-preview',
+    { id, query },
+    { enabled: isSeen, gcTime: 0 },
+  )
+  const passage = data?.ok ? data.value : null
+  return (
+    <div ref={container} className="answer-returning">
+      {passage === null || passage.excerpt === excerpt ? null : (
+        <>
+          <p>
+            {t('{count, plural, one {# character comes} other {# characters come}} back:', {
+              count: passage.length,
+            })}
+          </p>
+          <MarkedText text={passage.excerpt} spans={[]} />
+        </>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,23 @@
+import type { Text } from '@codemirror/state'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { difference } from '../../session/difference.ts'
+import type { NoteSession } from '../../session/session.ts'
+import { asUndoGroup, merged } from '../../session/undo-groups.ts'
+import type { NoticeAction } from '../../ui/announce.ts'
+
+/**
+ * The Undo button of a notice. It takes back the step from `before` to `after`, and keeps what was written since. The Undo shortcut
+ * is left to the editor, whose history has that step.
+ */
+export function takeBack(
+  session: Pick<NoteSession, 'change'>,
+  before: Text,
+  after: Text,
+): NoticeAction {
+  const run = (): void =>
+    session.change((state) => {
+      const target = state.doc.eq(after) ? before : merged(after, state.doc, before)
+      return asUndoGroup(state, difference(state.doc, target))
+    })
+  return { label: t('Undo'), run }
+}
