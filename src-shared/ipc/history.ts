@@ -22,6 +22,16 @@ export interface NoteVersion extends Public<typeof noteVersion> {
   readonly extent?: EditExtent
   /** Only in a list of versions: this is the file that the note was imported from. */
   readonly isImported?: true
+  /** Only in a list of versions: the titles given while this was the newest version, oldest first. */
+  readonly renames?: readonly Rename[]
+}
+
+/** A title is not part of the text, so a rename makes no version. */
+export interface Rename {
+  readonly index: number
+  readonly at: string
+  /** Null: the note's own title was removed. */
+  readonly title: string | null
 }
 
 /** The range of the earlier text from an edit's first change to its last, and how much it changed. In UTF-16 units. */

@@ -2,6 +2,7 @@ import AxeBuilder from '@axe-core/playwright'
 import { expect, type Locator, type Page } from '@playwright/test'
 import { reviewedElsewhere } from '../../src-main/core/notes/writes/write-requests.ts'
 import { fail } from '../../src-shared/base/outcome.ts'
+import { run } from '../app/support/operations.ts'
 import { test } from './support/device-fixture.ts'
 import {
   addHistory,
@@ -423,4 +424,15 @@ test('one change of an entry is undone alone, and the notice takes that back', a
   await expect(page.locator('.cm-content')).toContainText('Maria')
   await page.locator('.notice').getByRole('button', { name: 'Undo' }).click()
   await expect.poll(device.text).toBe(twoChanges[2]?.text)
+})
+
+test('a rename is listed in the entry whose text the note had', async ({ page, device }) => {
+  const id = await addHistory(device, twoChanges)
+  await run(device.api, 'links/rename', { id, name: 'Lisbon' })
+  await device.synced()
+  await openHistory(page, device)
+  await expect(versions(page).getByRole('option')).toHaveText([
+    /2 editsRenamed to “Lisbon” .*\d\d:\d\d$/,
+    /1 edit$/,
+  ])
 })

@@ -177,10 +177,15 @@ export class HistoryView {
   }
 }
 
-function listed({ known, isImported }: NoteHistory, version: NoteVersion): NoteVersion {
-  if (version.rev === 1 && isImported) return { ...version, isImported }
-  const changes = known.get(version.rev)?.changes
-  return changes ? { ...version, extent: extentOf(changes) } : version
+function listed(history: NoteHistory, version: NoteVersion): NoteVersion {
+  const changes = history.known.get(version.rev)?.changes
+  const renames = history.renames?.get(version.rev)
+  return {
+    ...version,
+    ...(changes && { extent: extentOf(changes) }),
+    ...(renames && { renames }),
+    ...(version.rev === 1 && history.isImported && { isImported: true }),
+  }
 }
 
 function retainedOf({ note, known }: NoteHistory): RetainedHistory {

@@ -4,10 +4,10 @@ import type { NameOf } from '../../bridge/status.ts'
 import { classes } from '../../ui/button.tsx'
 import { first } from '../../ui/dialog.tsx'
 import { rowForKey } from '../../ui/keys.ts'
-import { listed } from '../../ui/number-format.ts'
+import { escapeBidi, listed } from '../../ui/number-format.ts'
 import { exactTime, relativeTimePhrase } from '../../ui/time.ts'
 import { useScrollIntoView } from '../../ui/use-scroll-into-view.ts'
-import { clockRange, mergedAfter, shortTime } from './merge-times.ts'
+import { clockRange, mergedAfter, shortTime, timePhrase } from './merge-times.ts'
 import type { VersionGroup } from './version-groups.ts'
 
 interface VersionGroupListProps {
@@ -65,6 +65,7 @@ export function VersionGroupList(props: VersionGroupListProps) {
               </span>
             </span>
             <span className="version-who">{authorsOf(versionGroup, nameOf)}</span>
+            <Renames {...{ versionGroup, now }} />
             {after === null ? null : (
               <span
                 className="version-late"
@@ -83,6 +84,26 @@ export function VersionGroupList(props: VersionGroupListProps) {
       })}
     </div>
   )
+}
+
+function Renames({
+  versionGroup,
+  now,
+}: {
+  readonly versionGroup: VersionGroup
+  readonly now: number
+}) {
+  const renames = versionGroup.versions.flatMap(({ renames = [] }) => renames.toReversed())
+  return renames.map(({ index, at, title }) => {
+    const time = timePhrase(at, now)
+    return (
+      <span key={index} className="version-rename">
+        {title === null
+          ? t('Title removed {time}', { time })
+          : t('Renamed to “{title}” {time}', { title: escapeBidi(title), time })}
+      </span>
+    )
+  })
 }
 
 function authorsOf(versionGroup: VersionGroup, nameOf: NameOf): string {

@@ -1,5 +1,6 @@
 /** Queries on a note's history: the author and the text of each revision. */
 
+import type { Rename } from '../../../../src-shared/ipc/history.ts'
 import { raisesRev } from '../../../../src-shared/notes/editing/queue.ts'
 import { spliceAll } from '../../../../src-shared/notes/editing/text.ts'
 import { oldestRetainedRev } from '../../../../src-shared/notes/replicated/forgetting.ts'
@@ -41,12 +42,15 @@ export interface NoteHistory {
   readonly isComplete: boolean
   /** The first version is an imported file. */
   readonly isImported?: boolean
+  /** By the revision that the note had then. */
+  readonly renames?: ReadonlyMap<number, readonly Rename[]>
 }
 
 /** `frames` are in file order. Revisions newer than `note` are left out. */
 export function historyOf(note: Note, frames: readonly HistoryFrame[]): NoteHistory {
   const known = new Map<number, Known>()
   const texts = new Map<number, string>([[note.rev, note.body]])
+  const renames = new Map<number, Rename[]>()
   const authors = new Authors()
   let [rev, isImported] = [0, false]
   for (const frame of frames) {
@@ -54,6 +58,12 @@ export function historyOf(note: Note, frames: readonly HistoryFrame[]): NoteHist
     else if (frame.kind === 'text') texts.set(frame.rev, frame.body)
     else {
       const author = authors.of(frame.command)
+      if (frame.command.kind === 'note.title') {
+        const { at, title } = frame.command
+        const earlier = renames.get(rev) ?? []
+        earlier.push({ index: frame.index, at, title })
+        renames.set(rev, earlier)
+      }
       if (!raisesRev(frame.command)) continue
       rev++
       if (rev > note.rev) break
@@ -73,7 +83,7 @@ export function historyOf(note: Note, frames: readonly HistoryFrame[]): NoteHist
       isImported = command.origin !== null
     }
   }
-  return historyWith({ note, known, texts, isComplete: false, isImported }, note)
+  return historyWith({ note, known, texts, isComplete: false, isImported, renames }, note)
 }
 
 /** Adds the recent changes from the note's record, which may be newer than `history`. */
