@@ -31,6 +31,7 @@ export const tasksRequest = z.strictObject({
   /** `note`: newest note first. `due`: earliest date first, undated tasks last. */
   by: z.enum(['note', 'due']),
   limit: int.min(1).max(tasksLimitMax),
+  withoutArchived: z.boolean().optional(),
 })
 
 /** `total` includes the tasks beyond the limit. */

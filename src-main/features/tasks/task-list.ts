@@ -26,13 +26,14 @@ interface Cached {
 export class TaskList {
   #cache = new Map<NoteId, Cached>()
 
-  async page(ports: TaskPorts, { by, limit }: TasksRequest): Promise<TaskPage> {
+  async page(ports: TaskPorts, { by, limit, withoutArchived }: TasksRequest): Promise<TaskPage> {
     const cache = new Map<NoteId, Cached>()
     const groups: { readonly note: NoteSummary; readonly tasks: readonly TextTask[] }[] = []
     for (const id of await ports.candidates()) {
       await ports.pause()
       const note = ports.note(id)
       if (note === null || note.trashed || isTemplate(note)) continue
+      if (withoutArchived && note.archived) continue
       const known = note.pending === 0 ? this.#cache.get(id) : undefined
       const tasks =
         known?.index === note.index ? known.tasks : openTasksOf((await ports.text(id)) ?? '')

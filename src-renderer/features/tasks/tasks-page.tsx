@@ -39,11 +39,11 @@ const dayFormat = new Intl.DateTimeFormat(dateLocale, {
 })
 const yearFormat = new Intl.DateTimeFormat(dateLocale, { dateStyle: 'medium' })
 
-/** The open tasks of all notes. Up and Down go from task to task, Space ticks, Enter opens the note. */
+/** The open tasks of all notes that are not archived. Up and Down go from task to task, Space ticks, Enter opens the note. */
 export function TasksPage({ before }: { readonly before: ReactNode }) {
   const by = useStore(grouping)
   const [limit, setLimit] = useState(pageSize)
-  const tasks = useTasks({ by, limit })
+  const tasks = useTasks({ by, limit, withoutArchived: true })
   const today = localTimeOf(new Date(useNow())).date
   const { rows, total, more } = tasks
   return (

@@ -3,7 +3,10 @@ import type { ListedTask, TasksRequest } from '../../../src-shared/ipc/daily.ts'
 import { errorMessageOf, useBridge } from '../../bridge/bridge.ts'
 import { linksGapMs } from '../../bridge/queries.ts'
 import { useCall, useQueries } from '../../bridge/use-call.ts'
+import { sidebarCountsOf } from '../../notes/browse.ts'
+import { useNoteStore } from '../../notes/notes-store.ts'
 import { useNotices } from '../../ui/announce.ts'
+import { useSelected } from '../../ui/store.ts'
 import { taskId, withKeptRows } from './task-groups.ts'
 
 export interface Tasks {
@@ -19,8 +22,11 @@ export interface Tasks {
 export function useTasks(request: TasksRequest): Tasks {
   const bridge = useBridge()
   const notices = useNotices()
+  // Archiving changes no text, so no event for links tells of it.
+  const archived = useSelected(useNoteStore(), ({ byId }) => sidebarCountsOf(byId).archive)
   const { data } = useCall('tasks/list', request, {
     follows: { event: 'links', gapMs: linksGapMs },
+    version: archived,
   })
   const { refresh } = useQueries()
   /** The ticks that the list does not reflect yet. */
