@@ -39,3 +39,11 @@ export function movedPath(notebook: string, parent: string | null): string | nul
   const path = parent === null ? name : `${parent}/${name}`
   return isSameName(path, notebook) ? null : path
 }
+
+/** Without the spaces around its slashes, which an imported name may have. */
+export function tightPath(path: string): string {
+  return path
+    .split('/')
+    .map((part) => part.trim())
+    .join('/')
+}

@@ -271,5 +271,6 @@ function focusPage(): boolean {
   const pane = document.querySelector('.workspace-pane.is-active')
   const first = pane?.querySelector<HTMLElement>('[data-page-focus], .no-note button')
   first?.focus()
-  return first instanceof HTMLElement
+  // While a page's code loads, the page before it is still there, but hidden.
+  return first instanceof HTMLElement && first.getClientRects().length > 0
 }

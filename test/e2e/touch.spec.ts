@@ -4,6 +4,7 @@ import { command, devices, reveal } from './state-actions.ts'
 import { test } from './support/device-fixture.ts'
 import { groups } from './support/group-statuses.ts'
 import { addFiles } from './support/sample-files.ts'
+import { addTextConflict } from './support/sample-history.ts'
 
 test.use({ hasTouch: true, viewport: { width: 420, height: 800 } })
 
@@ -12,7 +13,7 @@ function measure(): { readonly count: number; readonly small: readonly string[] 
   const controls = (
     document.querySelector('[role=menu]') ?? document
   ).querySelectorAll<HTMLElement>(
-    'button, input:enabled, select, summary, [role=tab], [role=option], [role^=menuitem], .tab-close, .nav-item-toggle',
+    'button, input:enabled, select, summary, [role=tab], [role=option], [role^=menuitem], .tab-close, .nav-item-toggle, .conflict-button',
   )
   const small: string[] = []
   let count = 0
@@ -106,4 +107,16 @@ test('on a touch screen, rows, buttons, menus, tabs and chips take touches acros
   await devices(page)
   await page.locator('.member-card').first().waitFor()
   await expectLargeTargets(page, 'devices')
+})
+
+test('on a touch screen, the buttons of conflicts take touches across 44 px', async ({
+  page,
+  device,
+}) => {
+  await device.addDevice('Desktop')
+  await addTextConflict(device)
+  await page.goto(device.open)
+  await page.getByRole('option').first().tap()
+  await page.getByRole('button', { name: 'Review conflict 2' }).waitFor()
+  await expectLargeTargets(page, 'conflicts')
 })

@@ -7,14 +7,14 @@ import { editorButton } from '../../editor/preview/widgets.ts'
 import { markedIn } from './conflict-marks.ts'
 import './conflict-marks.css'
 
-/** Of a button, in CSS pixels. */
-const size = 24
+/** Anything higher is a block, not a line of text. In CSS pixels. */
+const lineHeightMax = 72
 
 export const conflictButtons: Extension = ViewPlugin.define((view) => {
   const buttons: HTMLElement[] = []
   const measure = {
     key: buttons,
-    read: topsIn,
+    read: () => topsIn(view, buttons[0]?.offsetHeight ?? 0),
     write: (tops: readonly number[]) => {
       for (const [at, top] of tops.entries()) buttons[at]?.style.setProperty('top', `${top}px`)
     },
@@ -42,11 +42,11 @@ function buttonFor(view: EditorView, at: number): HTMLElement {
 }
 
 /** Relative to the scrolled content. Buttons of one line stand below each other. */
-function topsIn(view: EditorView): readonly number[] {
+function topsIn(view: EditorView, size: number): readonly number[] {
   const origin = view.scrollDOM.getBoundingClientRect().top - view.scrollDOM.scrollTop
   const wanted = markedIn(view.state).marks.map(({ from }, at) => {
     const line = view.coordsAtPos(from)
-    const isText = line !== null && line.bottom - line.top < 3 * size
+    const isText = line !== null && line.bottom - line.top < lineHeightMax
     const y = isText
       ? (line.top + line.bottom - size) / 2
       : view.documentTop + view.lineBlockAt(from).top

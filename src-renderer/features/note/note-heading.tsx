@@ -6,6 +6,7 @@ import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { useNameOf, useStatusStore } from '../../bridge/status.ts'
 import { useCommands } from '../../commands/commands.ts'
 import { headOf } from '../../editor/title/note-head.ts'
+import { tightPath } from '../../notes/sidebar-tree.ts'
 import { usePresence } from '../../session/presence-store.ts'
 import type { NoteSession } from '../../session/session.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
@@ -51,7 +52,7 @@ export function NoteHeading({ session, note, isWritable }: NoteHeadingProps) {
                 })}
                 onClick={() => run('note.notebook')}
               >
-                <Book size={13} aria-hidden /> <span>{escapeBidi(note.notebook)}</span>
+                <Book size={13} aria-hidden /> <span>{escapeBidi(tightPath(note.notebook))}</span>
               </button>
             )}
             <TagsField note={note} isWritable={isWritable} />
