@@ -15,7 +15,9 @@ export function pressedShortcuts(
   const pressed = acceleratorOf(event, isApple)
   const isDefault = (each: Shortcut): boolean => currentKeys(each, changes) === each.keys
   const exact = table.filter((each) => pressed !== null && currentKeys(each, changes) === pressed)
-  if (isTypedWithAltGr(event, isApple)) return exact.filter((each) => !isDefault(each))
+  // The user may have chosen keys before they became another command's default.
+  const own = exact.filter((each) => !isDefault(each))
+  if (own.length > 0 || isTypedWithAltGr(event, isApple)) return own
   if (exact.length > 0) return exact
   const aliases = punctuationAliases(event, isApple)
   return table.filter((each) => aliases.includes(each.keys ?? '') && isDefault(each))

@@ -1,8 +1,9 @@
-/** Ranks notes by title and alias for the quick switcher. It runs in the window, so Enter never acts on an outdated list. */
+/** Ranks notes by title, path and alias for the quick switcher. It runs in the window, so Enter never acts on an outdated list. */
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { FirstRow } from '../../src-shared/ipc/contract.ts'
 import { nameRanker, searchForm } from '../../src-shared/links/name-ranking.ts'
 import { byAge, keepBest } from '../../src-shared/notes/list-order.ts'
+import { tightPath } from './sidebar-tree.ts'
 
 export interface RankedNote {
   readonly note: FirstRow
@@ -14,6 +15,8 @@ export interface RankedNote {
 
 /** An alias ranks behind a title that matches as well, and before one that matches worse. */
 const aliasPenalty = 0.5
+/** So does a path, which is the notebook and the title. It counts only if a slash is typed. */
+const pathPenalty = 0.75
 const titleForms = new WeakMap<FirstRow, string>()
 
 /** The best matches outside the trash: exact, then beginning, word, substring, and letters in order. */
@@ -24,10 +27,15 @@ export function rankNotes(
   limit: number,
 ): readonly RankedNote[] {
   const rankOf = nameRanker(typed)
+  const rankOfPath = typed.includes('/') ? nameRanker(tightPath(typed)) : null
   const best: RankedNote[] = []
   for (const note of notes) {
     if (note.trashed) continue
     let rank = rankOf(titleFormOf(note)) ?? Number.POSITIVE_INFINITY
+    if (rankOfPath !== null && note.notebook !== null) {
+      const path = tightPath(`${searchForm(note.notebook)}/${titleFormOf(note)}`)
+      rank = Math.min(rank, (rankOfPath(path) ?? Number.POSITIVE_INFINITY) + pathPenalty)
+    }
     let alias: string | null = null
     for (const name of aliases.get(note.id) ?? []) {
       const other = (rankOf(searchForm(name)) ?? Number.POSITIVE_INFINITY) + aliasPenalty

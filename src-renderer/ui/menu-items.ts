@@ -5,6 +5,7 @@ export interface MenuItem {
   readonly isChecked?: boolean
   /** Present if the item is a switch. */
   readonly isOn?: boolean
+  readonly isDisabled?: boolean
   /** A line parts it from the item above. */
   readonly startsGroup?: boolean
   readonly run: () => void

@@ -51,6 +51,7 @@ export function MenuPopup({ label, at, items, onClose }: MenuProps) {
                   <Menu.Item
                     className="menu-item"
                     closeOnClick={false}
+                    disabled={item.isDisabled}
                     {...(item.isChecked === undefined
                       ? {}
                       : { role: 'menuitemradio', 'aria-checked': item.isChecked })}

@@ -90,7 +90,7 @@ export const commands = [
   ofNote('note', 'note.history', msg('Version history…'), 'CmdOrCtrl+Shift+H'),
   ofNote('note', 'note.origin', msg('Where did this come from?'), 'CmdOrCtrl+Shift+Y'),
   ofNote('note', 'note.review', msg('Review conflicts…')),
-  ofNote('note', 'note.title', msg('Rename this note')),
+  ofNote('note', 'note.title', msg('Rename this note'), 'F2', { keys: 'if-possible' }),
   ofNote('note', 'note.tags', msg('Edit tags')),
   ofNote('note', 'note.property', msg('Add property'), 'CmdOrCtrl+;'),
   ofNote('note', 'note.notebook', msg('Move to a notebook…')),

@@ -67,7 +67,11 @@ export function ListField({ view, property, edit }: FieldProps) {
       key={index}
       className="property-chip"
       onDoubleClick={() => readOnly || setEdited({ index, text })}
-      onKeyDown={({ key }) => key === 'F2' && setEdited({ index, text })}
+      onKeyDown={(event) => {
+        if (event.key !== 'F2') return
+        event.preventDefault() // or the note would be renamed
+        setEdited({ index, text })
+      }}
     >
       <ValueLink view={view} text={text} isTag={property.name.toLowerCase() === 'tags'} />
       {readOnly ? null : (

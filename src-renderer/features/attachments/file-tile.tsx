@@ -1,5 +1,5 @@
 import { Download, File, Film, Image, Music, Trash2, Undo2, X } from 'lucide-react'
-import { useState } from 'react'
+import { type MouseEvent, useState } from 'react'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { mediaKindOf } from '../../../src-shared/files/media.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
@@ -10,11 +10,13 @@ import { useNoteStore } from '../../notes/notes-store.ts'
 import { classes, IconButton } from '../../ui/button.tsx'
 import { Confirm } from '../../ui/confirm.tsx'
 import { MenuButton } from '../../ui/menu-button.tsx'
+import type { MenuItem } from '../../ui/menu-items.ts'
 import { formatNumber } from '../../ui/number-format.ts'
+import { showMenu } from '../../ui/show-menu.tsx'
 import { useStore } from '../../ui/store.ts'
 import { displayTitle, OpenButton } from '../../workspace/open-button.tsx'
 import { useRouter } from '../../workspace/router.ts'
-import { useFiles } from './note-files.ts'
+import { type NoteFiles, useFiles } from './note-files.ts'
 
 interface FileTileProps {
   readonly file: ListedFile
@@ -28,8 +30,24 @@ export function FileTile({ file, versions }: FileTileProps) {
   const [isConfirming, setConfirming] = useState(false)
   const mark = (as: 'kept' | 'trashed' | 'purged') => void attachments.mark(file, as)
   const info = infoOf(file)
+  const openMenu = (event: MouseEvent): void => {
+    if (isConfirming) return
+    event.preventDefault()
+    const opening: readonly MenuItem[] = [
+      { label: t('Open'), isDisabled: !file.isHere, run: () => show(attachments, file) },
+      { label: t('Save…'), isDisabled: !file.isHere, run: () => attachments.save(file) },
+    ]
+    const deleting: readonly MenuItem[] = file.isTrashed
+      ? [
+          { label: t('Restore'), startsGroup: true, run: () => mark('kept') },
+          { label: t('Delete permanently…'), run: () => setConfirming(true) },
+        ]
+      : [{ label: t('Delete'), startsGroup: true, run: () => mark('trashed') }]
+    showMenu(event.currentTarget, { x: event.clientX, y: event.clientY }, [...opening, ...deleting])
+  }
   return (
-    <div className={classes('file-tile', file.isTrashed && 'is-deleted')}>
+    // biome-ignore lint/a11y/noStaticElementInteractions: the menu repeats the buttons inside.
+    <div className={classes('file-tile', file.isTrashed && 'is-deleted')} onContextMenu={openMenu}>
       <Thumbnail file={file} />
       <b title={nameOf(file)} dir="auto">
         {nameOf(file)}
@@ -92,9 +110,20 @@ function infoOf({ size, holders, members }: ListedFile): string {
 
 const icons = { picture: Image, sound: Music, film: Film, other: File }
 
-/** A click enlarges a picture, opens a document, and saves what is not safe to open. */
+function pictureUrl({ store }: NoteFiles, file: ListedFile): string | null {
+  return mediaKindOf(file.type) === 'picture' ? store.url(file) : null
+}
+
+/** Enlarges a picture, opens a document, and saves what is not safe to open. */
+function show(files: NoteFiles, file: ListedFile): void {
+  if (pictureUrl(files, file) !== null) files.enlarged.set({ file, alt: nameOf(file) })
+  else if (files.store.opens(file)) files.open(file)
+  else files.save(file)
+}
+
 function Thumbnail({ file }: Pick<FileTileProps, 'file'>) {
-  const { store, enlarged, open, save } = useFiles()
+  const files = useFiles()
+  const { store } = files
   useStore(store)
   const kind = mediaKindOf(file.type)
   const Icon = icons[kind ?? 'other']
@@ -107,18 +136,13 @@ function Thumbnail({ file }: Pick<FileTileProps, 'file'>) {
       </div>
     )
   }
-  const url = kind === 'picture' ? store.url(file) : null
-  const show = (): void => {
-    if (url !== null) enlarged.set({ file, alt: name })
-    else if (store.opens(file)) open(file)
-    else save(file)
-  }
+  const url = pictureUrl(files, file)
   return (
     <button
       type="button"
       className="file-thumbnail"
       aria-label={t('Open {name}', { name })}
-      onClick={show}
+      onClick={() => show(files, file)}
     >
       {url === null ? (
         <Icon size={30} strokeWidth={1.4} aria-hidden />

@@ -19,6 +19,7 @@ import { useNoteStore } from '../../notes/notes-store.ts'
 import { type Place, useOrganise } from '../../notes/organise.ts'
 import { movedPath, type TreeRow, visibleRows } from '../../notes/sidebar-tree.ts'
 import { useNotices } from '../../ui/announce.ts'
+import { classes } from '../../ui/button.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { createStoredList } from '../../ui/stored.ts'
@@ -32,6 +33,8 @@ import { SidebarSection } from './sidebar-section.tsx'
 import './sidebar-nav.css'
 
 const notebookType = 'application/x-quire-notebook'
+/** With more saved searches, notebooks and tags than this, a low window draws the rows closer together. */
+const roomyRowsMax = 12
 
 /**
  * The sidebar's filters: all notes, pinned, trash, saved searches, notebooks and tags. Most are drop targets for notes.
@@ -53,6 +56,7 @@ export function SidebarNav() {
   const counts = sidebarCountsOf(byId)
   const notebooks = notebookRows(counts, useStore(organise.empty))
   const saved = useStore(searches)
+  const isCrowded = saved.length + notebooks.length + counts.tags.length > roomyRowsMax
   const activeSearch = searches.active()
   const branches = useBranches()
   const { onDrag, into } = useNotebookDrag(notebooks)
@@ -70,9 +74,14 @@ export function SidebarNav() {
         onChosen()
       }}
       onMenu={(x, y) => {
-        if (to.kind !== 'notebook' && to.kind !== 'tag') return
+        if (to.kind !== 'notebook' && to.kind !== 'tag' && to.kind !== 'trash') return
         show(to)
         menu.set({ about: to.kind, x, y })
+      }}
+      onRename={() => {
+        if (to.kind !== 'notebook' && to.kind !== 'tag') return
+        show(to)
+        run(`${to.kind}.rename`)
       }}
     />
   )
@@ -85,7 +94,7 @@ export function SidebarNav() {
   )
   const toTrash = forNotes(trash.trashAll)
   return (
-    <nav className="sidebar-nav" aria-label={t('Notes')}>
+    <nav className={classes('sidebar-nav', isCrowded && 'is-crowded')} aria-label={t('Notes')}>
       <ul>
         {item(
           { kind: 'all' },
@@ -137,6 +146,10 @@ export function SidebarNav() {
               onMenu={(x, y) => {
                 searches.show(search)
                 menu.set({ about: 'search', x, y })
+              }}
+              onRename={() => {
+                searches.show(search)
+                run('search.rename')
               }}
             />
           ))}

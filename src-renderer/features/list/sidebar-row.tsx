@@ -2,6 +2,7 @@ import { ChevronRight, type LucideIcon } from 'lucide-react'
 import { type DragEvent, type KeyboardEvent, memo, useEffect, useRef, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { classes } from '../../ui/button.tsx'
+import { matches } from '../../ui/keys.ts'
 import { formatNumber } from '../../ui/number-format.ts'
 
 export interface DropTarget {
@@ -22,6 +23,7 @@ export interface SidebarRowProps {
   readonly branch?: { readonly isOpen: boolean; toggle(): void } | undefined
   readonly onShow: () => void
   readonly onMenu?: (x: number, y: number) => void
+  readonly onRename?: (() => void) | undefined
   readonly onDrag?: (data: DataTransfer) => void
   readonly target?: DropTarget
 }
@@ -29,7 +31,7 @@ export interface SidebarRowProps {
 /** Deeper rows are not indented further. */
 const indentMax = 5
 
-/** A row of the sidebar. Up and Down go from row to row; Left and Right collapse and expand. */
+/** A row of the sidebar. Up and Down go from row to row; Left and Right collapse and expand; F2 renames. */
 export function SidebarRow(props: SidebarRowProps) {
   const { label, name, depth = 0, icon, number = 0, branch, onShow, onMenu, onDrag } = props
   const { isOver, ...dropping } = useDrop(props.target)
@@ -58,7 +60,12 @@ export function SidebarRow(props: SidebarRowProps) {
         onClick={({ target }) =>
           (target as Element).closest('.nav-item-toggle') === null ? onShow() : branch?.toggle()
         }
-        onKeyDown={(event) => moveByKey(event, branch)}
+        onKeyDown={(event) => {
+          if (props.onRename === undefined || !matches('F2', event.nativeEvent))
+            return moveByKey(event, branch)
+          event.preventDefault()
+          props.onRename()
+        }}
         onContextMenu={(event) => {
           event.preventDefault()
           const { left, bottom } = event.currentTarget.getBoundingClientRect()

@@ -56,6 +56,13 @@ export function GroupPanel() {
           type="button"
           className="group-fold"
           aria-label={t('Device list')}
+          title={
+            lines.length > 1 && !isRemoved
+              ? t(
+                  'The leader is the device that currently coordinates syncing for all your devices.',
+                )
+              : undefined
+          }
           aria-expanded={isOpen}
           onClick={() => showsDevices.set(!isOpen)}
         />

@@ -1,9 +1,16 @@
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { commands as entries } from '../../../src-shared/ipc/commands.ts'
 import { type CommandTable, useCommands } from '../../commands/commands.ts'
+import { notebookRows, sidebarCountsOf, titleOf } from '../../notes/browse.ts'
+import { useBrowse } from '../../notes/browse-store.ts'
+import { useNoteStore } from '../../notes/notes-store.ts'
+import { useOrganise } from '../../notes/organise.ts'
 import type { DialogProps } from '../../ui/dialog.tsx'
 import { Picker, type PickerItem } from '../../ui/picker.tsx'
+import { useStore } from '../../ui/store.ts'
+import { useLayout } from '../../workspace/layout-store.ts'
 import type { Services } from '../../workspace/services.ts'
+import { namedLists } from './named-lists.ts'
 import { useNoteChoices } from './switcher.commands.tsx'
 
 /** Only a few notes are listed below the commands; the switcher lists more. */
@@ -13,10 +20,11 @@ export function commands({ dialogs }: Services): CommandTable {
   return { 'app.commands': () => dialogs.open(Palette) }
 }
 
-/** Lists all commands and, once the user types, matching notes too: users look for both here. */
+/** Lists all commands and, once the user types, matching notebooks, tags and notes too: users look for them all here. */
 function Palette({ onClose }: DialogProps) {
   const { run, labelOf, keysOf, disabledReason } = useCommands()
   const named = useNoteChoices(notesMax)
+  const lists = useListChoices()
   const choices = (typed: string): readonly PickerItem[] => {
     const terms = typed.toLowerCase().split(/\s+/)
     const found = entries
@@ -35,7 +43,8 @@ function Palette({ onClose }: DialogProps) {
       }))
     if (typed.trim() === '') return found
     const available = found.filter(({ blocked }) => blocked === null)
-    return [...available, ...found.filter(({ blocked }) => blocked !== null), ...named(typed)]
+    const unavailable = found.filter(({ blocked }) => blocked !== null)
+    return [...available, ...unavailable, ...lists(typed), ...named(typed)]
   }
   return (
     <Picker
@@ -46,4 +55,23 @@ function Palette({ onClose }: DialogProps) {
       onClose={onClose}
     />
   )
+}
+
+function useListChoices(): (typed: string) => readonly PickerItem[] {
+  const browse = useBrowse()
+  const layout = useLayout()
+  const counts = sidebarCountsOf(useStore(useNoteStore()).byId)
+  const notebooks = notebookRows(counts, useStore(useOrganise().empty)).map(({ path }) => path)
+  const tags = counts.tags.map(({ tag }) => tag)
+  return (typed) =>
+    namedLists(notebooks, tags, typed).map((filter) => ({
+      key: JSON.stringify(filter),
+      label: titleOf(filter),
+      hint: filter.kind === 'tag' ? t('Show tag') : t('Show notebook'),
+      run: () => {
+        browse.search('')
+        browse.show(filter)
+        layout.showNotes('list')
+      },
+    }))
 }

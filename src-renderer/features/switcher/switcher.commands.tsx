@@ -40,11 +40,15 @@ export function useNoteChoices(max = visibleMax): (typed: string) => readonly Pi
   return (typed) =>
     matches(byId, aliases, typed, max).map(({ note, alias }) => {
       const title = displayTitle(note.title)
-      const time = relativeTime(note.updatedAt, now)
+      const details = [
+        ...(note.archived ? [t('Archived')] : []),
+        ...(note.notebook === null ? [] : [escapeBidi(note.notebook)]),
+        relativeTime(note.updatedAt, now),
+      ]
       return {
         key: note.id,
         label: alias === null ? title : `${escapeBidi(alias)} → ${title}`,
-        hint: note.notebook === null ? time : `${escapeBidi(note.notebook)} · ${time}`,
+        hint: details.join(' · '),
         run: (event) => {
           layout.showNotes('main')
           router.openAt(note.id, { where: whereFor(event) })

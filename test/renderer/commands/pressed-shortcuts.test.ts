@@ -62,3 +62,8 @@ test.each(['desktop', 'browser'] as const)(
     expect(typing).toEqual([])
   },
 )
+
+test('keys that the user gave to a command win over another command’s default', () => {
+  expect(meaning('PC', '', 'F2', 'F2')).toBe('note.title')
+  expect(meaning('PC', '', 'F2', 'F2', { 'go.graph': 'F2' })).toBe('go.graph')
+})

@@ -5,6 +5,7 @@ import {
   rowsOf,
   sidebarCountsOf,
 } from '../../../src-renderer/notes/browse.ts'
+import { rankNotes } from '../../../src-renderer/notes/note-ranking.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
 
@@ -157,4 +158,18 @@ test('reverse order keeps pinned notes on top, and leaves search results alone',
   const hits = ['a', 'c'].map((id) => ({ id, excerpt: '' }))
   expect(ids(rowsOf(all, { kind: 'all' }, '', [], 'title', true))).toEqual(['d', 'b', 'c', 'a'])
   expect(ids(rowsOf(all, { kind: 'all' }, 'x', hits, 'title', true))).toEqual(['a', 'c'])
+})
+
+test('the switcher finds a note by its notebook and title, with a slash between them', () => {
+  const all = [
+    note('Blade Runner', { notebook: 'References' }),
+    note('Blade care', { notebook: 'Garden/Beds / north' }),
+    note('TCP/IP', { notebook: 'References' }),
+  ]
+  const found = (typed: string) => rankNotes(all, new Map(), typed, 9).map(({ note }) => note.id)
+  expect(found('References/Blade')).toEqual(['Blade Runner'])
+  expect(found('ref / blade')).toEqual(['Blade Runner'])
+  expect(found('beds/north/blade')).toEqual(['Blade care'])
+  expect(found('tcp/ip')).toEqual(['TCP/IP'])
+  expect(found('references/')).toEqual(['TCP/IP', 'Blade Runner'])
 })

@@ -18,15 +18,15 @@ function assign(id, keys, before = {}) {
 }
 
 test('free keys are assigned, and resetting or removing leaves only what differs from the default', () => {
-  const before = { 'note.pin': 'F2' }
-  expect(assign('note.pin', 'F2')).toEqual({ kind: 'possible', owners: [], changes: before })
+  const before = { 'note.pin': 'F4' }
+  expect(assign('note.pin', 'F4')).toEqual({ kind: 'possible', owners: [], changes: before })
   expect(assign('note.pin', 'CmdOrCtrl+D', before)).toEqual({
     kind: 'possible',
     owners: [],
     changes: {},
   })
   expect(assign('note.pin', null, before)).toHaveProperty('changes', { 'note.pin': null })
-  expect(assign('go.graph', null, { 'go.graph': 'F2' })).toHaveProperty('changes', {})
+  expect(assign('go.graph', null, { 'go.graph': 'F4' })).toHaveProperty('changes', {})
 })
 
 test('keys in use name all their owners, which lose them', () => {
