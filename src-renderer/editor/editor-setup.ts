@@ -25,6 +25,7 @@ import { lineEnds } from './line-ends.ts'
 import { countedLists, indentAsWritten } from './list-keys.ts'
 import { longLines } from './long-lines.ts'
 import { markdownKeys, toggleTask } from './markdown-keys.ts'
+import { markerKeys } from './marker-keys.ts'
 import { moveDown, moveUp } from './move-lines.ts'
 import { othersLayer } from './other-cursors.ts'
 import { editorPhrases } from './phrases.ts'
@@ -72,7 +73,7 @@ export function editorExtensions(nonce: string): Extension {
     }),
     // Normalises pasted CR LF, so that a text with LF line ends keeps them.
     EditorView.clipboardInputFilter.of((text) => text.replaceAll('\r\n', '\n')),
-    keymap.of([...markdownKeys, ...markdownKeymap, ...editorKeys]),
+    keymap.of([...markdownKeys, ...markerKeys, ...markdownKeymap, ...editorKeys]),
   ]
 }
 

@@ -1,6 +1,6 @@
 /**
  * Enter in lists and in marked text. It adds only line breaks, list markers and marks, and removes only the marker of an empty item
- * and spaces at the break.
+ * or quote line, and spaces at the break.
  */
 import { insertNewlineAndIndent } from '@codemirror/commands'
 import { insertNewlineContinueMarkupCommand } from '@codemirror/lang-markdown'
@@ -8,17 +8,23 @@ import { syntaxTree } from '@codemirror/language'
 import type { EditorState, StateCommand, Transaction, TransactionSpec } from '@codemirror/state'
 import type { SyntaxNode } from '@lezer/common'
 import { closestNode, isInside } from '../../src-shared/markdown/syntax-nodes.ts'
+import { lineMarks } from './line-marks.ts'
 import { endsItem, marginBelow, onParsedText } from './list-keys.ts'
 
 const continueMarkup = onParsedText(insertNewlineContinueMarkupCommand({ nonTightLists: false }))
 
-/** Continues a list or a quote. On an empty item it ends the list, however many items there are. */
+/** Continues a list or a quote. On an empty item or quote line it ends the list or the quote. */
 export const enter: StateCommand = ({ state, dispatch }) => {
   if (state.readOnly) return false
   const margin = codeMargin(state)
   if (margin !== null) {
     const typed = state.replaceSelection(`\n${margin}`)
     dispatch(state.update(typed, { scrollIntoView: true, userEvent: 'input' }))
+    return true
+  }
+  const special = leavingQuote(state) ?? aboveHeading(state)
+  if (special !== null) {
+    dispatch(state.update(special, { scrollIntoView: true, userEvent: 'input' }))
     return true
   }
   const split =
@@ -38,6 +44,38 @@ export const enter: StateCommand = ({ state, dispatch }) => {
     ),
   )
   return true
+}
+
+/** Leaves the innermost quote from its empty line, with blank lines that keep Markdown from continuing it. Null elsewhere. */
+function leavingQuote(state: EditorState): TransactionSpec | null {
+  const { doc, selection } = state
+  const { head, empty } = selection.main
+  const line = doc.lineAt(head)
+  const outer = /^([ \t>]*)> ?$/.exec(state.sliceDoc(line.from, head))?.[1]
+  if (outer === undefined || !empty || selection.ranges.length > 1) return null
+  const isMark = syntaxTree(state).resolveInner(line.from + outer.length, 1).name === 'QuoteMark'
+  if (!isMark || state.sliceDoc(head, line.to).trim() !== '') return null
+  const above = line.number > 1 ? doc.line(line.number - 1).text : ''
+  // CodeMirror's command removes both of two empty lines.
+  if (above.trimEnd() === `${outer}>`) return null
+  const hasText = (text: string): boolean => /[^\s>]/.test(text)
+  const blank = outer.trimEnd()
+  const start = (hasText(above) ? `${blank}\n` : '') + outer
+  const isFollowed = line.number < doc.lines && hasText(doc.line(line.number + 1).text)
+  return {
+    changes: { from: line.from, to: head, insert: start + (isFollowed ? `\n${blank}` : '') },
+    selection: { anchor: line.from + start.length },
+  }
+}
+
+/** At the start of a heading's words, moves the whole heading down. Null elsewhere. */
+function aboveHeading(state: EditorState): TransactionSpec | null {
+  const { ranges, main } = state.selection
+  const line = state.doc.lineAt(main.head)
+  const { lead, kind, textFrom } = lineMarks(state, line)
+  const isAtWords = main.empty && main.head === textFrom && line.text.trim() !== kind.trim()
+  if (ranges.length > 1 || lead !== '' || kind === '' || !isAtWords) return null
+  return { changes: { from: line.from, insert: '\n' }, selection: { anchor: textFrom + 1 } }
 }
 
 /** The start of a new line in fenced code that stands in a quote or a list item. Null elsewhere. */

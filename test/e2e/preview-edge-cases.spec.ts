@@ -148,6 +148,8 @@ test('Arabic lines run from right to left whatever marks precede them, also besi
   await editor.press('End')
   await editor.expectCursor('هنا|\n')
   await editor.press('Home')
+  await editor.expectCursor('\n- [x] |')
+  await editor.press('Home')
   await editor.expectCursor('\n|- [x]')
 })
 

@@ -86,7 +86,7 @@ test('lists hang, boxes tick, and quotes and rules show their marks at the curso
   await expect(box('Milk')).toBeChecked()
   await editor.click('Milk')
   await expect(box('Milk')).toBeVisible()
-  await editor.press('Home')
+  await editor.press('Home', 'Home')
   await editor.expectLine('Milk', '- [x] Milk')
   await editor.click('Quoted')
   await editor.expectLine('Quoted', '> Quoted')
