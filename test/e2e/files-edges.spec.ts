@@ -86,7 +86,7 @@ test('each of several added files is linked when stored, and every rejection is 
   device,
 }) => {
   await pasteOrDrop(page, 'paste', { names: ['a.png', 'b.png', 'slow.png'] })
-  await expect.poll(device.text).toBe('Soup\n![](a.png)\n![](b.png)')
+  await expect.poll(device.text).toBe('Soup\n![](a.png)\n![](b.png)\n')
   await expect(page.getByText('Adding slow.png…')).toBeVisible()
   await pasteOrDrop(page, 'paste', { names: ['bad1', 'bad2'] })
   await expect(page.getByText('No room for bad1. No room for bad2.').first()).toBeVisible()

@@ -196,10 +196,12 @@ export function formatSize(bytes: number): string {
   return `${formatted} ${steps[step]}`
 }
 
-/** A picture of unknown size grows when it has loaded, and would push the cursor beside it off the screen. */
+/** A picture of unknown size grows when it has loaded, and would push the cursor beside or below it off the screen. */
 function keepCursorInSight(view: EditorView, frame: HTMLElement): void {
   if (!view.hasFocus || !view.contentDOM.contains(frame)) return
   const { doc, selection } = view.state
-  if (doc.lineAt(view.posAtDOM(frame)).number !== doc.lineAt(selection.main.head).number) return
+  const linesBelow =
+    doc.lineAt(selection.main.head).number - doc.lineAt(view.posAtDOM(frame)).number
+  if (linesBelow !== 0 && linesBelow !== 1) return
   view.dispatch({ effects: EditorView.scrollIntoView(selection.main.head) })
 }

@@ -9,6 +9,7 @@ import { localTimeOf } from '../../../src-shared/daily/local-time.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { AddedFile } from '../../../src-shared/ipc/files.ts'
+import { fileInsertion } from '../../editor/media/file-insertion.ts'
 import type { FilesView } from '../../editor/media/file-store.ts'
 import { element, PropsWidget } from '../../editor/preview/widgets.ts'
 import type { NoteSession } from '../../session/session.ts'
@@ -59,10 +60,11 @@ export function addingFiles(addFiles: (files: readonly File[], at: number) => vo
     waitingFiles,
     EditorView.domEventHandlers({
       drop: ({ dataTransfer, clientX: x, clientY: y }, view) => {
-        const insert = dataTransfer === null ? null : droppedPicture(dataTransfer)
-        if (insert === null || view.state.readOnly) return false
-        const from = view.posAtCoords({ x, y }, false)
-        view.dispatch({ changes: { from, insert }, userEvent: 'input.drop' })
+        const link = dataTransfer === null ? null : droppedPicture(dataTransfer)
+        if (link === null || view.state.readOnly) return false
+        const at = view.posAtCoords({ x, y }, false)
+        const changes = fileInsertion(view.state, at, link, { hasCursor: false, isFurther: false })
+        view.dispatch({ changes, userEvent: 'input.drop' })
         return true
       },
       paste: (event, view) => {
@@ -118,7 +120,7 @@ export async function addFiles(
   )
   /** The names of the failed files by reason, so that a full disk is reported once. */
   const errors = new Map<string, readonly string[]>()
-  let separator = ''
+  let isFurther = false
   try {
     const note = await session.ensureNote()
     for (const [index, file] of files.entries()) {
@@ -129,24 +131,10 @@ export async function addFiles(
         errors.set(error, [...(errors.get(error) ?? []), ...name])
         continue
       }
-      session.change((state) => {
-        const from = placeholderPosition(state, id)
-        const insert = padLink(state, from, separator + markdownFor(response.value))
-        const effects = [
-          end.of(id),
-          ...waitFor(files.slice(index + 1), from + insert.trimEnd().length),
-        ]
-        const isWaiting = state.selection.main.head === from
-        const selection = isWaiting ? { anchor: from + insert.length } : undefined
-        return state.update({
-          changes: { from, insert },
-          selection,
-          effects,
-          scrollIntoView: isWaiting,
-          userEvent: 'input.paste',
-        })
-      })
-      separator = '\n'
+      const behind = insertLink(session, id, markdownFor(response.value), isFurther)
+      const effects = [end.of(id), ...waitFor(files.slice(index + 1), behind)]
+      session.change((state) => state.update({ effects }))
+      isFurther = true
     }
   } catch (error) {
     errors.set(errorText(error), [])
@@ -166,11 +154,23 @@ function placeholderPosition(state: EditorState, id: string): number {
   return state.doc.length
 }
 
-/** Separates a link from adjacent words with spaces. A picture needs none: it is shown on its own line. */
-function padLink(state: EditorState, at: number, link: string): string {
-  const isWord = (from: number) => /\S/.test(state.sliceDoc(Math.max(0, from), from + 1))
-  if (!link.startsWith('[')) return link
-  return `${at > 0 && isWord(at - 1) ? ' ' : ''}${link}${isWord(at) ? ' ' : ''}`
+/** Inserts the link at the placeholder, and returns the position behind it. */
+function insertLink(session: NoteSession, id: string, link: string, isFurther: boolean): number {
+  // Counted from the end, because filters may lengthen the insertion.
+  let rest = 0
+  session.change((state) => {
+    const at = placeholderPosition(state, id)
+    const hasCursor = state.selection.main.head === at
+    const changes = fileInsertion(state, at, link, { hasCursor, isFurther })
+    rest = state.doc.length - changes.from
+    return state.update({
+      changes,
+      selection: hasCursor ? { anchor: changes.from + changes.insert.length } : undefined,
+      scrollIntoView: hasCursor,
+      userEvent: 'input.paste',
+    })
+  })
+  return session.state.doc.length - rest
 }
 
 function markdownFor({ link, name, type }: AddedFile): string {
