@@ -1,6 +1,8 @@
-import type { Text } from '@codemirror/state'
+import { syntaxTree } from '@codemirror/language'
+import type { EditorState, Text } from '@codemirror/state'
 import { timeSlices } from '../../../src-shared/base/time-slices.ts'
-import { plainTextOf } from '../../../src-shared/markdown/plain-text.ts'
+import { applyEdits } from '../../../src-shared/markdown/edits.ts'
+import { markupOf, plainTextOf } from '../../../src-shared/markdown/plain-text.ts'
 
 export interface Counts {
   readonly words: number
@@ -18,7 +20,10 @@ const word = new RegExp(`[${unspaced}]|(?![${unspaced}])[\\p{L}\\p{N}][^\\s—${
 
 /** Counts what the reader sees: no marks, addresses, comments or properties. */
 export function countWords(markdown: string): Counts {
-  const text = plainTextOf(markdown)
+  return countPlain(plainTextOf(markdown))
+}
+
+function countPlain(text: string): Counts {
   const characters = [...text.replace(/[\r\n]/g, '')].length
   return { words: text.match(word)?.length ?? 0, characters }
 }
@@ -54,4 +59,33 @@ export async function countDocument(doc: Text, signal: AbortSignal): Promise<Cou
   }
   const total = await count(doc)
   return signal.aborted ? null : total
+}
+
+/** Reads the selection within its blocks: cut out of them, a list's numbers or a link's address would count as words. */
+export async function countSelection(
+  state: EditorState,
+  signal: AbortSignal,
+): Promise<Counts | null> {
+  const { doc } = state
+  const { from, to } = state.selection.main
+  const { topNode } = syntaxTree(state)
+  const start = Math.max(
+    from - chunkLengthMax,
+    Math.min(from, topNode.childAfter(from)?.from ?? from),
+  )
+  const end = Math.min(from + chunkLengthMax, Math.max(to, topNode.childBefore(to)?.to ?? to))
+  // What lies beyond one chunk is counted like a note, from the start of a line if there is one.
+  const lastLine = doc.lineAt(end).from
+  const split = to <= end ? to : lastLine > from ? lastLine : end
+  const [first, last] = [from - start, split - start]
+  const text = doc.sliceString(start, end)
+  const edits = markupOf(text)
+    .filter((edit) => edit.to > first && edit.from < last)
+    .map((edit) => ({
+      ...edit,
+      from: Math.max(edit.from, first) - first,
+      to: Math.min(edit.to, last) - first,
+    }))
+  const rest = await countDocument(doc.slice(split, to), signal)
+  return rest && sum(countPlain(applyEdits(text.slice(first, last), edits)), rest)
 }

@@ -2,7 +2,7 @@ import type { EditorView, ViewUpdate } from '@codemirror/view'
 import { useEffect, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { whenSettled } from '../../editor/view-updates.ts'
-import { type Counts, countDocument } from './count-words.ts'
+import { type Counts, countDocument, countSelection } from './count-words.ts'
 
 function changesCount({ docChanged, selectionSet, state, startState }: ViewUpdate): boolean {
   return (
@@ -20,10 +20,9 @@ export function WordCount({ view }: { readonly view: EditorView }) {
   useEffect(
     () =>
       whenSettled(view, changesCount, async (signal) => {
-        const { doc, selection } = view.state
-        const { from, to, empty } = selection.main
-        const all = await countDocument(doc, signal)
-        const selected = empty ? null : await countDocument(doc.slice(from, to), signal)
+        const { state } = view
+        const all = await countDocument(state.doc, signal)
+        const selected = state.selection.main.empty ? null : await countSelection(state, signal)
         if (all !== null && !signal.aborted) setDisplayed({ view, all, selected })
       }),
     [view],
@@ -34,14 +33,14 @@ export function WordCount({ view }: { readonly view: EditorView }) {
     selected === null
       ? t('{count, plural, one {# word} other {# words}}', { count: all.words })
       : t('{selected, number} of {count, plural, one {# word} other {# words}}', {
-          selected: selected.words,
+          selected: Math.min(selected.words, all.words),
           count: all.words,
         })
   const characters =
     selected === null
       ? t('{count, plural, one {# character} other {# characters}}', { count: all.characters })
       : t('{selected, number} of {count, plural, one {# character} other {# characters}}', {
-          selected: selected.characters,
+          selected: Math.min(selected.characters, all.characters),
           count: all.characters,
         })
   return (

@@ -1,8 +1,11 @@
-import { Text } from '@codemirror/state'
+import { markdown } from '@codemirror/lang-markdown'
+import { ensureSyntaxTree } from '@codemirror/language'
+import { EditorState, Text } from '@codemirror/state'
 import { expect, test } from 'vitest'
 import {
   chunkLengthMax,
   countDocument,
+  countSelection,
   countWords,
 } from '../../../../src-renderer/features/outline/count-words.ts'
 
@@ -14,6 +17,23 @@ test.each([
   ['', 0],
 ])('%j has %i words', (text, words) => {
   expect(countWords(text).words).toBe(words)
+})
+
+test.each([
+  ['1. |one\n2. two\n3. three|', 3],
+  ['1. one|\n2. two\n3|. three', 1],
+  ['[one |two](https://example.org/a) three|', 2],
+  ['%%one |two%% three|', 1],
+  [`1. |one\n${'2. two\n'.repeat(chunkLengthMax / 4)}|`, 1 + chunkLengthMax / 4],
+])('a selection counts no marks that the note does not count (%#)', async (marked, words) => {
+  const selection = { anchor: marked.indexOf('|'), head: marked.lastIndexOf('|') - 1 }
+  const state = EditorState.create({ doc: marked.replaceAll('|', ''), extensions: markdown() })
+  ensureSyntaxTree(state, state.doc.length, 60_000)
+  const counts = await countSelection(
+    state.update({ selection }).state,
+    new AbortController().signal,
+  )
+  expect(counts?.words).toBe(words)
 })
 
 test('a long note is counted whole, before and after an edit, unless the count is aborted', async () => {
