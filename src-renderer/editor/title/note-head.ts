@@ -11,6 +11,7 @@ import {
   textStart,
   titlePlace,
   titlePlaceOf,
+  typingStart,
 } from './title-place.ts'
 
 export interface NoteHead {
@@ -59,17 +60,18 @@ export function headOf(view: EditorView): NoteHead | null {
   return view.plugin(plugin)
 }
 
-/** A note opens with its cursor at the very start. That must not bring out a line that the field stands in for. */
+/** A note opens with its cursor at the very start. That must not bring out a line that the field stands in for, or stand before a line's marks. */
 export function showOwnTitle(view: EditorView, title: string | null): void {
   const { state } = view
   const known = ownTitleOf(state)
   if (known === title) return
   const effects = setOwnTitle.of(title)
   const end = { anchor: state.doc.length }
-  const place = titlePlaceOf(state.update({ effects, selection: end }).state)
-  const isInLine =
-    known === undefined && place.kind === 'instead' && state.selection.main.to <= place.line.from
-  view.dispatch({ effects, ...(isInLine ? { selection: { anchor: place.line.to + 1 } } : {}) })
+  const titled = state.update({ effects, selection: end }).state
+  const place = titlePlaceOf(titled)
+  const first = place.kind === 'instead' ? place.line.from : textStart(titled)
+  const isAtStart = known === undefined && state.selection.main.to <= first
+  view.dispatch({ effects, ...(isAtStart ? { selection: { anchor: typingStart(titled) } } : {}) })
 }
 
 /** False if the first line is the title. */
@@ -83,7 +85,7 @@ export function focusTitle(view: EditorView): boolean {
 }
 
 export function focusTextStart(view: EditorView): void {
-  view.dispatch({ selection: { anchor: textStart(view.state) }, scrollIntoView: true })
+  view.dispatch({ selection: { anchor: typingStart(view.state) }, scrollIntoView: true })
   view.focus()
 }
 
@@ -111,7 +113,7 @@ const keys = keymap.of([
 
 /** Scrolling to the start of the text shows the head too. */
 const scrolling = EditorView.scrollHandler.of(({ state, scrollDOM }, { head }, { y }) => {
-  if (head > (panelOf(state) === null ? textStart(state) : 0)) return false
+  if (head > (panelOf(state) === null ? typingStart(state) : 0)) return false
   scrollDOM.scrollTop = 0
   return y !== 'nearest'
 })

@@ -7,6 +7,7 @@ import { type EditorState, type Line, StateEffect, StateField } from '@codemirro
 import { Decoration, type DecorationSet, EditorView } from '@codemirror/view'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { derivedTitle, onOneLine } from '../../../src-shared/notes/title.ts'
+import { lineMarks } from '../line-marks.ts'
 import { isRevealed } from '../preview/revealing.ts'
 import { panelOf, propertiesField } from '../properties/properties-state.ts'
 import type { Properties } from '../properties/property-model.ts'
@@ -122,6 +123,12 @@ function repeats(text: string, title: string): boolean {
 export function textStart(state: EditorState): number {
   const place = titlePlaceOf(state)
   return place.kind === 'instead' ? place.line.to + 1 : (panelOf(state)?.source.length ?? 0)
+}
+
+/** Where the cursor enters the text: behind the marks of its first line, which typing would otherwise break. */
+export function typingStart(state: EditorState): number {
+  const start = textStart(state)
+  return Math.max(start, lineMarks(state, state.doc.lineAt(start)).textFrom)
 }
 
 const asTitle = Decoration.line({ class: 'title-line' })

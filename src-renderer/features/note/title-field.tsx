@@ -23,6 +23,7 @@ import { classes } from '../../ui/button.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { useSelected, useStore } from '../../ui/store.ts'
 import { usePane } from '../../workspace/workspace.ts'
+import { useIsReading } from './mode-button.tsx'
 
 interface TitleFieldProps {
   readonly session: NoteSession
@@ -51,6 +52,11 @@ export function TitleField({ session, note, isWritable, view, head }: TitleField
   const field = useRef<HTMLTextAreaElement>(null)
   /** Escape moves the focus before the field is drawn again. */
   const isCancelled = useRef(false)
+  const isClicked = useRef(false)
+  const isReading = useIsReading()
+  /** The Rename command works in the reading view too. */
+  const [isRenaming, setRenaming] = useState(false)
+  const isEditable = isWritable && (!isReading || isRenaming)
   const [typed, setTyped] = useState<string | null>(null)
   const [isFocused, setFocused] = useState(false)
   const waiting = useStore(session.title)
@@ -71,6 +77,7 @@ export function TitleField({ session, note, isWritable, view, head }: TitleField
   const title = given || (shown ?? derived)
   useEffect(() => {
     if (!isRequested) return
+    setRenaming(true)
     field.current?.focus()
     field.current?.select()
     request.set(null)
@@ -78,6 +85,8 @@ export function TitleField({ session, note, isWritable, view, head }: TitleField
 
   const save = async (): Promise<void> => {
     setFocused(false)
+    setRenaming(false)
+    isClicked.current = false
     setTyped(null)
     const requested = isCancelled.current ? title : (typed ?? title).trim()
     isCancelled.current = false
@@ -129,7 +138,7 @@ export function TitleField({ session, note, isWritable, view, head }: TitleField
     }
   }
   const isSpare = shown === null && !isFocused && typed === null
-  const placeholder = escapeBidi(cached ?? (isWritable ? t('Add a title') : t('Untitled')))
+  const placeholder = escapeBidi(cached ?? (isEditable ? t('Add a title') : t('Untitled')))
   // While it is edited it holds the marks themselves, or the signs would be saved in their place.
   const value = typed ?? (isFocused ? title : escapeBidi(title))
   return (
@@ -144,12 +153,15 @@ export function TitleField({ session, note, isWritable, view, head }: TitleField
         placeholder={placeholder}
         value={value}
         maxLength={titleLengthMax}
-        readOnly={!isWritable}
+        readOnly={!isEditable}
         onChange={(event) => setTyped(event.target.value.replace(/[\r\n]+/g, ' '))}
+        onMouseDown={() => {
+          isClicked.current = true
+        }}
         onFocus={({ target }) => {
           setFocused(true)
-          // Typing replaces a derived title.
-          if (isDerived) target.select()
+          // Typing replaces a derived title that was reached by keyboard.
+          if (isDerived && isEditable && !isClicked.current) target.select()
         }}
         onBlur={() => void save()}
         onKeyDown={keys}
