@@ -76,6 +76,11 @@ function withoutTyping(keys: string | null, isApple: boolean): string | null {
   return isApple && /^Alt\+(?:Shift\+)?.$/.test(keys ?? '') ? `Ctrl+${keys}` : keys
 }
 
+/** On macOS, Command with H hides the app. */
+function unlessReserved(keys: string | null, isApple: boolean): string | null {
+  return isApple && keys === 'CmdOrCtrl+H' ? null : keys
+}
+
 /** Some defaults differ in a browser, which reserves keys for itself. */
 export function shortcutTable(shell: 'desktop' | 'browser', isApple: boolean): readonly Shortcut[] {
   const ofCommands = commands.map(
@@ -83,7 +88,9 @@ export function shortcutTable(shell: 'desktop' | 'browser', isApple: boolean): r
       id,
       label: t(label),
       group: menu,
-      keys: shell === 'browser' ? (withoutTyping(inBrowser, isApple) ?? accelerator) : accelerator,
+      keys:
+        (shell === 'browser' ? withoutTyping(inBrowser, isApple) : null) ??
+        unlessReserved(accelerator, isApple),
       scope: keys,
     }),
   )

@@ -79,7 +79,9 @@ export const commands = [
   ofNote('edit', 'edit.undo', msg('Undo'), 'CmdOrCtrl+Z', { keys: 'editor' }),
   ofNote('edit', 'edit.redo', msg('Redo'), 'CmdOrCtrl+Shift+Z', { keys: 'editor' }),
   ofNote('edit', 'find.here', msg('Find in this note'), 'CmdOrCtrl+F'),
-  ofNote('edit', 'find.replace', msg('Replace in this note')),
+  ofNote('edit', 'find.replace', msg('Replace in this note'), 'CmdOrCtrl+H', {
+    keys: 'if-possible',
+  }),
   entry('edit', 'find.all', msg('Search all notes'), 'CmdOrCtrl+Shift+F'),
   entry('edit', 'find.deleted', msg('Find deleted text…')),
   entry('edit', 'search.save', msg('Save this search…')),
@@ -130,7 +132,10 @@ export const commands = [
   ofNote('format', 'format.numbers', msg('Numbered list')),
   ofNote('format', 'format.checklist', msg('Checklist')),
   ofNote('format', 'format.quote', msg('Quote')),
+  ofNote('format', 'format.callout', msg('Callout')),
+  ofNote('format', 'format.code-block', msg('Code block')),
   ofNote('format', 'format.table', msg('Insert table')),
+  ofNote('format', 'format.divider', msg('Divider')),
   ofNote('format', 'format.task', msg('Toggle checkbox'), 'CmdOrCtrl+Enter', { keys: 'editor' }),
   ofNote('format', 'link.follow', msg('Open the link at the cursor'), 'Alt+Enter', {
     keys: 'editor',

@@ -42,6 +42,11 @@ test('Enter leaves a list with a blank line, and keeps bold text whole', async (
   await editor.press('End')
   await page.keyboard.type('\n\nParagraph')
   await expect.poll(editor.saved).toBe('List\n\n- **ab**\n\nParagraph')
+  await page.keyboard.type('\n> a\n\n- [ ] b')
+  await editor.press('Shift+Home')
+  await page.keyboard.type('c\n')
+  await editor.press('Backspace')
+  await expect.poll(editor.saved).toMatch(/Paragraph\n> a\n\n- \[ \] c\n$/)
 })
 
 test('a mark wraps the selection, and brackets and fences close until that is turned off', async ({
@@ -127,6 +132,11 @@ test('Find shows the first match while one types, finds whole words, and replace
   await page.getByLabel('Replace with').fill('dog')
   await page.getByRole('button', { name: 'Replace all' }).click()
   await expect.poll(editor.saved).toMatch(/catalog\n\ndog$/)
+  await expect(page.locator('.find-count')).toHaveText('1 replaced')
+  await editor.press('Escape', 'Control+h')
+  await expect(page.getByLabel('Find in this note')).toBeFocused()
+  await editor.press('Control+h')
+  await expect(page.getByLabel('Replace with')).toBeFocused()
 })
 
 test('the cursor stays in sight below a picture that is added at the bottom', async ({

@@ -3,7 +3,7 @@ import { expect, type Page } from '@playwright/test'
 import { reveal } from './state-actions.ts'
 import { svgPicture, test } from './support/editor-page.ts'
 
-const title = (page: Page) => page.getByRole('textbox', { name: 'Title' })
+const title = (page: Page) => page.getByRole('textbox', { name: 'Title', exact: true })
 const menuItem = (page: Page, name: string) => page.getByRole('menuitem', { name })
 
 test('one title on the edge of the text stands in for an equal heading, and arrows lead to it and back', async ({
@@ -68,6 +68,47 @@ test('the first line of a new note is its title, also above properties', async (
   await page.keyboard.type('very ')
   await expect.poll(() => device.text(id)).toBe('---\nkind: fruit\n---\n# Quinces\nvery hard')
   await expect(editor.content).not.toContainText('Quinces')
+})
+
+test('a click puts the caret into the title, which only Rename edits in the reading view', async ({
+  editor,
+  page,
+  device,
+}) => {
+  await editor.open('Words')
+  const id = await device.add({ body: '---\ntitle: Kyoto\n---\n## Trips\nSpring' })
+  await page.getByRole('option', { name: /^Kyoto/ }).click()
+  await expect(title(page)).toHaveValue('Kyoto')
+  await editor.content.focus()
+  await page.keyboard.type('Long ')
+  await title(page).click()
+  await expect(title(page)).toHaveJSProperty('selectionStart', 'Kyoto'.length)
+  await page.keyboard.type('\nMy ')
+  await expect.poll(() => device.text(id)).toContain('\n## My Long Trips')
+  await page.getByRole('button', { name: 'Reading view' }).click()
+  await expect(title(page)).not.toBeEditable()
+  await page.getByRole('button', { name: 'More actions' }).click()
+  await menuItem(page, 'Rename this note').click()
+  await expect(title(page)).toBeFocused()
+  await page.keyboard.type('Nara\n')
+  await expect.poll(async () => (await device.note(id))?.title).toBe('Nara')
+  await expect(title(page)).not.toBeEditable()
+})
+
+test('a selection of several lines stays out of the margins', async ({ editor, page }) => {
+  await editor.open('- one\n- two\n\n## Three\nfour')
+  const { x = 0, y = 0, width = 0 } = (await editor.content.boundingBox()) ?? {}
+  const top = (await editor.boxOf('two')).y
+  const margins = () =>
+    Promise.all(
+      [x + 2, x + width - 22].map((left) =>
+        page.screenshot({ clip: { x: left, y: Math.max(y, top), width: 4, height: 10 } }),
+      ),
+    )
+  const before = await margins()
+  await editor.content.press('ControlOrMeta+a')
+  await expect(page.locator('.cm-selectionBackground')).toHaveCount(3)
+  expect(await margins()).toEqual(before)
 })
 
 test('the toolbar formats and has the note’s commands, also in a narrow window', async ({
@@ -139,11 +180,13 @@ test('Find takes a regular expression, explains a bad one, and stops one that wo
   await field.press('Enter')
   await expect(page.locator('.cm-searchMatch-selected')).toHaveText('Bo Chen')
   await bar.getByRole('button', { name: 'Replace', exact: true }).click()
-  await bar.getByLabel('Replace with').fill('$2,$1')
+  await expect(bar.getByLabel('Replace with')).toBeFocused()
+  await page.keyboard.type('$2,$1')
   await bar.getByRole('button', { name: 'Replace', exact: true }).last().click()
   await expect.poll(editor.saved).toBe(`Ann Lee\nChen,Bo\nCy Day\n${endless}`)
   await bar.getByRole('button', { name: 'Replace all' }).click()
   await expect.poll(editor.saved).toBe(`Lee,Ann\nChen,Bo\nDay,Cy\n${endless}`)
+  await expect(bar.getByRole('status')).toHaveText('2 replaced')
 })
 
 test('Backspace in a link offers the notes again', async ({ editor, page, device }) => {

@@ -4,10 +4,10 @@ import {
   findPrevious,
   getSearchQuery,
   openSearchPanel,
-  replaceAll,
   replaceNext,
   SearchQuery,
   search,
+  searchPanelOpen,
   setSearchQuery,
 } from '@codemirror/search'
 import {
@@ -38,6 +38,7 @@ import {
   replacePatternMatch,
   setPatternMode,
 } from './pattern-search.ts'
+import { replaceAllCounted, replacedCount } from './replaced-count.ts'
 import './find-panel.css'
 
 /** Counting stops here: users do not step through more matches. */
@@ -47,18 +48,28 @@ export const countedMatchesMax = 999
 export const findPanel: Extension = [
   search({ top: true, literal: true, createPanel }),
   patternSearch,
+  replacedCount,
 ]
 
 const next: Command = (view) => nextPatternMatch(view) || findNext(view)
 const previous: Command = (view) => previousPatternMatch(view) || findPrevious(view)
 const replaceOne: Command = (view) => replacePatternMatch(view) || replaceNext(view)
-const replaceEvery: Command = (view) => replaceAllPatternMatches(view) || replaceAll(view)
+const replaceEvery: Command = (view) => replaceAllPatternMatches(view) || replaceAllCounted(view)
 
 const showReplace = StateEffect.define()
 
+/** The focus goes to "Replace with" once Find has something to look for. */
 export function openReplace(view: EditorView): void {
-  openSearchPanel(view)
-  view.dispatch({ effects: showReplace.of(null) })
+  const hasQuery = searchPanelOpen(view.state) && getSearchQuery(view.state).search !== ''
+  if (!hasQuery || view.state.readOnly) openSearchPanel(view)
+  flushSync(() => view.dispatch({ effects: showReplace.of(null) }))
+  if (hasQuery) focusReplacement(view)
+}
+
+function focusReplacement(view: EditorView): void {
+  const field = view.dom.querySelector<HTMLInputElement>('.find-replacement')
+  field?.focus()
+  field?.select()
 }
 
 function createPanel(view: EditorView): Panel {
@@ -183,7 +194,10 @@ function FindBar({ view, changes, replacing }: FindBarProps) {
           label={t('Replace')}
           pressed={isReplacing}
           blocked={isReadOnly ? t('This note can’t be edited right now.') : null}
-          onClick={() => replacing.set(!isReplacing)}
+          onClick={() => {
+            flushSync(() => replacing.set(!isReplacing))
+            focusReplacement(view)
+          }}
         >
           <Replace size={16} aria-hidden />
         </IconButton>
@@ -203,7 +217,7 @@ function FindBar({ view, changes, replacing }: FindBarProps) {
       {isReplacing && !isReadOnly ? (
         <div className="find-line">
           <input
-            className="find-field"
+            className="find-field find-replacement"
             aria-label={t('Replace with')}
             placeholder={t('Replace with')}
             value={query.replace}
@@ -252,6 +266,8 @@ function patternProblem(view: EditorView): string | null {
 /** "2 of 5"; without a match at the cursor "5 found". */
 function matchCountLabel(view: EditorView, query: SearchQuery): string {
   if (query.search === '' || !query.valid) return ''
+  const replaced = view.state.field(replacedCount)
+  if (replaced !== null) return t('{count, number} replaced', { count: replaced })
   const result = patternResultOf(view)
   const matches = result?.kind === 'matches' ? result.matches.values() : null
   const cursor = isPatternMode(view.state) ? matches : query.getCursor(view.state)

@@ -16,6 +16,7 @@ import {
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import type { PatternMatch, PatternResult } from './pattern-matches.ts'
 import { createPatternRunner } from './pattern-runner.ts'
+import { replaceCounted } from './replaced-count.ts'
 
 export const setPatternMode = StateEffect.define<boolean>()
 
@@ -200,7 +201,10 @@ export const replacePatternMatch = withMatches((view, matches) => {
 })
 
 export const replaceAllPatternMatches = withMatches((view, matches) => {
-  if (!view.state.readOnly) view.dispatch({ changes: matches, userEvent: 'input.replace.all' })
+  if (view.state.readOnly) return
+  replaceCounted(view, matches.length, () =>
+    view.dispatch({ changes: matches, userEvent: 'input.replace.all' }),
+  )
 })
 
 const keys = ['F3', 'Mod-g'].map((key) => ({

@@ -1,5 +1,5 @@
 /** Commands that make headings, lists, quotes and blocks, for people who do not type the marks. */
-import type { EditorState, Line, StateCommand } from '@codemirror/state'
+import type { ChangeSpec, EditorState, Line, StateCommand } from '@codemirror/state'
 import { fitted } from '../clipboard/pasted-text.ts'
 import { tableAt } from '../tables/find-table.ts'
 import { endOf } from '../tables/table-model.ts'
@@ -98,3 +98,38 @@ export function insertBlock(template: string): StateCommand {
 }
 
 export const insertTable = insertBlock('| ‸ |  |  |\n| --- | --- | --- |\n|  |  |  |\n|  |  |  |')
+
+export const insertDivider = insertBlock('---\n‸')
+
+/** Puts the selected lines into a block by adding marks around them. Without a selection, or in a table, inserts an empty block. */
+function enclosing(
+  template: string,
+  marksFor: (lines: readonly Line[]) => ChangeSpec,
+): StateCommand {
+  return ({ state, dispatch }) => {
+    const { from, to, empty } = state.selection.main
+    const isInTable = [from, to].some((at) => tableAt(state, at) !== null)
+    if (state.readOnly || empty || isInTable) return insertBlock(template)({ state, dispatch })
+    const changes = state.changes(marksFor(selectedLines(state)))
+    const selection = { anchor: changes.mapPos(from, 1), head: changes.mapPos(to, -1) }
+    dispatch(state.update({ changes, selection, userEvent: 'input.format', scrollIntoView: true }))
+    return true
+  }
+}
+
+export const insertCallout = enclosing('> [!note]\n> ‸', (lines) =>
+  lines.map(({ from }, index) => ({ from, insert: index === 0 ? '> [!note]\n> ' : '> ' })),
+)
+
+export const insertCodeBlock = enclosing('```\n‸\n```', (lines) => {
+  const [first, last] = [lines[0], lines.at(-1)]
+  if (first === undefined || last === undefined) return []
+  const runs = lines.flatMap(({ text }) => text.match(/`{3,}/g) ?? [])
+  const fence = '`'.repeat(runs.reduce((most, run) => Math.max(most, run.length + 1), 3))
+  const quote = lineStart.exec(first.text)?.[1] ?? ''
+  const margin = lines.every(({ text }) => text.startsWith(quote.trimEnd())) ? quote : ''
+  return [
+    { from: first.from, insert: `${margin}${fence}\n` },
+    { from: last.to - (last.text.endsWith('\r') ? 1 : 0), insert: `\n${margin}${fence}` },
+  ]
+})

@@ -30,7 +30,14 @@ import type { IconCompletion } from '../completion.tsx'
 import { makeLink } from '../markdown-keys.ts'
 import { startProperty } from '../properties/properties.ts'
 import { activeCell } from '../tables/find-table.ts'
-import { insertBlock, insertTable, setLineKind } from './block-commands.ts'
+import {
+  insertBlock,
+  insertCallout,
+  insertCodeBlock,
+  insertDivider,
+  insertTable,
+  setLineKind,
+} from './block-commands.ts'
 import { isWithin, literalNodes } from './context.ts'
 
 interface Entry {
@@ -81,12 +88,12 @@ function entries(chooseFiles: () => void): readonly Entry[] {
     },
     { label: msg('Table'), icon: Table, run: insertTable, also: 'grid' },
     { label: msg('Quote'), icon: TextQuote, run: line('quote'), marks: '>' },
-    { label: msg('Callout'), icon: Info, run: insertBlock('> [!note]\n> ‸'), marks: '> [!note]' },
-    { label: msg('Code block'), icon: Code, run: insertBlock('```\n‸\n```'), marks: '```' },
+    { label: msg('Callout'), icon: Info, run: insertCallout, marks: '> [!note]' },
+    { label: msg('Code block'), icon: Code, run: insertCodeBlock, marks: '```' },
     {
       label: msg('Divider'),
       icon: Minus,
-      run: insertBlock('---\n‸'),
+      run: insertDivider,
       marks: '---',
       also: 'rule line',
     },

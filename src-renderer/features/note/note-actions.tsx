@@ -23,11 +23,12 @@ const formats: Groups = [
     'format.link',
   ],
   ['format.h1', 'format.h2', 'format.h3'],
-  ['format.bullets', 'format.numbers', 'format.checklist', 'format.quote', 'format.table'],
+  ['format.bullets', 'format.numbers', 'format.checklist'],
+  ['format.quote', 'format.callout', 'format.code-block', 'format.table', 'format.divider'],
 ]
 
 const ofNote: Groups = [
-  ['note.pin', 'note.notebook', 'note.property', 'note.link', 'note.duplicate'],
+  ['note.title', 'note.pin', 'note.notebook', 'note.property', 'note.link', 'note.duplicate'],
   ['find.here', 'view.outline', 'view.source', 'note.history', 'note.origin'],
   ['tab.detach-beside', 'note.window'],
   ['note.export', 'note.pdf', 'note.html', 'note.print'],

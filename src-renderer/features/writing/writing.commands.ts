@@ -4,7 +4,13 @@ import type { EditorView } from '@codemirror/view'
 import type { Command, CommandTable } from '../../commands/commands.ts'
 import { openReplace } from '../../editor/find/find-panel.tsx'
 import { foldAll, toggleFold } from '../../editor/folding/fold-ranges.ts'
-import { insertTable, setLineKind } from '../../editor/formatting/block-commands.ts'
+import {
+  insertCallout,
+  insertCodeBlock,
+  insertDivider,
+  insertTable,
+  setLineKind,
+} from '../../editor/formatting/block-commands.ts'
 import { makeLink, toggleMark, toggleTask } from '../../editor/markdown-keys.ts'
 import { moveDown, moveUp } from '../../editor/move-lines.ts'
 import { followAtCursor } from '../../editor/preview/following.ts'
@@ -50,6 +56,9 @@ export function commands({ workspace }: Services): CommandTable {
     'format.numbers': inEditor(setLineKind('numbered')),
     'format.checklist': inEditor(setLineKind('task')),
     'format.quote': inEditor(setLineKind('quote')),
+    'format.callout': inEditor(insertCallout),
+    'format.code-block': inEditor(insertCodeBlock),
+    'format.divider': inEditor(insertDivider),
     'format.table': inEditor(insertTable),
     'fold.toggle': inEditor(toggleFold),
     'fold.all': inEditor(foldAll),
