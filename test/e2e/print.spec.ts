@@ -61,10 +61,10 @@ test('a note with pasted pictures is printed and saved as HTML, and a property i
       await press(page, 'ControlOrMeta+End', 'ControlOrMeta+v')
     }
     await paste('image/png', dot)
-    await expect.poll(text).toMatch(/\.png\)$/)
+    await expect.poll(text).toMatch(/\.png\)\n$/)
     await page.keyboard.type('caption')
     await paste('text/html', `<b>one</b><img src="data:image/png;base64,${dot}">two`)
-    await expect.poll(text).toMatch(/\.png\)caption\*\*one\*\*!\[\]\([^:]+\.png\)two$/)
+    await expect.poll(text).toMatch(/\.png\)\ncaption\*\*one\*\*\n!\[\]\([^:]+\.png\)\ntwo$/)
 
     await page.evaluate(() => {
       window.print = () => document.body.setAttribute('data-printed', '')
