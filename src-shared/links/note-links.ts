@@ -2,7 +2,7 @@
 
 import { noteInLink } from '../ipc/note-link.ts'
 import { decodePercents } from '../markdown/destination.ts'
-import { frontMatterOf, listUnder } from '../markdown/front-matter.ts'
+import { frontMatterOf, listUnder, namesIn } from '../markdown/front-matter.ts'
 import { linksOf, type MarkdownLink } from '../markdown/links.ts'
 import { parseOnce } from '../markdown/parse.ts'
 import { tasksOf } from '../markdown/structure.ts'
@@ -51,6 +51,7 @@ export interface TextInfo {
   readonly links: readonly string[]
   readonly tags: readonly string[]
   readonly propertyTags: readonly string[]
+  readonly propertyNames: readonly string[]
   readonly hasOpenTasks: boolean
 }
 
@@ -58,10 +59,12 @@ export function textInfoOf(text: string): TextInfo {
   const parse = parseOnce()
   const links = linksOf(text, parse)
   const names = links.flatMap((link) => linkNameOf(link) ?? []).filter(({ name }) => name !== '')
+  const matter = frontMatterOf(text)
   return detached({
     links: [...new Set(names.map(packLink))],
     tags: distinctTags(tagsOf(text, parse)),
     propertyTags: propertyTagsOf(text),
+    propertyNames: matter === null ? [] : namesIn(matter),
     hasOpenTasks: tasksOf(text, parse).some(({ isDone }) => !isDone),
   })
 }

@@ -77,6 +77,16 @@ export function listUnder(matter: FrontMatter, ...keys: readonly string[]): read
   return items.map((item) => item.trim()).filter((item) => item !== '')
 }
 
+/** The name of each property, in the case in which it is written. */
+export function namesIn({ fields }: FrontMatter): readonly string[] {
+  return fields.map(({ key, lines }) => keyLine.exec(lines[0] ?? '')?.[2] ?? key)
+}
+
+/** The value of this key, or the items of its list. */
+export function valuesUnder(matter: FrontMatter, key: string): readonly string[] {
+  return [...valuesOf(matter, [key], yamlLengthMax)].flat()
+}
+
 type Value = string | readonly string[]
 /** `readYaml` within the limit. */
 type Parse = (text: string) => Value | null

@@ -100,7 +100,7 @@ export function PropertiesPanel({ view, state: { properties, isFolded, isAdding 
       {isAdding ? (
         <div className="property is-new">
           <TextAlignStart className="property-icon" size={15} aria-hidden />
-          <NameField name="" isReadOnly={false} onDone={add} />
+          <NameField view={view} name="" isReadOnly={false} onDone={add} />
         </div>
       ) : null}
       {isFolded || isAdding || view.state.readOnly ? null : (

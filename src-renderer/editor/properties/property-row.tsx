@@ -108,10 +108,16 @@ export function PropertyRow({ view, property, rename, report }: PropertyRowProps
       >
         <Icon size={15} aria-hidden />
       </button>
-      <NameField key={name} name={name} isReadOnly={view.state.readOnly} onDone={rename} />
+      <NameField
+        key={name}
+        view={view}
+        name={name}
+        isReadOnly={view.state.readOnly}
+        onDone={rename}
+      />
       <SuggestingBox
         view={view}
-        isTags={name.toLowerCase() === 'tags'}
+        property={name}
         onFocusChange={(hasFocus) => setTypingIn(hasFocus ? type : null)}
       >
         {Field === null || type === null ? (
@@ -139,6 +145,7 @@ function outdented(source: string): string {
 }
 
 interface NameFieldProps {
+  readonly view: EditorView
   /** Empty for a new property. */
   readonly name: string
   readonly isReadOnly: boolean
@@ -146,7 +153,7 @@ interface NameFieldProps {
 }
 
 /** A name is written when it is finished: half of one may be the name of another property. */
-export function NameField({ name, isReadOnly, onDone }: NameFieldProps) {
+export function NameField({ view, name, isReadOnly, onDone }: NameFieldProps) {
   const finish = (field: HTMLInputElement): EditError => {
     const typed = field.value.trim()
     return name !== '' && (typed === name || typed === '') ? null : onDone(typed)
@@ -161,20 +168,22 @@ export function NameField({ name, isReadOnly, onDone }: NameFieldProps) {
     else field.closest('.property')?.querySelector<HTMLElement>('[data-stop]')?.focus()
   }
   return (
-    <input
-      className="property-input property-name"
-      aria-label={
-        name === '' ? t('Name of the new property') : t('Name of {property}', { property: name })
-      }
-      placeholder={t('Name')}
-      defaultValue={name}
-      dir="auto"
-      spellCheck={false}
-      readOnly={isReadOnly}
-      onKeyDown={keys}
-      onBlur={({ currentTarget: field }) => {
-        if (finish(field) !== null || field.value.trim() === '') field.value = name
-      }}
-    />
+    <SuggestingBox view={view} property={null}>
+      <input
+        className="property-input property-name"
+        aria-label={
+          name === '' ? t('Name of the new property') : t('Name of {property}', { property: name })
+        }
+        placeholder={t('Name')}
+        defaultValue={name}
+        dir="auto"
+        spellCheck={false}
+        readOnly={isReadOnly}
+        onKeyDown={keys}
+        onBlur={({ currentTarget: field }) => {
+          if (finish(field) !== null || field.value.trim() === '') field.value = name
+        }}
+      />
+    </SuggestingBox>
   )
 }

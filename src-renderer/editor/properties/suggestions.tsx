@@ -1,12 +1,18 @@
-/** Suggests notes after `[[` in a value, and tags in the list of tags. */
+/** Suggests notes after `[[` in a value, tags in the list of tags, and elsewhere the names and values that other notes use. */
 
 import { Facet } from '@codemirror/state'
 import type { EditorView } from '@codemirror/view'
 import { type KeyboardEvent, type ReactNode, useId, useRef, useState } from 'react'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { searchForm } from '../../../src-shared/links/name-ranking.ts'
 import { noteOf } from '../../session/note-of.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
+import { propertiesField } from './properties-state.ts'
+import { textsOf } from './property-edits.ts'
+import './suggestions.css'
+
+export const suggestionsMax = 6
 
 export interface Suggestion {
   readonly label: string
@@ -17,6 +23,8 @@ export interface Suggestion {
 export interface Suggester {
   notes(query: string, from: NoteId | null): Promise<readonly Suggestion[]>
   tags(query: string): Promise<readonly Suggestion[]>
+  names(): Promise<readonly string[]>
+  values(name: string, except: NoteId | null): Promise<readonly string[]>
 }
 
 export const suggester = Facet.define<Suggester, Suggester | undefined>({ combine: ([one]) => one })
@@ -32,13 +40,25 @@ interface Offer {
 
 interface SuggestingProps {
   readonly view: EditorView
-  readonly isTags: boolean
-  readonly onFocusChange: (hasFocus: boolean) => void
+  /** The property whose value is in the box. Null: the box holds a name. */
+  readonly property: string | null
+  readonly onFocusChange?: (hasFocus: boolean) => void
   readonly children: ReactNode
 }
 
-/** The box of a property's value, with the suggestions for whichever field in it is being typed in. */
-export function SuggestingBox({ view, isTags, onFocusChange, children }: SuggestingProps) {
+/** Those that contain the typed text, without the ones that the note has. Those that begin with it come first. */
+function matching(used: readonly string[], typed: string, taken: readonly string[]): Suggestion[] {
+  const wanted = searchForm(typed)
+  const begins = ({ label }: Suggestion): number => Number(searchForm(label).startsWith(wanted))
+  return used
+    .filter((text) => text !== typed && !taken.includes(text) && searchForm(text).includes(wanted))
+    .map((text) => ({ text, label: /^\[\[([^[\]]+)\]\]$/.exec(text)?.[1] ?? text }))
+    .sort((a, b) => begins(b) - begins(a))
+    .slice(0, suggestionsMax)
+}
+
+/** The box of a property's name or value, with the suggestions for whichever field in it is being typed in. */
+export function SuggestingBox({ view, property, onFocusChange, children }: SuggestingProps) {
   const id = useId()
   const [offer, setOffer] = useState<Offer | null>(null)
   const requests = useRef(0)
@@ -49,14 +69,30 @@ export function SuggestingBox({ view, isTags, onFocusChange, children }: Suggest
       next.field.setAttribute('aria-activedescendant', id + next.active)
     setOffer(next)
   }
+  /** Requested once while the box has the focus. */
+  const used = useRef<Promise<readonly string[]> | null>(null)
+  const suggestUsed = async (source: Suggester, typed: string): Promise<readonly Suggestion[]> => {
+    if (property?.toLowerCase() === 'tags') return source.tags(typed)
+    used.current ??=
+      property === null ? source.names() : source.values(property, noteOf(view.state))
+    const all = await used.current
+    const list = view.state.field(propertiesField).properties?.list ?? []
+    const taken =
+      property === null
+        ? list.map(({ name }) => name)
+        : list.filter(({ name }) => name === property).flatMap(textsOf)
+    return matching(all, typed, taken)
+  }
   const suggest = async (field: Field): Promise<void> => {
     const source = view.state.facet(suggester)
-    const name = /^\[\[([^[\]|#]*)$/.exec(field.value)?.[1]
-    const isTag = isTags && field.value !== ''
-    if (source === undefined || (name === undefined && !isTag)) return show(null)
+    const name = property === null ? undefined : /^\[\[([^[\]|#]*)$/.exec(field.value)?.[1]
+    const isText = field.type.startsWith('text') && field.inputMode !== 'decimal'
+    if (source === undefined || !isText || field.value.trim() === '') return show(null)
     const request = ++requests.current
     const found =
-      name === undefined ? source.tags(field.value) : source.notes(name, noteOf(view.state))
+      name === undefined
+        ? suggestUsed(source, field.value.trim())
+        : source.notes(name, noteOf(view.state))
     // Without the device there is nothing to suggest, and typing goes on.
     const options = await found.catch(() => [])
     if (request !== requests.current) return
@@ -84,11 +120,12 @@ export function SuggestingBox({ view, isTags, onFocusChange, children }: Suggest
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: it only follows the events of its fields
     <div
-      className="property-value"
-      onFocus={() => onFocusChange(true)}
+      className={property === null ? 'property-name-box' : 'property-value'}
+      onFocus={() => onFocusChange?.(true)}
       onBlur={() => {
         show(null)
-        onFocusChange(false)
+        used.current = null
+        onFocusChange?.(false)
       }}
       onInput={({ target }) => void suggest(target as Field)}
       onKeyDownCapture={keys}

@@ -1,10 +1,8 @@
 import { searchForm } from '../../../src-shared/links/name-ranking.ts'
 import type { WindowBridge } from '../../bridge/bridge.ts'
-import type { Suggester } from '../../editor/properties/suggestions.tsx'
+import { type Suggester, suggestionsMax } from '../../editor/properties/suggestions.tsx'
 
-const suggestionsMax = 6
-
-/** Notes and tags for the values of properties. */
+/** Notes, tags, and the names and values that other properties have. */
 export function propertySuggester(bridge: Pick<WindowBridge, 'call'>): Suggester {
   return {
     notes: async (query, from) => {
@@ -15,6 +13,8 @@ export function propertySuggester(bridge: Pick<WindowBridge, 'call'>): Suggester
       )
       return [...byLink.values()]
     },
+    names: () => bridge.call('links/property-names', null),
+    values: (name, except) => bridge.call('links/property-values', { name, except }),
     tags: async (query) => {
       const requested = searchForm(query.replace(/^#/, ''))
       return (await bridge.call('links/tags', null))

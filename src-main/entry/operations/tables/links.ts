@@ -31,6 +31,7 @@ import {
   tagCounts,
 } from '../../../features/links/link-queries.ts'
 import { listLinks, noteLinks } from '../../../features/links/outgoing-links.ts'
+import { usedPropertyNames, usedPropertyValues } from '../../../features/links/used-properties.ts'
 import { call, fallible, nothing, route, write } from '../operation.ts'
 import { note, noteWrite } from '../parameters.ts'
 import { isPending, oneNote, saved } from '../shared-schemas.ts'
@@ -56,6 +57,7 @@ const nameQuery = z.strictObject({
   limit: int.min(1).max(nameMatchesMax),
   from: id.optional(),
 })
+const ofProperty = z.strictObject({ name: linkName, except: id.nullable() })
 const newName = oneNote.extend({ name: titleSchema.nullable() })
 const undoToken = z.strictObject({ undo: string.max(64) })
 
@@ -106,6 +108,14 @@ export const linkOperations = [
   call('links/tasks', nothing, async (_, device) => notesWithOpenTasks(await indexOf(device))),
   // Tags of both kinds, with the parents of nested ones.
   call('links/tags', nothing, async (_, device) => tagCounts(await indexOf(device))),
+  // What the notes' properties use, the most frequent first.
+  call('links/property-names', nothing, async (_, device) =>
+    usedPropertyNames(await indexOf(device)),
+  ),
+  call('links/property-values', ofProperty, async (request, device) => {
+    const { index, notes } = await linksOf(device)
+    return usedPropertyValues(index, notes, request)
+  }),
   // A note's text with its pending edits, without opening it.
   call('links/text', oneNote, async ({ id }, device) => (await linksOf(device)).notes.text(id)),
   // `name` null: back to the name that the note's file or first line gives it.

@@ -1,0 +1,48 @@
+/** The names and values of properties that the notes use, the most frequent first. */
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { frontMatterOf, valuesUnder } from '../../../src-shared/markdown/front-matter.ts'
+import type { LinkIndex } from './link-index.ts'
+import type { NoteReader } from './note-reader.ts'
+
+/** The index keeps no values, so they are read from this many notes, the newest first. */
+export const valueNotesMax = 200
+/** A longer value is prose. UTF-16 units. */
+export const usedValueLengthMax = 100
+
+export async function usedPropertyNames(index: LinkIndex): Promise<readonly string[]> {
+  await index.read()
+  return byFrequency(
+    [...index.all()].flatMap(({ trashed, text }) => (trashed ? [] : (text?.propertyNames ?? []))),
+  )
+}
+
+/** `except`: the note that is being typed in, whose value is unfinished. */
+export async function usedPropertyValues(
+  index: LinkIndex,
+  notes: Pick<NoteReader, 'text'>,
+  { name, except }: { readonly name: string; readonly except: NoteId | null },
+): Promise<readonly string[]> {
+  await index.read()
+  const key = name.toLowerCase()
+  const newest = [...index.all()]
+    .filter(({ trashed, names }) => !trashed && names.id !== except)
+    .filter(({ text }) => text?.propertyNames.some((each) => each.toLowerCase() === key))
+    .sort((a, b) => (a.updatedAt > b.updatedAt ? -1 : 1))
+    .slice(0, valueNotesMax)
+  const values: string[] = []
+  for (const { names } of newest) {
+    const matter = frontMatterOf((await notes.text(names.id)) ?? '')
+    if (matter !== null) values.push(...valuesUnder(matter, key))
+  }
+  return byFrequency(
+    values.filter(
+      (each) => each !== '' && each.length <= usedValueLengthMax && !each.includes('\n'),
+    ),
+  )
+}
+
+function byFrequency(texts: readonly string[]): readonly string[] {
+  const counts = new Map<string, number>()
+  for (const text of texts) counts.set(text, (counts.get(text) ?? 0) + 1)
+  return [...counts].sort((a, b) => b[1] - a[1]).map(([text]) => text)
+}
