@@ -436,3 +436,29 @@ test('a rename is listed in the entry whose text the note had', async ({ page, d
     /1 edit$/,
   ])
 })
+
+test('an import is its own entry, and comparisons fit a narrow window', async ({
+  page,
+  device,
+}) => {
+  const body = 'A line.\n'.repeat(20)
+  const files = [{ path: 'a.md', bytes: Buffer.from(body) }]
+  await (await device.api.transfer.importing()).files({ run: '1', source: '' }, files)
+  await device.synced()
+  const { id } = await device.note()
+  await device.api.notes.putText(id, { body: `${body}More.`, baseRev: null }, { ms: 0 })
+  await device.synced()
+  await openHistory(page, device)
+  await expect(versions(page).getByRole('option')).toHaveText([/1 edit$/, /Imported on Laptop$/])
+  await page.setViewportSize({ width: 420, height: 900 })
+  await page.getByRole('button', { name: 'Changes', exact: true }).click()
+  const mark = (lines: Element) => getComputedStyle(lines, '::before').content
+  expect(await page.locator('.cm-collapsedLines').evaluate(mark)).toBe('none')
+  const heightOf = async (part: Locator) => (await part.boundingBox())?.height ?? Number.NaN
+  expect(await heightOf(page.locator('.history-list'))).toBeLessThan(
+    (await heightOf(versions(page))) + 20,
+  )
+  await versions(page).press('End')
+  await expect(page.locator('.cm-changedLine').first()).toHaveText('A line.')
+  await expect(page.locator('.cm-deletedLine')).toBeHidden()
+})
