@@ -1,6 +1,5 @@
 /** Queries on a note's history: the author and the text of each revision. */
 
-import type { Rename } from '../../../../src-shared/ipc/history.ts'
 import { raisesRev } from '../../../../src-shared/notes/editing/queue.ts'
 import { spliceAll } from '../../../../src-shared/notes/editing/text.ts'
 import { oldestRetainedRev } from '../../../../src-shared/notes/replicated/forgetting.ts'
@@ -23,6 +22,12 @@ export interface HistoryVersion extends Author {
   readonly at: string
   /** How much shorter this revision made the text, in UTF-16 units; otherwise 0. */
   readonly shrank: number
+}
+
+interface Rename {
+  readonly index: number
+  readonly at: string
+  readonly title: string | null
 }
 
 /** The change that made a revision. `changes` is null for the note's creation. */
