@@ -66,7 +66,7 @@ function SearchField() {
   }
   const begin = (start: string): void => {
     browse.search(start)
-    // The menu gives the focus back when it closes.
+    // The button is replaced, and a menu gives the focus back to it when it closes.
     requestAnimationFrame(() => box.current?.querySelector('input')?.focus())
   }
   const keys = (event: KeyboardEvent): void => {
@@ -98,7 +98,7 @@ function SearchField() {
       {query === '' ? (
         <SearchOptions onChoose={begin} />
       ) : (
-        <IconButton label={t('Clear search')} onClick={() => browse.search('')}>
+        <IconButton label={t('Clear search')} onClick={() => begin('')}>
           <X size={14} aria-hidden />
         </IconButton>
       )}
