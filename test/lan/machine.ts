@@ -79,7 +79,8 @@ function reach(socketPath: string, url: string, init: RequestInit): Promise<Resp
       response.on('error', reject)
       response.on('end', () => {
         const status = response.statusCode ?? 500
-        settle(new Response(status === 204 ? null : Buffer.concat(parts), { status }))
+        const headers = { 'content-type': response.headers['content-type'] ?? '' }
+        settle(new Response(status === 204 ? null : Buffer.concat(parts), { status, headers }))
       })
     })
     sent.on('timeout', () => sent.destroy(new Error(`no answer to ${pathname} in time`)))
