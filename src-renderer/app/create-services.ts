@@ -30,9 +30,10 @@ export function createServices(bridge: WindowBridge): Services {
     sessions,
     notices,
     exists: (id) => store.get().phase === 'loading' || store.get().byId.has(id),
-    file: (id, notebook) => void store.edit({ id, notebook }).then(notices.report),
+    file: (id, filing) => void store.edit({ id, ...filing }).then(notices.report),
   })
   const router = createRouter(workspace, store, browse)
+  const layout = createLayout()
   const editStorage = editStorageIn(sessionStorage)
   const base = { bridge, status, notices, sessions, additions, store, browse, selection }
   return {
@@ -44,8 +45,8 @@ export function createServices(bridge: WindowBridge): Services {
     editRecovery: preserveUnsentEdits({ ...base, editStorage, open: router.open }),
     presence: createPresence(bridge),
     organise: createOrganise(store, browse, notices),
-    layout: createLayout(),
-    trash: createTrash({ ...base, workspace, router }),
+    layout,
+    trash: createTrash({ ...base, workspace, router, layout }),
   }
 }
 

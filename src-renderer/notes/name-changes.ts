@@ -34,13 +34,19 @@ export function createRename(ports: RenamePorts): (change: NameChange) => Promis
 
   return async (change) => {
     const { what, from, to } = change
-    const [was, notes] = [browse.get().filter, [...store.get().byId.values()]]
+    const notes = [...store.get().byId.values()]
+    const oldNames = namesIn(notes, empty.get(), what)
+    const reverse = { what, from: to, to: from }
     const merges = isMerge(notes, empty.get(), change)
     const done = describe(change, isVisibleMerge(notes, empty.get(), change))
     if (!notices.report(await store.renameAll(change))) return
     if (what === 'tag') latestOfTag = change
     const unfollow = follow(what, renamer(change))
-    browse.show(what === 'tag' ? { kind: 'tag', tag: to } : { kind: 'notebook', notebook: to })
+    const show = (name: string): void =>
+      browse.show(
+        what === 'tag' ? { kind: 'tag', tag: name } : { kind: 'notebook', notebook: name },
+      )
+    show(to)
     const moved = merges ? notes.flatMap((note) => editOf(note, change)) : []
     const inTexts = what === 'tag' ? inlineTagsOf(notes) : []
     const expired = t('This can no longer be undone.')
@@ -53,13 +59,21 @@ export function createRename(ports: RenamePorts): (change: NameChange) => Promis
       if (latestOfTag === change && areAllThere) return store.restoreInlineTags()
       return merges ? expired : null
     }
+    /** The list stays, unless it is one that the rename made. */
+    const followBack = (): void => {
+      const { filter } = browse.get()
+      if (filter.kind !== what) return
+      const name = filter.kind === 'tag' ? filter.tag : filter.notebook
+      const old = renamer(reverse)(name)
+      if (old !== name && (!merges || oldNames.some((each) => isInNotebook(each, old)))) show(old)
+    }
     const undo = async (): Promise<ErrorMessage> => {
       const refusal = await restoreTexts()
       if (refusal !== null) return refusal
       if (what === 'tag') latestOfTag = null
       if (merges) {
         unfollow()
-        browse.show(was)
+        followBack()
         return undoEdits(store, moved)
       }
       if (what === 'notebook') {
@@ -67,11 +81,10 @@ export function createRename(ports: RenamePorts): (change: NameChange) => Promis
         if (!names.some((name) => isInNotebook(name, to))) return expired
       }
       // Renaming it back takes along what was filed there since.
-      const reverse = { what, from: to, to: from }
       const error = await store.renameAll(reverse)
       if (error !== null) return error
       follow(what, renamer(reverse))
-      browse.show(was)
+      followBack()
       return null
     }
     notices.notify(done, undoAction(undo))

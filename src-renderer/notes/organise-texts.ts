@@ -21,6 +21,13 @@ export function restoredText(count: number): string {
   return t('{count, plural, one {Restored.} other {Restored # notes.}}', { count })
 }
 
+export function putBackText(count: number): string {
+  return t(
+    '{count, plural, =1 {The note is back where it was.} other {# notes are back where they were.}}',
+    { count },
+  )
+}
+
 export function untaggedText(count: number, tag: string): string {
   return t('Removed “{tag}” from {count, plural, one {# note} other {# notes}}.', { tag, count })
 }

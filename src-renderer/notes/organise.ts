@@ -14,7 +14,7 @@ import { createService } from '../ui/service.ts'
 import { storedArray } from '../ui/storage.ts'
 import type { Readable } from '../ui/store.ts'
 import { createStored } from '../ui/stored.ts'
-import { titleOf } from './browse.ts'
+import { sameFilter, titleOf } from './browse.ts'
 import type { BrowseStore } from './browse-store.ts'
 import { createRename, isVisibleMerge, type NameFollower } from './name-changes.ts'
 import type { NotesStore } from './notes-store.ts'
@@ -22,10 +22,11 @@ import {
   broughtText,
   movedText,
   pinnedText,
+  putBackText,
   unarchivedText,
   untaggedText,
 } from './organise-texts.ts'
-import { undoEdits, undoOfRestore } from './undo-edits.ts'
+import { undoEdits, undoOfAdding } from './undo-edits.ts'
 
 /** A row of the sidebar that notes can be moved to. */
 export type Place = Extract<Scope, { kind: 'all' | 'pinned' | 'archive' | 'notebook' }>
@@ -51,6 +52,8 @@ export interface Organise {
   removeTag(tag: string): Promise<void>
   /** How many notes outside Trash have the tag, or one nested in it, in their text. */
   countInTexts(tag: string): number
+  /** Whether `removeTag` has nothing to remove, because only texts have the tag. */
+  isOnlyInTexts(tag: string): boolean
   /** Whether the rename would join two notebooks or tags. */
   merges(change: NameChange): boolean
   /** Adds a follower of this window's renames. */
@@ -69,6 +72,8 @@ interface More {
   readonly renamed?: (name: string) => string
   /** Notes to take out of Trash first. */
   readonly restores?: readonly NoteId[]
+  /** What to say after Undo, if the notice has several sentences. */
+  readonly undone?: string | undefined
 }
 
 export function createOrganise(store: NotesStore, browse: BrowseStore, notices: Notices): Organise {
@@ -114,16 +119,16 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
     const was = browse.get().filter
     if (restores.length > 0 && !notices.report(await store.restore(restores))) return
     if (edits.length > 0 && !notices.report(await store.editAll(edits))) return
-    const trashAgain = await undoOfRestore(store, restores)
+    const trashAgain = await undoOfAdding(store, restores)
     const unfollow = renamed && follow('notebook', renamed)
     if (scope !== undefined) browse.show(scope)
     notices.notify(
       done,
       undoAction(async () => {
         unfollow?.()
-        if (scope !== undefined) browse.show(was)
+        if (scope !== undefined && sameFilter(browse.get().filter, scope)) browse.show(was)
         return (await undoEdits(store, made)) ?? trashAgain()
-      }),
+      }, more.undone),
     )
   }
 
@@ -160,7 +165,9 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
       }
       const restores = notes.filter(({ trashed }) => trashed).map(({ id }) => id)
       const edits = notes.map(({ id }) => ({ id, ...fields }))
-      await action(edits, broughtText(notes, to), { restores })
+      const wasAway = notes.some(({ trashed, archived }) => trashed || archived)
+      const undone = wasAway ? putBackText(notes.length) : undefined
+      await action(edits, broughtText(notes, to), { restores, undone })
     },
     setIcon: (id, icon) =>
       action(
@@ -199,7 +206,8 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
         .map(({ id, notebook }) => ({ id, notebook: renamed(notebook ?? '') || null }))
       const scope: Scope = above === null ? { kind: 'all' } : { kind: 'notebook', notebook: above }
       const done = t('Removed the notebook “{name}”. Its notes were kept.', { name })
-      return action(edits, done, { scope, renamed })
+      const undone = t('The notebook “{name}” is back.', { name })
+      return action(edits, done, { scope, renamed, undone })
     },
     renameTag: (from, to) => rename({ what: 'tag', from, to }),
     removeTag: async (tag) => {
@@ -217,9 +225,13 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
         { tag, count },
       )
       if (edits.length === 0) return notices.notify(`${t('Nothing was removed.')} ${stays}`)
-      await action(edits, `${untaggedText(edits.length, tag)} ${stays}`)
+      const untagged = untaggedText(edits.length, tag)
+      await action(edits, `${untagged} ${stays}`, { undone: untagged })
     },
     countInTexts,
+    isOnlyInTexts: (tag) =>
+      countInTexts(tag) > 0 &&
+      !every().some(({ tags }) => tags.some((each) => isUnderTag(each, tag))),
     merges: (change) => isVisibleMerge(every(), empty.get(), change),
     onRename: (follower) => void followers.push(follower),
   }

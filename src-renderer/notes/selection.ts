@@ -11,6 +11,8 @@ import type { NotesStore } from './notes-store.ts'
 export interface NoteSelection {
   /** The multiple selection in the list. Empty: only the open note is selected. */
   readonly picked: Store<ReadonlySet<NoteId>>
+  /** Whether a plain click or tap toggles a row. It ends when the selection is cleared. */
+  readonly isSelecting: Store<boolean>
   /** The selected notes, or else the open note. */
   chosen(): readonly NoteId[]
   /** All notes in the list, in its order. */
@@ -29,6 +31,10 @@ export function createSelection(
   notices: Notices,
 ): NoteSelection {
   const picked = createStore<ReadonlySet<NoteId>>(new Set())
+  const isSelecting = createStore(false)
+  picked.subscribe(() => {
+    if (picked.get().size === 0) isSelecting.set(false)
+  })
   const inList = (): readonly NoteId[] => {
     const { filter, query, found, sort, isReversed } = browse.get()
     const rows = rowsOf(store.get().byId, filter, query, found.hits, sort, isReversed)
@@ -43,11 +49,12 @@ export function createSelection(
     return isWhole
   }
   // Opening another note clears the selection. Notes that leave the list are deselected, so commands affect no hidden note.
-  let viewed = browse.get().current
+  let viewed = browse.get()
   const prune = (): void => {
-    const { current } = browse.get()
-    const isElsewhere = current !== viewed
-    viewed = current
+    const { current, filter } = browse.get()
+    const isElsewhere = current !== viewed.current
+    if (isElsewhere || filter !== viewed.filter) isSelecting.set(false)
+    viewed = browse.get()
     if (picked.get().size === 0) return
     const left = isElsewhere ? [] : listed()
     if (left.length < picked.get().size) picked.set(new Set(left))
@@ -56,6 +63,7 @@ export function createSelection(
   store.subscribe(prune)
   return {
     picked,
+    isSelecting,
     chosen: () => {
       const ids = [...picked.get()].filter((id) => store.get().byId.has(id))
       const { current } = browse.get()

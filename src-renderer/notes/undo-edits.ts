@@ -53,8 +53,8 @@ export async function undoEdits(
   return error ?? changedSince(made.length - edits.length, made.length)
 }
 
-/** Call it after restoring notes. The result moves them back to Trash, except those that were written in since. */
-export async function undoOfRestore(
+/** Call it after restoring or creating notes. The result moves them to Trash, except those that were written in since. */
+export async function undoOfAdding(
   store: NotesStore,
   ids: readonly NoteId[],
 ): Promise<() => Promise<ErrorMessage>> {

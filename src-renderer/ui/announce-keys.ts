@@ -10,7 +10,7 @@ function isInText({ target }: Event): boolean {
 
 /**
  * Outside a text field, Ctrl/Cmd-Z takes back the latest step of the undo stack. In one it belongs to the text, except while a
- * notice is about an undo and the step is newer than the typing.
+ * notice offers an Undo and the step is newer than the typing.
  */
 export function listenForUndo(notices: Notices): () => void {
   /** The newest step before the latest typing, and before the latest key of any kind. */
@@ -32,7 +32,8 @@ export function listenForUndo(notices: Notices): () => void {
       else if (isInText(event)) beforeKey = notices.nextUndo()
       return
     }
-    if (isInText(event) && !(notices.isAboutUndo() && notices.nextUndo() > beforeKey)) return
+    const isOffered = notices.get()?.action?.undo !== undefined
+    if (isInText(event) && !(isOffered && notices.nextUndo() > beforeKey)) return
     event.preventDefault()
     event.stopPropagation()
     // There is no redo, so a held key must not run through the stack.

@@ -15,13 +15,15 @@ export interface NoticeAction {
   readonly run: () => void
   /** Makes the action a step of the undo stack. */
   readonly undo?: Undo
+  /** Follows “Undone:” instead of the notice's text. */
+  readonly undone?: string | undefined
 }
 
 /** Takes an action back. May resolve to a message that says why it could not, or not entirely. */
 export type Undo = (() => Promise<string | null>) | (() => void)
 
-export function undoAction(undo: Undo): NoticeAction {
-  return { label: t('Undo'), run: undo, undo }
+export function undoAction(undo: Undo, undone?: string): NoticeAction {
+  return { label: t('Undo'), run: undo, undo, undone }
 }
 
 /** Older steps can no longer be undone. */
@@ -36,8 +38,6 @@ export interface Notices extends Readable<Notice | null> {
   undo(): Promise<void>
   /** The id of the notice that announced the step that `undo` would take back; 0: none. */
   nextUndo(): number
-  /** Whether the notice offers an Undo or reports one, or one is running. */
-  isAboutUndo(): boolean
 }
 
 export function createNotices(): Notices {
@@ -46,31 +46,25 @@ export function createNotices(): Notices {
   let steps: { readonly id: number; readonly text: string; readonly undo: Undo }[] = []
   /** Steps are undone in turn, because each builds on the state that the one before leaves. */
   let queue: Promise<unknown> = Promise.resolve()
-  let running = 0
-  let lastReport = 0
   const notify: Notices['notify'] = (text, action = null) => {
     last += 1
-    if (action?.undo) steps = [...steps, { id: last, text, undo: action.undo }].slice(-undoStepsMax)
+    if (action?.undo) {
+      const step = { id: last, text: action.undone ?? text, undo: action.undo }
+      steps = [...steps, step].slice(-undoStepsMax)
+    }
     store.set({ id: last, text: escapeBidi(text), action })
   }
   const undo = async (): Promise<void> => {
     const step = steps.pop()
     store.set(null)
-    running += 1
     const outcome = queue.then(async () => {
       if (step === undefined) return t('Nothing to undo.')
       return (await step.undo()) ?? t('Undone: {action}', { action: step.text })
     })
     queue = Promise.allSettled([outcome])
-    try {
-      const text = await outcome
-      // An action taken meanwhile keeps its own notice.
-      if (store.get()?.action) return
-      notify(text)
-      lastReport = last
-    } finally {
-      running -= 1
-    }
+    const text = await outcome
+    // An action taken meanwhile keeps its own notice.
+    if (!store.get()?.action) notify(text)
   }
   return {
     get: store.get,
@@ -83,8 +77,6 @@ export function createNotices(): Notices {
     },
     undo,
     nextUndo: () => steps.at(-1)?.id ?? 0,
-    isAboutUndo: () =>
-      running > 0 || store.get()?.id === lastReport || store.get()?.action?.undo !== undefined,
   }
 }
 

@@ -1,12 +1,13 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
 import { markFound } from '../editor/found-marks.ts'
+import type { Filter } from '../notes/browse.ts'
 import type { BrowseStore } from '../notes/browse-store.ts'
 import type { NotesStore } from '../notes/notes-store.ts'
 import { createService } from '../ui/service.ts'
 import type { OpenOptions, Where } from './open-options.ts'
 import { activePage } from './tabs.ts'
-import type { Workspace } from './workspace.ts'
+import type { Filing, Workspace } from './workspace.ts'
 
 /** Opens notes and drafts in the workspace. */
 export interface Router {
@@ -45,13 +46,20 @@ export function createRouter(workspace: Workspace, store: NotesStore, browse: Br
       const { filter } = browse.get()
       if (filter.kind === 'trash' || filter.kind === 'archive') browse.show({ kind: 'all' })
       browse.search('')
-      workspace.openDraft(filter.kind === 'notebook' ? filter.notebook : null, where)
+      workspace.openDraft(filingIn(filter), where)
       if (text === '') return
       const typed = { changes: { from: 0, insert: text }, selection: { anchor: text.length } }
       session.get()?.change((state) => state.update(typed))
     },
     focusText: workspace.focus,
   }
+}
+
+/** What a new note needs to appear in that list. */
+function filingIn(filter: Filter): Filing | null {
+  if (filter.kind === 'notebook') return { notebook: filter.notebook }
+  if (filter.kind === 'tag') return { tags: { add: [filter.tag], remove: [] } }
+  return filter.kind === 'pinned' ? { pinned: true } : null
 }
 
 export const [useRouter, provideRouter] = createService<Router>()

@@ -11,10 +11,11 @@ import type { BrowseState } from '../notes/browse-store.ts'
 import type { NotesStore } from '../notes/notes-store.ts'
 import { archivedText, restoredText } from '../notes/organise-texts.ts'
 import type { NoteSelection } from '../notes/selection.ts'
-import { changedSince, undoEdits, undoOfRestore } from '../notes/undo-edits.ts'
+import { changedSince, undoEdits, undoOfAdding } from '../notes/undo-edits.ts'
 import { type Notices, undoAction } from '../ui/announce.ts'
 import { createService } from '../ui/service.ts'
 import type { Readable } from '../ui/store.ts'
+import type { Layout } from './layout-store.ts'
 import type { Router } from './router.ts'
 import { activePage, emptyPage } from './tabs.ts'
 import type { Workspace } from './workspace.ts'
@@ -36,11 +37,12 @@ interface TrashPorts {
   readonly selection: Pick<NoteSelection, 'picked' | 'inList'>
   readonly workspace: Workspace
   readonly router: Pick<Router, 'open'>
+  readonly layout: Layout
   readonly notices: Notices
 }
 
 export function createTrash(ports: TrashPorts): Trash {
-  const { store, browse, selection, workspace, router, notices } = ports
+  const { store, browse, selection, workspace, router, layout, notices } = ports
   /** Summaries of notes that are being removed but are still in the list. */
   const leaving = new WeakSet<NoteSummary>()
 
@@ -67,7 +69,10 @@ export function createTrash(ports: TrashPorts): Trash {
     const removed = ids.flatMap((id) => store.get().byId.get(id) ?? [])
     for (const note of removed) leaving.add(note)
     const next = isOpen ? neighbour(ids) : null
-    const isInText = workspace.editors.editor.get()?.hasFocus === true
+    // A narrow window returns to the list: the neighbour would fill it, and look like the removed note.
+    const isToList = isOpen && layout.get().mode === 'narrow' && layout.get().pane === 'main'
+    const isInText = !isToList && workspace.editors.editor.get()?.hasFocus === true
+    if (isToList) layout.reveal('list')
     if (next !== null) router.open(next, isInText ? 'text' : undefined)
     else if (isOpen) workspace.open(emptyPage, { focus: false })
     const isDone = notices.report(await action(ids))
@@ -142,7 +147,7 @@ export function createTrash(ports: TrashPorts): Trash {
     },
     restore: async (ids) => {
       if (!notices.report(await store.restore(ids))) return
-      notices.notify(restoredText(ids.length), undoAction(await undoOfRestore(store, ids)))
+      notices.notify(restoredText(ids.length), undoAction(await undoOfAdding(store, ids)))
     },
     purge: (ids) => removeNotes(ids, store.purge),
   }

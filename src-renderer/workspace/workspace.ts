@@ -4,6 +4,7 @@ import type { EditorView } from '@codemirror/view'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { CommandId } from '../../src-shared/ipc/commands.ts'
+import type { NoteEdit } from '../../src-shared/ipc/contract.ts'
 import { positionIn } from '../editor/editor-view.ts'
 import { calm, hungOn } from '../editor/hang-mark.ts'
 import type { Sessions } from '../session/sessions.ts'
@@ -36,6 +37,9 @@ import {
   visit,
 } from './tabs.ts'
 
+/** A new note's notebook, tag or pin. */
+export type Filing = Omit<NoteEdit, 'id'>
+
 export interface Workspace extends Readable<Tabs> {
   readonly editors: PaneEditors
   /** The window hung on this note last time, so it is not opened automatically. */
@@ -45,8 +49,8 @@ export interface Workspace extends Readable<Tabs> {
   /** Opens the sessions of the stored tabs. Call it once, when the editor's extensions are known. */
   start(): void
   open(page: Page, options?: OpenOptions): void
-  /** Opens a draft, which is put into `notebook` when it becomes a note. */
-  openDraft(notebook: string | null, where?: Where): void
+  /** Opens a draft, which gets `filing` when it becomes a note. */
+  openDraft(filing: Filing | null, where?: Where): void
   /** Moves the active page to a new tab or the other pane. Its tab returns to the page before, since choosing a note opens it. */
   detach(where: Exclude<Where, 'here'>): void
   /** Back (-1) or Forward (1) in the active tab. */
@@ -78,7 +82,7 @@ interface WorkspacePorts {
   readonly sessions: Sessions
   readonly notices: Notices
   exists(id: NoteId): boolean
-  file(id: NoteId, notebook: string): void
+  file(id: NoteId, filing: Filing): void
 }
 
 /** How many closed tabs can be reopened. */
@@ -91,7 +95,7 @@ export function createWorkspace({ sessions, notices, exists, file }: WorkspacePo
       tab.page.kind === 'note' && tab.page.id === avoided ? { ...tab, page: emptyPage } : tab,
     ),
   )
-  const notebooks = new Map<number, string>()
+  const filings = new Map<number, Filing>()
   let drafts = 0
   let isFocusRequested = false
   let closed: readonly Tab[] = []
@@ -99,9 +103,9 @@ export function createWorkspace({ sessions, notices, exists, file }: WorkspacePo
     const became = (tab: Tab): Tab =>
       isSamePage(tab.page, { kind: 'draft', draft }) ? { ...tab, page: { kind: 'note', id } } : tab
     commit(mapTabs(store.get(), became))
-    const notebook = notebooks.get(draft)
-    notebooks.delete(draft)
-    if (notebook !== undefined) file(id, notebook)
+    const filing = filings.get(draft)
+    filings.delete(draft)
+    if (filing !== undefined) file(id, filing)
   })
   const commit = (next: Tabs): void => {
     isFocusRequested = false
@@ -179,9 +183,9 @@ export function createWorkspace({ sessions, notices, exists, file }: WorkspacePo
     open,
     focus,
     focusIfRequested,
-    openDraft: (notebook, where) => {
+    openDraft: (filing, where) => {
       drafts += 1
-      if (notebook !== null) notebooks.set(drafts, notebook)
+      if (filing !== null) filings.set(drafts, filing)
       open({ kind: 'draft', draft: drafts }, { where })
     },
     detach: (where) => {

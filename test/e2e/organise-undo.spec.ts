@@ -31,7 +31,7 @@ test('deletions and drops are undone one by one after their notices are gone', a
 
   await place(page, /^All notes/).click()
   await page.keyboard.press('ControlOrMeta+z')
-  await expect(page.getByText('Undone: Restored. Moved to “Work”.')).toBeVisible()
+  await expect(page.getByText('Undone: The note is back where it was.')).toBeVisible()
   expect(await device.note(0)).toMatchObject({ trashed: true, notebook: null })
   for (let step = 0; step < 4; step++) await page.keyboard.press('ControlOrMeta+z')
   await expect(page.getByText('Nothing to undo.')).toBeVisible()
@@ -52,7 +52,7 @@ test('renaming a tag refuses a bad name in the dialog, announces a merge, and ke
   const name = page.getByRole('textbox', { name: 'Name' })
   const rename = async (tag: RegExp, to: string) => {
     await place(page, tag).click({ button: 'right' })
-    await expect(page.getByRole('menuitem', { name: 'except from texts' })).toBeVisible()
+    await expect(page.getByRole('menuitem', { name: 'it is only in texts' })).toBeDisabled()
     await page.getByRole('menuitem', { name: 'Rename this tag…' }).click()
     await name.fill(to)
   }
@@ -73,4 +73,35 @@ test('renaming a tag refuses a bad name in the dialog, announces a merge, and ke
   await page.keyboard.press('ControlOrMeta+z')
   await expect.poll(() => device.text(id)).toBe('Cake\n\n#food')
   await expect(place(page, /^zest/)).toHaveText('zest1')
+})
+
+test('undo takes back a checked task or a copy, and no older step from inside a text', async ({
+  page,
+  device,
+}) => {
+  await device.add({ body: 'Cake\n- [ ] bake' })
+  await page.goto(device.open)
+  await row(page, 'Cake').dragTo(place(page, /^Pinned/))
+  await page.getByText('Pinned to the top.').waitFor()
+  await place(page, /^Tasks/).click()
+  await page.getByRole('checkbox', { name: 'bake' }).check()
+  await page.getByText('Checked a task.').waitFor()
+  await page.keyboard.press('ControlOrMeta+z')
+  await page.getByText('Undone: Checked a task.').waitFor()
+  await expect(page.getByRole('checkbox', { name: 'bake' })).not.toBeChecked()
+  expect(await device.text(0)).toBe('Cake\n- [ ] bake')
+
+  await place(page, /^All notes/).click()
+  await row(page, 'Cake').click({ button: 'right' })
+  await page.getByRole('menuitem', { name: 'Duplicate' }).click()
+  await page.getByText('Duplicated the note.').waitFor()
+  await expect(page.locator('.cm-content')).toBeFocused()
+  await page.keyboard.press('ControlOrMeta+z')
+  await page.getByText('Undone: Duplicated the note.').waitFor()
+  await expect(row(page, 'Cake copy')).toHaveCount(0)
+  await expect(page.locator('.cm-content')).toBeFocused()
+  await page.keyboard.press('ControlOrMeta+z')
+  await page.keyboard.type('!')
+  await expect.poll(() => device.text(0)).toContain('!')
+  expect(await device.notes()).toMatchObject([{ pinned: true }, { trashed: true }])
 })

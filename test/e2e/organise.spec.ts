@@ -228,3 +228,47 @@ test('a note gets an icon by keyboard: one of the list, any one character, or no
   await page.keyboard.press('ControlOrMeta+z')
   await expect.poll(async () => (await device.note(0))?.icon).toBe('א')
 })
+
+test('a new note joins the tag or Pinned, and a note that stays selected alone is opened', async ({
+  page,
+  device,
+}) => {
+  await device.add({ body: 'Bread', tags: ['food'] })
+  await page.goto(device.open)
+  for (const [list, title] of [
+    [/^food/, 'Soup'],
+    [/^Pinned/, 'Keys'],
+  ] as const) {
+    await sidebar(page).getByRole('button', { name: list }).click()
+    await page.locator('.list-bar').getByRole('button', { name: 'New note' }).click()
+    await expect(page.locator('.cm-content')).toBeFocused()
+    await page.keyboard.insertText(title)
+    await expect(row(page, title)).toBeVisible()
+  }
+  expect(await device.note(1)).toMatchObject({ tags: ['food'], pinned: false })
+  expect(await device.note(2)).toMatchObject({ tags: [], pinned: true })
+
+  await sidebar(page)
+    .getByRole('button', { name: /^All notes/ })
+    .click()
+  await row(page, 'Bread').click()
+  for (const name of ['Soup', 'Bread'])
+    await row(page, name).click({ modifiers: ['ControlOrMeta'] })
+  await expect(page.getByRole('option', { selected: true })).toHaveText([/Soup/])
+  await expect(page.locator('.cm-content')).toHaveText('Soup')
+})
+
+test('Attachments marks a note in Trash, and says that a deleted file is in use', async ({
+  page,
+  device,
+}) => {
+  await device.attach('plan.pdf', '%PDF-')
+  await device.add({ body: 'Old\n![[plan.pdf]]', trashed: true })
+  await page.goto(device.open)
+  await sidebar(page)
+    .getByRole('button', { name: /^Attachments/ })
+    .click()
+  await expect(page.locator('.file-uses')).toHaveText('In Trash: Old')
+  await page.locator('.file-tile').getByRole('button', { name: 'Delete' }).press('Enter')
+  await expect(page.getByText('Deleted plan.pdf, which is used in 1 note.')).toBeVisible()
+})

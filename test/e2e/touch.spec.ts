@@ -120,3 +120,36 @@ test('on a touch screen, the buttons of conflicts take touches across 44 px', as
   await page.getByRole('button', { name: 'Review conflict 2' }).waitFor()
   await expectLargeTargets(page, 'conflicts')
 })
+
+test('by touch: the sidebar scrolls as a whole, a list has a menu, taps select, and trashing returns to the list', async ({
+  page,
+  device,
+}) => {
+  const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true })
+  const row = (name: string) => page.getByRole('option', { name: new RegExp(name) })
+  const tags = [...'abcdefgh']
+  await device.addAll(
+    ['one', 'two', 'three', 'four'].map((body, age) => ({ body, age, tags, notebook: 'Work' })),
+  )
+  await page.goto(device.open)
+  await row('one').waitFor()
+  await reveal(page, 'sidebar')
+  const hidden = await page
+    .locator('.nav-rows')
+    .last()
+    .evaluate((rows) => rows.scrollHeight - rows.clientHeight)
+  expect(hidden).toBe(0)
+  await button(/^Work/).tap()
+  await button('List actions').tap()
+  await expect(page.getByRole('menuitem', { name: 'Rename this notebook…' })).toBeVisible()
+  await page.getByRole('menuitem', { name: 'Select notes' }).tap()
+  for (const name of ['two', 'three', 'four', 'two']) await row(name).tap()
+  await expect(page.getByRole('option', { selected: true })).toHaveText([/three/, /four/])
+  await page.locator('.selection-bar').getByRole('button', { name: /trash/i }).tap()
+  await expect(page.getByRole('option')).toHaveText([/one/, /two/])
+  await row('one').tap()
+  await expect(page.locator('.cm-content')).toBeVisible()
+  await command(page, 'move to trash')
+  await expect(page.getByRole('option')).toHaveText([/two/])
+  await expect(page.locator('.cm-content')).toBeHidden()
+})

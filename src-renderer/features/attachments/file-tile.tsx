@@ -168,8 +168,12 @@ interface UsesProps extends Pick<FileTileProps, 'versions'> {
 function Uses({ notes, versions }: UsesProps) {
   const router = useRouter()
   const { byId } = useStore(useNoteStore())
-  const titleOf = (id: NoteId): string => displayTitle(byId.get(id)?.title ?? '')
-  const [first, ...others] = notes
+  const isTrashed = (id: NoteId): boolean => byId.get(id)?.trashed === true
+  const titleOf = (id: NoteId): string => {
+    const title = displayTitle(byId.get(id)?.title ?? '')
+    return isTrashed(id) ? t('In Trash: {title}', { title }) : title
+  }
+  const [first, ...others] = [...notes.filter((id) => !isTrashed(id)), ...notes.filter(isTrashed)]
   if (first === undefined) {
     const past = t('Used in {count, plural, one {# older version} other {# older versions}}', {
       count: versions,

@@ -3,7 +3,7 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { OutsideFile } from '../../../src-shared/ipc/desktop.ts'
-import type { AddedFile, FileInfo } from '../../../src-shared/ipc/files.ts'
+import type { AddedFile, FileInfo, ListedFile } from '../../../src-shared/ipc/files.ts'
 import { errorMessage, errorMessageOf } from '../../bridge/bridge.ts'
 import { embeddedFiles } from '../../editor/media/embedded-files.ts'
 import { createFileStore, type FilesView, nameOf } from '../../editor/media/file-store.ts'
@@ -33,7 +33,7 @@ export interface NoteFiles {
   open(file: FileInfo): void
   /** Replaces the file everywhere in the open note. */
   replace(file: FileInfo, other: File): Promise<void>
-  mark(file: FileInfo, as: 'kept' | 'trashed' | 'purged'): Promise<void>
+  mark(file: ListedFile, as: 'kept' | 'trashed' | 'purged'): Promise<void>
   /** Adds files to the open note, at a place in its text; absent: at the cursor. */
   attach(files: readonly File[], at?: number): Promise<void>
 }
@@ -92,7 +92,13 @@ export function createNoteFiles(ports: NoteFilesPorts): NoteFiles {
     const error = await errorMessageOf(bridge.call('files/mark', { path: file.path, as }))
     if (notices.report(error) && as === 'trashed') {
       const back = undoAction(() => void mark(file, 'kept'))
-      notices.notify(t('Deleted {name}.', { name: nameOf(file) }), back)
+      const [name, count] = [nameOf(file), file.notes.length]
+      const deleted = t('Deleted {name}.', { name })
+      const used = t(
+        'Deleted {name}, which is used in {count, plural, one {# note} other {# notes}}.',
+        { name, count },
+      )
+      notices.notify(count === 0 ? deleted : used, back)
     }
   }
   const attach = async (files: readonly File[], at?: number): Promise<void> => {

@@ -4,6 +4,7 @@ import { useCommands } from '../../commands/commands.ts'
 import { useBrowse } from '../../notes/browse-store.ts'
 import { useSelection } from '../../notes/selection.ts'
 import { Menu } from '../../ui/menu.tsx'
+import type { MenuItem } from '../../ui/menu-items.ts'
 import { createService } from '../../ui/service.ts'
 import { type Store, useSelected, useStore } from '../../ui/store.ts'
 
@@ -53,35 +54,44 @@ const changesNote: ReadonlySet<CommandId> = new Set([
   'note.notebook',
 ])
 
-export function ContextMenu() {
+/** Trash has a single item, and a menu cannot be empty. The tag's label says why it cannot run. */
+const shownDisabled: ReadonlySet<CommandId> = new Set(['trash.empty', 'tag.remove'])
+
+/** Returns a function that lists the items for a kind of target. */
+export function useMenuItems(): (target: MenuRequest['about']) => readonly MenuItem[] {
   const { menuItem, disabledReason } = useCommands()
+  const picked = useStore(useSelection().picked)
+  const isInTrash = useSelected(useBrowse(), ({ filter }) => filter.kind === 'trash')
+  const isOffered = (id: CommandId) =>
+    !(picked.size > 1 && ofOneNote.has(id)) &&
+    !(isInTrash && changesNote.has(id)) &&
+    (shownDisabled.has(id) || disabledReason(id) === null)
+  return (target) =>
+    about[target]
+      .map((group) => group.filter(isOffered))
+      .filter((group) => group.length > 0)
+      .flatMap((group, index) =>
+        group.map((id, at) => ({
+          ...menuItem(id),
+          isDisabled: disabledReason(id) !== null,
+          startsGroup: index > 0 && at === 0,
+        })),
+      )
+}
+
+export function ContextMenu() {
   const opened = useMenu()
   const menu = useStore(opened)
   const picked = useStore(useSelection().picked)
-  const isInTrash = useSelected(useBrowse(), ({ filter }) => filter.kind === 'trash')
+  const itemsAbout = useMenuItems()
   if (menu === null) return null
   const isSeveral = menu.about === 'note' && picked.size > 1
-  const isOffered = (id: CommandId) =>
-    !(isSeveral && ofOneNote.has(id)) &&
-    !(isInTrash && changesNote.has(id)) &&
-    // Trash has a single item, and a menu cannot be empty.
-    (menu.about === 'trash' || disabledReason(id) === null)
-  const items = about[menu.about]
-    .map((group) => group.filter(isOffered))
-    .filter((group) => group.length > 0)
-    .flatMap((group, index) =>
-      group.map((id, at) => ({
-        ...menuItem(id),
-        isDisabled: disabledReason(id) !== null,
-        startsGroup: index > 0 && at === 0,
-      })),
-    )
   const label = t('{count, plural, one {# note} other {# notes}}', { count: picked.size })
   return (
     <Menu
       label={isSeveral ? label : null}
       at={menu}
-      items={items}
+      items={itemsAbout(menu.about)}
       onClose={() => opened.set(null)}
     />
   )

@@ -4,6 +4,8 @@ import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { hasName } from '../../../src-shared/notes/scope.ts'
 import { propertyTagsOf } from '../../../src-shared/notes/tags-property.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
+import { undoOfAdding } from '../../notes/undo-edits.ts'
+import { undoAction } from '../../ui/announce.ts'
 import { displayTitle } from '../../workspace/open-button.tsx'
 import type { Services } from '../../workspace/services.ts'
 import { copyTitle, withTitleLine } from './copy-title.ts'
@@ -30,9 +32,18 @@ export async function duplicate(
     icon,
   })
   if (!created.ok) return notices.notify(errorText(created.error))
+  const copy = created.value.id
+  const trashCopy = await undoOfAdding(store, [copy])
   // The copy is neither pinned nor archived, and has no conflicts.
   if (['pinned', 'archive', 'review'].includes(browse.get().filter.kind))
     browse.show({ kind: 'all' })
   layout.showNotes('main')
-  router.open(created.value.id, 'text')
+  router.open(copy, 'text')
+  const undo = async (): Promise<string | null> => {
+    const error = await trashCopy()
+    if (error === null && browse.get().current === copy && store.get().byId.has(id))
+      router.open(id, workspace.editors.editor.get()?.hasFocus ? 'text' : undefined)
+    return error
+  }
+  notices.notify(t('Duplicated the note.'), undoAction(undo))
 }

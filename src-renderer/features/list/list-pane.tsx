@@ -11,6 +11,7 @@ import { Button, IconButton } from '../../ui/button.tsx'
 import { createService } from '../../ui/service.ts'
 import { useSelected, useStore } from '../../ui/store.ts'
 import type { PageProps } from '../../workspace/feature.tsx'
+import { ListMenu } from './list-menu.tsx'
 import { NoteList } from './note-list.tsx'
 import { useSearches } from './saved-searches.ts'
 import { SearchOptions } from './search-options.tsx'
@@ -28,6 +29,7 @@ export function ListPane({ before }: Pick<PageProps, 'before'>) {
       <header className="pane-bar list-bar">
         {before}
         <h2 className="list-title">{titleOf(filter)}</h2>
+        <ListMenu />
         <SortButton />
         <IconButton label={t('New note')} {...button('note.new')}>
           <SquarePen size={17} aria-hidden />

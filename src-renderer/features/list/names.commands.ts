@@ -68,10 +68,16 @@ export function commands({ browse, organise, dialogs }: Services): CommandTable 
     },
     'tag.remove': {
       run: () => void organise.removeTag(tag()),
-      label: () =>
-        tag() !== '' && organise.countInTexts(tag()) > 0
-          ? t('Remove this tag, except from texts')
-          : t('Remove this tag'),
+      label: () => {
+        if (tag() === '' || organise.countInTexts(tag()) === 0) return t('Remove this tag')
+        return organise.isOnlyInTexts(tag())
+          ? t('Remove this tag (it is only in texts)')
+          : t('Remove this tag, except from texts')
+      },
+      disabledReason: () =>
+        organise.isOnlyInTexts(tag())
+          ? t('Delete “#{tag}” in the text of its notes instead.', { tag: tag() })
+          : null,
     },
   }
 }

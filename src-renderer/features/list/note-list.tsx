@@ -46,7 +46,7 @@ export function NoteList() {
   const { filter, query, found, resultQuery, current, draft, sort, isReversed } = useStore(browse)
   const open = useStore(usePresence().open)
   const picking = usePicking()
-  const { picked, click } = picking
+  const { picked, isPicking, click } = picking
   const now = useNow()
   const { hits } = found
   // The cached first rows can stand in only for the unfiltered list in its usual order.
@@ -133,7 +133,7 @@ export function NoteList() {
       return workspace.detach(where)
     }
     if (picking.key(event, rows)) return
-    if (event.key === 'Delete' && !event.repeat && (at >= 0 || picked.size > 0))
+    if (event.key === 'Delete' && !event.repeat && (isPicking ? picked.size > 0 : at >= 0))
       return run(filter.kind === 'trash' ? 'note.purge' : 'note.trash')
     const to = rowForKey(event.key, at, rows.length, pageRows)
     const isEnter = event.key === 'Enter' && at >= 0
@@ -157,7 +157,7 @@ export function NoteList() {
         time={row.note[dateKey]}
         openOn={open.get(row.note.id) ?? null}
         highlights={patterns}
-        isCurrent={row.note.id === current}
+        isCurrent={row.note.id === current && (!isPicking || picked.has(current))}
         isPicked={picked.has(row.note.id)}
         isCompact={isCompact}
         position={index + 1}

@@ -7,7 +7,7 @@ import { useStore } from '../../ui/store.ts'
 import { useLayout } from '../../workspace/layout-store.ts'
 import { useRouter } from '../../workspace/router.ts'
 
-/** Multiple selection in the list: Shift selects a range from the open note; Ctrl or Command toggles one note. */
+/** Multiple selection in the list: Shift selects a range from the open note; Ctrl or Command toggles one note, as does a tap after "Select notes". */
 export function usePicking() {
   const layout = useLayout()
   const selection = useSelection()
@@ -15,11 +15,24 @@ export function usePicking() {
   const router = useRouter()
   const { picked: store } = selection
   const picked = useStore(store)
+  const isPicking = useStore(selection.isSelecting) || picked.size > 0
   const click = useCallback(
     (event: MouseEvent, id: NoteId): void => {
       const { current } = browse.get()
-      if (event.shiftKey) return store.set(idsBetween(selection.inList(), current, id))
-      if (event.ctrlKey || event.metaKey) return store.set(toggled(store.get(), current, id))
+      const isSelecting = selection.isSelecting.get()
+      const pick = (ids: ReadonlySet<NoteId>): void => {
+        // Commands for one note act on the open one, so a note that is selected alone is opened.
+        const [only] = ids.size === 1 ? ids : []
+        if (only !== undefined && only !== current) router.open(only)
+        store.set(only === undefined || isSelecting ? ids : new Set())
+        selection.isSelecting.set(isSelecting)
+      }
+      if (event.shiftKey) return pick(idsBetween(selection.inList(), current, id))
+      if (isSelecting) return pick(toggled(store.get(), null, id))
+      if (event.ctrlKey || event.metaKey) {
+        const listed = selection.inList().find((each) => each === current) ?? null
+        return pick(toggled(store.get(), listed, id))
+      }
       store.set(new Set())
       router.open(id)
       layout.reveal('main')
@@ -31,14 +44,14 @@ export function usePicking() {
     const isAll = event.key === 'a' && (event.ctrlKey || event.metaKey)
     const step = event.shiftKey ? { ArrowDown: 1, ArrowUp: -1 }[event.key] : undefined
     if (isAll) void pickAll(selection)
-    else if (event.key === 'Escape' && picked.size > 0) store.set(new Set())
+    else if (event.key === 'Escape' && isPicking) store.set(new Set())
     else if (step !== undefined) store.set(extended(store.get(), browse.get().current, rows, step))
     else return false
     event.preventDefault()
     event.stopPropagation()
     return true
   }
-  return { picked, click, key, clear: () => store.set(new Set()) }
+  return { picked, isPicking, click, key, clear: () => store.set(new Set()) }
 }
 
 async function pickAll({ picked, inList, ensureWholeList }: NoteSelection): Promise<void> {

@@ -57,15 +57,31 @@ export function createSavedSearches(browse: BrowseStore, notices: Notices): Save
     },
     follow: (what, renamed) => {
       const before = list.get()
-      const after = before.map((search) => ({ ...search, ...renamedSearch(search, what, renamed) }))
+      const moved = before.map((search) => ({ ...search, ...renamedSearch(search, what, renamed) }))
+      // A search that is named after its query follows it, unless only its name tells it from another.
+      const after = moved.map((search, at) =>
+        search.name === before[at]?.query &&
+        !moved.some((other) => other !== search && isSameSearch(other, search))
+          ? { ...search, name: search.query.slice(0, searchNameLengthMax) }
+          : search,
+      )
       list.set(after)
+      const typed = browse.get().query
+      const { query } = renamedSearch(browse.get(), what, renamed)
+      if (query !== typed) browse.search(query)
       const restored = (search: SavedSearch): SavedSearch => {
         // By name first, because a merge can make two searches alike.
-        const alike = before.filter((_, at) => isSameSearch(after[at] ?? search, search))
-        const old = alike.find(({ name }) => name === search.name) ?? alike[0] ?? search
-        return { ...old, name: search.name }
+        const alike = after.filter((each) => isSameSearch(each, search))
+        const named = alike.find(({ name }) => name === search.name)
+        const old = before[after.indexOf(named ?? alike[0] ?? search)] ?? search
+        return named === undefined ? { ...old, name: search.name } : old
       }
-      return () => list.set(list.get().map(restored))
+      return () => {
+        const [shown, now] = [active(), browse.get().query]
+        const old = now === query ? typed : shown && restored(shown).query
+        list.set(list.get().map(restored))
+        if (old !== undefined && old !== now) browse.search(old)
+      }
     },
   }
 }

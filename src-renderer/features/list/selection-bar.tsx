@@ -25,10 +25,11 @@ const inTrash: Actions = [
 /** Says how many notes are selected, and offers what can be done with them. It is below the list, so that no row moves. */
 export function SelectionBar() {
   const { run, labelOf, keysOf, disabledReason } = useCommands()
-  const { picked } = useSelection()
-  const { filter } = useStore(useBrowse())
-  const count = useStore(picked).size
-  if (count < 2) return null
+  const { picked, isSelecting } = useSelection()
+  const { filter, current } = useStore(useBrowse())
+  const ids = useStore(picked)
+  const count = ids.size
+  if (!useStore(isSelecting) && [...ids].every((id) => id === current)) return null
   return (
     <div className="selection-bar">
       <span role="status">
@@ -40,7 +41,7 @@ export function SelectionBar() {
             key={id}
             label={labelOf(id)}
             keys={keysOf(id)}
-            blocked={disabledReason(id)}
+            blocked={count === 0 ? t('Select a note first.') : disabledReason(id)}
             onClick={() => run(id)}
           >
             <Icon size={16} aria-hidden />

@@ -1,11 +1,12 @@
 import { useMemo, useRef, useState } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import type { ListedTask, TasksRequest } from '../../../src-shared/ipc/daily.ts'
-import { errorMessageOf, useBridge } from '../../bridge/bridge.ts'
+import { type ErrorMessage, errorMessageOf, useBridge } from '../../bridge/bridge.ts'
 import { linksGapMs } from '../../bridge/queries.ts'
 import { useCall, useQueries } from '../../bridge/use-call.ts'
 import { sidebarCountsOf } from '../../notes/browse.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
-import { useNotices } from '../../ui/announce.ts'
+import { undoAction, useNotices } from '../../ui/announce.ts'
 import { useSelected } from '../../ui/store.ts'
 import { taskId, withKeptRows } from './task-groups.ts'
 
@@ -36,21 +37,27 @@ export function useTasks(request: TasksRequest): Tasks {
   const open = useMemo(() => new Set(data?.tasks.map(taskId)), [data])
   const stays = (id: string): boolean => pending.has(id) || ticked.current.has(id)
   visible.current = withKeptRows(data?.tasks ?? [], visible.current, stays)
+  const write = async (task: ListedTask, done: boolean): Promise<ErrorMessage> => {
+    const [id, change] = [taskId(task), { done }]
+    setPending((old) => new Map(old).set(id, change))
+    const tick = { id: task.noteId, key: task.key, done }
+    const error = await errorMessageOf(bridge.call('tasks/tick', tick))
+    if (error === null && done) ticked.current.add(id)
+    else if (error === null) ticked.current.delete(id)
+    void refresh('tasks/list').then(() =>
+      setPending((old) => new Map([...old].filter(([, each]) => each !== change))),
+    )
+    return error
+  }
   return {
     rows: data === null ? null : visible.current,
     total: data?.total ?? 0,
     more: data === null ? 0 : data.total - data.tasks.length,
     isDone: (task) => pending.get(taskId(task))?.done ?? !open.has(taskId(task)),
     tick: async (task, done) => {
-      const [id, change] = [taskId(task), { done }]
-      setPending((old) => new Map(old).set(id, change))
-      const tick = { id: task.noteId, key: task.key, done }
-      const error = await errorMessageOf(bridge.call('tasks/tick', tick))
-      if (error !== null) notices.notify(error)
-      else if (done) ticked.current.add(id)
-      else ticked.current.delete(id)
-      await refresh('tasks/list')
-      setPending((old) => new Map([...old].filter(([, each]) => each !== change)))
+      if (!notices.report(await write(task, done))) return
+      const undo = undoAction(() => write(task, !done))
+      notices.notify(done ? t('Checked a task.') : t('Unchecked a task.'), undo)
     },
   }
 }

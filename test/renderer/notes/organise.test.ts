@@ -47,6 +47,7 @@ function organising(...parts: Partial<NoteSummary>[]) {
   const browse = {
     get: () => shown,
     show: (filter: object) => Object.assign(shown, { filter }),
+    search: (query: string) => Object.assign(shown, { query }),
   } as unknown as BrowseStore
   const notices = createNotices()
   const organise = createOrganise(store, browse, notices)
@@ -58,7 +59,18 @@ function organising(...parts: Partial<NoteSummary>[]) {
   }
   const searched = () => searches.get().map(({ filter }) => 'notebook' in filter && filter.notebook)
   const said = () => notices.get()?.text
-  return { organise, note, set, said, undo: notices.undo, saveIn, searched, restoreInlineTags }
+  return {
+    browse,
+    searches,
+    organise,
+    note,
+    set,
+    said,
+    undo: notices.undo,
+    saveIn,
+    searched,
+    restoreInlineTags,
+  }
 }
 
 test('undo leaves a note that was moved again', async () => {
@@ -127,6 +139,34 @@ test('saved searches follow a move, a merge, a removal and their undo', async ()
   expect([note('a').notebook, note('b').notebook]).toEqual(['Work/Q1', 'Home'])
 })
 
+test.each(['meals', 'zest'])(
+  'undoing a rename to “%s” keeps the list, and the query and its name follow',
+  async (to) => {
+    const { organise, browse, searches, undo } = organising({ tags: ['food'] }, { tags: ['zest'] })
+    browse.search('tag:food')
+    searches.save('tag:food')
+    await organise.renameTag('food', to)
+    expect(searches.get()).toMatchObject([{ name: `tag:${to}`, query: `tag:${to}` }])
+    browse.show({ kind: 'all' })
+    expect(browse.get().query).toBe(`tag:${to}`)
+    await undo()
+    expect(browse.get()).toEqual({ filter: { kind: 'all' }, query: 'tag:food' })
+    expect(searches.get()).toMatchObject([{ name: 'tag:food', query: 'tag:food' }])
+    await organise.renameTag('food', to)
+    await undo()
+    expect(browse.get().filter).toEqual({ kind: 'tag', tag: 'food' })
+  },
+)
+
+test('undoing the removal of a notebook keeps another list, and says what is back', async () => {
+  const { organise, browse, said, undo } = organising({ notebook: 'Home' })
+  await organise.removeNotebook('Home')
+  browse.show({ kind: 'pinned' })
+  await undo()
+  expect(browse.get().filter).toEqual({ kind: 'pinned' })
+  expect(said()).toBe('Undone: The notebook “Home” is back.')
+})
+
 test('only a name that is in use outside Trash is a merge', () => {
   const { organise } = organising(
     { notebook: 'Work' },
@@ -154,8 +194,10 @@ test('removing a tag covers nested tags, and counts the texts that keep it', asy
     { inlineTags: ['food'] },
     { inlineTags: ['food/sweet'] },
   )
+  expect(organise.isOnlyInTexts('food')).toBe(false)
   await organise.removeTag('food')
   expect(note('a').tags).toEqual(['foods'])
+  expect(organise.isOnlyInTexts('food')).toBe(true)
   expect(said()).toBe('Removed “food” from 1 note. “#food” stays in the text of 2 notes.')
   await organise.removeTag('food')
   expect(said()).toBe('Nothing was removed. “#food” stays in the text of 2 notes.')
