@@ -30,8 +30,14 @@ export type Condition = { readonly isPositive: boolean } & (
   | { readonly kind: 'is'; readonly what: keyof typeof states }
   /** Without a value, any note that has the property. */
   | { readonly kind: 'property'; readonly key: string; readonly value: RegExp | null }
+  | { readonly kind: 'empty'; readonly key: string }
   /** The property has a number or a date beyond `bound`. */
-  | { readonly kind: 'below' | 'above'; readonly key: string; readonly bound: string }
+  | {
+      readonly kind: 'below' | 'above'
+      readonly key: string
+      readonly bound: string
+      readonly orEqual: boolean
+    }
   /** All conditions of one of the options hold; with `within`, in one such part of the text. */
   | {
       readonly kind: 'any'
@@ -116,6 +122,9 @@ function readTerm({ 0: all, groups = {} }: RegExpExecArray, outerKey: string): C
   }
   const name = (phrase ?? word).trim()
   const [field, state] = [key.toLowerCase(), name.toLowerCase()]
+  // `task:""` finds any task.
+  if (isPart(field) && written.endsWith(':""'))
+    return { isPositive, kind: 'any', within: field, options: [[]] }
   if (name === '' || (phrase === undefined && bareOperator.test(name))) return null
   if (isPart(field))
     return { isPositive, kind: 'any', within: field, options: [[termCondition(name, true)]] }
@@ -146,9 +155,16 @@ function propertyConditions(property: string, values: string): Condition[] {
   const key = unquoted(property).toLowerCase()
   return (/^\s*"[^"]*"\s*$/.test(values) ? [values] : values.split(' OR ')).map((written) => {
     const term = unquoted(written)
-    const [, side, bound] = /^([<>])\s*(-?\d[\d.-]*)$/.exec(written.trim()) ?? []
+    const [, side, equals, bound] = /^([<>])(=?)\s*(-?\d[\d.-]*)$/.exec(written.trim()) ?? []
+    if (written.trim() === 'null') return { isPositive: true, kind: 'empty', key }
     if (bound !== undefined)
-      return { isPositive: true, kind: side === '<' ? 'below' : 'above', key, bound }
+      return {
+        isPositive: true,
+        kind: side === '<' ? 'below' : 'above',
+        key,
+        bound,
+        orEqual: equals === '=',
+      }
     const value = term === '' ? null : new RegExp(wordEdge + patternOf(term) + wordEdge, 'iu')
     return { isPositive: true, kind: 'property', key, value }
   })
@@ -204,12 +220,17 @@ function holds(note: Searchable, condition: Condition): boolean {
       return states[condition.what](note)
     case 'property':
       return hasProperty(note.text, condition.key, condition.value)
+    case 'empty':
+      return (
+        hasProperty(note.text, condition.key, null) && !hasProperty(note.text, condition.key, /\S/)
+      )
     case 'below':
     case 'above': {
       const matter = frontMatterOf(note.text)
       const values = matter === null ? [] : listUnder(matter, condition.key)
       const side = condition.kind === 'above' ? 1 : -1
-      return values.some((value) => Math.sign(difference(value, condition.bound)) === side)
+      const distances = values.map((value) => side * difference(value, condition.bound))
+      return distances.some((distance) => distance > 0 || (condition.orEqual && distance === 0))
     }
     case 'any': {
       const { options, within } = condition

@@ -392,6 +392,11 @@ test.each([
   ['task-todo:code', ''],
   ['title:(pie OR list)', 'ab'],
   ['file:(pie -list)', 'a'],
+  ['task-todo:""', 'a'],
+  ['-task-done:""', 'a'],
+  ['[rating:>=6]', 'ab'],
+  ['[rating:<=6]', 'a'],
+  ['[due:null]', 'b'],
   ['[rating:>6]', 'b'],
   ['[rating:<10]', 'a'],
   ['[due:<2027-03]', 'a'],
@@ -406,7 +411,7 @@ test.each([
       'Pie',
       '---\nrating: 6\ndue: 2027-02-28\n---\nplum\ntart\n- [ ] hotel\n\n```\n- [ ] code\n```',
     ],
-    ['b', 'List', '---\nrating: 10\n---\nplum and tart\n- [x] book the hotel'],
+    ['b', 'List', '---\nrating: 10\ndue:\n---\nplum and tart\n- [x] book the hotel'],
   ].map(([id, title, text]) => note(id, title, text, { signature: signer.sign([text, title]) }))
   expect(
     ids(await search(notes, { query, limit: 10 }, free))
