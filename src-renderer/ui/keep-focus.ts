@@ -65,5 +65,7 @@ function successor({ around }: FocusPosition): HTMLElement | undefined {
 }
 
 function isVisible(element: Element | null): boolean {
-  return element?.isConnected === true && element.getClientRects().length > 0
+  if (element?.isConnected !== true || element.getClientRects().length === 0) return false
+  // The content of a closed `details` has boxes, but takes no focus.
+  return element.closest('details:not([open]) > :not(summary)') === null
 }
