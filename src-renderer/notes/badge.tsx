@@ -13,7 +13,7 @@ export const longWaitMs = 10 * 60_000
 export function durabilityLabel(durability: Durability): string {
   const { filesOn, members } = durability
   if (filesOn !== undefined)
-    return t('Syncing attachments ({synced} of {total})', { synced: filesOn, total: members })
+    return t('Attachments on {synced} of {total} devices', { synced: filesOn, total: members })
   switch (durability.state) {
     case 'unsaved':
       return t('Not saved yet')

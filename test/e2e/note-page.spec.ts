@@ -1,5 +1,6 @@
 /** The note as one page: its title, its toolbar, and how links and icons look. */
 import { expect, type Page } from '@playwright/test'
+import { value } from '../app/support/devices.ts'
 import { reveal } from './state-actions.ts'
 import { svgPicture, test } from './support/editor-page.ts'
 
@@ -187,6 +188,33 @@ test('Find takes a regular expression, explains a bad one, and stops one that wo
   await bar.getByRole('button', { name: 'Replace all' }).click()
   await expect.poll(editor.saved).toBe(`Lee,Ann\nChen,Bo\nDay,Cy\n${endless}`)
   await expect(bar.getByRole('status')).toHaveText('2 replaced')
+})
+
+test('a file goes below a typed title, and a link opens a note whose title ends like a file', async ({
+  editor,
+  page,
+  device,
+}) => {
+  await device.add({ body: 'Scan.pdf\nWhat it says', age: 5 })
+  await editor.open('Taxes')
+  value(await device.api.notes.edit(editor.id, { title: null }, { ms: 0 }))
+  await expect(page.locator('.title-line')).toHaveText('Taxes')
+  await editor.enter('End')
+  const choosing = page.waitForEvent('filechooser')
+  await page.getByRole('button', { name: 'Attach a file' }).click()
+  await (await choosing).setFiles({
+    name: 'a.txt',
+    mimeType: 'text/plain',
+    buffer: Buffer.from('a'),
+  })
+  await expect.poll(editor.saved).toMatch(/^Taxes\n\[a\.txt\]/)
+  value(await device.api.notes.appendText(editor.id, '\nSee [[Scan.pdf|the scan]].\n', { ms: 0 }))
+  await editor.enter('Home')
+  const link = editor.content.getByText('the scan')
+  await expect(link).toBeVisible()
+  await expect(editor.content.locator('[class*="missing"]')).toHaveCount(0)
+  await link.click()
+  await expect(editor.content).toContainText('What it says')
 })
 
 test('Backspace in a link offers the notes again', async ({ editor, page, device }) => {

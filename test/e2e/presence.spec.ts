@@ -51,11 +51,13 @@ test('“Being edited” stays for 20 seconds, whenever in the minute the edit c
   device,
 }) => {
   const id = await device.add({ body: 'one' })
+  const desktop = await device.addDevice('Desktop')
+  await device.synced()
   const start = Math.ceil(Date.now() / 60_000) * 60_000 - 1
   await page.clock.setFixedTime(start)
   await page.goto(device.open)
   await text(page).click()
-  await device.changeElsewhere(id, 3, 3, ' two')
+  await desktop.changeElsewhere(id, 3, 3, ' two')
   const notice = page.getByText(/^Being edited/)
   await expect(notice).toBeVisible()
   await page.clock.setFixedTime(start + 19_999)

@@ -5,6 +5,7 @@ import type { SyntaxNode } from '@lezer/common'
 import { lineMarks } from '../line-marks.ts'
 import { marginBelow } from '../list-keys.ts'
 import { tableAt } from '../tables/find-table.ts'
+import { titlePlaceOf } from '../title/title-place.ts'
 
 export interface FileInsertion {
   readonly from: number
@@ -21,7 +22,7 @@ interface Placing {
 const unbreakable =
   /^(?:Link|Image|Autolink|URL|WikiLink|WikiEmbed|InlineCode|InlineMath|StrongEmphasis|Emphasis|Strikethrough|Highlight)$/
 
-/** A picture or a player gets a line of its own, inside its quote or list item. Other links, and all in a table, stay among the words. */
+/** A picture or a player gets a line of its own, inside its quote or list item. Other links, and all in a table, stay among the words, but none joins the note's title. */
 export function fileInsertion(
   state: EditorState,
   at: number,
@@ -32,13 +33,15 @@ export function fileInsertion(
   // Pasted HTML leaves an empty label where a picture was a link.
   if (isPicture && at > 0 && state.sliceDoc(at - 1, at + 2) === '[](')
     return { from: at, insert: link }
-  if (tableAt(state, at) !== null || (!isPicture && !isFurther)) {
+  const line = state.doc.lineAt(behindInline(state, at))
+  const place = titlePlaceOf(state)
+  const isNoteTitle = place.kind === 'line' && place.line.from === line.from && line.length > 0
+  if (tableAt(state, at) !== null || (!isPicture && !isFurther && !isNoteTitle)) {
     return { from: at, insert: spaced(state, at, link) }
   }
-  const line = state.doc.lineAt(behindInline(state, at))
   const { lead, kind, textFrom } = lineMarks(state, line)
   const end = line.to - (line.text.endsWith('\r') ? 1 : 0)
-  const isTitle = /^(?:#|\[![^\]])/.test(kind)
+  const isTitle = isNoteTitle || /^(?:#|\[![^\]])/.test(kind)
   const from = isTitle ? end : Math.max(behindInline(state, at), textFrom)
   const lineBreak = `\n${marginBelow(lead)}`
   const above = isTitle || state.sliceDoc(textFrom, from).trim() !== '' ? lineBreak : ''

@@ -58,7 +58,14 @@ export function followLink(
 ): void {
   const ports = view.state.facet(linkPorts)
   if (link.isExternal) ports.openAddress(link.path)
+  else if (namesNoteLikeFile(view.state, link)) ports.openNote(asNoteLink(link), view, event)
   else followToFile(view.state, link, () => ports.openNote(asNoteLink(link), view, event))
+}
+
+/** A note's title may end like a file's name. An attachment of that name goes first. */
+function namesNoteLikeFile(state: EditorState, link: MarkdownLink): boolean {
+  if (link.kind !== 'wiki' || link.isEmbed || !hasFileEnding(link.path)) return false
+  return fileOf(state, link) === null && !state.facet(linkPorts).isMissing(asNoteLink(link), state)
 }
 
 function isNoteLink(link: MarkdownLink): boolean {
@@ -67,6 +74,7 @@ function isNoteLink(link: MarkdownLink): boolean {
 
 export function isMissing(state: EditorState, link: MarkdownLink): boolean {
   if (link.isExternal || fileOf(state, link) !== null) return false
+  if (namesNoteLikeFile(state, link)) return false
   return hasFileEnding(link.path) || state.facet(linkPorts).isMissing(asNoteLink(link), state)
 }
 

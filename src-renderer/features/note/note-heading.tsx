@@ -3,6 +3,7 @@ import { useLayoutEffect, useMemo } from 'react'
 import { createPortal } from 'react-dom'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import { unknownAuthor } from '../../../src-shared/notes/editing/document.ts'
 import { useNameOf, useStatusStore } from '../../bridge/status.ts'
 import { useCommands } from '../../commands/commands.ts'
 import { headOf } from '../../editor/title/note-head.ts'
@@ -81,11 +82,13 @@ function Edited({
   const elsewhere = useStore(presence.open).get(note.id) ?? null
   // Other panes, scripts and updated links change the text too, but are no news.
   const name = remoteEdit === null || remoteEdit.author === self ? null : nameOf(remoteEdit.author)
-  if (name !== null && isRecent) {
+  if ((name !== null || remoteEdit?.author === unknownAuthor) && isRecent) {
     return (
       <span className="note-remote-edit">
         <FilePen size={13} aria-hidden />
-        {t('Being edited on {device}', { device: name })}
+        {name === null
+          ? t('Being edited elsewhere')
+          : t('Being edited on {device}', { device: name })}
       </span>
     )
   }
