@@ -4,6 +4,7 @@ import { codeFolding, syntaxTree } from '@codemirror/language'
 import type { Extension } from '@codemirror/state'
 import { Direction, type EditorView } from '@codemirror/view'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { isRevealed } from '../preview/revealing.ts'
 import { editorButton, element, setLabel } from '../preview/widgets.ts'
 import { scopedPlugin } from '../scoped-plugin.ts'
 import { foldMemory } from './fold-memory.ts'
@@ -12,6 +13,8 @@ import './folding.css'
 
 /** The arrow's width and height, in CSS pixels. */
 const size = 24
+/** The empty rim around the arrow's sign. */
+const inset = 8
 
 interface ArrowPosition {
   /** The start of the line that the arrow stands at. */
@@ -19,6 +22,8 @@ interface ArrowPosition {
   readonly left: number
   readonly top: number
   readonly isFolded: boolean
+  /** The margin has no room for both the arrow and a heading's marks. */
+  readonly coversMarks: boolean
 }
 
 const foldArrow = scopedPlugin((view, signal) => {
@@ -32,6 +37,7 @@ const foldArrow = scopedPlugin((view, signal) => {
     at = position.at
     button.style.translate = `${position.left}px ${position.top}px`
     button.classList.toggle('is-folded', position.isFolded)
+    button.classList.toggle('covers-marks', position.coversMarks)
     setLabel(button, position.isFolded ? t('Unfold') : t('Fold'))
   }
   const follow = (y: number | null): void => {
@@ -66,9 +72,12 @@ function measureArrow(view: EditorView, pointerY: number | null): ArrowPosition 
   const left = (isRightToLeft ? mark.right + 2 : mark.left - size - 2) - frame.left
   // A hidden mark may have no height, but the text of a one-line heading does.
   const { top, bottom } = text.top < mark.bottom + 4 ? text : mark
+  const fitted = Math.max(0, Math.min(left, scrollDOM.clientWidth - size))
+  const hasMarks = node.name.startsWith('ATX') && isRevealed(state, line.from, line.to)
   return {
     at: line.from,
-    left: Math.max(0, Math.min(left, scrollDOM.clientWidth - size)),
+    left: fitted,
+    coversMarks: hasMarks && Math.abs(fitted - left) > inset,
     top: (top + bottom - size) / 2 - frame.top + scrollDOM.scrollTop,
     isFolded: foldBehind(state, node) !== null,
   }
