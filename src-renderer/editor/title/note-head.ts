@@ -9,6 +9,7 @@ import {
   setOwnTitle,
   type TitlePlace,
   textStart,
+  titleLineWords,
   titlePlace,
   titlePlaceOf,
   typingStart,
@@ -81,6 +82,15 @@ export function focusTitle(view: EditorView): boolean {
   field.focus()
   field.setSelectionRange(field.value.length, field.value.length)
   view.scrollDOM.scrollTop = 0
+  return true
+}
+
+/** False unless the note takes its title from a first line that can be edited in place. */
+export function selectTitleLine(view: EditorView): boolean {
+  const words = view.state.readOnly ? null : titleLineWords(view.state)
+  if (words === null) return false
+  view.dispatch({ selection: { anchor: words.from, head: words.to }, scrollIntoView: true })
+  view.focus()
   return true
 }
 

@@ -112,6 +112,18 @@ export function titlePlaceOf(state: EditorState): TitlePlace {
   return { kind: 'instead', title: text, line: whole, words: { from, to: from + text.length } }
 }
 
+/** The words of the first line, if that line is drawn as the title and the note has no other. */
+export function titleLineWords(state: EditorState): Span | null {
+  const place = titlePlaceOf(state)
+  const named = ownTitleOf(state) ?? propertyTitle(state.field(propertiesField).properties)
+  if (place.kind !== 'line' || named !== null) return null
+  const text = state.sliceDoc(place.line.from, place.line.to).trimEnd()
+  const mark = headingMark.exec(text)?.[0] ?? ''
+  const { length } = mark === '' ? text : text.replace(/[ \t]#+$/, '').trimEnd()
+  const { from } = place.line
+  return length > mark.length ? { from: from + mark.length, to: from + length } : null
+}
+
 /** Whether the line has the title's words, in any case, and at most bold or italic marks around them. */
 function repeats(text: string, title: string): boolean {
   const bare = /^(\*{1,3}|_{1,3})(.+)\1$/.exec(text)?.[2] ?? text

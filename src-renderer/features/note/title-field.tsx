@@ -13,8 +13,13 @@ import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { titleLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { derivedTitle, onOneLine } from '../../../src-shared/notes/title.ts'
 import { errorMessage, useBridge } from '../../bridge/bridge.ts'
-import { focusTextStart, type NoteHead, showOwnTitle } from '../../editor/title/note-head.ts'
-import { titlePlaceOf } from '../../editor/title/title-place.ts'
+import {
+  focusTextStart,
+  type NoteHead,
+  selectTitleLine,
+  showOwnTitle,
+} from '../../editor/title/note-head.ts'
+import { titleLineWords, titlePlaceOf } from '../../editor/title/title-place.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
 import { announceRename } from '../../notes/rename-notice.ts'
 import type { NoteSession } from '../../session/session.ts'
@@ -77,11 +82,12 @@ export function TitleField({ session, note, isWritable, view, head }: TitleField
   const title = given || (shown ?? derived)
   useEffect(() => {
     if (!isRequested) return
+    request.set(null)
+    if (!isReading && selectTitleLine(view)) return
     setRenaming(true)
     field.current?.focus()
     field.current?.select()
-    request.set(null)
-  }, [isRequested, request])
+  }, [isRequested, request, isReading, view])
 
   const save = async (): Promise<void> => {
     setFocused(false)
@@ -92,8 +98,10 @@ export function TitleField({ session, note, isWritable, view, head }: TitleField
     isCancelled.current = false
     if (requested === title || (isDerived && requested === '')) return
     const place = titlePlaceOf(session.state)
-    if (place.kind === 'instead' && place.words !== null) {
-      const changes = { ...place.words, insert: onOneLine(requested) }
+    const line = isRenaming ? titleLineWords(session.state) : null
+    const words = place.kind === 'instead' ? place.words : line
+    if (words !== null) {
+      const changes = { ...words, insert: onOneLine(requested) }
       session.change((state) => state.update({ changes, userEvent: 'input.replace' }))
       return
     }
