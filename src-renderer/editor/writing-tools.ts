@@ -6,6 +6,8 @@ import { completion } from './completion.tsx'
 import { folding } from './folding/folding.ts'
 import { selectionToolbar } from './formatting/selection-toolbar.tsx'
 import { slashMenu } from './formatting/slash-menu.ts'
+import { freshLine } from './fresh-line.ts'
+import { longSelection } from './long-selection.ts'
 import { pairs } from './pairs.ts'
 import { propertiesPanel } from './properties/properties.ts'
 import { tables } from './tables/tables.ts'
@@ -32,6 +34,8 @@ export function writingTools({ usesVimKeys, attach }: WritingPorts): Extension {
     propertiesPanel,
     noteHead,
     pairs(leavesBracketsOpen),
+    longSelection,
+    freshLine,
     pasting({ attach }),
     copying,
     folding,

@@ -1,8 +1,8 @@
-/** A position in a note. `block` is given without its `^`; offsets count UTF-16 units. */
+/** A position in a note. `block` is given without its `^`; offsets count UTF-16 units. `startsLine`: see editor/fresh-line.ts. */
 export type Target =
   | { readonly heading: string }
   | { readonly block: string }
-  | { readonly offset: number; readonly length?: number }
+  | { readonly offset: number; readonly length?: number; readonly startsLine?: boolean }
 
 /** `beside`: in the other pane, which is created if needed. */
 export type Where = 'here' | 'tab' | 'beside'

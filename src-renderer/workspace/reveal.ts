@@ -2,6 +2,7 @@
 import { EditorView } from '@codemirror/view'
 import { findBlock, findSection } from '../../src-shared/links/anchors.ts'
 import type { SavedPosition } from '../editor/cursor-memory.ts'
+import { offerFreshLine } from '../editor/fresh-line.ts'
 import type { Target } from './open-options.ts'
 
 /** Room above a heading that was scrolled to, in pixels. */
@@ -17,7 +18,10 @@ export function revealTarget(view: EditorView, target: Target): boolean {
   const y = 'heading' in target ? 'start' : 'center'
   view.dispatch({
     selection: { anchor, head },
-    effects: EditorView.scrollIntoView(anchor, { y, yMargin: headingMargin }),
+    effects: [
+      EditorView.scrollIntoView(anchor, { y, yMargin: headingMargin }),
+      ...('offset' in target && target.startsLine ? [offerFreshLine.of(null)] : []),
+    ],
   })
   return true
 }

@@ -49,10 +49,9 @@ const decorations = StateField.define<DecorationSet>({
   provide: (field) => EditorView.decorations.from(field),
 })
 
-/** The selection behind the front matter; null if it is there already. Selecting all includes the properties. */
-function behind(selection: EditorSelection, body: number, length: number) {
-  const isAll = selection.main.anchor === 0 && selection.main.head === length
-  if (isAll || selection.ranges.every(({ from }) => from >= body)) return null
+/** The selection behind the front matter; null if it is there already. */
+function behind(selection: EditorSelection, body: number) {
+  if (selection.ranges.every(({ from }) => from >= body)) return null
   return mapSelection(selection, (at) => Math.max(at, body))
 }
 
@@ -63,7 +62,7 @@ const guard = EditorState.transactionFilter.of((transaction) => {
   if (transaction.docChanged) return editBehind(transaction, panel.source) ?? transaction
   const showsSource =
     transaction.isUserEvent('select.search') || effects.some((e) => e.is(setPanel))
-  const moved = showsSource ? null : behind(selection, panel.source.length, startState.doc.length)
+  const moved = showsSource ? null : behind(selection, panel.source.length)
   return moved === null ? transaction : [transaction, { selection: moved }]
 })
 
@@ -91,9 +90,9 @@ function editBehind(transaction: Transaction, source: string) {
 /** A note opens with its cursor at the very start, and a change of mode can leave it anywhere. */
 const cursorGuard = scopedPlugin((view, signal) => {
   const requested = () => {
-    const { selection, doc } = view.state
+    const { selection } = view.state
     const panel = panelOf(view.state)
-    return panel === null ? null : behind(selection, panel.source.length, doc.length)
+    return panel === null ? null : behind(selection, panel.source.length)
   }
   const move = (): void => {
     const selection = signal.aborted ? null : requested()

@@ -13,7 +13,7 @@ import { templateInsertion } from './template-insertion.ts'
 export type DailyPorts = Pick<Services, 'bridge' | 'notices' | 'store' | 'router' | 'workspace'>
 
 /** The offset is cut down to the length of the text. */
-const atEnd = { offset: Number.MAX_SAFE_INTEGER }
+const atEnd = { offset: Number.MAX_SAFE_INTEGER, startsLine: true }
 
 export function openToday({ bridge, notices, router, workspace }: DailyPorts): Promise<void> {
   return reporting(notices, async () => {

@@ -1,0 +1,89 @@
+/** Where typed text goes: over a long selection, after Rename, and in today's note. */
+import { expect } from '@playwright/test'
+import { press, test } from './support/open-note.ts'
+
+const properties = '---\nauthor: Ann\n---\n'
+const long = Array.from({ length: 150 }, (_, n) => `Paragraph ${n} of a *long* note.`).join('\n\n')
+
+for (const [name, kept, text] of [
+  ['properties', properties, long],
+  ['properties and a hidden title', properties, `\n# Wise\n\n${long}`],
+  ['a table at the start', '', `| a | b |\n|---|---|\n| 1 | 2 |\n\n${long}`],
+] as const) {
+  test(`Select all takes exactly the text of a long note with ${name}`, async ({ page, note }) => {
+    await note.open(kept + text)
+    const session = await page.context().newCDPSession(page)
+    const compose = async (): Promise<void> => {
+      for (const part of ['に', 'にほ']) {
+        const at = { selectionStart: part.length, selectionEnd: part.length }
+        await session.send('Input.imeSetComposition', { text: part, ...at })
+      }
+      await session.send('Input.insertText', { text: '日本' })
+    }
+    for (const [act, result] of [
+      [() => press(page, 'ControlOrMeta+x'), ''],
+      [() => page.keyboard.type('oops'), 'oops'],
+      [() => press(page, 'Backspace'), ''],
+      [() => press(page, 'ControlOrMeta+v'), text],
+      [compose, '日本'],
+    ] as const) {
+      await press(page, 'ControlOrMeta+End')
+      await page.keyboard.type(result === text ? ' more' : '')
+      await expect(page.getByText('Paragraph 149')).toBeInViewport()
+      await press(page, 'ControlOrMeta+a')
+      await act()
+      await note.becomes(kept + result)
+      if (result === text || act === compose) continue
+      await press(page, 'ControlOrMeta+a', 'ControlOrMeta+v')
+      await note.becomes(kept + text)
+    }
+  })
+}
+
+test('Rename edits the first line of a note that takes its title from it', async ({
+  page,
+  note,
+}) => {
+  await note.open('# Lemon pasta\n\nServes 2')
+  await press(page, 'ControlOrMeta+End', 'F2')
+  await page.keyboard.type('Lime rice')
+  await note.becomes('# Lime rice\n\nServes 2')
+  await page.getByRole('option', { name: /^Lime/ }).click({ button: 'right' })
+  await page.getByRole('menuitem', { name: 'Rename this note' }).click()
+  await expect(page.locator('.cm-content')).toBeFocused()
+  await page.keyboard.type('Stew')
+  await note.becomes('# Stew\n\nServes 2')
+  await page.getByRole('button', { name: 'Reading view' }).click()
+  await press(page, 'F2')
+  await expect(page.getByLabel('Title', { exact: true })).toBeFocused()
+  await page.keyboard.type('Soup\n')
+  await note.becomes('# Soup\n\nServes 2')
+})
+
+test('typing in today’s note starts below the template’s embed', async ({ page, device }) => {
+  const template = '## Notes\n\n![[Daily.base]]'
+  await device.add({ title: 'Daily', notebook: 'Templates', body: template })
+  await page.goto(device.open)
+  await expect(page.locator('.cm-content')).toBeVisible()
+  await press(page, 'ControlOrMeta+Shift+d')
+  await expect(page.getByLabel('Title', { exact: true })).toHaveValue(/^\d{4}-/)
+  await expect(page.locator('.cm-content')).toBeFocused()
+  const id = /note=([^&]+)/.exec(page.url())?.[1] ?? ''
+  expect(await device.text(id)).toBe(template)
+  await page.keyboard.type('Long day. Yes')
+  await expect.poll(() => device.text(id)).toBe(`${template}\nLong day. Yes`)
+})
+
+test('the fold arrow is not drawn over a heading’s marks', async ({ page, note }) => {
+  await page.setViewportSize({ width: 1280, height: 800 })
+  await note.open('Plan\n\n## Actions\nSend the deck')
+  const arrow = page.getByRole('button', { name: 'Fold', exact: true })
+  await page.getByText('Actions', { exact: true }).hover()
+  await expect(arrow).toHaveCSS('opacity', '1')
+  await page.getByText('Actions', { exact: true }).click()
+  await expect(arrow).toHaveCSS('opacity', '0')
+  await arrow.hover()
+  await expect(arrow).toHaveCSS('opacity', '1')
+  await arrow.click()
+  await expect(page.locator('.cm-content')).not.toContainText('Send the deck')
+})
