@@ -9,6 +9,7 @@ import { ListPane } from '../features/list/list-pane.tsx'
 import { appearance } from '../features/settings/appearance.ts'
 import { FailureStrip } from '../features/status/failure-strip.tsx'
 import { Locked } from '../features/status/locked.tsx'
+import { TroubleLine } from '../features/status/trouble-line.tsx'
 import { IconButton } from '../ui/button.tsx'
 import { changedShortcuts } from '../ui/changed-shortcuts.ts'
 import { OpenDialog } from '../ui/dialogs.tsx'
@@ -62,7 +63,12 @@ function Frame({ bridge, browse, layout, sessions, editRecovery, dialogs }: Serv
       <div className="window" inert={kind === 'locked'}>
         <Panes
           sidebar={<Sidebar />}
-          list={<ListPane before={<BeforeList />} />}
+          list={
+            <>
+              <ListPane before={<BeforeList />} />
+              <TroubleLine />
+            </>
+          }
           main={
             <>
               {screen === 'devices' ? (

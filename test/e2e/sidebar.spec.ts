@@ -39,6 +39,13 @@ test('the status takes two lines, keeps them while edits sync, unfolds, and neve
   await expect(lines).toHaveCount(3)
   await panel.getByRole('button', { name: 'Device list' }).click()
   await expect(lines).toHaveCount(0)
+
+  await page.setViewportSize({ width: 900, height: 700 })
+  const belowList = page.getByRole('button', { name: /ThinkPad are offline/ })
+  await device.proxy.setStatus(groups.noMajority)
+  await expect(belowList).toBeInViewport({ ratio: 1 })
+  await device.proxy.setStatus(groups.allHere)
+  await expect(belowList).toHaveCount(0)
 })
 
 test('tags are in view below many notebooks, sections stay collapsed, and one row is highlighted', async ({

@@ -60,7 +60,7 @@ export const states: readonly State[] = [
       await device.member('ThinkPad').stop()
       await fill(device)
     },
-    go: (page) => page.getByText('ThinkPad is offline').waitFor({ state: 'attached' }),
+    go: (page) => page.getByText('ThinkPad is offline').first().waitFor({ state: 'attached' }),
     pane: 'main',
   },
   { name: 'no-majority', set: loseMajority },
