@@ -55,6 +55,11 @@ function grouped(before: Text, after: Text): TransactionSpec {
   return { effects: undoGroup.of({ before, after }), annotations: isolateHistory.of('full') }
 }
 
+/** Whether the transaction makes, undoes or redoes an undo group. */
+export function isUndoGroup({ effects }: Transaction): boolean {
+  return effects.some((effect) => effect.is(undoGroup))
+}
+
 /** Makes the changes one undo group. */
 export function asUndoGroup(
   state: EditorState,

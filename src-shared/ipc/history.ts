@@ -167,5 +167,12 @@ export const mergeReview = z.union([
     /** Another app's save, which may be stale, removed words. The text lacks them, and `theirs` has them. */
     isRemoval: z.literal(true).optional(),
   })),
-  object(() => ({ ...merge, kind: z.literal('title'), lost: string, title: stringOrNull })),
+  object(() => ({
+    ...merge,
+    kind: z.literal('title'),
+    lost: string,
+    /** The device that gave the lost title; absent if this device does not know. */
+    lostDeviceId: string.optional(),
+    title: stringOrNull,
+  })),
 ])

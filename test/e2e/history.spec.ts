@@ -187,6 +187,10 @@ test('a conflict is announced, marked in the list, shown, and resolved by a choi
   await expect(row.getByLabel('Has conflicts')).toBeHidden()
   expect(device.proxy.requests('notes/resolve')).toEqual([{ id, review: '3', as: 'theirs' }])
   expect(await device.text()).toBe(shoppingList('milk, two bottles', 'dark rye'))
+  await expect(page.locator('.notice')).toContainText('2 conflicts resolved.')
+  await expect(page.locator('.cm-content')).toBeFocused()
+  await page.keyboard.press('ControlOrMeta+z')
+  await expect.poll(device.text).toContain('any rye')
 })
 
 test('each conflict has its own choice, a list navigates to it, and the notice is below the text', async ({
@@ -224,7 +228,7 @@ test('resolving a conflict by hand focuses the text and ends with Done', async (
   const id = await addTextConflict(device)
   await page.goto(device.open)
   await page.getByRole('button', { name: 'Review', exact: true }).click()
-  await page.getByRole('button', { name: 'Edit manually' }).click()
+  await page.getByRole('button', { name: 'Edit in the note' }).click()
   await expect(page.locator('.cm-content')).toBeFocused()
   await page.keyboard.press('ControlOrMeta+End')
   await page.keyboard.type(', my way')
@@ -253,7 +257,8 @@ test('a title that lost a conflict can be restored', async ({ page, device }) =>
   await expect(page.getByText('This note was renamed on two devices.')).toBeVisible()
   await page.getByRole('button', { name: 'Review', exact: true }).click()
   await expect(page.getByRole('dialog').getByText(lost)).toBeVisible()
-  await page.getByRole('button', { name: 'Keep the other version' }).click()
+  const loser = lost.startsWith('Bread') ? 'Laptop' : 'Desktop'
+  await page.getByRole('button', { name: `Keep version from ${loser}` }).click()
   await expect
     .poll(() => device.proxy.requests('notes/resolve'))
     .toEqual([{ id, review: 'title', as: 'theirs' }])

@@ -389,7 +389,7 @@ export const states: readonly State[] = [
     go: async (page) => {
       await openNote(page, 'Trip to the coast')
       await page.getByRole('button', { name: 'Review conflict 1' }).click()
-      await page.getByRole('button', { name: 'Keep both' }).waitFor()
+      await page.getByRole('button', { name: 'Keep current text' }).waitFor()
     },
   },
   {

@@ -179,7 +179,9 @@ export class HistoryView {
 
 function listed(history: NoteHistory, version: NoteVersion): NoteVersion {
   const changes = history.known.get(version.rev)?.changes
-  const renames = history.renames?.get(version.rev)
+  const renames = history.renames
+    ?.get(version.rev)
+    ?.map(({ index, at, title }) => ({ index, at, title }))
   return {
     ...version,
     ...(changes && { extent: extentOf(changes) }),

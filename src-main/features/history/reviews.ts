@@ -51,7 +51,11 @@ export function reviewsOf(history: ReviewedHistory, document: Document): readonl
     const { rev, client: deviceId, at } = record
     const common = { id: reviewId(record), rev, deviceId, at }
     if (record.kind === 'title') {
-      return { kind: 'title', ...common, lost: record.lost, title: note.title }
+      const given = [...(history.renames?.values() ?? [])]
+        .flat()
+        .findLast(({ index, title }) => index < record.index && title === record.lost)
+      const author = given && { lostDeviceId: given.deviceId }
+      return { kind: 'title', ...common, lost: record.lost, ...author, title: note.title }
     }
     const conflicts = currentConflicts(history, document, record)
     const { text } = document

@@ -53,13 +53,29 @@ export function markedIn(state: EditorState): Marked {
 
 const highlight = Decoration.mark({ class: 'conflict-text' })
 
+/** The marked part of each line that `range` touches, without the line's indentation. */
+export function highlightedIn(state: EditorState, range: Span): readonly Span[] {
+  const spans: Span[] = []
+  for (const mark of markedIn(state).marks) {
+    const end = Math.min(mark.to, range.to, state.doc.length)
+    for (let at = Math.max(mark.from, range.from); at < end; ) {
+      const line = state.doc.lineAt(at)
+      const from = Math.max(mark.from, line.from + line.text.search(/[^ \t]|$/))
+      const to = Math.min(mark.to, line.to)
+      if (from < to) spans.push({ from, to })
+      at = line.to + 1
+    }
+  }
+  return spans
+}
+
 /** The highlights are the innermost elements, so that they do not split the cells of a table. */
 export const conflictMarks: Extension = [
   field,
   Prec.highest(
-    EditorView.decorations.from(field, ({ marks }) =>
+    EditorView.decorations.of(({ state, viewport }) =>
       Decoration.set(
-        marks.flatMap(({ from, to }) => (from < to ? highlight.range(from, to) : [])),
+        highlightedIn(state, viewport).map(({ from, to }) => highlight.range(from, to)),
         true,
       ),
     ),

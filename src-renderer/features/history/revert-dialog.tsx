@@ -6,7 +6,7 @@ import type { RevertPreview } from '../../../src-shared/ipc/history.ts'
 import { errorMessageOf, useBridge } from '../../bridge/bridge.ts'
 import type { NameOf } from '../../bridge/status.ts'
 import { useCall } from '../../bridge/use-call.ts'
-import { difference, textOf } from '../../session/difference.ts'
+import { textOf } from '../../session/difference.ts'
 import type { NoteSession } from '../../session/session.ts'
 import { useNotices } from '../../ui/announce.ts'
 import { Button } from '../../ui/button.tsx'
@@ -18,7 +18,7 @@ import { periodPhrase } from './merge-times.ts'
 import type { OldChange } from './old-changes.ts'
 import { takeBack } from './take-back.ts'
 import { namesOf } from './version-group-list.tsx'
-import { VersionText } from './version-text.tsx'
+import { markedLengths, VersionText } from './version-text.tsx'
 
 interface RevertDialogProps extends DialogProps {
   readonly note: NoteSummary
@@ -110,11 +110,7 @@ export function RevertDialog(props: RevertDialogProps) {
 }
 
 function effectOf({ current, text }: RevertPreview): string | null {
-  let [removed, restored] = [0, 0]
-  difference(textOf(current), textOf(text)).iterChangedRanges((fromA, toA, fromB, toB) => {
-    removed += toA - fromA
-    restored += toB - fromB
-  })
+  const { removed, added: restored } = markedLengths(current, text)
   if (removed + restored === 0) return null
   return t(
     'It removes {removed, plural, =0 {nothing} one {# character} other {# characters}} and restores {restored, plural, =0 {nothing} one {# character} other {# characters}}.',

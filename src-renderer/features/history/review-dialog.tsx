@@ -9,6 +9,7 @@ import { escapeBidi } from '../../ui/number-format.ts'
 import { exactTime, useNow } from '../../ui/time.ts'
 import { labelsOf, type ReviewLabels } from './review-labels.ts'
 import { highlightedSides, Side } from './review-side.tsx'
+import { sideInUse } from './reviews.ts'
 import './review.css'
 
 export type ResolvedAs = Calls['notes/resolve']['params']['as']
@@ -35,6 +36,10 @@ export function ReviewDialog(props: ReviewDialogProps) {
     (conflicts ?? []).map(() => 'both'),
   )
   const isMixed = choices.some((choice) => choice !== 'both')
+  const { inUse } = labels
+  // The main button stands for the side that is in use.
+  const mainSide = isMixed ? null : inUse
+  const keepCurrent = ((inUse && labels[inUse]) ?? labels.current).action
   const choose = (at: number, choice: ConflictChoice) => setChoices(choices.with(at, choice))
   return (
     <Dialog title={t('Review conflict')} placement="wide" onClose={onClose}>
@@ -52,18 +57,20 @@ export function ReviewDialog(props: ReviewDialogProps) {
       </div>
       <DialogActions>
         <Button variant="quiet" blocked={blocked} onClick={onEdit}>
-          {t('Edit manually')}
+          {t('Edit in the note')}
         </Button>
         {isVisible ? (
           <>
-            {labels.mine === null ? null : (
+            {labels.mine === null || mainSide === 'mine' ? null : (
               <Button blocked={blocked} onClick={() => onChoose('mine')}>
                 {labels.mine.action}
               </Button>
             )}
-            <Button blocked={blocked} onClick={() => onChoose('theirs')}>
-              {labels.theirs.action}
-            </Button>
+            {mainSide === 'theirs' ? null : (
+              <Button blocked={blocked} onClick={() => onChoose('theirs')}>
+                {labels.theirs.action}
+              </Button>
+            )}
           </>
         ) : null}
         {review.kind === 'title' ? null : (
@@ -71,9 +78,9 @@ export function ReviewDialog(props: ReviewDialogProps) {
             {...(place === null && first)}
             variant="main"
             blocked={blocked}
-            onClick={() => (isMixed ? onChoose('done', choices) : onChoose('both'))}
+            onClick={() => (isMixed ? onChoose('done', choices) : onChoose(inUse ?? 'both'))}
           >
-            {isMixed ? t('Apply my choices') : labels.current.action}
+            {isMixed ? t('Apply my choices') : keepCurrent}
           </Button>
         )}
       </DialogActions>
@@ -97,7 +104,7 @@ function Sides({ review, place, labels, choices, choose }: SidesProps) {
       <div className="review-conflict is-title is-pair">
         <p className="review-original">{t('The title before both changes isn’t available.')}</p>
         <div className="review-option">
-          <Side name={labels.mine?.name ?? ''} parts={sides.mine} />
+          <Side name={t('{name} (in use)', { name: labels.mine?.name ?? '' })} parts={sides.mine} />
         </div>
         <div className="review-option">
           <Side name={labels.theirs.name} parts={sides.theirs} />
@@ -143,30 +150,38 @@ interface ConflictChooserProps {
   readonly onChoose: (choice: ConflictChoice) => void
 }
 
-/** Offers either side's text, the merged text, or a text that the user types. */
+/** Offers either side's text, the merged text if it differs from both, or a text that the user types. */
 function ConflictChooser(props: ConflictChooserProps) {
   const { conflict, number, isRequested, labels, choice, onChoose } = props
   const name = useId()
   const isEdited = typeof choice === 'object'
   const sides = useMemo(() => highlightedSides(conflict), [conflict])
   const { before, after } = conflict
-  const option = (as: 'mine' | 'theirs' | 'both', label: string) => (
-    <label className="review-option">
-      <input
-        type="radio"
-        name={name}
-        checked={choice === as}
-        onChange={() => onChoose(as)}
-        {...(isRequested && as === 'both' && first)}
-      />
-      <Side name={label} parts={sides[as]} {...{ before, after }} />
-    </label>
-  )
+  const inUse = labels.mine === null ? null : sideInUse(conflict)
+  const option = (side: 'mine' | 'theirs' | 'both', label: string) => {
+    const as = side === inUse ? 'both' : side
+    return (
+      <label className="review-option">
+        <input
+          type="radio"
+          name={name}
+          checked={choice === as}
+          onChange={() => onChoose(as)}
+          {...(isRequested && as === 'both' && first)}
+        />
+        <Side
+          name={side === inUse ? t('{name} (in use)', { name: label }) : label}
+          parts={sides[side]}
+          {...{ before, after }}
+        />
+      </label>
+    )
+  }
   return (
     <fieldset
       className={classes(
         'review-conflict',
-        labels.mine === null && 'is-pair',
+        (labels.mine === null || inUse !== null) && 'is-pair',
         isRequested && 'is-requested',
       )}
     >
@@ -182,7 +197,7 @@ function ConflictChooser(props: ConflictChooserProps) {
       )}
       {labels.mine === null ? null : option('mine', labels.mine.name)}
       {option('theirs', labels.theirs.name)}
-      {option('both', labels.current.name)}
+      {inUse === null ? option('both', labels.current.name) : null}
       <label className="review-option is-edit">
         <input
           type="radio"
@@ -190,7 +205,7 @@ function ConflictChooser(props: ConflictChooserProps) {
           checked={isEdited}
           onChange={() => onChoose({ text: conflict.now })}
         />
-        <span className="review-name">{t('Edit')}</span>
+        <span className="review-name">{t('Edit here')}</span>
       </label>
       {isEdited ? (
         <textarea

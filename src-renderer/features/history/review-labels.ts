@@ -5,6 +5,7 @@ import type { NameOf } from '../../bridge/status.ts'
 import { listed } from '../../ui/number-format.ts'
 import { relativeTimePhrase } from '../../ui/time.ts'
 import { isEarlier, shortTime, timePhrase } from './merge-times.ts'
+import { sideInUse } from './reviews.ts'
 
 interface SideLabels {
   readonly name: string
@@ -18,6 +19,8 @@ export interface ReviewLabels {
   readonly mine: SideLabels | null
   readonly theirs: SideLabels
   readonly current: SideLabels
+  /** The side that the note has at every conflict, if there is one. */
+  readonly inUse: 'mine' | 'theirs' | null
 }
 
 export function labelsOf(review: Review, nameOf: NameOf, now: number): ReviewLabels {
@@ -30,14 +33,18 @@ export function labelsOf(review: Review, nameOf: NameOf, now: number): ReviewLab
       mine: null,
       theirs: { name: t('Before that save'), action: t('Restore removed text') },
       current: { name: t('Current text'), action: t('Keep current text') },
+      inUse: null,
     }
   }
   const { summary, mine, theirs } = sidesOf(review, nameOf)
+  const used = review.kind === 'text' ? (review.places ?? []).map(sideInUse) : []
+  const action = used.some((side) => side !== null) ? t('Keep current text') : t('Keep both')
   return {
     summary: `${summary} ${timingSentence(review, nameOf, now)}`,
     mine,
     theirs,
-    current: { name: t('Both (current text)'), action: t('Keep both') },
+    current: { name: t('Both (current text)'), action },
+    inUse: new Set(used).size === 1 ? (used[0] ?? null) : null,
   }
 }
 
@@ -65,14 +72,18 @@ export function timingSentence(review: Review, nameOf: NameOf, now: number): str
       })
 }
 
-function sidesOf(review: Review, nameOf: NameOf): Omit<ReviewLabels, 'current'> {
+function sidesOf(review: Review, nameOf: NameOf): Omit<ReviewLabels, 'current' | 'inUse'> {
   const sideOf = (devices: readonly string[]): SideLabels => {
     const device = listed(devices.map((id) => nameOf(id) ?? t('Removed device')))
     return { name: device, action: t('Keep version from {device}', { device }) }
   }
   const mine = sideOf([review.deviceId])
   if (review.kind === 'title') {
-    const theirs = { name: t('Other device'), action: t('Keep the other version') }
+    const { lostDeviceId = review.deviceId } = review
+    const theirs =
+      lostDeviceId === review.deviceId
+        ? { name: t('Other device'), action: t('Keep the other version') }
+        : sideOf([lostDeviceId])
     return { summary: t('This note was renamed on two devices.'), mine, theirs }
   }
   // One device made both, such as an edit in Quire and a save in the mirror folder.

@@ -71,7 +71,15 @@ function PendingReviews({ note }: { readonly note: NoteSummary }) {
   /** Without `choices`, which has a choice for each conflict, `as` applies to all. */
   const resolve = async (as: ResolvedAs, choices?: readonly ConflictChoice[]): Promise<void> => {
     const request = { id: note.id, review: review.id, as, ...(choices && { places: choices }) }
-    notices.report(await errorMessageOf(bridge.call('notes/resolve', request)))
+    if (reviews.length === 1 || opened === null) {
+      flushSync(close)
+      router.focusText()
+    }
+    const failure = await errorMessageOf(bridge.call('notes/resolve', request))
+    const count = review.kind === 'text' ? Math.max(1, review.places?.length ?? 1) : 1
+    notices.notify(
+      failure ?? t('{count, plural, one {Conflict} other {# conflicts}} resolved.', { count }),
+    )
     setEdited(null)
   }
   return (
@@ -99,10 +107,7 @@ function PendingReviews({ note }: { readonly note: NoteSummary }) {
           left={reviews.length}
           onClose={close}
           key={review.id}
-          onChoose={(as, choices) => {
-            if (reviews.length === 1) close()
-            void resolve(as, choices)
-          }}
+          onChoose={(as, choices) => void resolve(as, choices)}
           onEdit={editByHand}
         />
       ) : null}

@@ -1,7 +1,7 @@
 import { useRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
-import type { Review } from '../../../src-shared/ipc/history.ts'
+import type { Review, ReviewConflict } from '../../../src-shared/ipc/history.ts'
 import { useCall } from '../../bridge/use-call.ts'
 
 /** The note's pending reviews, fetched again whenever the note changes or a review opens; null until the first reply. */
@@ -17,25 +17,38 @@ export function useReviews(
   return last.current
 }
 
+/** The side whose version is all that the note has at a conflict, as with a property. Null: the note has something else. */
+export function sideInUse({ mine, theirs, now }: ReviewConflict): 'mine' | 'theirs' | null {
+  if (now === mine) return 'mine'
+  return now === theirs ? 'theirs' : null
+}
+
 /** "2 conflicts between two devices. Both edits were kept." */
 export function reviewSentence(reviews: readonly Review[]): string {
   const texts = reviews.filter((review) => review.kind === 'text')
   if (texts.length === 0) return t('This note was renamed on two devices.')
   if (texts.some(({ isRemoval }) => isRemoval))
     return t('A save from another app removed text. You can restore it.')
-  const count = texts.reduce((sum, { places }) => sum + Math.max(1, places?.length ?? 1), 0)
-  const devices = new Set(texts.flatMap(({ deviceId, others }) => [deviceId, ...others]))
-  if (devices.size === 1)
-    return t('{count, plural, one {# conflict} other {# conflicts}}. Both edits were kept.', {
-      count,
-    })
-  return devices.size > 2
-    ? t(
-        '{count, plural, one {# conflict} other {# conflicts}} between {devices} devices. All edits were kept.',
-        { count, devices: devices.size },
-      )
-    : t(
-        '{count, plural, one {# conflict} other {# conflicts}} between two devices. Both edits were kept.',
-        { count },
-      )
+  const titles = reviews.length - texts.length
+  const count = texts.reduce((sum, { places }) => sum + Math.max(1, places?.length ?? 1), titles)
+  const oneSided = titles + texts.flatMap(({ places }) => places ?? []).filter(sideInUse).length
+  const devices = new Set(texts.flatMap(({ deviceId, others }) => [deviceId, ...others])).size
+  return `${countSentence(count, devices)} ${keptSentence(count, oneSided, devices)}`
+}
+
+function countSentence(count: number, devices: number): string {
+  if (devices === 1) return t('{count, plural, one {# conflict} other {# conflicts}}.', { count })
+  return devices > 2
+    ? t('{count, plural, one {# conflict} other {# conflicts}} between {devices} devices.', {
+        count,
+        devices,
+      })
+    : t('{count, plural, one {# conflict} other {# conflicts}} between two devices.', { count })
+}
+
+function keptSentence(count: number, oneSided: number, devices: number): string {
+  if (oneSided === 0) return devices > 2 ? t('All edits were kept.') : t('Both edits were kept.')
+  return oneSided === count
+    ? t('One version is in use. You can choose the other.')
+    : t('In {count, number} of them, only one version is in use.', { count: oneSided })
 }

@@ -29,6 +29,18 @@ export function isComparable(before: string, after: string): boolean {
   return chunks.reduce((sum, { fromA, endA }) => sum + endA - fromA, 0) <= deletedLengthMax
 }
 
+/** How much the comparison marks as removed and as added, in UTF-16 units. */
+export function markedLengths(before: string, after: string): { removed: number; added: number } {
+  let [removed, added] = [0, 0]
+  for (const { changes } of Chunk.build(textOf(before), textOf(after), diffConfig)) {
+    for (const { fromA, toA, fromB, toB } of changes) {
+      removed += toA - fromA
+      added += toB - fromB
+    }
+  }
+  return { removed, added }
+}
+
 /** A read-only diff view that can be navigated by keyboard. */
 export function VersionText({ before, after, onPart = null }: VersionTextProps) {
   const container = useRef<HTMLDivElement>(null)

@@ -37,12 +37,17 @@ export function noteLinks(bridge: WindowBridge, ports: NoteLinksPorts): Extensio
   const following = createFollowing(bridge, store, ports)
   const content = { store, following, showTag: ports.showTag }
 
-  const titleLeft = async (id: NoteId): Promise<void> => {
+  const titleLeft = async (id: NoteId, isPartOfStep: boolean): Promise<void> => {
     await sent(ports.sessions, id)
     const renamed = await bridge.call('links/title-left', { id })
-    if (!renamed.ok) notices.notify(errorText(renamed.error))
-    else if (renamed.value.updated.length > 0)
-      announceRename(bridge, notices, id, t('Renamed.'), renamed.value)
+    if (!renamed.ok) return notices.notify(errorText(renamed.error))
+    const { updated, undo } = renamed.value
+    // A step is undone as a whole, and the links then follow again. So its own notice stays.
+    if (updated.length === 0 || (isPartOfStep && notices.get()?.action)) return
+    announceRename(bridge, notices, id, t('Renamed.'), {
+      ...renamed.value,
+      undo: isPartOfStep ? null : undo,
+    })
   }
   /** What stands for the note between `[[` and `]]`. */
   const nameOf = async (id: NoteId, from: NoteId | null): Promise<string | undefined> => {
@@ -93,7 +98,7 @@ export function noteLinks(bridge: WindowBridge, ports: NoteLinksPorts): Extensio
       }),
     ),
     // If the connection is lost, the device ends the rename itself.
-    titleLine((id) => void titleLeft(id).catch(unlessLost)),
+    titleLine((id, isPartOfStep) => void titleLeft(id, isPartOfStep).catch(unlessLost)),
     EditorView.clipboardInputFilter.of((text, state) => {
       const id = noteInLink(text)
       const { from, to } = state.selection.main

@@ -3,22 +3,28 @@ import { ViewPlugin, type ViewUpdate } from '@codemirror/view'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { derivedTitle, startBehindTitle } from '../../../src-shared/notes/title.ts'
 import { noteOf } from '../../session/note-of.ts'
+import { isUndoGroup } from '../../session/undo-groups.ts'
 
 /** A title is derived from this much of a text at most, front matter included. */
 const headLengthMax = 48_000
 
-/** Calls `left` when the cursor or the focus leaves a changed line that the note may take its title from. */
-export function titleLine(left: (id: NoteId) => void): Extension {
+/**
+ * Calls `left` when the cursor or the focus leaves a changed line that the note may take its title from. `isPartOfStep`: the title
+ * changed with other text, as in restoring a version.
+ */
+export function titleLine(left: (id: NoteId, isPartOfStep: boolean) => void): Extension {
   return ViewPlugin.define((view) => {
     let state = view.state
     let line: TitleLine | null = null
     let isChanged = false
+    let isPartOfStep = false
     const leave = (): void => {
       const id = noteOf(state)
       // A draft has no id for a moment; the next move of the cursor tries again.
       if (!isChanged || id === null) return
       isChanged = false
-      left(id)
+      left(id, isPartOfStep)
+      isPartOfStep = false
     }
     return {
       update: (update: ViewUpdate) => {
@@ -27,6 +33,7 @@ export function titleLine(left: (id: NoteId) => void): Extension {
           const before = line ?? titleLineOf(update.startState)
           line = update.changes.touchesRange(0, before.end) ? titleLineOf(state) : before
           isChanged ||= line.title !== before.title
+          isPartOfStep ||= line.title !== before.title && update.transactions.some(isUndoGroup)
         }
         if (line === null || !isChanged) return
         const { head } = state.selection.main

@@ -28,6 +28,7 @@ interface Rename {
   readonly index: number
   readonly at: string
   readonly title: string | null
+  readonly deviceId: Author['deviceId']
 }
 
 /** The change that made a revision. `changes` is null for the note's creation. */
@@ -66,7 +67,7 @@ export function historyOf(note: Note, frames: readonly HistoryFrame[]): NoteHist
       if (frame.command.kind === 'note.title') {
         const { at, title } = frame.command
         const earlier = renames.get(rev) ?? []
-        earlier.push({ index: frame.index, at, title })
+        earlier.push({ index: frame.index, at, title, deviceId: author.deviceId })
         renames.set(rev, earlier)
       }
       if (!raisesRev(frame.command)) continue

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import {
   conflictMarks,
   conflictMarksMax,
+  highlightedIn,
   markAtCursor,
   marksFor,
   setMarked,
@@ -38,6 +39,16 @@ test('if the text has moved before the first response, the nearest equal passage
     { from: 11, to: 15 },
   ])
   expect(marksFor(stateOf('eggs'), reviews())).toEqual([])
+})
+
+test('indentation is not highlighted, nor are lines out of sight', () => {
+  const doc = '- a\n  - b\n  \n\t- c d'
+  const marks = [{ review: '3', place: 0, from: 2, to: doc.length - 2 }]
+  const { state } = stateOf(doc).update({ effects: setMarked.of({ ...unmarked, marks }) })
+  const shown = (end: number) =>
+    highlightedIn(state, { from: 0, to: end }).map(({ from, to }) => doc.slice(from, to))
+  expect(shown(doc.length)).toEqual(['a', '- b', '- c'])
+  expect(shown(3)).toEqual(['a'])
 })
 
 test('the number of marks is limited', () => {

@@ -32,6 +32,33 @@ test('conflicts are counted across merges, and a merge that cannot be shown coun
   )
 })
 
+test('where the note has one side only, nothing claims both, and a title counts as a conflict', () => {
+  const property = { ...conflict, now: 'b' }
+  const title: Review = {
+    kind: 'title',
+    id: 'title',
+    rev: 3,
+    deviceId: '1',
+    at: at(14, 2),
+    lost: 'A',
+    title: 'B',
+  }
+  expect(reviewSentence([review([property]), title])).toBe(
+    '2 conflicts between two devices. One version is in use. You can choose the other.',
+  )
+  const mixed = review([property, conflict])
+  expect(reviewSentence([mixed])).toBe(
+    '2 conflicts between two devices. In 1 of them, only one version is in use.',
+  )
+  expect(labelsOf(mixed, String, now)).toMatchObject({
+    inUse: null,
+    current: { action: 'Keep current text' },
+  })
+  expect(labelsOf(review([property]), String, now).inUse).toBe('theirs')
+  expect(labelsOf(title, String, now).theirs.name).toBe('Other device')
+  expect(labelsOf({ ...title, lostDeviceId: '2' }, String, now).theirs.name).toBe('2')
+})
+
 test('more than two devices are counted', () => {
   expect(reviewSentence([review([conflict]), review([conflict], ['3'])])).toBe(
     '2 conflicts between 3 devices. All edits were kept.',

@@ -1,0 +1,75 @@
+/** Conflicts in which only one version fits, and history steps that rename a note. */
+import { expect } from '@playwright/test'
+import { liveMs } from '../../src-main/core/notes/editing/group-contact.ts'
+import { applied, wait } from '../app/support/devices.ts'
+import { test } from './support/device-fixture.ts'
+import { addHistory } from './support/sample-history.ts'
+
+test.afterEach(({ consoleErrors }) => expect(consoleErrors).toEqual([]))
+
+test('a conflict in a property offers two sides and says which is in use', async ({
+  page,
+  device,
+}) => {
+  const rated = (rating: number) => `---\nrating: ${rating}\n---\n# Film\n`
+  await device.addDevice('Desktop')
+  const id = await addHistory(device, [
+    { age: 60, by: 'Laptop', text: rated(9) },
+    { age: 2, by: 'Desktop', text: rated(5) },
+  ])
+  device.skip(liveMs + 1)
+  applied(await device.api.notes.putText(id, { body: rated(3), baseRev: 1 }, wait))
+  await page.goto(device.open)
+  await expect(page.getByText('One version is in use.')).toBeVisible()
+  await page.getByRole('button', { name: 'Review', exact: true }).click()
+  const dialog = page.getByRole('dialog')
+  await expect(dialog.locator('.review-option .review-name')).toHaveText([
+    'Laptop (in use)',
+    'Desktop',
+    'Edit here',
+  ])
+  await expect(dialog.getByRole('radio', { name: /in use/ })).toBeChecked()
+  await expect(dialog.getByRole('button', { name: /^Keep/ })).toHaveText([
+    'Keep version from Desktop',
+    'Keep version from Laptop',
+  ])
+  await dialog.getByRole('radio', { name: /^Desktop/ }).check()
+  await dialog.getByRole('button', { name: 'Apply my choices' }).click()
+  await expect.poll(device.text).toBe(rated(5))
+})
+
+for (const way of ['restore', 'revert']) {
+  test(`the notice of a ${way} that renames a linked note stays, and takes all of it back`, async ({
+    page,
+    device,
+  }) => {
+    const [old, current] = ['Pasta\n\nServes two.\n', 'Spaghetti\n\nServes four.\n']
+    const id = await addHistory(device, [
+      { age: 60, by: 'Laptop', text: old },
+      { age: 2, by: 'Laptop', text: current },
+    ])
+    const menu = await device.add({ body: 'Menu\n\n[[Spaghetti]]' })
+    await page.goto(device.open)
+    await page.getByRole('option', { name: /^Spaghetti/ }).click()
+    await page.locator('.cm-line', { hasText: 'Serves four.' }).click()
+    await page.keyboard.press('ControlOrMeta+Shift+h')
+    const versions = page.getByRole('listbox', { name: 'Versions' })
+    await expect(versions.getByRole('option')).toHaveCount(2)
+    if (way === 'restore') {
+      await versions.press('End')
+      await page.getByRole('button', { name: 'Restore this version' }).click()
+    } else {
+      await page.getByRole('button', { name: 'Undo this change…' }).click()
+      await page.getByText(/^It removes/).waitFor()
+      await page.getByRole('button', { name: 'Undo change' }).click()
+    }
+    await expect.poll(() => device.text(id)).toBe(old)
+    await expect.poll(() => device.text(menu)).toContain('[[Pasta]]')
+    const notice = page.locator('.notice')
+    await expect(notice).toContainText(/Restored the version|Undid the change/)
+    await notice.getByRole('button', { name: 'Undo' }).click()
+    await expect.poll(() => device.text(id)).toBe(current)
+    await expect.poll(() => device.text(menu)).toContain('[[Spaghetti]]')
+    await expect(notice.getByRole('button', { name: 'Undo' })).toHaveCount(0)
+  })
+}
