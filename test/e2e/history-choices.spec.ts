@@ -64,7 +64,9 @@ for (const way of ['restore', 'revert']) {
       await page.getByRole('button', { name: 'Undo change' }).click()
     }
     await expect.poll(() => device.text(id)).toBe(old)
-    await expect.poll(() => device.text(menu)).toContain('[[Pasta]]')
+    // The device makes a revert, and keeps the former name for the links instead of rewriting them.
+    const link = way === 'restore' ? '[[Pasta]]' : '[[Spaghetti]]'
+    await expect.poll(() => device.text(menu)).toContain(link)
     const notice = page.locator('.notice')
     await expect(notice).toContainText(/Restored the version|Undid the change/)
     await notice.getByRole('button', { name: 'Undo' }).click()
