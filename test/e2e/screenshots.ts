@@ -6,7 +6,7 @@ import { chromium, type Page } from '@playwright/test'
 import { reveal, type State } from './state-actions.ts'
 import { states } from './states.ts'
 import { buildWindow } from './support/build.ts'
-import { findChromium } from './support/chromium.ts'
+import { findTestBrowser } from './support/chromium.ts'
 import { TestDevice } from './support/test-device.ts'
 
 /**
@@ -36,7 +36,7 @@ let violations = 0
 
 await mkdir(folder, { recursive: true })
 buildWindow()
-const browser = await chromium.launch({ executablePath: findChromium(), args: ['--no-sandbox'] })
+const browser = await chromium.launch({ executablePath: findTestBrowser(), args: ['--no-sandbox'] })
 for (const state of chosen) {
   const rounds = state.isBrief === true ? sizes.map((size) => [size]) : [sizes]
   for (const round of rounds) violations += await photograph(state, round)
