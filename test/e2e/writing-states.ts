@@ -46,6 +46,7 @@ export const writingStates: readonly State[] = [
     go: async (page) => {
       await reveal(page, 'main')
       await page.locator('.md-diagram img').first().waitFor({ state: 'attached' })
+      await page.mouse.move(0, 0)
     },
   },
   { name: 'writing-title', set: titled },
