@@ -328,7 +328,7 @@ export const states: readonly State[] = [
     isBrief: true,
     set: fill,
     go: async (page) => {
-      await openNote(page, 'Bicycle')
+      await openNote(page, 'Garden, spring')
       await command(page, 'move to trash')
       await page.getByText('Moved to Trash.').waitFor()
     },

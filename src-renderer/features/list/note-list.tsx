@@ -80,6 +80,7 @@ export function NoteList() {
     if (hits.length > 0 && lastSeen >= hits.length - 1 - rowsAhead) browse.more()
   }, [hits, lastSeen, browse])
   const at = rows.findIndex((row) => row.note.id === current)
+  const isDrawn = virtual.getVirtualItems().some(({ index }) => index === at)
   const scrolledTo = useRef<string | null>(null)
   const listKey = JSON.stringify([filter, resultQuery, sort, isReversed])
   const shown = useRef({ listKey, current })
@@ -183,7 +184,7 @@ export function NoteList() {
             })
       }
       aria-busy={isEarly}
-      aria-activedescendant={at >= 0 ? rowId(current) : undefined}
+      aria-activedescendant={isDrawn ? rowId(current) : undefined}
       onKeyDown={move}
     >
       {isFresh ? <FreshRow /> : null}
