@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { mergedAfter } from '../../../../src-renderer/features/history/merge-times.ts'
+import { changesOf, wholeChange } from '../../../../src-renderer/features/history/old-changes.ts'
 import {
-  changeUpTo,
   findVersion,
   groupVersions,
 } from '../../../../src-renderer/features/history/version-groups.ts'
@@ -28,13 +28,11 @@ test('a revision is found inside its entry, and one that is not listed gives the
   expect(found(0)).toMatchObject({ chosen: 2, version: { rev: 1 } })
 })
 
-test('the change to undo ends at the chosen version, and never reaches before the oldest kept text', () => {
-  const change = (rev: number, oldestKept: number) => {
-    const { versionGroup, version } = findVersion(groupsOf(0, 1, 10, 11, 12), rev)
-    return versionGroup && version && changeUpTo(versionGroup, version, oldestKept)
-  }
-  expect(change(4, 1)).toMatchObject({ from: 2, to: 4 })
-  expect(change(2, 1)).toMatchObject({ from: 1, to: 2 })
-  expect(change(5, 3)).toMatchObject({ from: 3, to: 5 })
-  expect([change(1, 1), change(3, 3)]).toEqual([null, null])
+test('a change to undo ends at one of its entry’s versions, and never reaches before the oldest kept text', () => {
+  const [later, first] = groupsOf(0, 1, 10, 11, 12)
+  expect(changesOf(later, 1).map(({ to }) => to)).toEqual([5, 4, 3])
+  expect(wholeChange(later, 1)).toMatchObject({ from: 2, to: 5 })
+  expect(wholeChange(first, 1)).toMatchObject({ from: 1, to: 2 })
+  expect(wholeChange(later, 3)).toMatchObject({ from: 3, to: 5 })
+  expect([wholeChange(first, 2), wholeChange(later, 5)]).toEqual([null, null])
 })
