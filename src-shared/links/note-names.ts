@@ -63,12 +63,8 @@ const none: readonly never[] = []
 
 export function namesOf(note: NamingInfo, aliases: readonly string[] = none): NoteNames {
   const { id, origin, fields, title, createdAt } = note
-  const file = origin === null ? null : splitNoteEnding(fileNameOf(origin.path))
-  const isFileNamed = file !== null && fields[renamedField] !== true
-  const path = {
-    folder: fieldsWithDefaults(fields).notebook ?? '',
-    name: isFileNamed ? file.stem : title,
-  }
+  const { name, ending, isFileNamed } = nameParts(note, title)
+  const path = { folder: fieldsWithDefaults(fields).notebook ?? '', name }
   const formerNames = formerNamesIn(fields)
   const isCurrent = (former: NotePath) => folded(pathOf(former)) === folded(pathOf(path))
   const since = formerNames.find(isCurrent)?.since ?? createdAt
@@ -77,7 +73,7 @@ export function namesOf(note: NamingInfo, aliases: readonly string[] = none): No
     source: sourceOf(origin?.imported.source ?? ''),
     folder: path.folder,
     name: path.name,
-    ending: file?.ending || '.md',
+    ending,
     title,
     isOriginal: isFileNamed && (notebookOfPath(origin?.path ?? '') ?? '') === path.folder,
     since,
@@ -89,9 +85,14 @@ export function namesOf(note: NamingInfo, aliases: readonly string[] = none): No
 
 /** The name that links use, with the file's ending. */
 export function noteFileName(note: Pick<Note, 'origin' | 'fields'>, title: string): string {
-  const file = note.origin === null ? null : splitNoteEnding(fileNameOf(note.origin.path))
-  const name = file !== null && note.fields[renamedField] !== true ? file.stem : title
-  return name + (file?.ending || '.md')
+  const { name, ending } = nameParts(note, title)
+  return name + ending
+}
+
+function nameParts({ origin, fields }: Pick<Note, 'origin' | 'fields'>, title: string) {
+  const file = origin === null ? null : splitNoteEnding(fileNameOf(origin.path))
+  const isFileNamed = file !== null && fields[renamedField] !== true
+  return { name: isFileNamed ? file.stem : title, ending: file?.ending || '.md', isFileNamed }
 }
 
 export function pathOf({ folder, name }: NotePath): string {
