@@ -14,7 +14,7 @@ import { createStore, type Readable } from '../ui/store.ts'
 export interface NotesStoreState {
   /** `loading` until the first list is here. */
   readonly phase: 'loading' | 'ready'
-  /** The top of the list from the previous run, shown while `loading`. */
+  /** The top of the list, shown while `loading`. */
   readonly first: readonly FirstRow[]
   readonly byId: ReadonlyMap<NoteId, NoteSummary>
 }

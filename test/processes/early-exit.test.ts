@@ -1,4 +1,4 @@
-/** A device shows its list before it has read its log: whoever ends it then, or finds the log damaged, meets a clean end. */
+/** A device is ready before it has read its log: whoever ends it then, or finds the log damaged, meets a clean end. */
 import { existsSync, mkdtempSync, readdirSync, rmSync, truncateSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -13,7 +13,6 @@ async function used(name: string): Promise<HeadlessDevice> {
   const created = await device.call('POST', '/v1/notes', { body: 'some words' })
   expect(created.status).toBe(201)
   expect(await device.end('SIGTERM')).toBe(0)
-  expect(existsSync(join(device.dataDir, 'notes/list.json'))).toBe(true)
   return device
 }
 
@@ -27,7 +26,7 @@ test('a device asked to stop right after it is ready shuts down cleanly', async 
   expect(await device.end('SIGTERM')).toBe(0)
 })
 
-test('a device with a damaged log reports it and exits, though its cached list was readable', async () => {
+test('a device with a damaged log reports it and exits, though it may be ready already', async () => {
   const device = await used('damaged')
   for (const name of readdirSync(join(device.dataDir, 'wal'))) {
     truncateSync(join(device.dataDir, 'wal', name), 0)

@@ -3,11 +3,10 @@
 import { type DeviceId, newEpoch } from '../../../src-shared/base/ids.ts'
 import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { englishOf, type Text } from '../../../src-shared/i18n/fields.ts'
-import type { FirstRow, WindowId } from '../../../src-shared/ipc/contract.ts'
+import type { WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import { DiscoveryState } from '../../core/cluster/discovery/discovery-state.ts'
-import { FirstTexts } from '../../core/notes/reading/first-text.ts'
 import { FileApi } from '../../features/attachments/file-api.ts'
 import { Contents } from '../../features/attachments/storage/contents.ts'
 import { BackupApi } from '../../features/backup/backup-api.ts'
@@ -21,7 +20,6 @@ import { PairingApi } from '../../features/pairing/pairing-api.ts'
 import { TransferApi } from '../../features/transfer/transfer-api.ts'
 import type { Identity } from '../../network/identity/identity.ts'
 import type { PeerListener } from '../../network/net/listener.ts'
-import type { HostDisk } from '../../storage/disk/disk.ts'
 import { CurrentMembership, type MembershipsPorts } from '../membership/current-membership.ts'
 import { joinGroup } from '../membership/join.ts'
 import type { Membership } from '../membership/membership.ts'
@@ -47,8 +45,6 @@ export interface DevicePorts
   readonly discovery: boolean
   /** The device's id at startup. */
   readonly id: DeviceId
-  /** The cached first rows of the note list; null: no cache. */
-  readonly firstRows: readonly FirstRow[] | null
   /** A name that the person chose just now. */
   readonly requestedName: string | null
   /** The shell's warning about this machine, if any. */
@@ -60,8 +56,6 @@ export interface DevicePorts
 }
 
 const nameWaitMs = 60_000
-/** Reading the log is delayed by at most this long, to leave the CPU to a window that is opening. */
-const startDelayMsMax = 1_000
 
 /**
  * The device as every shell sees it, on top of its current membership. Its members are the features that outlive a membership;
@@ -83,8 +77,6 @@ export class Device {
   readonly group: GroupApi
   readonly #settings: StoredSettings
   readonly #notices: Notices
-  /** Ends the delay in `show`. */
-  #endDelay: () => void = () => undefined
   #isClosed = false
 
   constructor(ports: DevicePorts) {
@@ -99,8 +91,7 @@ export class Device {
       summary: (id) => this.#memberships.current.view.displaySummary(id),
     })
     this.#contents = new Contents({ disk, warn: (line) => log.warn(line) })
-    const firstTexts = new FirstTexts(disk, ports.id)
-    this.#memberships = this.#makeMemberships(firstTexts.yieldingDisk)
+    this.#memberships = this.#makeMemberships()
     const memberships = this.#memberships
     this.#notices = new Notices({ memberships, settings, caution })
     const current = () => memberships.current
@@ -111,8 +102,7 @@ export class Device {
       clock,
       member,
       files: this.files,
-      firstRows: () => (this.whenOpen() === null ? null : ports.firstRows),
-      firstText: async (id) => (this.whenOpen() === null ? null : firstTexts.read(id)),
+      isStarting: () => this.#opening !== null,
     })
     const { install } = ports.settings
     const changed = () => this.#events.status()
@@ -169,17 +159,6 @@ export class Device {
     this.group = new GroupApi({ clock, dataDir, memberships, discovery, name, port })
   }
 
-  /** Lets the window open before the log is read. Resolves at the first request for data, or after `startDelayMsMax`. */
-  async show(early: (device: Device) => void): Promise<void> {
-    const requested = new Promise<void>((resolve) => {
-      this.#endDelay = resolve
-    })
-    const stopClock = this.#ports.clock.after(startDelayMsMax, this.#endDelay)
-    early(this)
-    await requested
-    stopClock()
-  }
-
   /** Opens and starts the stored membership. `isKeyLost`: `identity` has a substitute key that no member knows. */
   async open(identity: Identity, isKeyLost = false): Promise<Outcome<null, RecoverError>> {
     this.#notices.reportInterrupted(await this.#contents.cutOff())
@@ -205,9 +184,8 @@ export class Device {
     return this.#memberships.opening
   }
 
-  /** Resolves when the log has been read; until then only the first rows are available. Null: already read. */
+  /** Resolves when the notes are open. Null: they are already. */
   whenOpen(): Promise<void> | null {
-    this.#endDelay()
     return this.#opening
   }
 
@@ -300,11 +278,10 @@ export class Device {
     void this.member().then(({ deletedSearches }) => deletedSearches.end(window))
   }
 
-  #makeMemberships(disk: HostDisk): CurrentMembership {
+  #makeMemberships(): CurrentMembership {
     const { caution } = this.#ports
     return new CurrentMembership({
       ...this.#ports,
-      disk,
       contents: this.#contents,
       name: () => this.#settings.current.name,
       isPresenceOn: () => this.#settings.current.presence,

@@ -7,7 +7,6 @@ import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { Random } from '../../../src-shared/base/random.ts'
 import { type Text, userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import type { FirstRow } from '../../../src-shared/ipc/contract.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import { backupsMeantBy, type RestoreOptions, restoreInto } from '../../features/backup/restore.ts'
 import { convertDirectory } from '../../features/data-dir/convert.ts'
@@ -17,7 +16,7 @@ import {
   writeSettings,
 } from '../../features/data-dir/device-settings.ts'
 import { archiveMembership, settleLayout } from '../../features/data-dir/layout.ts'
-import { newerFile, notesDir } from '../../features/data-dir/recover.ts'
+import { newerFile } from '../../features/data-dir/recover.ts'
 import { removeStaleFiles } from '../../features/data-dir/stale-files.ts'
 import { threads } from '../../features/threads/threads.ts'
 import {
@@ -44,7 +43,6 @@ import type { DirectoryLock } from '../../storage/host/ownership.ts'
 import { systemClock } from '../../storage/host/system-clock.ts'
 import { systemRandom } from '../../storage/host/system-random.ts'
 import { withRoom } from '../../storage/journal/reserve.ts'
-import { readListFile } from '../../storage/store/list-file.ts'
 import { Device } from './device.ts'
 import {
   type DeviceOpenError,
@@ -81,8 +79,8 @@ export interface DeviceOptions {
   /** The shell's warning about this machine. Shown until the user dismisses it, and always in the diagnostics. */
   readonly caution?: Text | null
   /**
-   * Called before the log is read if the list's first rows are cached, so that a window can open early. All other calls wait,
-   * and opening the device may still fail.
+   * Called before the notes are opened, so that a window can open meanwhile. Its calls wait, and opening the device may still
+   * fail. Not called at the first start in a directory or with a lost key.
    */
   readonly early?: (device: Device) => void
   /** Replacements for the real host ports. The directory is still locked. */
@@ -144,6 +142,7 @@ export async function openLocked(parts: {
   if (foreign !== null) return fail(fromIdentityError(foreign))
   await settleLayout(disk)
   await removeStaleFiles(disk)
+  const isRestart = await hasFiles(disk, 'wal')
   const settings = await settingsOf(disk, options)
   if (!settings.ok) return settings
   const vault = options.vault ?? fileVault
@@ -169,10 +168,8 @@ export async function openLocked(parts: {
   const probing = { channel: channel(identity.value.credential), clock, log }
   const listener = await createListener(options.listen, settings.value.peerPort, probing)
   if (!listener.ok) return listener
-  const firstRows = isKeyLost ? null : await readListFile<FirstRow>(disk, notesDir)
   const device = new Device({
     id: identity.value.nodeId,
-    firstRows,
     dataDir,
     disk,
     clock,
@@ -190,7 +187,7 @@ export async function openLocked(parts: {
     workFactor: options.workFactor,
     release,
   })
-  if (firstRows !== null && options.early !== undefined) await device.show(options.early)
+  if (isRestart && !isKeyLost) options.early?.(device)
   const opened = await device.open(identity.value, isKeyLost)
   return opened.ok ? ok(device) : opened
 }

@@ -27,7 +27,6 @@ export function derivedViews(member: FeatureParts): NoteObserver {
       },
     }),
     member.links.index,
-    cacheObserver(member.firstRows),
     cacheObserver(member.view.searchIndex),
     cacheObserver({
       changed: (id) => events.notes([id]),

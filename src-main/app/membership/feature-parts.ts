@@ -1,9 +1,6 @@
-import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { DebouncedStatus } from '../../core/notes/reading/debounced-status.ts'
-import { FirstRows } from '../../core/notes/reading/first-rows.ts'
 import { NotesView } from '../../core/notes/reading/notes-view.ts'
 import { Attachments } from '../../features/attachments/attachments.ts'
-import { notesDir } from '../../features/data-dir/recover.ts'
 import { DeletedSearches } from '../../features/history/deleted/searches.ts'
 import { HistoryFetcher } from '../../features/history/history-fetcher.ts'
 import { HistoryView } from '../../features/history/history-view.ts'
@@ -46,8 +43,6 @@ export function createFeatureParts(parts: EditingParts) {
     inlineTags: (id) => links.index.get(id)?.text?.tags ?? [],
     propertyTags: (id) => links.index.get(id)?.text?.propertyTags ?? [],
   })
-  const rows = (among?: Iterable<NoteId>) => view.first(among)
-  const firstRows = new FirstRows({ disk, dir: notesDir, clock, log, rows })
   const links: Links = createLinks({
     ...parts,
     ...{ disk, log, random: parts.options.random, attachments },
@@ -64,7 +59,6 @@ export function createFeatureParts(parts: EditingParts) {
     attachments,
     debounced,
     view,
-    firstRows,
     links,
   }
 }

@@ -53,7 +53,6 @@ export class Lifecycle {
     self.isStoreBased = true
     parts.texts.start()
     parts.view.searchIndex.start()
-    parts.firstRows.start()
     await Promise.all([attachments.start(), parts.keptNotes.open(), parts.renames.open()])
     if (self.isRemoved) parts.proposer.stop()
     if (self.isSilent) return
@@ -232,7 +231,6 @@ async function closeFiles(parts: FeatureParts): Promise<void> {
     closed('history', parts.history.close(storeCloseMs)),
     closed('outbox', outbox.close()),
     closed('notes', store.close(storeCloseMs)),
-    closed('list', parts.firstRows.close()),
     closed('journal', journal.close()),
   ])
   await closed('mark of the outbox', markUnsent(disk, outbox.sizes().commands))

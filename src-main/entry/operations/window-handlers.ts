@@ -19,12 +19,8 @@ export function isCallName(name: unknown): name is CallName {
   return names.has(name)
 }
 
-/** Answered while the device still reads its log. */
-const early: ReadonlySet<string> = new Set<CallName>([
-  'status/alive',
-  'notes/first',
-  'notes/first-text',
-])
+/** Run while the device still starts. */
+const early: ReadonlySet<string> = new Set<CallName>(['status/alive', 'notes/first-text'])
 
 export type Handlers = {
   readonly [N in CallName]: (request: unknown, window: WindowId) => Promise<Calls[N]['result']>

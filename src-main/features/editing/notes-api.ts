@@ -33,9 +33,7 @@ export interface NotesPorts {
   readonly clock: Clock
   member(): Promise<EditingMember>
   readonly files: FileApi
-  /** The cached first rows while the log is being read; null: the membership has them. */
-  firstRows(): readonly FirstRow[] | null
-  firstText(id: NoteId): Promise<string | null>
+  isStarting(): boolean
 }
 
 type Writing = Result<Written>
@@ -48,14 +46,18 @@ export class NotesApi {
     this.#ports = ports
   }
 
-  /** The top of the list, pinned notes first. Comes from the cache until the log is read. */
+  /** The top of the list, pinned notes first. */
   async first(): Promise<readonly FirstRow[]> {
-    return this.#ports.firstRows() ?? (await this.#ports.member()).view.first()
+    return (await this.#ports.member()).view.first()
   }
 
-  /** One note's text, read from the files while the device starts; null afterwards, or if it cannot be read alone. */
-  firstText(id: NoteId): Promise<string | null> {
-    return this.#ports.firstText(id)
+  /** A note's text with all saved edits, if requested while the device starts. Null afterwards, and for a trashed or missing note. */
+  async firstText(id: NoteId): Promise<string | null> {
+    if (!this.#ports.isStarting()) return null
+    const member = await this.#ports.member()
+    if ((await loadText(member, id)) !== null) return null
+    const detail = member.view.detail(id)
+    return detail === null || detail.summary.trashed ? null : (detail.draft ?? detail.body)
   }
 
   /** Every note there is, in the trash or not, newest first. */

@@ -7,11 +7,9 @@ import { fromUtf8 } from '../../../src-shared/base/utf8.ts'
  * How every file of the store is written. Text, so that a person can read it:
  *
  *   quire-KIND 1 CHECKSUM     the kind, the version of the format, and the CRC-32 of all else as eight hexadecimal digits
- *   JSON                      on one line. note: {index, note}; list: an array of rows
- *
- * A row of a version 2 list may have `inlineTags`. A version 1 list is read as it is.
+ *   JSON                      on one line. note: {index, note}
  */
-export const versions = { note: 1, list: 2 }
+export const versions = { note: 1 }
 
 export type RecordKind = keyof typeof versions
 

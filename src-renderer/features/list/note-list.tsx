@@ -49,7 +49,7 @@ export function NoteList() {
   const { picked, isPicking, click } = picking
   const now = useNow()
   const { hits } = found
-  // The cached first rows can stand in only for the unfiltered list in its usual order.
+  // The first rows can stand in only for the unfiltered list in its usual order.
   const isEarly =
     phase === 'loading' &&
     filter.kind === 'all' &&

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest'
-import { readListFile, writeListFile } from '../../../src-main/storage/store/list-file.ts'
 import { retryMs } from '../../../src-main/storage/store/note-store.ts'
 import { versions } from '../../../src-main/storage/store/record-file.ts'
 import { settleMs } from '../../../src-main/storage/store/waiting-notes.ts'
@@ -197,12 +196,4 @@ test('bytes left by a failed write do not end up in the next, shorter file', asy
   store.reflect(note(1, 2, { body: 'short' }))
   await store.close()
   expect(await loaded(disk)).toMatchObject({ notes: [{ body: 'short' }], damaged: [] })
-})
-
-test('leftovers of a rejected longer list do not end up in a shorter one', async () => {
-  const disk = new WatchedDisk()
-  await disk.makeDir(dir)
-  disk.put(`${dir}/list.json.tmp`, new Uint8Array(999))
-  await writeListFile(disk, dir, ['a row'])
-  expect(await readListFile(disk, dir)).toEqual(['a row'])
 })

@@ -131,10 +131,10 @@ export class NotesView {
     return [...this.#ids()].flatMap((id) => this.summary(id, group) ?? []).sort(byAge)
   }
 
-  /** The top of the list as a window shows it first, of these notes or of all: pinned ones, then the newest. */
-  first(among: Iterable<NoteId> = this.#ids()): FirstRow[] {
+  /** The top of the list as a window shows it first: pinned ones, then the newest. */
+  first(): FirstRow[] {
     const group = this.#ports.group()
-    return topOf(this.#listKeys(among)).flatMap(({ id }) => {
+    return topOf(this.#listKeys()).flatMap(({ id }) => {
       const { durability: _, inlineTags: _tags, ...row } = this.summary(id, group) ?? {}
       return 'id' in row ? [row] : []
     })

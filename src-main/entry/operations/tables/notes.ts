@@ -87,9 +87,9 @@ function organizing<Edit extends EditNote>(edit: Edit): Edit {
 }
 
 export const noteOperations = [
-  // The top rows of the list, answered at once: while the device replays its log, the rows that it saved last.
+  // The top rows of the list, which a window draws before it has the whole list.
   call('notes/first', nothing, (_, { notes }) => notes.first()),
-  // While the device replays its log: one note's text with all saved edits. Null: wait for `notes/open`.
+  // Requested while the device starts: one note's text with all saved edits. Null: wait for `notes/open`.
   call('notes/first-text', oneNote, ({ id }, { notes }) => notes.firstText(id)),
   call('notes/list', nothing, (_, { notes }) => notes.all()),
   route('GET /v1/notes', 'List notes, newest first', {

@@ -1,4 +1,4 @@
-import { cp, readFile, stat, writeFile } from 'node:fs/promises'
+import { cp, readdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import type { Device } from '../../../../src-main/app/device/open-device.ts'
@@ -9,23 +9,23 @@ import { notesOn } from '../../../app/support/operations.ts'
 
 const house = new Household()
 afterAll(() => house.close())
-const listIn = (dataDir: string) => join(dataDir, 'notes/list.json')
 
-/** What a window asks as soon as it is there, and whether the log was being read when the first rows came. */
+/** What a window asks as soon as it is there, and whether the device was still starting then. */
 function firstCallsOf(device: Device, id: string) {
   const calls = handlers(device)
-  const first = calls['notes/first'](null, 'w').then((rows) => {
-    return { rows, isEarly: device.whenOpen() !== null }
-  })
-  return Promise.all([first, calls['notes/open']({ id }, 'w'), calls['notes/list'](null, 'w')])
+  return Promise.all([
+    device.whenOpen() !== null,
+    calls['notes/first'](null, 'w'),
+    calls['notes/open']({ id }, 'w'),
+    calls['notes/list'](null, 'w'),
+  ])
 }
 
-test('after a crash the cached list shows at once, and a note opens with its last saved text', async () => {
+test('after a crash a window opens during the start, and gets the last saved rows and text', async () => {
   const dataDir = await house.newDir()
   const before = await house.start('Laptop', dataDir)
   const { id } = applied(await before.notes.create({ body: 'old words' }, wait))
   await house.stop(before)
-  const oldList = await readFile(listIn(dataDir))
   const again = await house.start('Laptop', dataDir)
   value(await again.notes.putText(id, { body: 'new words', baseRev: null }, { ms: 0 }))
   const crashed = await house.newDir()
@@ -36,7 +36,6 @@ test('after a crash the cached list shows at once, and a note opens with its las
       () => false,
     )
   await until('a copy of what a crash leaves', copied)
-  await writeFile(listIn(crashed), oldList)
 
   let firstCalls: ReturnType<typeof firstCallsOf> | null = null
   await house.start('Laptop', crashed, {
@@ -44,28 +43,25 @@ test('after a crash the cached list shows at once, and a note opens with its las
       firstCalls = firstCallsOf(device, id)
     },
   })
-  const [first, opened, list] = await (firstCalls as unknown as ReturnType<typeof firstCallsOf>)
-  expect(first).toMatchObject({ isEarly: true, rows: [{ id, title: 'old words' }] })
-  expect(first.rows[0]).not.toHaveProperty('durability')
+  const [isEarly, first, opened, list] = await (firstCalls as unknown as ReturnType<
+    typeof firstCallsOf
+  >)
+  expect(isEarly).toBe(true)
+  expect(first).toMatchObject([{ id, title: 'new words' }])
+  expect(first[0]).not.toHaveProperty('durability')
   expect(value(opened).text).toBe('new words')
   expect(list).toMatchObject([{ id, title: 'new words' }])
 })
 
-test('without a valid cached list the start waits for the log', async () => {
-  const dataDir = await house.newDir()
-  const before = await house.start('Laptop', dataDir)
-  const { id } = applied(await before.notes.create({ body: 'some words' }, wait))
-  await house.stop(before)
-  const whole = await readFile(listIn(dataDir), 'utf8')
-  await writeFile(listIn(dataDir), whole.replace('some words', 'same words'))
+test('the first start in a directory opens no window early', async () => {
   let isEarly = false
-  const device = await house.start('Laptop', dataDir, {
+  const device = await house.start('Laptop', await house.newDir(), {
     early: () => {
       isEarly = true
     },
   })
   expect(isEarly).toBe(false)
-  expect(await device.notes.first()).toMatchObject([{ id, title: 'some words' }])
+  expect(await device.notes.first()).toEqual([])
 })
 
 test('the first rows are those that the list shows at its top', async () => {
@@ -80,15 +76,17 @@ test('the first rows are those that the list shows at its top', async () => {
   expect(titles).toEqual(['pinned', ...newest.map(({ title }) => title).slice(0, -1)])
 })
 
-test('purged text is removed from the list file, which only its owner can read', async () => {
+test('a start removes the list file of an earlier release, and the first rows have no purged note', async () => {
   const dataDir = await house.newDir()
+  const before = await house.start('Laptop', dataDir)
+  const { id } = applied(await before.notes.create({ body: 'a secret' }, wait))
+  applied(await before.notes.create({ body: 'something else' }, wait))
+  applied(await notesOn(before).purge(id, wait))
+  await house.stop(before)
+  for (const name of ['list.json', 'list.json.tmp'])
+    await writeFile(join(dataDir, 'notes', name), 'quire-list 2 00000000\n[{"title":"a secret"}]\n')
   const device = await house.start('Laptop', dataDir)
-  const { id } = applied(await device.notes.create({ body: 'a secret' }, wait))
-  applied(await device.notes.create({ body: 'something else' }, wait))
-  applied(await notesOn(device).purge(id, wait))
-  await house.stop(device)
-  const text = await readFile(listIn(dataDir), 'utf8')
-  expect(text).toContain('something else')
-  expect(text).not.toContain('a secret')
-  expect((await stat(listIn(dataDir))).mode & 0o777).toBe(0o600)
+  const names = await readdir(join(dataDir, 'notes'))
+  expect(names.filter((name) => name.startsWith('list'))).toEqual([])
+  expect(await device.notes.first()).toMatchObject([{ title: 'something else' }])
 })

@@ -1,6 +1,5 @@
 import { afterAll, expect, test } from 'vitest'
 import { snapshotBytes } from '../../../../src-main/consensus/replica/snapshots.ts'
-import { copiedLengthMax, readOneText } from '../../../../src-main/core/notes/reading/first-text.ts'
 import { handlers } from '../../../../src-main/entry/operations/window-handlers.ts'
 import { withDisk } from '../../../../src-main/storage/host/node-disk.ts'
 import { applied, Household, value, wait } from '../../../app/support/devices.ts'
@@ -10,6 +9,17 @@ import { fillDirectory, noteIdAt } from '../../../support/filled-directory.ts'
 const house = new Household()
 afterAll(() => house.close())
 
+/** Starts a device, and requests the texts while it starts. */
+async function startWithTexts(dataDir: string, ids: readonly string[]) {
+  let requests: Promise<string | null>[] = []
+  const device = await house.start('Laptop', dataDir, {
+    early: (starting) => {
+      requests = ids.map((id) => handlers(starting)['notes/first-text']({ id }, 'w'))
+    },
+  })
+  return { device, texts: await Promise.all(requests) }
+}
+
 test('a note’s text is served during startup, from snapshot, log and outbox', async () => {
   const dataDir = await house.newDir()
   await fillDirectory(dataDir, { notes: 20, entries: 12_000, charsPerNote: 20 })
@@ -17,7 +27,8 @@ test('a note’s text is served during startup, from snapshot, log and outbox', 
   const [laptop, desktop] = [await house.start('Laptop', dataDir), await house.start('Desktop')]
   await house.pair(laptop, desktop)
   await house.settled([laptop, desktop])
-  const id = (await laptop.notes.all())[0]?.id ?? ''
+  const ids = (await laptop.notes.all()).map((note) => note.id)
+  const id = ids[0] ?? ''
   const { body } = value(await laptop.notes.read(id, { linearizable: false }))
   applied(await laptop.notes.putText(id, { body: `${body} agreed`, baseRev: null }, wait))
   await house.stop(desktop)
@@ -25,64 +36,49 @@ test('a note’s text is served during startup, from snapshot, log and outbox', 
   expect(value(await laptop.notes.putText(id, saved, { ms: 0 })).state).toBe('saved')
   await house.stop(laptop)
 
-  let early: unknown
-  const again = await house.start('Laptop', dataDir, {
-    early: async (device) => {
-      early = await handlers(device)['notes/first-text']({ id }, 'w')
-    },
-  })
-  expect(early).toBe(saved.body)
-  expect(await again.notes.firstText(id)).toBeNull()
-  await withDisk(dataDir, async (disk) => {
-    for (const note of await again.notes.all()) {
-      const { text } = value(await again.windows.open(note.id, 'w'))
-      expect(await readOneText(disk, again.id, note.id)).toBe(text)
-    }
-  })
+  const { device, texts } = await startWithTexts(dataDir, ids)
+  expect(texts[0]).toBe(saved.body)
+  expect(await device.notes.firstText(id)).toBeNull()
+  for (const [at, each] of ids.entries())
+    expect(texts[at]).toBe(value(await device.windows.open(each, 'w')).text)
 })
 
-test('the early text has every acknowledged edit, and trashed or purged notes are not served', async () => {
+test('the early text has every acknowledged edit, and trashed, purged or unknown notes are not served', async () => {
   const dataDir = await house.newDir()
   const device = await house.start('Laptop', dataDir)
-  const { notes, id: selfId } = device
-  const { id } = applied(await notes.create({ body: 'first' }, wait))
-  await withDisk(dataDir, async (disk) => {
-    applied(await notes.putText(id, { body: 'second', baseRev: null }, wait))
-    expect(await readOneText(disk, selfId, id)).toBe('second')
-    applied(await notesOn(device).trash(id, wait))
-    expect(await readOneText(disk, selfId, id)).toBeNull()
-    applied(await notesOn(device).purge(id, wait))
-    expect(await readOneText(disk, selfId, id)).toBeNull()
-  })
+  const create = async () => applied(await device.notes.create({ body: 'first' }, wait)).id
+  const [edited, trashed, purged] = [await create(), await create(), await create()]
+  applied(await device.notes.putText(edited, { body: 'second', baseRev: null }, wait))
+  applied(await notesOn(device).trash(trashed, wait))
+  applied(await notesOn(device).purge(purged, wait))
+  await house.stop(device)
+  const { texts } = await startWithTexts(dataDir, [edited, trashed, purged, noteIdAt(0)])
+  expect(texts).toEqual(['second', null, null, null])
 })
 
-test('a text whose edits would copy more than `copiedLengthMax` waits for the full start', async () => {
+test('a long text is served after many edits', async () => {
   const dataDir = await house.newDir()
-  const { notes, id: selfId } = await house.start('Laptop', dataDir)
-  const edits = 256
+  const device = await house.start('Laptop', dataDir)
+  const edits = 258
   const body = (n: number) =>
     String(n)
       .padEnd(4)
-      .padEnd(copiedLengthMax / edits, 'x')
-  const { id } = applied(await notes.create({ body: body(0) }, wait))
-  const edit = (n: number) => notes.putText(id, { body: body(n), baseRev: null }, wait)
-  await withDisk(dataDir, async (disk) => {
-    for (let n = 1; n <= edits; n++) applied(await edit(n))
-    expect((await readOneText(disk, selfId, id)) === body(edits)).toBe(true)
-    // The last edit may be read from the outbox instead of the log.
-    for (const n of [0, 1]) applied(await edit(n))
-    expect((await readOneText(disk, selfId, id))?.length).toBeUndefined()
-  })
+      .padEnd(256 * 1024, 'x')
+  const { id } = applied(await device.notes.create({ body: body(0) }, wait))
+  for (let n = 1; n <= edits; n++)
+    applied(await device.notes.putText(id, { body: body(n), baseRev: null }, wait))
+  await house.stop(device)
+  const { texts } = await startWithTexts(dataDir, [id])
+  expect(texts[0] === body(edits)).toBe(true)
 })
 
 test.each([
-  ['is served', 'below', 15, expect.stringMatching(/^# Note 0\n/)],
-  ['waits for the full start', 'above', 16, null],
-])('a text %s while the log is %s the snapshot threshold', async (_what, _where, notes, text) => {
+  ['below', 15],
+  ['above', 16],
+])('a text is served while the log is %s the snapshot threshold', async (_where, notes) => {
   const dataDir = await house.newDir()
   const charsPerNote = snapshotBytes / 16
   await fillDirectory(dataDir, { notes, entries: notes, charsPerNote, hasNoSnapshot: true })
-  await withDisk(dataDir, async (disk) =>
-    expect(await readOneText(disk, '1', noteIdAt(0))).toEqual(text),
-  )
+  const { texts } = await startWithTexts(dataDir, [noteIdAt(0)])
+  expect(texts[0]?.slice(0, 9)).toBe('# Note 0\n')
 })
