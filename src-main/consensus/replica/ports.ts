@@ -50,6 +50,8 @@ export interface SnapshotReader {
   chunk(offset: number, length: number): Promise<Uint8Array>
   /** Every live record once, each checked against its checksum. */
   records(): AsyncIterable<StateRecord>
+  /** One live record, checked likewise; null: there is none with this key. */
+  record(key: string): Promise<Uint8Array | null>
   close(): Promise<void>
 }
 

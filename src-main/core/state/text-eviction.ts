@@ -10,12 +10,12 @@ import {
 } from '../../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { touchedAt } from '../../../src-shared/notes/replicated/purging.ts'
-import { noteIn, noteKey } from '../../../src-shared/notes/replicated/snapshot-codec.ts'
 import { loadedNote } from '../../../src-shared/notes/replicated/state.ts'
 import type { Journal, Log } from '../../consensus/replica/ports.ts'
 import { DiskFailed } from '../../storage/disk/disk.ts'
 import type { NoteStore } from '../../storage/store/note-store.ts'
 import type { StateMachine, TextLoader } from './machine.ts'
+import { SnapshotTexts } from './snapshot-texts.ts'
 
 /** Interval between scans for unused texts. */
 export const pollMs = 30_000
@@ -25,6 +25,10 @@ export const idleMs = 300_000
 export const loadedLengthMax = 1024 * 1024
 /** Other work gets a turn this often while texts are evicted. */
 const sliceMs = 8
+/** Reading a note's file costs as much as passing this many notes in the snapshot. */
+const notesPerFileRead = 16
+/** Note files that are read at a time. */
+const readersMax = 8
 
 export interface TextEvictionPorts {
   readonly machine: StateMachine
@@ -60,18 +64,18 @@ const realLimits: TextLimits = { pollMs, idleMs, loadedLengthMax }
 export class TextEviction implements TextLoader {
   readonly #ports: TextEvictionPorts
   readonly #limits: TextLimits
+  readonly #snapshot: SnapshotTexts
   readonly #usedAt = new Map<NoteId, number>()
   #allUsedAt = Number.NEGATIVE_INFINITY
   /** Loaded texts, for frozen states that still hold the evicted note: the disk may have a newer version by now. */
   readonly #loaded = new WeakMap<EvictedNote, Note>()
   #stopClock: (() => void) | null = null
   #isScanning = false
-  /** Avoids a scan of all notes on each keystroke of a search. */
-  #mayHaveEvicted = false
 
   constructor(ports: TextEvictionPorts) {
     this.#ports = ports
     this.#limits = ports.limits ?? realLimits
+    this.#snapshot = new SnapshotTexts(ports)
   }
 
   start(): void {
@@ -103,18 +107,36 @@ export class TextEviction implements TextLoader {
   async loadAll(): Promise<void> {
     for (;;) {
       this.#allUsedAt = this.#ports.clock.now()
-      if (!this.#mayHaveEvicted) return
       const evicted = [...this.#notes.values()].filter((note) => !isLoaded(note)) as EvictedNote[]
-      this.#mayHaveEvicted = evicted.length > 0
-      if (!this.#mayHaveEvicted) return
-      // Reading the note files one by one would take seconds.
-      await this.#inSnapshot(evicted, (note, found) => this.#restoreText(note, found))
+      if (evicted.length === 0) return
+      const byId = new Map(evicted.map((note) => [note.id, note]))
+      for await (const found of this.#snapshot.each(evicted)) {
+        this.#restoreText(byId.get(found.id) as EvictedNote, found)
+      }
       for (const note of evicted) if (this.#notes.get(note.id) === note) await this.#load(note)
     }
   }
 
   async whole(note: EvictedNote): Promise<Note> {
     return (await this.wholeIfReadable(note)) ?? this.#lost(note)
+  }
+
+  /**
+   * Like `whole` for many notes, in any order. A note that has left the state meanwhile, by an edit or a purge, may be
+   * missing.
+   */
+  async *wholeEach(notes: readonly EvictedNote[]): AsyncIterable<Note> {
+    const left = new Map(notes.map((note) => [note.id, note]))
+    if (notes.length > readersMax && notes.length * notesPerFileRead > this.#notes.size) {
+      for await (const found of this.#snapshot.each(notes)) if (left.delete(found.id)) yield found
+    }
+    const read = async (note: EvictedNote) =>
+      (await this.wholeIfReadable(note)) ??
+      (this.#notes.get(note.id) === note ? this.#lost(note) : [])
+    const rest = [...left.values()]
+    for (let at = 0; at < rest.length; at += readersMax) {
+      yield* (await Promise.all(rest.slice(at, at + readersMax).map(read))).flat()
+    }
   }
 
   /** For a backup, which goes on without the note. */
@@ -137,7 +159,6 @@ export class TextEviction implements TextLoader {
       const note = this.#notes.get(id)
       if (note === undefined || !isLoaded(note) || !this.#mayEvict(note)) continue
       machine.exchange(asEvicted(note))
-      this.#mayHaveEvicted = true
       length -= note.body.length
       count++
       await slice()
@@ -177,39 +198,13 @@ export class TextEviction implements TextLoader {
   async #read(note: EvictedNote): Promise<Note | null> {
     const { store, log } = this.#ports
     const stored = await store.read(note.id)
-    let found = stored === null ? null : loadedFrom(note, stored.note)
-    if (found !== null) return found
-    await this.#inSnapshot([note], (_note, whole) => {
-      found = whole
-    })
+    const inFile = stored === null ? null : loadedFrom(note, stored.note)
+    if (inFile !== null) return inFile
+    const found = await this.#snapshot.one(note)
     if (found === null) return null
     log.warn(`app: the file of note ${note.id} cannot be read; restoring it from the snapshot`)
     if (this.#notes.get(note.id) === note) store.reflect(found)
     return found
-  }
-
-  async #inSnapshot(
-    evicted: readonly EvictedNote[],
-    onLoaded: (note: EvictedNote, found: Note) => void,
-  ): Promise<void> {
-    const requested = new Map(evicted.map((note) => [noteKey(note.id), note]))
-    try {
-      const reader = await this.#ports.journal.openSnapshot()
-      if (reader === null) return
-      try {
-        for await (const { key, bytes } of reader.records()) {
-          const note = requested.get(key)
-          if (note === undefined || bytes === null) continue
-          const copy = noteIn(bytes)
-          const found = copy === null ? null : loadedFrom(note, copy)
-          if (found !== null) onLoaded(note, found)
-        }
-      } finally {
-        await reader.close()
-      }
-    } catch (error) {
-      this.#ports.log.warn(`app: cannot read note texts from the snapshot: ${String(error)}`) // the note files may still have them
-    }
   }
 
   #lost({ id }: EvictedNote): never {

@@ -3,6 +3,7 @@ import type { Disk } from '../disk/disk.ts'
 import { checkPreamble, preambleBytes } from './preamble.ts'
 import {
   type FrameHead,
+  type FrameOrder,
   type FrameType,
   frameHeaderBytes,
   frameTrailerBytes,
@@ -70,6 +71,17 @@ export class FrameReader {
 
   get isAtEnd(): boolean {
     return this.#at >= this.#size
+  }
+
+  /** What the next frame must continue. */
+  get order(): FrameOrder {
+    return { ordinal: this.#ordinal, previous: this.#previous }
+  }
+
+  /** Instead of `begin`, for a reader that starts within a part. */
+  resume({ ordinal, previous }: FrameOrder): void {
+    this.#ordinal = ordinal
+    this.#previous = previous
   }
 
   /** Reads the preamble of a part. */

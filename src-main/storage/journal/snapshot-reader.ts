@@ -2,6 +2,7 @@ import type { SnapshotMetadata } from '../../consensus/raft/entry.ts'
 import type { SnapshotReader, StateRecord } from '../../consensus/replica/ports.ts'
 import type { Disk } from '../disk/disk.ts'
 import { type Chain, chainRecords } from './chain.ts'
+import { findRecord } from './record-finder.ts'
 
 /**
  * Reads one snapshot as records, or as the concatenated bytes of its files. Another member stores those bytes as one file with
@@ -37,6 +38,10 @@ export class ChainReader implements SnapshotReader {
 
   records(): AsyncIterable<StateRecord> {
     return chainRecords(this.#disk, this.#chain)
+  }
+
+  record(key: string): Promise<Uint8Array | null> {
+    return findRecord(this.#disk, this.#chain, key)
   }
 
   /** The files cannot be deleted until all their readers are closed. */

@@ -175,3 +175,15 @@ test('[W2] under any evictions, restarts and faults, texts and digests match tho
     { numRuns: 60 },
   )
 })
+
+test.each([3, 40])('%i evicted texts are read in one go, and stay out of memory', async (count) => {
+  const bench = await EvictionBench.begin()
+  const numbers = Array.from({ length: count }, (_, index) => index + 1)
+  await bench.run(...numbers.map((number) => create(number, `text ${number}`)))
+  await bench.settle()
+  const bodies = []
+  const evicted = [...bench.machine.state.notes.values()]
+  for await (const { body } of bench.texts.wholeEach(evicted)) bodies.push(body)
+  expect(bodies.sort()).toEqual(numbers.map((number) => `text ${number}`).sort())
+  expect(bench.evicted()).toHaveLength(count)
+})
