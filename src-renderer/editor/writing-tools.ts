@@ -10,6 +10,7 @@ import { freshLine } from './fresh-line.ts'
 import { longSelection } from './long-selection.ts'
 import { pairs } from './pairs.ts'
 import { propertiesPanel } from './properties/properties.ts'
+import { steadyScroll } from './steady-scroll.ts'
 import { tables } from './tables/tables.ts'
 import { noteHead } from './title/note-head.ts'
 import { leavesBracketsOpen } from './view-settings.ts'
@@ -33,6 +34,7 @@ export function writingTools({ usesVimKeys, attach }: WritingPorts): Extension {
     tables,
     propertiesPanel,
     noteHead,
+    steadyScroll,
     pairs(leavesBracketsOpen),
     longSelection,
     freshLine,

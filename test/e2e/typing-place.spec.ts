@@ -40,6 +40,34 @@ for (const [name, kept, text] of [
   })
 }
 
+test('the cursor stays in sight when the text above it changes twice between two frames', async ({
+  page,
+  note,
+}) => {
+  await note.open(properties + long)
+  await press(page, 'ControlOrMeta+End')
+  const last = page.getByText('Paragraph 149')
+  await expect(last).toBeInViewport()
+  const resume = await page.evaluateHandle(async () => {
+    const request = window.requestAnimationFrame
+    await new Promise(request)
+    const held: FrameRequestCallback[] = []
+    window.requestAnimationFrame = (callback) => 1e9 + held.push(callback)
+    return async () => {
+      window.requestAnimationFrame = request
+      for (const callback of held) request(callback)
+      await new Promise(request)
+    }
+  })
+  await note.insertElsewhere('Paragraph 3 ', 'More\n\n'.repeat(10))
+  await note.insertElsewhere('Paragraph 148', 'First ')
+  await expect(page.getByText('First Paragraph 148')).toBeAttached()
+  await note.insertElsewhere('Paragraph 149', 'Second ')
+  await expect(last).toContainText('Second')
+  await resume.evaluate((run) => run())
+  await expect(last).toBeInViewport()
+})
+
 test('Rename edits the first line of a note that takes its title from it', async ({
   page,
   note,

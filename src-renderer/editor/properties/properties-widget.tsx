@@ -26,6 +26,8 @@ export class PropertiesWidget extends WidgetType {
 
   override toDOM(view: EditorView): HTMLElement {
     const dom = element('div', 'properties-widget')
+    // The editor may measure the widget before it is filled.
+    dom.style.setProperty('--estimated-height', `${this.estimatedHeight}px`)
     const resizes = new ResizeObserver(() => view.requestMeasure())
     resizes.observe(dom)
     mounted.set(dom, { root: createRoot(dom), resizes })
