@@ -8,14 +8,18 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
-import { fillDirectory } from '../support/filled-directory.ts'
 import { HeadlessDevice } from '../support/headless-device.ts'
 import { type BareBrowser, bareBrowser, type Tab } from './speed/bare-browser.ts'
-import { builds, forEachOf, inTurns } from './speed/turns.ts'
+import { builds, forEachOf, inTurns, noteCounts } from './speed/turns.ts'
+import { quiet } from './speed/usage.ts'
+import { importVault, vaultFiles, vaultZip } from './speed/vault.ts'
 
-const sizes = { '10,000 notes': 10_000, '50,000 notes': 50_000 }
+const noteLength = 500
 
 export async function benchStart(print: (line: object) => void): Promise<void> {
+  const sizes = Object.fromEntries(
+    noteCounts([10_000, 50_000]).map((notes) => [`${notes.toLocaleString('en')} notes`, notes]),
+  )
   const browser = await bareBrowser()
   try {
     print({
@@ -30,12 +34,22 @@ export async function benchStart(print: (line: object) => void): Promise<void> {
 async function startsWith(notes: number, browser: BareBrowser): Promise<object> {
   const dir = await mkdtemp(join(tmpdir(), 'quire-bench-start-'))
   try {
-    await fillDirectory(dir, { notes, entries: notes * 1.1, charsPerNote: 500 })
-    // An orderly end leaves the list that the next starts open with.
-    await start(new HeadlessDevice('Bench', dir), browser, 'SIGTERM')
-    return await inTurns(builds(), (build) =>
-      start(new HeadlessDevice('Bench', dir, [], build), browser, 'SIGKILL'),
-    )
+    const zip = await vaultZip(vaultFiles(notes, noteLength))
+    // Each build writes its own folder: an earlier one may not open what this one wrote.
+    const devices = await forEachOf(builds(), async (build) => {
+      const device = new HeadlessDevice('Bench', await mkdtemp(join(dir, 'data-')), [], build)
+      await device.start()
+      try {
+        await importVault(device, zip, notes)
+        await quiet([device.pid])
+      } finally {
+        await device.end('SIGTERM')
+      }
+      // An orderly end leaves the list that the next starts open with.
+      await start(device, browser, 'SIGTERM')
+      return device
+    })
+    return await inTurns(devices, (device) => start(device, browser, 'SIGKILL'))
   } finally {
     await rm(dir, { recursive: true, force: true })
   }

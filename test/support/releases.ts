@@ -1,4 +1,4 @@
-/** Headless builds of released commits, made from this repository's history and cached in the temp folder. */
+/** Builds of released commits, made from this repository's history and cached in the temp folder. */
 import { execFile, spawnSync } from 'node:child_process'
 import { existsSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { mkdir, mkdtemp, rename, rm, symlink, writeFile } from 'node:fs/promises'
@@ -10,6 +10,8 @@ import { promisify } from 'node:util'
 const run = promisify(execFile)
 const root = resolve(import.meta.dirname, '../..')
 const cache = join(tmpdir(), `quire-releases-${process.getuid?.() ?? 'user'}`)
+
+type BuildKind = 'headless' | 'whole'
 
 /** Oldest first. */
 export const releases = ['7101224', '64d3656', '1b9a311'] as const
@@ -30,11 +32,17 @@ export async function releaseOrSkip(
   return releaseProgram(commit)
 }
 
-/** The release's `serve.js`, built on first use. Of several processes one builds and the others wait. */
-export async function releaseProgram(commit: string): Promise<string> {
+/**
+ * The release's `serve.js`, built on first use. Of several processes one builds and the others wait. A `whole` build has its
+ * window and the packages of its own lockfile, so it needs the npm registry.
+ */
+export async function releaseProgram(
+  commit: string,
+  kind: BuildKind = 'headless',
+): Promise<string> {
   const reason = unavailableReason(commit)
   if (reason !== null) throw new Error(reason)
-  const folder = join(cache, `${commit}-${process.version}`)
+  const folder = join(cache, `${commit}-${process.version}${kind === 'whole' ? '-whole' : ''}`)
   const program = join(folder, 'dist/serve.js')
   const lock = `${folder}.lock`
   await mkdir(cache, { recursive: true })
@@ -44,7 +52,7 @@ export async function releaseProgram(commit: string): Promise<string> {
       continue
     }
     try {
-      if (!existsSync(program)) await build(commit, folder)
+      if (!existsSync(program)) await build(commit, folder, kind)
     } finally {
       rmSync(lock, { force: true })
     }
@@ -52,8 +60,8 @@ export async function releaseProgram(commit: string): Promise<string> {
   return program
 }
 
-/** Runs the release's own build script. The window is replaced by an empty page: its packages may be gone. */
-async function build(commit: string, folder: string): Promise<void> {
+/** Runs the release's own build script. */
+async function build(commit: string, folder: string, kind: BuildKind): Promise<void> {
   const work = await mkdtemp(`${folder}.building-`)
   try {
     const source = join(work, 'source')
@@ -61,16 +69,8 @@ async function build(commit: string, folder: string): Promise<void> {
     await mkdir(source)
     await run('git', ['archive', '--output', archive, commit], { cwd: root })
     await run('tar', ['-xf', archive, '-C', source])
-    await symlink(
-      realpathSync(join(root, 'node_modules')),
-      join(source, 'node_modules'),
-      'junction',
-    )
-    await writeFile(join(source, 'src-renderer/index.html'), '<!doctype html><title>Quire</title>')
-    await writeFile(
-      join(source, 'src-renderer/vite.config.ts'),
-      'export default { root: import.meta.dirname }',
-    )
+    if (kind === 'headless') await borrowPackages(source)
+    else await run('npm', ['ci', '--ignore-scripts', '--no-audit'], { cwd: source })
     const { scripts } = JSON.parse(readFileSync(join(source, 'package.json'), 'utf8'))
     const script = scripts.build.replace(/^tsx /, '')
     await run(process.execPath, ['--import', 'tsx', script], { cwd: source })
@@ -86,6 +86,16 @@ async function build(commit: string, folder: string): Promise<void> {
   } finally {
     await rm(work, { recursive: true, force: true })
   }
+}
+
+/** Uses today's packages. The window is replaced by an empty page: its packages may be gone. */
+async function borrowPackages(source: string): Promise<void> {
+  await symlink(realpathSync(join(root, 'node_modules')), join(source, 'node_modules'), 'junction')
+  await writeFile(join(source, 'src-renderer/index.html'), '<!doctype html><title>Quire</title>')
+  await writeFile(
+    join(source, 'src-renderer/vite.config.ts'),
+    'export default { root: import.meta.dirname }',
+  )
 }
 
 /** True if the lock was acquired. Removes a dead owner's lock, so that the next attempt can succeed. */

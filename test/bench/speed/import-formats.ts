@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs'
 import { request } from 'node:http'
 import { Readable } from 'node:stream'
 import { json } from 'node:stream/consumers'
@@ -6,7 +5,7 @@ import { enexNote, enexOf } from '../../features/import/exports.ts'
 import { here, startGroup } from '../../support/headless-device.ts'
 import { rounded } from '../editing/stats.ts'
 import { inTurns } from './turns.ts'
-import { meter } from './usage.ts'
+import { meter, peakMiB } from './usage.ts'
 import { vaultZip } from './vault.ts'
 
 export interface Export {
@@ -33,8 +32,7 @@ export async function measureImport({ name, notes, chunks }: Export) {
     if (imported !== notes || refused.length > 0)
       throw new Error(JSON.stringify(report).slice(0, 500))
     const { seconds, cpuMs } = used()
-    const peak = /VmHWM:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]
-    return { seconds, cpuMs, peakMiB: Number(peak) / 1024 }
+    return { seconds, cpuMs, peakMiB: peakMiB(pid) }
   } finally {
     await close()
   }

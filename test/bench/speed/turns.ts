@@ -1,22 +1,53 @@
 /** Contenders are measured in turns, so that whatever else the machine does hits all of them alike. */
+import { spawnSync } from 'node:child_process'
+import { existsSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { type DeviceHost, here } from '../../support/headless-device.ts'
+import { releaseProgram } from '../../support/releases.ts'
 import { rounded, statsOf } from '../editing/stats.ts'
 
-/** `NAME… [--against DIR] [--turns N]` */
+/** `NAME… [--against COMMIT|DIR] [--turns N] [--notes N,N]` */
 export const commandLine = parseArgs({
   allowPositionals: true,
-  options: { against: { type: 'string' }, turns: { type: 'string', default: '5' } },
+  options: {
+    against: { type: 'string' },
+    turns: { type: 'string', default: '5' },
+    notes: { type: 'string' },
+  },
 })
 
 export type Named<T> = Readonly<Record<string, T>>
 
-/** `quire`: this build. `against`: the one in the `dist` of another checkout, if one was named. */
+function usageError(message: string): never {
+  console.error(message)
+  process.exit(1)
+}
+
+/** The `serve.js` of a built checkout, or else of a commit, which is built on first use. */
+async function programOf(against: string): Promise<string> {
+  const built = join(resolve(against), 'dist/serve.js')
+  if (existsSync(built)) return built
+  const args = ['rev-parse', '--short=7', '--verify', '--end-of-options', `${against}^{commit}`]
+  const { status, stdout } = spawnSync('git', args, { cwd: import.meta.dirname, encoding: 'utf8' })
+  if (status !== 0) usageError(`--against: ${against} is neither a built checkout nor a commit`)
+  return releaseProgram(stdout.trim(), 'whole')
+}
+
+const { against } = commandLine.values
+const program = against === undefined ? null : await programOf(against)
+
+/** The sizes that `--notes` names, ascending, or else the usual ones. */
+export function noteCounts(usual: readonly number[]): readonly number[] {
+  const { notes } = commandLine.values
+  if (notes === undefined) return usual
+  if (!/^[1-9]\d*(,[1-9]\d*)*$/.test(notes)) usageError('--notes takes numbers, such as 500,5000')
+  return [...new Set(notes.split(',').map(Number))].sort((a, b) => a - b)
+}
+
+/** `quire`: this build. `against`: the other one, if one was named. */
 export function builds(): Named<DeviceHost> {
-  const { against } = commandLine.values
-  if (against === undefined) return { quire: here }
-  const program = join(resolve(against), 'dist/serve.js')
+  if (program === null) return { quire: here }
   return { quire: here, against: { ...here, spawn: (_program, args) => here.spawn(program, args) } }
 }
 
@@ -30,7 +61,7 @@ export async function forEachOf<T, R>(
   return made
 }
 
-/** The median of each figure, by contender. */
+/** The median of each figure, by contender. `timesAgainst` has this build's figures divided by the other build's. */
 export async function inTurns<T>(
   contenders: Named<T>,
   measure: (contender: T) => Promise<Named<number>>,
@@ -44,9 +75,14 @@ export async function inTurns<T>(
       figure,
       statsOf(turns.flatMap((turn) => turn[name]?.[figure] ?? [])).p50Ms,
     ])
-  return Object.fromEntries(
+  const medians: Named<Named<number>> = Object.fromEntries(
     Object.keys(contenders).map((name) => [name, Object.fromEntries(mediansOf(name))]),
   )
+  if (medians.against === undefined) return medians
+  const ratios = Object.keys(medians.against)
+    .filter((figure) => figure !== 'othersPercent')
+    .map((figure) => [figure, timesOf('against', figure, medians)])
+  return { ...medians, timesAgainst: Object.fromEntries(ratios) }
 }
 
 /** This build's figure divided by another contender's; undefined when that one did not take part. */

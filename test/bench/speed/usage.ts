@@ -40,6 +40,11 @@ export function residentMiB(pid: number): number {
   return Number(/VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]) / 1024
 }
 
+/** The most that has been resident. */
+export function peakMiB(pid: number): number {
+  return Number(/VmHWM:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]) / 1024
+}
+
 /** User and system. */
 export function cpuMsOf(pids: readonly number[]): number {
   return overThreads(pids, 'schedstat', /^(\d+)/) / 1e6

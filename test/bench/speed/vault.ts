@@ -1,4 +1,4 @@
-/** Ten thousand notes, 23 MB, cut from text that people wrote: the Markdown that came with the dependencies. */
+/** Notes (by default ten thousand, 23 MB) cut from text that people wrote: the Markdown that came with the dependencies. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { buffer } from 'node:stream/consumers'
@@ -6,15 +6,14 @@ import { ZipFile } from 'yazl'
 import { type HeadlessDevice, until } from '../../support/headless-device.ts'
 
 export const vaultNotes = 10_000
-const noteLength = 2_300
 
-export function vaultFiles(): readonly Buffer[] {
+export function vaultFiles(notes = vaultNotes, noteLength = 2_300): readonly Buffer[] {
   const root = resolve(import.meta.dirname, '../../../node_modules')
   const text = readdirSync(root, { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.md'))
     .map((name) => readFileSync(join(root, name), 'utf8'))
     .join('\n')
-  return Array.from({ length: vaultNotes }, (_, n) => {
+  return Array.from({ length: notes }, (_, n) => {
     const from = (n * noteLength) % (text.length - noteLength)
     return Buffer.from(`# Note ${n}\n\n${text.slice(from, from + noteLength)}`)
   })

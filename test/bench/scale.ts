@@ -1,0 +1,106 @@
+/**
+ * What grows with the number of notes: one device, notes of 2 KB, asked through the API. Each build imports each size once.
+ * Then all of these devices, and an empty one of each build, are restarted in turns.
+ */
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { setTimeout as wait } from 'node:timers/promises'
+import { HeadlessDevice } from '../support/headless-device.ts'
+import { rounded, statsOf } from './editing/stats.ts'
+import { rowsOf, tableOf } from './speed/scale-table.ts'
+import { builds, forEachOf, inTurns, type Named, noteCounts } from './speed/turns.ts'
+import { meter, peakMiB, residentMiB } from './speed/usage.ts'
+import { importVault, vaultFiles, vaultZip } from './speed/vault.ts'
+
+const noteLength = 2_000
+const settlingMs = 30_000
+const searches = 15
+const commonWord = 'function'
+const absentWord = 'marmalade'
+
+export async function benchScale(print: (line: object) => void): Promise<void> {
+  const sizes = [0, ...noteCounts([5_000, 50_000])]
+  const folder = await mkdtemp(join(tmpdir(), 'quire-bench-scale-'))
+  const devices: Record<string, HeadlessDevice> = {}
+  try {
+    const imports: Record<string, Named<number>> = {}
+    for (const notes of sizes) {
+      const zip = notes > 0 ? await vaultZip(vaultFiles(notes, noteLength)) : null
+      for (const [build, host] of Object.entries(builds())) {
+        const name = `${build} ${notes}`
+        const device = new HeadlessDevice('Bench', join(folder, name), [], host)
+        devices[name] = device
+        await device.start()
+        if (zip !== null) imports[name] = await imported(device, zip, notes)
+        await device.end('SIGTERM')
+      }
+    }
+    const restarts = await inTurns(devices, restarted)
+    const rows = rowsOf(Object.keys(builds()), sizes, (build, notes) => ({
+      ...imports[`${build} ${notes}`],
+      ...restarts[`${build} ${notes}`],
+    }))
+    for (const { figure, values, ratios } of rows) print({ figure, ...values, ...ratios })
+    console.error(tableOf(rows, sizes))
+  } finally {
+    await forEachOf(devices, (device) => device.end('SIGKILL'))
+    await rm(folder, { recursive: true, force: true })
+  }
+}
+
+async function imported(device: HeadlessDevice, zip: Buffer, notes: number) {
+  const used = meter([device.pid])
+  await importVault(device, zip, notes)
+  const { seconds, cpuMs } = used()
+  const importMiB = residentMiB(device.pid)
+  await wait(settlingMs)
+  return {
+    importSeconds: seconds,
+    importCpuSeconds: cpuMs / 1_000,
+    importMiB,
+    settledMiB: residentMiB(device.pid),
+    importPeakMiB: peakMiB(device.pid),
+    commonMs: (await searched(device, commonWord)).medianMs,
+    absentMs: (await searched(device, absentWord)).medianMs,
+  }
+}
+
+async function restarted(device: HeadlessDevice) {
+  const begun = performance.now()
+  await device.start()
+  await listed(device, '')
+  const restartSeconds = (performance.now() - begun) / 1_000
+  const restartMiB = residentMiB(device.pid)
+  const common = await searched(device, commonWord)
+  const absent = await searched(device, absentWord)
+  const searchedMiB = residentMiB(device.pid)
+  await device.end('SIGTERM')
+  return {
+    restartSeconds,
+    restartMiB,
+    searchedMiB,
+    firstSearchMs: common.firstMs,
+    restartedCommonMs: common.medianMs,
+    restartedAbsentMs: absent.medianMs,
+  }
+}
+
+async function searched(device: HeadlessDevice, word: string) {
+  const times: number[] = []
+  while (times.length < searches) {
+    const begun = performance.now()
+    const hits = await listed(device, `&query=${word}`)
+    times.push(performance.now() - begun)
+    if (word === absentWord && hits > 0) throw new Error(`${absentWord} is in the notes`)
+  }
+  return { firstMs: rounded(times[0] ?? Number.NaN), medianMs: statsOf(times).p50Ms }
+}
+
+/** The number of notes on the first page. */
+async function listed(device: HeadlessDevice, query: string): Promise<number> {
+  const path = `/v1/notes?limit=50${query}`
+  const { status, body } = await device.call<{ notes: unknown[] }>('GET', path)
+  if (status !== 200) throw new Error(`GET ${path}: ${status} ${JSON.stringify(body)}`)
+  return body.notes.length
+}
