@@ -4,7 +4,7 @@ import { noteInLink } from '../ipc/note-link.ts'
 import { decodePercents } from '../markdown/destination.ts'
 import { frontMatterOf, listUnder, namesIn } from '../markdown/front-matter.ts'
 import { linksOf, type MarkdownLink } from '../markdown/links.ts'
-import { parseOnce } from '../markdown/parse.ts'
+import { type Parse, parseOnce } from '../markdown/parse.ts'
 import { tasksOf } from '../markdown/structure.ts'
 import { distinctTags, tagsOf } from '../markdown/tags.ts'
 import { propertyTagsOf } from '../notes/tags-property.ts'
@@ -55,8 +55,7 @@ export interface TextInfo {
   readonly hasOpenTasks: boolean
 }
 
-export function textInfoOf(text: string): TextInfo {
-  const parse = parseOnce()
+export function textInfoOf(text: string, parse: Parse = parseOnce()): TextInfo {
   const links = linksOf(text, parse)
   const names = links.flatMap((link) => linkNameOf(link) ?? []).filter(({ name }) => name !== '')
   const matter = frontMatterOf(text)

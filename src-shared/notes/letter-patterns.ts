@@ -35,13 +35,6 @@ export function plainLetters(unit: string): string {
     )
 }
 
-/** The accents and special letters in a UTF-16 unit. If a search word has one, so has every text that it finds. */
-export function strictLetters(unit: string): string {
-  const isStrict = (part: string) =>
-    /[\u0300-\u033f]/.test(part) || specialLetters.some(([, all]) => all.includes(part))
-  return [...unit.toLowerCase().normalize('NFD')].filter(isStrict).join('')
-}
-
 function patternOfUnit(unit: string): string {
   const one = joined[unit.toLowerCase()]
   return one === undefined

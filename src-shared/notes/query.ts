@@ -20,7 +20,7 @@ export interface Searchable {
   readonly archived: boolean
   /** Number of unreviewed merges. */
   readonly reviews: number
-  /** Saves parsing the text again at the next search. */
+  /** Saves parsing the text again. */
   readonly memo?: TextMemo
 }
 
@@ -197,25 +197,21 @@ export function isFound(note: Searchable, conditions: readonly Condition[]): boo
 }
 
 function holds(note: Searchable, condition: Condition): boolean {
-  const { title, tags, notebook } = note
   switch (condition.kind) {
-    case 'words': {
-      const { pattern } = condition.term
-      if (pattern.test(title) || pattern.test(notebook ?? '')) return true
-      if (tags.some((tag) => pattern.test(`#${tag}`))) return true
-      return (note.memo ?? new TextMemo()).contains(note.text, condition.term)
-    }
+    case 'words':
+      return isInFields(note, condition.term) || isInText(note, condition.term)
     case 'title':
-      return condition.term.pattern.test(title)
+      return condition.term.pattern.test(note.title)
     case 'file':
     case 'path': {
+      const { notebook } = note
       const folder = condition.kind === 'path' && notebook !== null ? `${notebook}/` : ''
-      return condition.term.pattern.test(folder + (note.fileName ?? `${title}.md`))
+      return condition.term.pattern.test(folder + (note.fileName ?? `${note.title}.md`))
     }
     case 'tag':
-      return tags.some((tag) => condition.name.test(tag))
+      return note.tags.some((tag) => condition.name.test(tag))
     case 'notebook':
-      return condition.name.test(notebook ?? '')
+      return condition.name.test(note.notebook ?? '')
     case 'is':
       return states[condition.what](note)
     case 'property':
@@ -235,14 +231,35 @@ function holds(note: Searchable, condition: Condition): boolean {
     case 'any': {
       const { options, within } = condition
       if (within === undefined) return options.some((option) => isFound(note, option))
+      // Read alone, a line of code could lose marks that it has in the note.
+      const isInWhole = (each: Condition) =>
+        !each.isPositive || each.kind !== 'words' || isInText(note, each.term)
       return parts[within](note.text).some((text) =>
-        options.some((option) => isFound({ ...noFields, text }, option)),
+        options.some((option) => isFound({ ...noFields, text }, option) && option.every(isInWhole)),
       )
     }
   }
 }
 
-const noFields = { title: '', tags: [], notebook: null, pinned: false, archived: false, reviews: 0 }
+export function isInFields(
+  { title, tags, notebook }: Searchable,
+  { pattern }: SearchTerm,
+): boolean {
+  return [title, notebook ?? '', ...tags.map((tag) => `#${tag}`)].some((each) => pattern.test(each))
+}
+
+function isInText({ text, memo = new TextMemo() }: Searchable, term: SearchTerm): boolean {
+  return memo.contains(text, term)
+}
+
+export const noFields = {
+  title: '',
+  tags: [],
+  notebook: null,
+  pinned: false,
+  archived: false,
+  reviews: 0,
+}
 
 /** Of two numbers, or of two dates as far as `bound` goes; otherwise NaN. */
 function difference(value: string, bound: string): number {

@@ -1,7 +1,7 @@
 /** Searches a text both as it is written and as it is read, and parses it as seldom as possible. */
 import { disjointEdits, type Edit } from '../markdown/edits.ts'
 import { decodeEntities } from '../markdown/entities.ts'
-import { type Parse, parseMarkdown, parseOnce } from '../markdown/parse.ts'
+import { type Parse, parseMarkdown } from '../markdown/parse.ts'
 import { markupOf } from '../markdown/plain-text.ts'
 import { tasksOf } from '../markdown/structure.ts'
 import { patternOf } from './letter-patterns.ts'
@@ -70,12 +70,11 @@ export class TextMemo {
   #length = -1
   #markup: string | undefined
   #hasOpenTask: boolean | undefined
+  readonly #storedMarkup: () => string | undefined
 
-  /** Learns everything from one parse, and returns the plain text. */
-  fill(text: string): string {
-    const parse = parseOnce()
-    this.hasOpenTask(text, parse)
-    return this.plainText(text, parse)
+  /** `storedMarkup`: what `markup` gave for this text at an earlier time, if that is known. */
+  constructor(storedMarkup: () => string | undefined = () => undefined) {
+    this.#storedMarkup = storedMarkup
   }
 
   /** Whether the source or the plain text has the words. */
@@ -85,9 +84,14 @@ export class TextMemo {
   }
 
   plainText(text: string, parse: Parse = parseMarkdown): string {
+    return withoutMarkup(text, this.markup(text, parse))
+  }
+
+  /** How the plain text differs from the source, packed. */
+  markup(text: string, parse: Parse = parseMarkdown): string {
     this.#use(text)
-    this.#markup ??= packed(disjointEdits(markupOf(text, parse)))
-    return withoutMarkup(text, this.#markup)
+    this.#markup ??= this.#storedMarkup() ?? packed(disjointEdits(markupOf(text, parse)))
+    return this.#markup
   }
 
   hasOpenTask(text: string, parse: Parse = parseMarkdown): boolean {
@@ -99,6 +103,7 @@ export class TextMemo {
   /** False if the plain text cannot have words that the source lacks. Until the index is built, this saves most parses. */
   #mayRead(text: string, term: SearchTerm): boolean {
     this.#use(text)
+    this.#markup ??= this.#storedMarkup()
     if (this.#markup !== undefined) return true
     const decoded = text.includes('&') && letterEntity.test(text) ? decodeEntities(text) : text
     return term.runs.every(({ whole, ends }) => {
@@ -110,7 +115,7 @@ export class TextMemo {
     })
   }
 
-  /** A note may change while a search pauses. Its next search gets a new memo. */
+  /** Forgets what it has learnt about a text of another length. */
   #use({ length }: string): void {
     if (length === this.#length) return
     this.#length = length

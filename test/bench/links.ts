@@ -5,10 +5,12 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
+import { deriveText } from '../../src-main/core/derived/derive-text.ts'
 import { handlers } from '../../src-main/entry/operations/window-handlers.ts'
 import { LinkIndex } from '../../src-main/features/links/link-index.ts'
 import { systemClock } from '../../src-main/storage/host/system-clock.ts'
 import { noOffload } from '../../src-shared/base/offload.ts'
+import { aliasesOf } from '../../src-shared/links/note-links.ts'
 import { Household } from '../app/support/devices.ts'
 import { run } from '../app/support/operations.ts'
 import { noteIdAt } from '../support/filled-directory.ts'
@@ -64,6 +66,8 @@ async function built(count: number) {
     ids: () => all.keys(),
     note: (id: string) => all.get(id) ?? null,
     text: (id: string) => all.get(id)?.text ?? null,
+    facts: (id: string) => deriveText(all.get(id)?.text ?? '').facts,
+    aliases: (id: string) => aliasesOf(all.get(id)?.text ?? ''),
   }
   const ports = { notes, clock: systemClock, offload: noOffload }
   const index = new LinkIndex({ ...ports, retagged: () => undefined, failed: console.error })

@@ -26,6 +26,7 @@ export function derivedViews(member: FeatureParts): NoteObserver {
         attachments.renamed()
       },
     }),
+    member.derived,
     member.links.index,
     cacheObserver(member.view.searchIndex),
     cacheObserver({

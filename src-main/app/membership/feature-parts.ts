@@ -1,6 +1,8 @@
+import { DerivedCache } from '../../core/derived/derived-cache.ts'
 import { DebouncedStatus } from '../../core/notes/reading/debounced-status.ts'
 import { NotesView } from '../../core/notes/reading/notes-view.ts'
 import { Attachments } from '../../features/attachments/attachments.ts'
+import { notesDir } from '../../features/data-dir/recover.ts'
 import { DeletedSearches } from '../../features/history/deleted/searches.ts'
 import { HistoryFetcher } from '../../features/history/history-fetcher.ts'
 import { HistoryView } from '../../features/history/history-view.ts'
@@ -35,8 +37,14 @@ export function createFeatureParts(parts: EditingParts) {
     notes: (ids) => events.notes(ids),
     status: () => events.status(),
   })
+  const failed = (error: unknown) => log.warn(`app: the search cache: ${String(error)}`)
+  const derived = new DerivedCache({
+    ...{ disk, clock, offload, texts, failed, dir: `${notesDir}/derived` },
+    notes: () => machine.state.notes,
+    pending: (id) => documents.pending(id),
+  })
   const view: NotesView = new NotesView({
-    ...{ documents, replication, clock, debounced },
+    ...{ documents, replication, clock, debounced, derived, failed },
     state: () => machine.state,
     group: () => ({ members: roster.memberIds(), applied: machine.index }),
     hasFiles: (id) => attachments.hasFiles(id),
@@ -45,11 +53,8 @@ export function createFeatureParts(parts: EditingParts) {
   })
   const links: Links = createLinks({
     ...parts,
-    ...{ disk, log, random: parts.options.random, attachments },
-    retagged: (id) => {
-      view.searchIndex.changed(id)
-      events.notes([id])
-    },
+    ...{ disk, log, random: parts.options.random, attachments, derived },
+    retagged: (id) => events.notes([id]),
   })
   return {
     ...parts,
@@ -58,6 +63,7 @@ export function createFeatureParts(parts: EditingParts) {
     deletedSearches,
     attachments,
     debounced,
+    derived,
     view,
     links,
   }

@@ -52,7 +52,7 @@ export class Lifecycle {
     files.store.reconcile(loadedNotes(machine), machine.index)
     self.isStoreBased = true
     parts.texts.start()
-    parts.view.searchIndex.start()
+    parts.derived.start()
     await Promise.all([attachments.start(), parts.keptNotes.open(), parts.renames.open()])
     if (self.isRemoved) parts.proposer.stop()
     if (self.isSilent) return
@@ -231,6 +231,7 @@ async function closeFiles(parts: FeatureParts): Promise<void> {
     closed('history', parts.history.close(storeCloseMs)),
     closed('outbox', outbox.close()),
     closed('notes', store.close(storeCloseMs)),
+    closed('search cache', parts.derived.close()),
     closed('journal', journal.close()),
   ])
   await closed('mark of the outbox', markUnsent(disk, outbox.sizes().commands))

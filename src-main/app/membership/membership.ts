@@ -31,7 +31,7 @@ export interface Membership
     Pick<ReplicationParts, 'replica' | 'roster' | 'network' | 'replication' | 'isAlone'>,
     Omit<EditingParts, keyof ReplicationParts>,
     Pick<FeatureParts, 'view' | 'links' | 'attachments' | 'historyView' | 'fetcher'>,
-    Pick<FeatureParts, 'deletedSearches'>,
+    Pick<FeatureParts, 'deletedSearches' | 'derived'>,
     Pick<GroupParts, 'group' | 'memberAddresses' | 'outdatedMembers'> {
   readonly lifecycle: Lifecycle
   readonly reports: Reports

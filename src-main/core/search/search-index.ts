@@ -1,153 +1,137 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { QuietTimer } from '../../../src-shared/base/quiet-timer.ts'
-import { runSlice, sleep } from '../../../src-shared/base/time-slices.ts'
-import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
-import { copyString } from '../../../src-shared/notes/evicted-text.ts'
+import { sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
 import { type Age, byAge } from '../../../src-shared/notes/list-order.ts'
-import { type Condition, isFound } from '../../../src-shared/notes/query.ts'
-import { type Signature, Signer } from '../../../src-shared/notes/signature.ts'
-import { TextMemo } from '../../../src-shared/notes/text-memo.ts'
-import { Candidates, passing, type SearchCandidate, search } from './search.ts'
+import type { Condition } from '../../../src-shared/notes/query.ts'
+import type { KeyedText } from '../derived/note-texts.ts'
+import { slotAt } from '../derived/segment-set.ts'
+import { Candidates, type Order, type Row, type SearchedNotes } from './candidates.ts'
+import { Matcher, searchSliceMs } from './matching.ts'
+import { Lookup, union } from './place-sets.ts'
+import { search } from './search.ts'
 
-/** In UTF-16 units. A longer text gets no signature: it would match nearly every query, and be slow to compute. */
-export const signedLengthMax = 256 * 1024
-/** The index is brought up to date when no note has changed for this long, so that it delays neither a start nor typing. In ms. */
-export const indexQuietMs = 1_500
-/** If the changes do not stop, it waits this long at most. */
-export const indexWaitMsMax = 20_000
-/** Short, because a search that arrives meanwhile waits for the slice. */
-const signSliceMs = 4
 /** Fewer notes are searched quickly even by code that V8 has not compiled yet. */
 export const warmUpNotesMin = 1_000
-/** Searched once in idle time, so that the user's first searches run compiled code. */
-const warmUpQueries = ['e', 'n', 'in', 'te', 'ent', 'an de', '"in the"', 'er -on']
+/** Searched once in idle time, so that the user's first searches run compiled code. They read few texts. */
+const warmUpQueries = ['e', 'n', 'in', 'te', 'ent', 'an de', 'er -on']
 
-export interface SearchIndexPorts {
+export interface SearchIndexPorts extends SearchedNotes {
   readonly clock: Clock
   ids(): Iterable<NoteId>
-  /** Makes `summary` quick for all notes, without blocking. */
-  prepare(): Promise<void>
-  /** Null: there is no such note any more. */
-  summary(id: NoteId): NoteSummary | null
-  /** The text with pending edits; null: not in memory. */
-  text(id: NoteId): string | null
-  fileName(id: NoteId, title: string): string
+  failed(error: unknown): void
 }
 
-/**
- * All notes in list order, each with the signature of its text; built in idle time. A changed note is searched in full
- * until it has a new signature, so results are never stale. The index is not stored.
- */
+export interface PageRequest {
+  readonly after: Age | null
+  readonly limit: number
+  /** Decides by metadata. */
+  accepts(row: Row): boolean
+}
+
+interface Placed extends Age {
+  readonly place: number
+}
+
+const noOrder: Order = { ids: [], times: [], places: new Int32Array(0), lanes: [] }
+
+/** All notes in list order, each with the place of its signature. A changed note has none, and is searched in full. */
 export class SearchIndex {
   readonly #ports: SearchIndexPorts
-  /** Null: not built yet. */
-  #rows: readonly Row[] | null = null
-  /** Null: the rows or their signatures have changed since. */
-  #candidates: Candidates | null = null
-  readonly #changed = new Set<NoteId>()
-  #unsigned: Row[] = []
-  readonly #signer = new Signer()
-  #stopSigning: () => void = () => undefined
-  readonly #timer: QuietTimer
+  #order = noOrder
+  /** Null: any note may have. */
+  #changed: Set<NoteId> | null = null
   #isClosed = false
   #isWarm = false
 
   constructor(ports: SearchIndexPorts) {
     this.#ports = ports
-    const times = { quietMs: indexQuietMs, waitMsMax: indexWaitMsMax }
-    this.#timer = new QuietTimer(ports.clock, times, () => this.#update())
-  }
-
-  /** Without this, the index is built at the first search. */
-  start(): void {
-    this.#timer.start()
+    ports.derived.subscribe({
+      moved: (ids) => {
+        for (const id of ids) this.changed(id)
+      },
+      idle: () => void this.#warmUp().catch(ports.failed),
+    })
   }
 
   close(): void {
     this.#isClosed = true
-    this.#timer.stop()
-    this.#stopSigning()
   }
 
   changed(id: NoteId): void {
-    if (this.#rows !== null) this.#changed.add(id)
-    this.#timer.changed()
+    this.#changed?.add(id)
   }
 
   /** The whole state was replaced. */
   replaced(): void {
-    this.#rows = null
-    this.#candidates = null
-    this.#stopSigning()
-    this.#timer.changed()
+    this.#changed = null
+    this.#order = noOrder
   }
 
   /** Every note as it is now, newest first. */
-  candidates(): Candidates {
-    const rows = this.#currentRows()
-    this.#candidates ??= new Candidates(rows)
-    return this.#candidates
+  async candidates(): Promise<Candidates> {
+    await this.#ports.derived.load()
+    return new Candidates(this.#currentOrder(), this.#ports)
   }
 
-  /** The notes behind `after` that meet the conditions and that `matches` accepts, newest first. */
-  *matches(
+  /** The first `limit` notes behind `after` that meet the conditions, newest first. It takes as long as it must. */
+  async page(
     conditions: readonly Condition[],
-    after: Age | null,
-    matches: (note: SearchCandidate & Age) => boolean,
-  ): Iterable<SearchCandidate> {
-    const rows = this.#currentRows()
-    for (const at of passing(this.candidates().texts, conditions)) {
-      const row = rows[at] as Row
-      if ((after === null || byAge(after, row) < 0) && matches(row) && isFound(row, conditions))
-        yield row
-    }
-  }
-
-  async #update(): Promise<void> {
-    if (this.#rows === null || this.#changed.size > 1) await this.#ports.prepare()
-    if (!this.#isClosed) this.#currentRows()
-  }
-
-  #currentRows(): readonly Row[] {
-    if (this.#rows !== null && this.#changed.size === 0) return this.#rows
-    this.#candidates = null
-    const { ids, summary } = this.#ports
-    const rows = this.#rows?.filter(({ id }) => !this.#changed.has(id)) ?? []
-    for (const id of this.#rows === null ? ids() : this.#changed) {
-      const note = summary(id)
-      if (note !== null) rows.push(new Row(note, this.#ports))
-    }
-    this.#changed.clear()
-    this.#rows = rows.sort(byAge)
-    this.#unsigned = rows.filter(({ signature }) => signature === null)
-    this.#signSoon()
-    return rows
-  }
-
-  #signSoon(): void {
-    const { clock } = this.#ports
-    this.#stopSigning()
-    this.#stopSigning = clock.after(0, () => {
-      const isDone = runSlice(clock, signSliceMs, () => {
-        this.#unsigned.pop()?.sign(this.#signer)
-        return this.#unsigned.length === 0
-      })
-      this.#candidates = null
-      if (!isDone) this.#signSoon()
-      else if (this.#rows !== null) this.#signed(new Candidates(this.#rows))
+    { after, limit, accepts }: PageRequest,
+  ): Promise<readonly Age[]> {
+    const candidates = await this.candidates()
+    const matcher = new Matcher(candidates, conditions, this.#ports.clock)
+    await matcher.lookup.prepare(conditions)
+    const from = after === null ? 0 : positionAfter(candidates.order, after)
+    const rows = candidates.rows(await matcher.lookup.passing(conditions), from)
+    const ages: Age[] = []
+    await matcher.run(filtered(rows, accepts), {
+      wanted: () => limit - ages.length,
+      found: ({ id, position }) =>
+        ages.push({ id, updatedAt: candidates.order.times[position] as string }),
+      budgetMs: Number.POSITIVE_INFINITY,
     })
+    return ages
   }
 
-  #signed(candidates: Candidates): void {
-    this.#candidates = candidates
-    if (this.#isWarm || candidates.notes.length < warmUpNotesMin) return
-    this.#isWarm = true
-    void this.#warmUp(candidates)
+  /** The texts that may hold one of the names, composed or decomposed, in any order. */
+  async *textsWith(names: readonly string[]): AsyncIterable<KeyedText> {
+    const { clock, derived } = this.#ports
+    const candidates = await this.candidates()
+    const lookup = new Lookup(
+      candidates.order.lanes,
+      timeSlices(clock, searchSliceMs, () => sleep(clock)),
+    )
+    // A search finds decomposed letters too, but not if their marks stand in another order.
+    const spellings = names.flatMap((name) => [name, name.normalize('NFD').replace(/\p{M}/gu, ' ')])
+    let set = lookup.none()
+    for (const name of new Set(spellings)) set = union(set, await lookup.term('text', name))
+    yield* derived.texts.each(Array.from(candidates.rows(set), ({ id }) => id))
   }
 
-  async #warmUp(candidates: Candidates): Promise<void> {
+  #currentOrder(): Order {
+    const { ids, metadata, derived } = this.#ports
+    const { lanes } = derived.segments
+    const changed = this.#changed
+    if (changed?.size === 0) return { ...this.#order, lanes }
+    this.#changed = new Set()
+    const added: Placed[] = []
+    for (const id of changed ?? ids()) {
+      const updatedAt = metadata(id)?.updatedAt
+      if (updatedAt === undefined) continue
+      const place = derived.segments.placeOf(id, derived.texts.keyOf(id))
+      const found = slotAt(lanes, place)
+      added.push({ id, updatedAt, place: found?.segment.isSigned(found.slot) ? place : -1 })
+    }
+    this.#order = merged(this.#order, changed ?? new Set(), added.sort(byAge))
+    return { ...this.#order, lanes }
+  }
+
+  async #warmUp(): Promise<void> {
+    if (this.#isWarm) return
     const { clock } = this.#ports
+    const candidates = await this.candidates()
+    if (candidates.order.ids.length < warmUpNotesMin) return
+    this.#isWarm = true
     for (const query of warmUpQueries) {
       await sleep(clock)
       if (!this.#isClosed) await search(candidates, { query, limit: 50 }, clock)
@@ -155,48 +139,47 @@ export class SearchIndex {
   }
 }
 
-/** Holds on to no text, so that texts can leave memory. */
-class Row implements SearchCandidate {
-  readonly id: NoteId
-  readonly title: string
-  readonly tags: readonly string[]
-  readonly notebook: string | null
-  readonly pinned: boolean
-  readonly archived: boolean
-  readonly trashed: boolean
-  readonly reviews: number
-  readonly updatedAt: string
-  readonly memo = new TextMemo()
-  signature: Signature | null = null
-  titleSignature: Signature | null = null
-  readonly #ports: SearchIndexPorts
+function* filtered(rows: Iterable<Row>, accepts: (row: Row) => boolean): Iterable<Row> {
+  for (const row of rows) if (accepts(row)) yield row
+}
 
-  constructor(note: NoteSummary, ports: SearchIndexPorts) {
-    this.id = note.id
-    this.title = copyString(note.title)
-    this.tags = note.tags
-    this.notebook = note.notebook
-    this.pinned = note.pinned
-    this.archived = note.archived
-    this.trashed = note.trashed
-    this.reviews = note.reviews
-    this.updatedAt = note.updatedAt
-    this.#ports = ports
+/** Of the first note that is listed behind `age`. */
+function positionAfter({ ids, times }: Order, age: Age): number {
+  let [low, high] = [0, ids.length]
+  while (low < high) {
+    const middle = (low + high) >> 1
+    if (byAge(age, { id: ids[middle] as NoteId, updatedAt: times[middle] as string }) < 0)
+      high = middle
+    else low = middle + 1
   }
+  return low
+}
 
-  get text(): string {
-    return this.#ports.text(this.id) ?? ''
+/** The order without `removed` and with `added`, which is sorted. One pass, which compares no two old notes. */
+function merged(old: Order, removed: ReadonlySet<NoteId>, added: readonly Placed[]): Order {
+  const room = old.ids.length + added.length
+  const [ids, times, places] = [
+    new Array<NoteId>(room),
+    new Array<string>(room),
+    new Int32Array(room),
+  ]
+  let [from, length] = [0, 0]
+  const put = (id: NoteId, time: string, place: number): void => {
+    ids[length] = id
+    times[length] = time
+    places[length++] = place
   }
-
-  get fileName(): string {
-    return this.#ports.fileName(this.id, this.title)
+  const copyUpTo = (end: number): void => {
+    for (; from < end; from++) {
+      const id = old.ids[from] as NoteId
+      if (!removed.has(id)) put(id, old.times[from] as string, old.places[from] as number)
+    }
   }
-
-  sign(signer: Signer): void {
-    const text = this.#ports.text(this.id)
-    if (text === null || text.length > signedLengthMax) return
-    const fields = [text, this.title, this.notebook ?? '', ...this.tags]
-    this.signature = signer.sign(fields, [this.memo.fill(text)])
-    this.titleSignature = signer.sign([this.title])
+  for (const note of added) {
+    copyUpTo(positionAfter(old, note))
+    put(note.id, note.updatedAt, note.place)
   }
+  copyUpTo(old.ids.length)
+  ids.length = times.length = length
+  return { ...old, ids, times, places: places.subarray(0, length) }
 }

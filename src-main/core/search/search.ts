@@ -1,50 +1,16 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
-import {
-  type SearchHit,
-  type SearchResult,
-  searchLimitMax,
-} from '../../../src-shared/ipc/contract.ts'
-import {
-  type Condition,
-  isFound,
-  readQuery,
-  type Searchable,
-  wantedTerms,
-} from '../../../src-shared/notes/query.ts'
+import { type SearchResult, searchLimitMax } from '../../../src-shared/ipc/contract.ts'
+import { type Condition, readQuery, wantedTerms } from '../../../src-shared/notes/query.ts'
 import { isInScope, type Scope } from '../../../src-shared/notes/scope.ts'
-import { runsOf, type Signature, SignatureList } from '../../../src-shared/notes/signature.ts'
 import type { SearchTerm } from '../../../src-shared/notes/text-memo.ts'
+import type { Candidates, Row } from './candidates.ts'
+import { Matcher } from './matching.ts'
+import { countOf, type Lookup, type PlaceSet } from './place-sets.ts'
 import { excerptOf } from './search-excerpts.ts'
 
-export interface SearchCandidate extends Searchable {
-  readonly id: NoteId
-  readonly trashed: boolean
-  /** Covers all searchable fields, and the plain text; null: the note must be searched in full. */
-  readonly signature: Signature | null
-  /** Covers the title alone. */
-  readonly titleSignature: Signature | null
-}
-
-/** The notes to search, in list order, with the signatures that they had when this was made. */
-export class Candidates {
-  readonly notes: readonly SearchCandidate[]
-  readonly texts: SignatureList
-  readonly titles: SignatureList
-
-  constructor(notes: readonly SearchCandidate[]) {
-    this.notes = notes
-    this.texts = new SignatureList(notes.map(({ signature }) => signature))
-    this.titles = new SignatureList(notes.map(({ titleSignature }) => titleSignature))
-  }
-}
-
-/** A search yields after each slice, and returns partial results when the budget is spent, unless all hits are wanted; in ms. */
-export const searchSliceMs = 8
+/** A search returns partial results after this long, in ms, unless all hits are wanted. Waiting for the disk does not count. */
 export const searchBudgetMs = 2_000
-/** Notes with a signature are short: reading the clock costs as much as searching one. */
-const notesPerClockCheck = 16
 
 export const foundNothing: SearchResult = { hits: [], total: 0, elsewhere: 0, isComplete: true }
 
@@ -68,41 +34,36 @@ export async function search(
 ): Promise<SearchResult> {
   const conditions = readQuery(query)
   if (conditions.length === 0) return foundNothing
-  // A note that its signature lets through nearly always has the wanted words, so the others decide sooner.
-  const inOrder = conditions.toSorted((a, b) => Number(a.isPositive) - Number(b.isPositive))
-  const found: SearchCandidate[] = []
-  let [elsewhere, isComplete] = [0, true]
-  const started = clock.now()
-  const slice = timeSlices(clock, searchSliceMs, () => sleep(clock))
-  let read = 0
-  for (const note of worthReading(candidates, conditions, within)) {
-    isComplete = isCounted || found.length < limit
-    if (!isComplete) break
-    if (isFound(note, inOrder)) {
-      if (isInScope(note, within)) found.push(note)
-      else elsewhere++
-    }
-    if (note.signature !== null && ++read % notesPerClockCheck !== 0) continue
-    const now = clock.now()
-    isComplete = limit >= searchLimitMax || now - started < searchBudgetMs
-    if (!isComplete) break
-    const waiting = slice(now)
-    if (waiting !== null) await waiting
-  }
-  const hits: SearchHit[] = []
-  const terms = rarestFirst(candidates, wantedTerms(conditions))
-  for (const note of found.slice(0, limit)) {
-    hits.push({ id: note.id, excerpt: excerptOf(note, terms) })
+  const matcher = new Matcher(candidates, conditions, clock)
+  const { lookup, slice } = matcher
+  await lookup.prepare(conditions)
+  const sets = { passing: await lookup.passing(conditions), named: await lookup.named(conditions) }
+  const found: NoteId[] = []
+  let elsewhere = 0
+  const isComplete = await matcher.run(worthReading(candidates, sets, conditions, within), {
+    wanted: () => (isCounted ? Number.POSITIVE_INFINITY : limit - found.length),
+    found: (row) => (isInScope(row, within) ? found.push(row.id) : elsewhere++),
+    budgetMs: limit >= searchLimitMax ? Number.POSITIVE_INFINITY : searchBudgetMs,
+  })
+  const terms = rarestFirst(lookup, wantedTerms(conditions))
+  const page = found.slice(0, limit)
+  const excerpts = new Map<NoteId, string>()
+  // Without words there is nothing to show of a text.
+  for await (const row of candidates.read(terms.length === 0 ? [] : page)) {
+    excerpts.set(row.id, excerptOf(row, terms))
     const waiting = slice()
     if (waiting !== null) await waiting
   }
-  return { hits, total: found.length, elsewhere, isComplete }
+  const hits = page
+    .filter((id) => candidates.notes.metadata(id) !== null)
+    .map((id) => ({ id, excerpt: excerpts.get(id) ?? '' }))
+  return { hits, total: found.length - (page.length - hits.length), elsewhere, isComplete }
 }
 
 /** By the number of notes that may have them. Where the signatures cannot tell, a longer word counts as rarer. */
-function rarestFirst({ texts }: Candidates, terms: readonly SearchTerm[]): readonly RegExp[] {
+function rarestFirst(lookup: Lookup, terms: readonly SearchTerm[]): readonly RegExp[] {
   const notesWith = (text: string): number =>
-    terms.length === 1 ? 0 : texts.mayHold(runsOf([text])).length
+    terms.length === 1 ? 0 : countOf(lookup.terms.get(text)?.text ?? lookup.none())
   return terms
     .map(({ text, pattern }) => ({ pattern, length: text.length, notes: notesWith(text) }))
     .sort((a, b) => a.notes - b.notes || b.length - a.length)
@@ -111,21 +72,20 @@ function rarestFirst({ texts }: Candidates, terms: readonly SearchTerm[]): reado
 
 /** The notes that their signatures do not rule out, those with all words in the title first. Reads no text. */
 function* worthReading(
-  { notes, texts, titles }: Candidates,
+  candidates: Candidates,
+  sets: { readonly passing: PlaceSet; readonly named: PlaceSet | null },
   conditions: readonly Condition[],
   within: Scope,
-): Iterable<SearchCandidate> {
-  const isSearched = ({ trashed }: SearchCandidate) => !trashed || within.kind === 'trash'
-  const named = new Set<number>()
-  for (const at of passing(titles, conditions)) {
-    const note = notes[at] as SearchCandidate
-    if (!isNamed(note.title, conditions)) continue
-    named.add(at)
-    if (isSearched(note)) yield note
+): Iterable<Row> {
+  const isSearched = ({ trashed }: Row) => !trashed || within.kind === 'trash'
+  const named = new Set<NoteId>()
+  for (const row of sets.named === null ? [] : candidates.rows(sets.named)) {
+    if (!isNamed(row.title, conditions)) continue
+    named.add(row.id)
+    if (isSearched(row)) yield row
   }
-  for (const at of passing(texts, conditions)) {
-    const note = notes[at] as SearchCandidate
-    if (!named.has(at) && isSearched(note)) yield note
+  for (const row of candidates.rows(sets.passing)) {
+    if (!named.has(row.id) && isSearched(row)) yield row
   }
 }
 
@@ -139,22 +99,4 @@ function isNamed(title: string, conditions: readonly Condition[]): boolean {
     hasWords ||= each.kind === 'any' && each.options.some((option) => isNamed(title, option))
   }
   return hasWords
-}
-
-/** The positions of the notes that the signatures do not rule out, ascending. */
-export function passing(signatures: SignatureList, conditions: readonly Condition[]): Int32Array {
-  const positive = conditions.filter(({ isPositive }) => isPositive)
-  const terms = positive.flatMap((each) => {
-    if (each.kind === 'words' || each.kind === 'title') return each.term.text
-    return 'key' in each ? each.key : []
-  })
-  let positions = signatures.mayHold(runsOf(terms))
-  for (const each of positive) {
-    if (each.kind !== 'any') continue
-    const isPassing = new Uint8Array((positions.at(-1) ?? 0) + 1)
-    for (const option of each.options)
-      for (const at of passing(signatures, option)) isPassing[at] = 1
-    positions = positions.filter((at) => isPassing[at] === 1)
-  }
-  return positions
 }

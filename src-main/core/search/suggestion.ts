@@ -4,8 +4,11 @@ import { sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
 import { patternOf, plainLetters } from '../../../src-shared/notes/letter-patterns.ts'
 import { readQuery } from '../../../src-shared/notes/query.ts'
 import { isInScope } from '../../../src-shared/notes/scope.ts'
-import { runsOf } from '../../../src-shared/notes/signature.ts'
-import { type Candidates, type SearchRequest, search, searchSliceMs } from './search.ts'
+import { isDecidedBySignature } from '../../../src-shared/notes/signature.ts'
+import type { Candidates } from './candidates.ts'
+import { searchSliceMs } from './matching.ts'
+import { Lookup, union } from './place-sets.ts'
+import { type SearchRequest, search } from './search.ts'
 
 /** In letters. Too many words are near a shorter one. */
 export const suggestedLengthMin = 4
@@ -19,6 +22,7 @@ const wordBudgetMs = 300
 
 /** Words, but not the names of `tag:` and the like. */
 const typedWords = /(?<![\p{L}\p{M}\p{N}])[\p{L}\p{M}]+(?![\p{L}\p{M}\p{N}:])/gu
+const letterRuns = /[\p{L}\p{M}]+/gu
 const wordStart = /[\p{L}\p{M}]*$/u
 const wordEnd = /^[\p{L}\p{M}]*/u
 
@@ -49,7 +53,7 @@ export async function suggest(
 
 /** Of the words with the fewest errors, the most frequent. */
 async function nearestWord(
-  { notes, texts }: Candidates,
+  candidates: Candidates,
   typed: string,
   { within = { kind: 'all' } }: SuggestionRequest,
   clock: Clock,
@@ -61,10 +65,26 @@ async function nearestWord(
   const pattern = new RegExp(parts.map(patternOf).join('|'), 'giu')
   const counts = new Map<string, number>()
   const slice = timeSlices(clock, searchSliceMs, () => sleep(clock))
-  const end = clock.now() + wordBudgetMs
-  for (const at of new Set(parts.flatMap((part) => [...texts.mayHold(runsOf([part]))]))) {
-    const note = notes[at]
-    if (note === undefined || !isInScope(note, within)) continue
+  const errorsOf = (word: string): number =>
+    Math.abs(word.length - letters.length) > errorsMax + 2
+      ? Number.POSITIVE_INFINITY
+      : typingErrors(letters, lettersOf(word))
+  // Where a signature has whole words, only the notes with a near one are read.
+  const hasNearWord = (word: string): boolean =>
+    (word.match(letterRuns) ?? []).some((run) => errorsOf(run) <= errorsMax)
+  const lookup = new Lookup(candidates.order.lanes, slice)
+  let set = lookup.none()
+  for (const table of ['text', 'title', 'labels'] as const) {
+    for (const part of parts)
+      set = union(
+        set,
+        await lookup.term(table, part, isDecidedBySignature(typed) ? hasNearWord : undefined),
+      )
+  }
+  const ids = [...candidates.rows(set)].filter((row) => isInScope(row, within)).map(({ id }) => id)
+  let end: number | undefined
+  for await (const note of candidates.read(ids)) {
+    end ??= clock.now() + wordBudgetMs
     for (const text of [note.title, note.notebook ?? '', ...note.tags, note.text]) {
       for (const match of text.matchAll(pattern)) {
         const word = wordAt(text, match.index).toLowerCase()
@@ -76,8 +96,7 @@ async function nearestWord(
     if (clock.now() > end) break
   }
   const near = [...counts]
-    .filter(([word]) => Math.abs(word.length - letters.length) <= errorsMax + 2)
-    .map(([word, count]) => ({ word, count, errors: typingErrors(letters, lettersOf(word)) }))
+    .map(([word, count]) => ({ word, count, errors: errorsOf(word) }))
     .filter(({ errors }) => errors <= errorsMax)
   return near.sort((a, b) => a.errors - b.errors || b.count - a.count)[0]?.word ?? null
 }

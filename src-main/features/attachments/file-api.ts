@@ -12,6 +12,7 @@ import { isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import { portablePath } from '../../../src-shared/notes/file-names.ts'
 import { joinPath, nameOf } from '../../../src-shared/notes/file-path.ts'
 import type { LocalMember } from '../../core/cluster/local-member.ts'
+import type { DerivedCache } from '../../core/derived/derived-cache.ts'
 import type { Documents } from '../../core/notes/editing/documents.ts'
 import { homeOfNote } from '../../core/notes/note-home.ts'
 import type { NotesView } from '../../core/notes/reading/notes-view.ts'
@@ -37,7 +38,8 @@ export interface FileParts {
   readonly self: Pick<LocalMember, 'writeBlocker'>
   readonly machine: Pick<StateMachine, 'state'>
   readonly documents: Pick<Documents, 'get'>
-  readonly texts: Pick<TextEviction, 'loadAll'>
+  readonly texts: Pick<TextEviction, 'wholeIfReadable'>
+  readonly derived: Pick<DerivedCache, 'texts'>
   readonly view: Pick<NotesView, 'all'>
   readonly history: Pick<History, 'read'>
   readonly conditions: ConditionWaiter
@@ -133,8 +135,8 @@ export class FileApi {
 
   async list({ note, unused }: ListFiles): Promise<readonly ListedFile[]> {
     const member = await this.#parts()
-    await member.texts.loadAll()
-    return [...(await mentionsOf(member.attachments.records(), textsIn(member)))]
+    const ids = member.view.all().map(({ id }) => id)
+    return [...(await mentionsOf(member.attachments.records(), ids, textsIn(member, ids)))]
       .filter(([, notes]) => note === null || notes.includes(note))
       .filter(([, notes]) => unused === null || unused === (notes.length === 0))
       .map(([record, notes]) => ({ ...member.attachments.info(record), notes }))
@@ -147,8 +149,10 @@ export class FileApi {
     const { attachments, machine, history } = member
     const unused = new Map((await this.list({ note: null, unused: true })).map((f) => [f.path, 0]))
     for (const { id } of unused.size === 0 ? [] : member.view.all()) {
-      const note = machine.state.notes.get(id)
-      if (note === undefined || !isLoaded(note) || note.rev === 1) continue
+      const held = machine.state.notes.get(id)
+      if (held === undefined || held.rev === 1) continue
+      const note = isLoaded(held) ? held : await member.texts.wholeIfReadable(held)
+      if (note === null) continue
       const home = homeIn(member, id)
       for (const text of textsBefore(await history.read(note))) {
         for (const record of attachments.names.usedBy(text, home)) {
@@ -285,12 +289,7 @@ function homeIn({ documents, machine }: FileParts, id: NoteId): LinkHome {
   return homeOfNote((draft ?? machine.state.notes.get(id))?.origin ?? null)
 }
 
-/** The texts must be in memory. */
-function* textsIn(member: FileParts): Iterable<LinkingText> {
-  const { documents, machine, view } = member
-  for (const { id } of view.all()) {
-    const note = machine.state.notes.get(id)
-    const text = documents.get(id)?.text ?? (typeof note?.body === 'string' ? note.body : '')
+async function* textsIn(member: FileParts, ids: readonly NoteId[]): AsyncIterable<LinkingText> {
+  for await (const { id, text } of member.derived.texts.each(ids))
     yield { id, text, home: homeIn(member, id) }
-  }
 }

@@ -2,11 +2,11 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail } from '../../../src-shared/base/outcome.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { TaskPage, TasksRequest } from '../../../src-shared/ipc/daily.ts'
+import { tickEdits } from '../../core/derived/note-tasks.ts'
 import type { Edit } from '../../core/notes/writes/planned-edit.ts'
 import { withTextEdits } from '../../core/notes/writes/replacements.ts'
 import { notNow } from '../../core/requests/errors.ts'
 import { notesWithOpenTasks } from '../links/link-queries.ts'
-import { tickEdits } from '../tasks/note-tasks.ts'
 import { TaskList } from '../tasks/task-list.ts'
 import type { DailyPorts } from './daily-note.ts'
 
@@ -20,6 +20,7 @@ export function listTasks(member: DailyPorts, request: TasksRequest): Promise<Ta
   const ports = {
     candidates: () => notesWithOpenTasks(links.index),
     note: (id: NoteId) => view.summary(id),
+    tasks: async (id: NoteId) => (await links.notes.facts(id))?.tasks ?? null,
     text: async (id: NoteId) => links.notes.text(id),
     pause: links.slices(),
   }

@@ -16,7 +16,7 @@ export interface EditingMember {
   readonly machine: Pick<StateMachine, 'state'>
   readonly replica: Pick<Replica, 'read'>
   readonly documents: Documents
-  readonly texts: Pick<TextEviction, 'load' | 'loadAll'>
+  readonly texts: Pick<TextEviction, 'load'>
   readonly view: NotesView
   readonly presence: PresenceExchange
   readonly links: Links

@@ -68,26 +68,23 @@ export class NotesApi {
   }
 
   async list(request: ListNotes): Result<NotePage> {
-    const { texts, view, links } = await this.#ports.member()
+    const { view, links } = await this.#ports.member()
     if (request.tag !== null || namesTag(request.query ?? '')) await links.index.read()
-    if ((request.query ?? '') !== '') await texts.loadAll()
-    const page = view.page(request)
+    const page = await view.page(request)
     if (!page.ok) return page
     return ok({ ...page.value, notes: await withInlineTags(links, page.value.notes) })
   }
 
   async search(request: SearchRequest): Promise<SearchResult> {
-    const { texts, view, links } = await this.#ports.member()
+    const { view, links } = await this.#ports.member()
     if (request.within?.kind === 'tag' || namesTag(request.query)) await links.index.read()
-    await texts.loadAll()
     return view.search(request)
   }
 
   /** For a search without results: a near query that has some, or null. */
   async suggest(request: SuggestionRequest): Promise<string | null> {
-    const { texts, view } = await this.#ports.member()
-    await texts.loadAll()
-    return suggest(view.searchIndex.candidates(), request, this.#ports.clock)
+    const { view } = await this.#ports.member()
+    return suggest(await view.searchIndex.candidates(), request, this.#ports.clock)
   }
 
   /** `linearizable` confirms the read with a majority, so that it includes every write committed before. */

@@ -11,6 +11,7 @@ import type { Edit as TextEdit } from '../../../src-shared/markdown/edits.ts'
 import { linksOf, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { plainLine } from '../../../src-shared/notes/title.ts'
+import type { SearchIndex } from '../../core/search/search-index.ts'
 import type { LinkIndex } from './link-index.ts'
 import { baseOf, linkingNotes, type Slices } from './link-queries.ts'
 import type { NoteReader } from './note-reader.ts'
@@ -72,7 +73,8 @@ export function withSentences({ source, text, links }: Backlink): LinkingNote {
 }
 
 export async function findMentions(
-  { index, notes, offload, slices }: BacklinkPorts,
+  { index, offload, slices }: BacklinkPorts,
+  search: Pick<SearchIndex, 'textsWith'>,
   { id, limit }: { readonly id: NoteId; readonly limit: number },
 ): Promise<LinkingNotes> {
   await index.named()
@@ -80,10 +82,10 @@ export async function findMentions(
   if (pattern === null) return { notes: [], total: 0 }
   const slice = slices()
   const found: [NoteNames, LinkingNote][] = []
-  for (const source of [...index.names.notes()]) {
-    const text = source.id === id ? '' : ((await notes.text(source.id)) ?? '')
+  for await (const { id: sourceId, text } of search.textsWith(mentionedNames(index, id))) {
     await slice()
-    if (text.search(pattern) < 0) continue
+    const source = sourceId === id ? undefined : index.names.get(sourceId)
+    if (source === undefined || text.search(pattern) < 0) continue
     const spans = await offloadFor(offload, text.length).run(mentionsIn, text, pattern)
     if (spans.length === 0) continue
     const contexts = spans
@@ -116,6 +118,11 @@ export function mentionEdits(index: LinkIndex, text: string, mention: Mention): 
 }
 
 function patternOf(index: LinkIndex, id: NoteId): RegExp | null {
+  return mentionPattern(mentionedNames(index, id))
+}
+
+function mentionedNames(index: LinkIndex, id: NoteId): readonly string[] {
   const note = index.names.get(id)
-  return note === undefined ? null : mentionPattern([note.title, note.name, ...note.aliases])
+  const names = note === undefined ? [] : [note.title, note.name, ...note.aliases]
+  return names.filter((name) => /[\p{L}\p{N}]/u.test(name))
 }

@@ -1,24 +1,20 @@
 /**
- * What this device knows about names, links, inline tags and open tasks. It is not stored and keeps no text. Changes only mark
+ * What this device knows about names, links, inline tags and open tasks. It keeps no text, and is filled from `DerivedCache`. Changes only mark
  * notes; the background reads them when the device is quiet, and a question first reads those that are still marked.
  */
 
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { type Offload, offloadFor } from '../../../src-shared/base/offload.ts'
+import type { Offload } from '../../../src-shared/base/offload.ts'
 import { QuietTimer } from '../../../src-shared/base/quiet-timer.ts'
 import { sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
 import type { LinksChanged } from '../../../src-shared/ipc/links.ts'
 import { searchForm } from '../../../src-shared/links/name-ranking.ts'
 import { keysOf, linkKeys, NameTable } from '../../../src-shared/links/name-table.ts'
-import {
-  aliasesOf,
-  detached,
-  type TextInfo,
-  textInfoOf,
-} from '../../../src-shared/links/note-links.ts'
+import { detached, type TextInfo } from '../../../src-shared/links/note-links.ts'
 import { type NoteNames, namesOf } from '../../../src-shared/links/note-names.ts'
 import type { NoteObserver } from '../../core/notes/note-observer.ts'
+import { infoIn } from './compact-info.ts'
 import type { NoteReader, ReadNote } from './note-reader.ts'
 import { sliceMs, WorkQueue } from './work-queue.ts'
 
@@ -192,9 +188,9 @@ export class LinkIndex implements NoteObserver {
     if (note === null) return this.#remove(id)
     const known = this.#notes.get(id)
     if (known?.aliasStamp === note.stamp) return this.#setNames(note, known.names.aliases)
-    const text = this.#ports.notes.text(id) ?? ''
-    if (typeof text === 'string') return this.#setNames(note, aliasesOf(text))
-    return text.then((loaded) => void this.#setNames(note, aliasesOf(loaded)))
+    const aliases = this.#ports.notes.aliases(id)
+    if (!(aliases instanceof Promise)) return this.#setNames(note, aliases)
+    return aliases.then((loaded) => void this.#setNames(note, loaded))
   }
 
   #setNames(note: ReadNote, aliases: readonly string[]): null {
@@ -233,19 +229,17 @@ export class LinkIndex implements NoteObserver {
   }
 
   #read(id: NoteId): Promise<void> | null {
-    const { notes, offload } = this.#ports
+    const { notes } = this.#ports
     const naming = this.#unnamed.finish(id)
     if (naming !== null) return naming.then(() => this.#read(id) ?? undefined)
     const stamp = notes.note(id)?.stamp
     if (stamp === undefined || this.#notes.get(id)?.textStamp === stamp) return null
-    const text = notes.text(id) ?? ''
-    if (typeof text === 'string' && text.length < offload.lengthMin) {
-      return this.#setText(id, textInfoOf(text), stamp)
-    }
+    const facts = notes.facts(id)
+    if (!(facts instanceof Promise)) return this.#setText(id, infoIn(facts), stamp)
     const resets = this.#resets
-    return Promise.resolve(text)
-      .then((loaded) => offloadFor(offload, loaded.length).run(textInfoOf, loaded))
-      .then((info) => void this.#setText(id, info, resets === this.#resets ? stamp : null))
+    return facts.then(
+      (read) => void this.#setText(id, infoIn(read), resets === this.#resets ? stamp : null),
+    )
   }
 
   #setText(id: NoteId, info: TextInfo | null, stamp: number | null): null {

@@ -11,12 +11,12 @@ import { splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import type { LocalMember } from '../../core/cluster/local-member.ts'
 import type { NotesByIndex } from '../../core/cluster/replication/notes-by-index.ts'
+import type { DerivedCache } from '../../core/derived/derived-cache.ts'
 import type { Documents } from '../../core/notes/editing/documents.ts'
 import { homeOfNote } from '../../core/notes/note-home.ts'
 import type { Renames as NameRenames } from '../../core/notes/renaming/renames.ts'
 import type { Created, Writes } from '../../core/notes/writes/writes.ts'
 import type { StateMachine } from '../../core/state/machine.ts'
-import type { TextEviction } from '../../core/state/text-eviction.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import type { Attachments } from '../attachments/attachments.ts'
 import type { BacklinkPorts } from './backlinks.ts'
@@ -51,7 +51,7 @@ export interface LinksPorts {
   readonly self: Pick<LocalMember, 'isClosed' | 'writeBlocker'>
   readonly machine: Pick<StateMachine, 'state' | 'index'>
   readonly documents: Documents
-  readonly texts: Pick<TextEviction, 'whole'>
+  readonly derived: DerivedCache
   readonly byIndex: Pick<NotesByIndex, 'indexOf'>
   readonly attachments: Pick<Attachments, 'names'>
   readonly renames: Pick<NameRenames, 'rename'>
@@ -66,12 +66,12 @@ const commitWaitMs = 3_600_000
 
 export function createLinks(member: LinksPorts): Links {
   const { clock, offload, log, disk, random, retagged } = member
-  const { machine, documents, texts, conditions } = member
+  const { machine, documents, derived, conditions } = member
   const warn = (error: unknown) => log.warn(`app: links: ${String(error)}`)
   const notes = createNoteReader({
     state: () => machine.state,
     documents,
-    load: (note) => texts.whole(note),
+    derived,
   })
   const index = new LinkIndex({ notes, clock, offload, retagged, failed: warn })
   const isCommitted = (id: NoteId) => documents.pending(id) === null

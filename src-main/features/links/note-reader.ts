@@ -1,11 +1,14 @@
 /** The notes as this device shows them, for the link index. It loads no text into memory for good. */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { aliasesOf } from '../../../src-shared/links/note-links.ts'
 import type { NamingInfo } from '../../../src-shared/links/note-names.ts'
 import { type Document, draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
-import { type EvictedNote, isLoaded } from '../../../src-shared/notes/evicted-text.ts'
+import { isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import type { NotesState } from '../../../src-shared/notes/replicated/state.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
+import type { TextFacts } from '../../core/derived/derive-text.ts'
+import type { DerivedCache } from '../../core/derived/derived-cache.ts'
 import type { Documents } from '../../core/notes/editing/documents.ts'
 
 export interface ReadNote extends NamingInfo, Pick<Note, 'tags' | 'trashed' | 'updatedAt'> {
@@ -23,15 +26,29 @@ export interface NoteReader {
   note(id: NoteId): ReadNote | null
   /** A promise only if the text has to be read from the disk. Null: there is no such note. */
   text(id: NoteId): string | null | Promise<string>
+  /** What is derived from the text. A promise only if that takes a disk or a thread. Null: there is no such note. */
+  facts(id: NoteId): TextFacts | null | Promise<TextFacts | null>
+  /** Like `facts`, but parses no text. */
+  aliases(id: NoteId): readonly string[] | Promise<readonly string[]>
 }
 
 export interface NoteReaderPorts {
   state(): NotesState
   readonly documents: Pick<Documents, 'pending' | 'uncreated'>
-  load(note: EvictedNote): Promise<Note>
+  readonly derived: DerivedCache
 }
 
-export function createNoteReader({ state, documents, load }: NoteReaderPorts): NoteReader {
+export function createNoteReader({ state, documents, derived }: NoteReaderPorts): NoteReader {
+  const read = async (id: NoteId) => (await derived.texts.read(id))?.text ?? ''
+  const aliases = (id: NoteId): readonly string[] | Promise<readonly string[]> => {
+    const text = derived.texts.inMemory(id)?.text
+    if (text !== undefined) return aliasesOf(text)
+    return (
+      derived.load()?.then(() => aliases(id)) ??
+      derived.known(id)?.aliases ??
+      read(id).then(aliasesOf)
+    )
+  }
   return {
     ids: () => [...state().notes.keys(), ...Array.from(documents.uncreated(), (d) => d.noteId)],
     note: (id) => {
@@ -47,8 +64,10 @@ export function createNoteReader({ state, documents, load }: NoteReaderPorts): N
       if (document !== null) return document.text
       const note = state().notes.get(id)
       if (note === undefined) return null
-      return isLoaded(note) ? note.body : load(note).then(({ body }) => body)
+      return isLoaded(note) ? note.body : read(id)
     },
+    facts: (id) => derived.facts(id),
+    aliases,
   }
 }
 

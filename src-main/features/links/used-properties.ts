@@ -4,7 +4,7 @@ import { frontMatterOf, valuesUnder } from '../../../src-shared/markdown/front-m
 import type { LinkIndex } from './link-index.ts'
 import type { NoteReader } from './note-reader.ts'
 
-/** The index keeps no values, so they are read from this many notes, the newest first. */
+/** Values are taken from this many notes, the newest first: reading YAML is slow. */
 export const valueNotesMax = 200
 /** A longer value is prose. UTF-16 units. */
 export const usedValueLengthMax = 100
@@ -19,7 +19,7 @@ export async function usedPropertyNames(index: LinkIndex): Promise<readonly stri
 /** `except`: the note that is being typed in, whose value is unfinished. */
 export async function usedPropertyValues(
   index: LinkIndex,
-  notes: Pick<NoteReader, 'text'>,
+  notes: Pick<NoteReader, 'facts'>,
   { name, except }: { readonly name: string; readonly except: NoteId | null },
 ): Promise<readonly string[]> {
   await index.read()
@@ -31,7 +31,7 @@ export async function usedPropertyValues(
     .slice(0, valueNotesMax)
   const values: string[] = []
   for (const { names } of newest) {
-    const matter = frontMatterOf((await notes.text(names.id)) ?? '')
+    const matter = frontMatterOf((await notes.facts(names.id))?.frontMatter ?? '')
     if (matter !== null) values.push(...valuesUnder(matter, key))
   }
   return byFrequency(

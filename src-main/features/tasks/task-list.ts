@@ -5,12 +5,14 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { isTemplate } from '../../../src-shared/daily/templates.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import type { ListedTask, TaskPage, TasksRequest } from '../../../src-shared/ipc/daily.ts'
-import { openTasksOf, type TextTask } from './note-tasks.ts'
+import { openTasksOf, type TextTask } from '../../core/derived/note-tasks.ts'
 
 export interface TaskPorts {
   /** The notes that may have open tasks. */
   candidates(): Promise<readonly NoteId[]>
   note(id: NoteId): NoteSummary | null
+  /** Null: they were not derived in advance, as for a very long text. */
+  tasks(id: NoteId): Promise<readonly TextTask[] | null>
   text(id: NoteId): Promise<string | null>
   /** Lets other work run if this has taken a while. */
   pause(): Promise<void> | null
@@ -22,7 +24,7 @@ interface Cached {
   readonly tasks: readonly TextTask[]
 }
 
-/** Reads a note again only after it has changed. */
+/** Reads a very long note again only after it has changed. */
 export class TaskList {
   #cache = new Map<NoteId, Cached>()
 
@@ -34,10 +36,12 @@ export class TaskList {
       const note = ports.note(id)
       if (note === null || note.trashed || isTemplate(note)) continue
       if (withoutArchived && note.archived) continue
+      const derived = await ports.tasks(id)
       const known = note.pending === 0 ? this.#cache.get(id) : undefined
       const tasks =
-        known?.index === note.index ? known.tasks : openTasksOf((await ports.text(id)) ?? '')
-      if (note.pending === 0) cache.set(id, { index: note.index, tasks })
+        derived ??
+        (known?.index === note.index ? known.tasks : openTasksOf((await ports.text(id)) ?? ''))
+      if (derived === null && note.pending === 0) cache.set(id, { index: note.index, tasks })
       groups.push({ note, tasks })
     }
     this.#cache = cache

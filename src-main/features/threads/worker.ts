@@ -3,7 +3,6 @@
 import { isMainThread, parentPort, workerData } from 'node:worker_threads'
 import { writeJson } from '../../../src-shared/base/json.ts'
 import { mentionsIn } from '../../../src-shared/links/mentions.ts'
-import { textInfoOf } from '../../../src-shared/links/note-links.ts'
 import { linksOf } from '../../../src-shared/markdown/links.ts'
 import { advance } from '../../../src-shared/notes/editing/advance.ts'
 import { rebased, rebasedFile } from '../../../src-shared/notes/editing/rebase.ts'
@@ -11,6 +10,7 @@ import { assemble } from '../../../src-shared/notes/replicated/apply-entry.ts'
 import { encodeCommand } from '../../../src-shared/notes/replicated/command-codec.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import { encodeNote } from '../../../src-shared/notes/replicated/snapshot-codec.ts'
+import { deriveText } from '../../core/derived/derive-text.ts'
 import { encodeRecord } from '../../storage/store/record-file.ts'
 import { decodedMarkdown } from '../export/markdown-file.ts'
 import { reinsertion } from '../history/deleted/reinsertion.ts'
@@ -28,6 +28,7 @@ export const works: readonly ((...args: never) => unknown)[] = [
   advance,
   assemble,
   decodedMarkdown,
+  deriveText,
   encodeCommand,
   encodeFrames,
   encodeNote,
@@ -39,7 +40,6 @@ export const works: readonly ((...args: never) => unknown)[] = [
   reinsertion,
   remerged,
   reverted,
-  textInfoOf,
   textHash,
   walked,
   writeJson,

@@ -1,42 +1,37 @@
 import fc from 'fast-check'
 import { afterAll, expect, test } from 'vitest'
-import { search } from '../../../src-main/core/search/search.ts'
-import {
-  indexQuietMs,
-  indexWaitMsMax,
-  SearchIndex,
-  signedLengthMax,
-  warmUpNotesMin,
-} from '../../../src-main/core/search/search-index.ts'
-import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import { signedLengthMax } from '../../../src-main/core/derived/derive-text.ts'
+import { deriveQuietMs, deriveWaitMsMax } from '../../../src-main/core/derived/derived-cache.ts'
+import { warmUpNotesMin } from '../../../src-main/core/search/search-index.ts'
 import { plainTextOf } from '../../../src-shared/markdown/plain-text.ts'
-import { plainLetters } from '../../../src-shared/notes/letter-patterns.ts'
 import { highlightPatterns, queryLengthMax, readQuery } from '../../../src-shared/notes/query.ts'
-import { runsOf, SignatureList, Signer } from '../../../src-shared/notes/signature.ts'
+import {
+  isAscii,
+  SoughtWord,
+  signatureOf,
+  wordsOfTerm,
+} from '../../../src-shared/notes/signature.ts'
 import { applied, Household, wait } from '../../app/support/devices.ts'
 import { notesOn } from '../../app/support/operations.ts'
-import { ManualClock } from '../../network/net/manual-clock.ts'
+import { Shelf } from '../derived/shelf.ts'
 
 const house = new Household()
 afterAll(() => house.close())
 
-/** `reads`: the notes whose text was asked for. */
+const metadata = { title: 'Tø', tags: ['œt'], notebook: 'Sé', updatedAt: '' }
+
+/** The texts are on disk. `reads`: the notes whose text was read. */
 function indexOf(texts: ReadonlyMap<string, string>) {
-  const [clock, reads] = [new ManualClock(), new Set<string>()]
-  const metadata = { title: 'Tø', tags: ['œt'], notebook: 'Sé', trashed: false, updatedAt: '' }
-  const index = new SearchIndex({
-    clock,
-    ids: () => texts.keys(),
-    prepare: async () => undefined,
-    summary: (id) => (texts.has(id) ? ({ id, ...metadata } as unknown as NoteSummary) : null),
-    text: (id) => (reads.add(id) && texts.get(id)) ?? null,
-  })
-  const find = (query: string) => search(index.candidates(), { query, limit: 9 }, clock)
-  return { index, clock, reads, find, sign: () => clock.advance(1) }
+  const shelf = Shelf.of(Array.from(texts, ([id, text]) => ({ id, text, ...metadata })))
+  shelf.evictAll()
+  const find = (query: string) => shelf.search({ query, limit: 9 })
+  return { shelf, reads: shelf.reads, find, sign: () => shelf.cache.update() }
 }
 
 const unit = fc.constantFrom(
-  ...'aesotSßẞæŒéøİıſΣςιᾳ日本한ש😀\'’ʼ"- \n',
+  ...'aesotSßẞæŒéøİıſΣςιᾳ日本한ש😀がかก≠\u212a\'’ʼ"- \n',
+  '\u3099',
+  '\u0e31',
   '\u0301',
   '\u0345',
   '\u05b8',
@@ -53,66 +48,68 @@ test('indexed search finds the same as a full scan, whatever changes and however
   })
   const property = fc.asyncProperty(fc.array(step), async (steps) => {
     const texts = new Map<string, string>()
-    const { index, find, sign } = indexOf(texts)
+    const { shelf, find, sign } = indexOf(texts)
     for (const { id, body, isSigned, from, other } of steps) {
       if (body === null) texts.delete(id)
       else texts.set(id, body)
-      index.changed(id)
+      if (body === null) shelf.purge(id)
+      else shelf.put({ id, text: body, ...metadata })
       const part = [...(body ?? '')].slice(from, from + 5).join('')
       const bare = part.normalize('NFD').replace(/\p{M}/gu, '')
       for (const query of [part, `"${part}"`, part.toUpperCase(), bare, other]) {
         expect(await find(query)).toEqual(await indexOf(texts).find(query))
-        if (isSigned) sign()
+        if (isSigned) await sign()
       }
     }
   })
   await fc.assert(property)
 })
 
-test('all letters that match each other have the same signature', () => {
-  const letters = Array.from({ length: 0x2200 }, (_, code) => String.fromCharCode(code))
-  const all = letters.join('\n')
-  const plain = (word: string) => word.split('').map(plainLetters).join('')
-  const missed = letters.flatMap((letter) =>
-    highlightPatterns(readQuery(letter))
-      .flatMap((word) => all.match(new RegExp(word, 'giu')) ?? [])
-      .filter((found) => plain(found) !== plain(letter.normalize('NFC'))),
+/** Whether a text's signature lets it through to a search for the term. */
+function passes(term: string, text: string): boolean {
+  const signature = signatureOf([text])
+  return wordsOfTerm(term).every((word) =>
+    signature.some((each) => new SoughtWord(word).indexIn(each, 0, isAscii(each)) >= 0),
   )
-  expect(missed).toEqual([])
-})
+}
 
-test('an accented query excludes unaccented texts and no matching text', () => {
+test('a signature excludes no text that a letter finds, and an accented query excludes unaccented texts', () => {
   const letters = Array.from({ length: 0x2200 }, (_, code) => String.fromCharCode(code))
   const all = letters.flatMap((letter) => [letter, letter.normalize('NFD')]).join('\n')
-  const signer = new Signer()
-  const passes = (word: string, text: string) =>
-    new SignatureList([signer.sign([text])]).mayHold(runsOf([word])).length === 1
   const missed = letters.flatMap((letter) =>
     highlightPatterns(readQuery(letter))
-      .flatMap((word) => all.match(new RegExp(word, 'giu')) ?? [])
-      .filter((found) => !passes(letter, found)),
+      .flatMap((word) => [...new Set(all.match(new RegExp(word, 'giu')))])
+      .filter((found) => !passes(letter, found) || !passes(`7${letter}7`, `7${found}7`)),
   )
   expect(missed).toEqual([])
   expect([passes('ré', 'resume'), passes('sø', 'so')]).toEqual([false, false])
 })
 
-test('each of many texts of one size keeps its own signature', () => {
-  const signer = new Signer()
-  const runs = runsOf(['milk'])
-  const texts = Array.from({ length: 100 }, (_, n) => (n % 3 === 1 ? 'milk' : 'oats'))
-  const passing = new SignatureList(texts.map((text) => signer.sign([text]))).mayHold(runs)
-  expect([...passing]).toEqual(texts.flatMap((text, at) => (text === 'milk' ? at : [])))
+test('each of many texts keeps its own signature, and counting a word reads none but those of the page', async () => {
+  const texts = Array.from(
+    { length: 300 },
+    (_, n) => [`${1000 + n}`, n % 3 === 1 ? `a${n}milk` : 'oats'] as const,
+  )
+  const { shelf, sign, reads } = indexOf(new Map(texts))
+  await sign()
+  reads.clear()
+  expect((await shelf.search({ query: 'milk', limit: 1, isCounted: true })).total).toBe(100)
+  expect((await shelf.search({ query: '-milk', limit: 1, isCounted: true })).total).toBe(200)
+  expect([...reads]).toEqual(['1001'])
+  const { hits } = await shelf.search({ query: 'milk', limit: 300 })
+  expect(hits.map(({ id }) => id)).toEqual(
+    texts.flatMap(([id, text]) => (text === 'oats' ? [] : id)),
+  )
 })
 
 test('a text that cannot hold the word is not read, unless it is too long for a signature', async () => {
   const [longest, longer] = ['x'.repeat(signedLengthMax), 'x'.repeat(signedLengthMax + 1)]
   const texts = new Map(Object.entries({ has: 'oat milk', lacks: 'bread', longest, longer }))
   const { find, sign, reads } = indexOf(texts)
-  await find('milk')
-  sign()
+  await sign()
   reads.clear()
   expect((await find('milk')).total).toBe(1)
-  expect([...reads]).toEqual(['has', 'longer'])
+  expect([...reads].sort()).toEqual(['has', 'longer'])
 })
 
 test('a search finds text written since the last search, and not deleted text', async () => {
@@ -170,7 +167,7 @@ test('whatever the reader sees is found, with and without the index', async () =
     fc.pre(seen.trim() !== '' && plainTextOf(text).includes(seen))
     const { find, sign } = indexOf(new Map([['a', text]]))
     expect((await find(`"${seen}"`)).total).toBe(1)
-    sign()
+    await sign()
     expect((await find(`"${seen}"`)).total).toBe(1)
     expect((await find(`nowhere OR "${seen}"`)).total).toBe(1)
     expect((await find(`-"${seen}"`)).total).toBe(0)
@@ -184,38 +181,35 @@ test('a phrase is found after and across more than 65,535 characters of words or
   expect((await find('"the big barn"')).hits).toEqual([{ id: 'a', excerpt: '…the big barn' }])
 })
 
-test('the index is built when no note has changed for `indexQuietMs`, before any search', async () => {
-  const { index, clock, reads, find } = indexOf(
-    new Map(Object.entries({ has: 'milk', lacks: 'bread' })),
-  )
-  const pass = async (ms: number) => {
-    clock.advance(ms)
-    await new Promise(setImmediate)
-    clock.advance(0)
+test('the index is built when no note has changed for `deriveQuietMs`, before any search', async () => {
+  const { shelf, reads, find } = indexOf(new Map(Object.entries({ has: 'milk', lacks: 'bread' })))
+  const change = (id: string, text: string) => {
+    shelf.put({ id, text })
+    shelf.evictAll()
   }
-  index.start()
-  await pass(indexQuietMs - 1)
-  index.changed('has')
-  await pass(indexQuietMs - 1)
+  shelf.cache.start()
+  await shelf.pass(deriveQuietMs - 1)
+  change('has', 'more milk')
+  await shelf.pass(deriveQuietMs - 1)
   expect(reads.size).toBe(0)
-  await pass(1)
+  await shelf.pass(1)
   expect(reads.size).toBe(2)
   reads.clear()
   await find('milk')
   expect([...reads]).toEqual(['has'])
 
   reads.clear()
-  for (let ms = 0; ms < indexWaitMsMax; ms += 1_000) {
+  for (let ms = 0; ms < deriveWaitMsMax; ms += 1_000) {
     expect(reads.size).toBe(0)
-    index.changed('lacks')
-    await pass(1_000)
+    change('lacks', `bread ${ms}`)
+    await shelf.pass(1_000)
   }
-  expect([...reads], 'changes that never stop delay it by `indexWaitMsMax`').toEqual(['lacks'])
+  expect([...reads], 'changes that never stop delay it by `deriveWaitMsMax`').toEqual(['lacks'])
 
   reads.clear()
-  index.changed('has')
-  index.close()
-  await pass(indexWaitMsMax)
+  change('has', 'no milk')
+  await shelf.cache.close()
+  await shelf.pass(deriveWaitMsMax)
   expect(reads.size).toBe(0)
 })
 
@@ -224,17 +218,14 @@ test.each([
   [warmUpNotesMin, true],
 ])('an index of %i notes runs searches of its own once it is built: %s', async (notes, isRun) => {
   const texts = new Map(Array.from({ length: notes }, (_, n) => [`note${n}`, 'in the garden']))
-  const { index, clock, reads } = indexOf(texts)
-  index.start()
-  clock.advance(indexQuietMs)
-  await new Promise(setImmediate)
-  clock.advance(0)
+  const { shelf, reads } = indexOf(texts)
+  shelf.cache.start()
+  await shelf.pass(deriveQuietMs)
   expect(reads.size).toBe(notes)
   reads.clear()
-  clock.advance(0)
-  await new Promise(setImmediate)
+  await shelf.pass(0)
   expect(reads.size > 0).toBe(isRun)
-  index.close()
+  shelf.index.close()
 })
 
 test('the list of the API takes the same queries, up to `queryLengthMax`', async () => {

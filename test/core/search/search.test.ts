@@ -1,11 +1,9 @@
 import { expect, test } from 'vitest'
+import { searchSliceMs } from '../../../src-main/core/search/matching.ts'
 import {
-  Candidates,
-  type SearchCandidate,
   type SearchRequest,
   search as searchAmong,
   searchBudgetMs,
-  searchSliceMs,
 } from '../../../src-main/core/search/search.ts'
 import { excerptParseLengthMax } from '../../../src-main/core/search/search-excerpts.ts'
 import type { Clock } from '../../../src-shared/base/clock.ts'
@@ -13,7 +11,7 @@ import { isWellFormed } from '../../../src-shared/base/utf8.ts'
 import { searchLimitMax } from '../../../src-shared/ipc/contract.ts'
 import { highlightPatterns, readQuery } from '../../../src-shared/notes/query.ts'
 import { matchesInMarkdown } from '../../../src-shared/notes/search-matches.ts'
-import { Signer } from '../../../src-shared/notes/signature.ts'
+import { type SampleNote, Shelf } from '../derived/shelf.ts'
 
 function clockThatCosts(msPerClockRead: number): { clock: Clock; turns: () => number } {
   let now = 0
@@ -35,26 +33,23 @@ function clockThatCosts(msPerClockRead: number): { clock: Clock; turns: () => nu
 }
 
 const free = clockThatCosts(0).clock
-const note = (
-  id: string,
-  title: string,
-  text: string,
-  part: Partial<SearchCandidate> = {},
-): SearchCandidate => {
-  const metadata = {
-    tags: [],
-    notebook: null,
-    pinned: false,
-    archived: false,
-    reviews: 0,
-    trashed: false,
-    signature: null,
-    titleSignature: null,
-  }
-  return { id, title, text, ...metadata, ...part }
+const note = (id: string, title: string, text: string, part: Partial<SampleNote> = {}) => ({
+  id,
+  title,
+  text,
+  ...part,
+})
+/** Searches the texts in memory, then on disk with their signatures. Both must give the same. */
+async function searchIn(notes: readonly SampleNote[], request: SearchRequest, clock: Clock) {
+  const shelf = Shelf.of(notes)
+  const scanned = await searchAmong(await shelf.index.candidates(), request, clock)
+  await shelf.cache.update()
+  shelf.evictAll()
+  const signed = await searchAmong(await shelf.index.candidates(), request, clock)
+  // Which word an excerpt shows depends on what the signatures know of its rarity.
+  expect([ids(signed.hits), signed.total]).toEqual([ids(scanned.hits), scanned.total])
+  return signed
 }
-const searchIn = (notes: readonly SearchCandidate[], request: SearchRequest, clock: Clock) =>
-  searchAmong(new Candidates(notes), request, clock)
 const search = async (...request: Parameters<typeof searchIn>) => (await searchIn(...request)).hits
 const ids = (hits: readonly { id: string }[]): readonly string[] => hits.map((hit) => hit.id)
 
@@ -177,12 +172,18 @@ test('every term counts, however many there are', async () => {
 test('a search yields between slices, and returns partial results when its budget ends', async () => {
   const { clock, turns } = clockThatCosts(searchSliceMs)
   const notes = Array.from({ length: 10_000 }, (_, n) => note(String(n), '', 'same'))
-  const hits = await search(notes, { query: 'same', limit: 10_000 }, clock)
+  const candidates = await Shelf.of(notes).index.candidates()
+  const { hits, isComplete } = await searchAmong(
+    candidates,
+    { query: 'same', limit: 10_000 },
+    clock,
+  )
+  expect(isComplete).toBe(false)
   expect(turns()).toBeGreaterThan(10)
   expect(hits.length).toBeGreaterThan(0)
   expect(hits.length).toBeLessThanOrEqual(searchBudgetMs / searchSliceMs)
-  const all = await search(notes, { query: 'same', limit: searchLimitMax }, clock)
-  expect(all).toHaveLength(notes.length)
+  const all = await searchAmong(candidates, { query: 'same', limit: searchLimitMax }, clock)
+  expect(all.hits).toHaveLength(notes.length)
 })
 
 test('words may be in title, text, tags and notebook at once', async () => {
@@ -252,17 +253,14 @@ test('matches outside the scope and beyond the limit are counted', async () => {
 })
 
 test('without counting, the page is the same, and no text behind it is read', async () => {
-  const read = new Set<number>()
-  const notes = Array.from({ length: 30 }, (_, n) => ({
-    ...note(String(n), n === 29 ? 'Same' : '', ''),
-    get text() {
-      read.add(n)
-      return 'the same'
-    },
-  }))
-  const page = await searchIn(notes, { query: 'same', limit: 3 }, free)
+  const notes = Array.from({ length: 30 }, (_, n) =>
+    note(String(n), n === 29 ? 'Same' : '', 'the same'),
+  )
+  const shelf = Shelf.of(notes)
+  shelf.evictAll()
+  const page = await shelf.search({ query: 'same', limit: 3 })
   expect([ids(page.hits), page.isComplete]).toEqual([['29', '0', '1'], false])
-  expect([...read]).toEqual([0, 1, 29])
+  expect([...shelf.reads]).toEqual(['0', '1', '29'])
   const counted = await searchIn(notes, { query: 'same', limit: 3, isCounted: true }, free)
   expect(counted).toEqual({ hits: page.hits, total: 30, elsewhere: 0, isComplete: true })
 })
@@ -346,7 +344,10 @@ test('a phrase is marked in the source across its markup', () => {
 
 test('title:, file: and path: look only there', async () => {
   const notes = [
-    note('a', 'Plum cake', 'flour', { notebook: 'Kitchen/Sweet', fileName: '2024-plums.md' }),
+    note('a', 'Plum cake', 'flour', {
+      notebook: 'Kitchen/Sweet',
+      origin: { path: '2024-plums.md' },
+    }),
     note('b', 'Shopping', 'plum cake, see file:///tmp/list', { notebook: 'Town' }),
   ]
   const find = async (query: string) => ids(await search(notes, { query, limit: 10 }, free))
@@ -363,16 +364,17 @@ test('title:, file: and path: look only there', async () => {
 })
 
 test('an excerpt shows the word that the fewest notes have', async () => {
-  const signer = new Signer()
-  const signed = (id, text) => note(id, id, text, { signature: signer.sign([text]) })
+  const signed = (id, text) => note(id, id, text)
   const filler = 'and so on, '.repeat(40)
   const notes = [
     signed('a', `gardening first, ${filler}then a yak`),
     signed('b', 'gardening'),
     signed('c', 'more gardening'),
   ]
+  const shelf = Shelf.of(notes)
+  await shelf.cache.update()
   for (const query of ['gardening yak', 'yak gardening']) {
-    const [hit] = await search(notes, { query, limit: 10 }, free)
+    const [hit] = (await shelf.search({ query, limit: 10 })).hits
     expect(hit.excerpt).toMatch(/^….*then a yak$/)
   }
 })
@@ -404,7 +406,6 @@ test.each([
   ['[due:>2026]', 'a'],
   ['[rating:>2027-01]', ''],
 ])('the operators of %s', async (query, found) => {
-  const signer = new Signer()
   const notes = [
     [
       'a',
@@ -412,7 +413,7 @@ test.each([
       '---\nrating: 6\ndue: 2027-02-28\n---\nplum\ntart\n- [ ] hotel\n\n```\n- [ ] code\n```',
     ],
     ['b', 'List', '---\nrating: 10\ndue:\n---\nplum and tart\n- [x] book the hotel'],
-  ].map(([id, title, text]) => note(id, title, text, { signature: signer.sign([text, title]) }))
+  ].map(([id, title, text]) => note(id, title, text))
   expect(
     ids(await search(notes, { query, limit: 10 }, free))
       .sort()

@@ -1,6 +1,5 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { Candidates } from '../../../src-main/core/search/search.ts'
 import {
   suggest,
   suggestedLengthMax,
@@ -8,18 +7,20 @@ import {
   suggestedWordsMax,
   twoErrorsLengthMin,
 } from '../../../src-main/core/search/suggestion.ts'
-import { Signer } from '../../../src-shared/notes/signature.ts'
+import { Shelf } from '../derived/shelf.ts'
 
 const clock = { now: () => 0, after: (_ms, call) => queueMicrotask(call) }
 
-function near(query, ...notes) {
-  const signer = new Signer()
-  const candidates = notes.map((each, at) => {
-    const note = { title: '', tags: [], notebook: null, ...(each.text ? each : { text: each }) }
-    const signature = signer.sign([note.text, note.title])
-    return { id: `${at}`, ...note, signature, titleSignature: null }
-  })
-  return suggest(new Candidates(candidates), { query }, clock)
+/** Asks without signatures, then with them and with the texts on disk. Both must give the same. */
+async function near(query, ...notes) {
+  const shelf = Shelf.of(
+    notes.map((each, at) => ({ id: `${at}`, title: '', ...(each.text ? each : { text: each }) })),
+  )
+  const scanned = await suggest(await shelf.index.candidates(), { query }, clock)
+  await shelf.cache.update()
+  shelf.evictAll()
+  expect(await suggest(await shelf.index.candidates(), { query }, clock)).toBe(scanned)
+  return scanned
 }
 
 test('replaces only the words that no note has, and keeps the rest of the query', async () => {

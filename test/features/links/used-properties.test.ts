@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { deriveText } from '../../../src-main/core/derived/derive-text.ts'
 import type { LinkIndex } from '../../../src-main/features/links/link-index.ts'
 import {
   usedPropertyNames,
@@ -20,7 +21,11 @@ function vault(...matters: readonly string[]) {
   }))
   const index = { read: async () => {}, all: () => all } as unknown as LinkIndex
   const values = (except: string | null = null) =>
-    usedPropertyValues(index, { text }, { name: 'Kind', except: except as NoteId | null })
+    usedPropertyValues(
+      index,
+      { facts: (id) => deriveText(text(id)).facts },
+      { name: 'Kind', except: except as NoteId | null },
+    )
   return { index, values }
 }
 

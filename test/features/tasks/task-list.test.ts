@@ -7,6 +7,7 @@ test('the tasks of archived notes are listed unless the request leaves them out'
   const ports: TaskPorts = {
     candidates: async () => ['archived', 'current'],
     note: (id) => ({ ...fields, id, title: id, archived: id === 'archived' }) as NoteSummary,
+    tasks: async () => null,
     text: async (id) => `- [ ] ${id}`,
     pause: () => null,
   }

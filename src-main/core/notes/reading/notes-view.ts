@@ -10,7 +10,6 @@ import type {
   NoteSummary,
   SearchResult,
 } from '../../../../src-shared/ipc/contract.ts'
-import { noteFileName } from '../../../../src-shared/links/note-names.ts'
 import { type Document, draftOfDocument } from '../../../../src-shared/notes/editing/document.ts'
 import { copyString, type HeldNote, isLoaded } from '../../../../src-shared/notes/evicted-text.ts'
 import { fieldsWithDefaults } from '../../../../src-shared/notes/fields.ts'
@@ -25,6 +24,7 @@ import {
   durabilityOf,
   type ReplicationStatus,
 } from '../../cluster/replication/replication-status.ts'
+import type { DerivedCache } from '../../derived/derived-cache.ts'
 import type { ApiError } from '../../requests/errors.ts'
 import { type SearchRequest, search } from '../../search/search.ts'
 import { SearchIndex } from '../../search/search-index.ts'
@@ -41,6 +41,9 @@ export interface NotesViewPorts {
   readonly clock: Clock
   readonly group: () => NotesGroup
   readonly debounced: DebouncedStatus
+  readonly derived: DerivedCache
+  /** Background work has failed. */
+  readonly failed: (error: unknown) => void
   /** Whether a member has the files that the note shows; null: it shows none. */
   readonly hasFiles: (note: NoteId) => ((member: DeviceId) => boolean) | null
   /** As far as the link index knows them. */
@@ -78,19 +81,22 @@ export class NotesView {
     this.searchIndex = new SearchIndex({
       clock: ports.clock,
       ids: () => this.#ids(),
-      prepare: () => this.warmCache(),
-      summary: (id) => {
-        const note = this.summary(id, { members: [], applied: 0 })
-        return note?.inlineTags === undefined ? note : { ...note, tags: tagsOf(note) }
+      derived: ports.derived,
+      failed: ports.failed,
+      metadata: (id) => this.metadata(id),
+      title: (id) => {
+        const note = ports.documents.pending(id) === null ? ports.state().notes.get(id) : undefined
+        return (
+          (note === undefined ? this.summary(id, { members: [], applied: 0 }) : this.#head(note))
+            ?.title ?? ''
+        )
       },
-      text: (id) => {
-        const text = ports.documents.get(id)?.text ?? ports.state().notes.get(id)?.body
-        return typeof text === 'string' ? text : null
-      },
-      fileName: (id, title) => {
-        const note = this.metadata(id)
-        return note === null ? '' : noteFileName(note, title)
-      },
+      tags: (id) =>
+        tagsOf({
+          tags: this.#tags(id, this.metadata(id)?.tags ?? []),
+          inlineTags: ports.inlineTags(id),
+        }),
+      reviews: (id) => ports.state().notes.get(id)?.conflicts.length ?? 0,
     })
   }
 
@@ -151,7 +157,7 @@ export class NotesView {
     }
   }
 
-  page(request: ListNotes): Outcome<NotePage, ApiError> {
+  async page(request: ListNotes): Promise<Outcome<NotePage, ApiError>> {
     const after = request.cursor === null ? null : readCursor(request.cursor)
     if (request.cursor !== null && after === null) {
       return fail({ kind: 'malformed', message: 'cursor: invalid' })
@@ -161,7 +167,7 @@ export class NotesView {
     }
     const conditions = readQuery(request.query ?? '')
     const { tag, notebook = null } = request
-    const matches = (key: ListKey) =>
+    const matches = (key: Pick<ListKey, 'id' | 'trashed' | 'tags' | 'notebook'>) =>
       key.trashed === (request.trashed ?? false) &&
       (tag === null ||
         hasTag(
@@ -170,17 +176,23 @@ export class NotesView {
         )) &&
       (notebook === null || isInNotebook(key.notebook, notebook))
     // Title, preview and durability are worked out for the notes of this page alone: there may be ten thousand others.
-    const group = this.#ports.group()
-    const notes: NoteSummary[] = []
     const keys =
       conditions.length > 0
-        ? this.searchIndex.matches(conditions, after, matches)
+        ? await this.searchIndex.page(conditions, {
+            after,
+            limit: request.limit + 1,
+            accepts: matches,
+          })
         : this.#listKeysAfter(after, matches)
-    for (const { id } of keys) {
-      const note = this.summary(id, group)
-      if (note === null) continue
-      if (notes.length === request.limit) return ok({ notes, cursor: cursorAfter(notes) })
-      notes.push(note)
+    const group = this.#ports.group()
+    const notes: NoteSummary[] = []
+    // As they were when the search began. One may have changed or gone since, which must not move the cursor.
+    const listed: Age[] = []
+    for (const key of keys) {
+      const note = this.summary(key.id, group)
+      if (listed.length === request.limit) return ok({ notes, cursor: cursorAfter(listed) })
+      listed.push(key)
+      if (note !== null) notes.push(note)
     }
     return ok({ notes, cursor: null })
   }
@@ -194,9 +206,8 @@ export class NotesView {
     return { summary, body, draft, pending: summary.pending }
   }
 
-  /** All texts must be in memory, as for `page` with a query. */
-  search(request: SearchRequest): Promise<SearchResult> {
-    return search(this.searchIndex.candidates(), request, this.#ports.clock)
+  async search(request: SearchRequest): Promise<SearchResult> {
+    return search(await this.searchIndex.candidates(), request, this.#ports.clock)
   }
 
   *#ids(): Iterable<NoteId> {

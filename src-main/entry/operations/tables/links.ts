@@ -85,9 +85,8 @@ export const linkOperations = [
   }),
   // Where the note's title, name or aliases stand without a link.
   call('links/mentions', someNotes, async (request, device) => {
-    const { links, texts } = await device.member()
-    await texts.loadAll() // as for a search: reading them one by one would take seconds
-    return findMentions(links, request)
+    const { links, view } = await device.member()
+    return findMentions(links, view.searchIndex, request)
   }),
   // Makes the mention in `note` a link to `id`.
   write('links/link-mention', mention, async (request, device) =>

@@ -17,8 +17,8 @@ const dueDate =
   /(?:\[due::?[ \t]{0,4}(\d{4}-\d\d-\d\d)\]|(?:\bdue::?|📅\uFE0F?)[ \t]{0,4}(\d{4}-\d\d-\d\d)(?!\d))/iu
 
 /** Tasks without words, as a template leaves them, are left out. */
-export function openTasksOf(text: string): readonly TextTask[] {
-  return keyedTasks(text)
+export function openTasksOf(text: string, parse: Parse = parseOnce()): readonly TextTask[] {
+  return keyedTasks(text, parse)
     .filter((task) => !task.isDone && task.text !== '')
     .map(({ key, text: source, to }) => {
       const found = dueDate.exec(source)
@@ -34,7 +34,7 @@ export function openTasksOf(text: string): readonly TextTask[] {
 
 /** The edits that tick or untick the task; none if it is so already. Null: the text has no such task any more. */
 export function tickEdits(text: string, key: string, isDone: boolean): readonly Edit[] | null {
-  const task = keyedTasks(text).find((each) => each.key === key)
+  const task = keyedTasks(text, parseOnce()).find((each) => each.key === key)
   if (task === undefined) return null
   return task.isDone === isDone ? [] : [{ ...task.stateSpan, insert: isDone ? 'x' : ' ' }]
 }
@@ -44,8 +44,7 @@ export function tickEdits(text: string, key: string, isDone: boolean): readonly 
  * their number, their heading, their parents and the task before them. If any of these changes, so does the key: a tick then fails, which is
  * better than ticking the wrong line.
  */
-function keyedTasks(text: string): readonly (Task & { readonly key: string })[] {
-  const parse = parseOnce()
+function keyedTasks(text: string, parse: Parse): readonly (Task & { readonly key: string })[] {
   const tasks = tasksOf(text, parse)
   const totals = countsOf(tasks.map((task) => task.text))
   const seen = new Map<string, number>()

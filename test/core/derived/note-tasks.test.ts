@@ -3,7 +3,7 @@ import {
   openTasksOf,
   taskTextLengthMax,
   tickEdits,
-} from '../../../src-main/features/tasks/note-tasks.ts'
+} from '../../../src-main/core/derived/note-tasks.ts'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
 
 /** Ticks the nth open task of `listed` in the text as it is `now`. */

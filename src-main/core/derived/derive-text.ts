@@ -1,0 +1,68 @@
+/** Everything that is derived from one text, from one parse. */
+import {
+  aliasesOf,
+  detached,
+  type TextInfo,
+  textInfoOf,
+} from '../../../src-shared/links/note-links.ts'
+import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
+import { parseOnce } from '../../../src-shared/markdown/parse.ts'
+import { signatureOf } from '../../../src-shared/notes/signature.ts'
+import { TextMemo } from '../../../src-shared/notes/text-memo.ts'
+import { openTasksOf, type TextTask } from './note-tasks.ts'
+
+/**
+ * Raise it whenever a note may give another result than before, also through a change in the Markdown dialect, in titles or in a
+ * library. Stored results are then dropped. test/core/derived/rules.test.ts notices most such changes.
+ */
+export const rulesVersion = 1
+
+/** In UTF-16 units. A longer text gets no signature: it would match nearly every query, and be slow to compute. */
+export const signedLengthMax = 256 * 1024
+
+export interface TextFacts extends TextInfo {
+  readonly aliases: readonly string[]
+  /** The source of the properties with its two fences, for `frontMatterOf`; "" if there is none. */
+  readonly frontMatter: string
+  /** The open tasks. Null: the text is too long to have them listed in advance. */
+  readonly tasks: readonly TextTask[] | null
+}
+
+export interface SignedText {
+  /** The signature of the source and of the plain text, joined by line ends. */
+  readonly words: string
+  /** What `TextMemo` needs to get the plain text without a parse. */
+  readonly markup: string
+  /** `is:open-task` finds it. */
+  readonly hasOpenTask: boolean
+}
+
+export interface DerivedText {
+  readonly facts: TextFacts
+  /** Null: the text is longer than `signedLengthMax`. */
+  readonly signed: SignedText | null
+}
+
+/** The result keeps no part of the text in memory. */
+export function deriveText(text: string): DerivedText {
+  const parse = parseOnce()
+  const info = textInfoOf(text, parse)
+  const isSigned = text.length <= signedLengthMax
+  const facts = {
+    ...info,
+    ...detached({
+      aliases: aliasesOf(text),
+      frontMatter: text.slice(0, frontMatterOf(text)?.end ?? 0),
+      tasks: !info.hasOpenTasks ? [] : isSigned ? openTasksOf(text, parse) : null,
+    }),
+  }
+  if (!isSigned) return { facts, signed: null }
+  const memo = new TextMemo()
+  const plain = memo.plainText(text, parse)
+  const signed = {
+    words: signatureOf(plain === text ? [text] : [text, plain]).join('\n'),
+    markup: memo.markup(text),
+    hasOpenTask: info.hasOpenTasks && memo.hasOpenTask(text, parse),
+  }
+  return { facts, signed }
+}

@@ -1,0 +1,98 @@
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { type HeldNote, isLoaded } from '../../../src-shared/notes/evicted-text.ts'
+import { fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
+import { headOf } from '../../../src-shared/notes/title.ts'
+import type { DerivedText } from './derive-text.ts'
+import type { KeyedText, NoteTextsPorts } from './note-texts.ts'
+import { type DerivedNote, segmentNotesMax } from './segment.ts'
+import { segmentBytesMax } from './segment-set.ts'
+
+interface Fresh extends DerivedText {
+  readonly key: string
+  /** The text if it is pending, and so in memory anyway. It need not be parsed again when it is committed. */
+  readonly pendingText: string | null
+}
+
+export interface Committed {
+  readonly notes: readonly DerivedNote[]
+  readonly bytes: number
+  /** There may be more than these. */
+  readonly isFull: boolean
+}
+
+type Ports = Pick<NoteTextsPorts, 'notes' | 'pending'>
+
+/** What is derived, but in no segment yet. That of a pending text never gets into one. */
+export class FreshTexts {
+  readonly #ports: Ports
+  readonly #byId = new Map<NoteId, Fresh>()
+  #added = { notes: 0, bytes: 0 }
+
+  constructor(ports: Ports) {
+    this.#ports = ports
+  }
+
+  at(id: NoteId, key: string | null): DerivedText | null {
+    const fresh = this.#byId.get(id)
+    return fresh?.key === key ? fresh : null
+  }
+
+  /** What was derived from this very text while it was pending. */
+  ofPending(id: NoteId, text: string): DerivedText | null {
+    const fresh = this.#byId.get(id)
+    return fresh?.pendingText === text ? fresh : null
+  }
+
+  /** True each time that enough for a segment has been added. */
+  add({ id, key, text }: KeyedText, { facts, signed }: DerivedText): boolean {
+    const fresh = {
+      key,
+      facts,
+      signed,
+      pendingText: this.#ports.pending(id) === null ? null : text,
+    }
+    this.#byId.set(id, fresh)
+    this.#added.bytes += bytesOf(fresh)
+    if (!fillsSegment(++this.#added.notes, this.#added.bytes)) return false
+    this.#added = { notes: 0, bytes: 0 }
+    return true
+  }
+
+  delete(id: NoteId): void {
+    this.#byId.delete(id)
+  }
+
+  /** As many as one segment takes. Drops those that are outdated. `isDerived`: the note's present version is. */
+  committed(isDerived: (id: NoteId) => boolean): Committed {
+    const notes: DerivedNote[] = []
+    let bytes = 0
+    for (const [id, fresh] of this.#byId) {
+      if (fillsSegment(notes.length, bytes)) break
+      const note = this.#ports.notes().get(id)
+      if (note?.chain === fresh.key) {
+        notes.push(derivedNote(note, fresh))
+        bytes += bytesOf(fresh)
+      } else if (this.#ports.pending(id) === null) {
+        if (note === undefined || fresh.pendingText === null || isDerived(id)) this.#byId.delete(id)
+      }
+    }
+    return { notes, bytes, isFull: fillsSegment(notes.length, bytes) }
+  }
+}
+
+function fillsSegment(notes: number, bytes: number): boolean {
+  return notes >= segmentNotesMax || bytes >= segmentBytesMax
+}
+
+function bytesOf({ facts, signed }: DerivedText): number {
+  return (
+    facts.frontMatter.length + (signed === null ? 0 : signed.words.length + signed.markup.length)
+  )
+}
+
+function derivedNote(note: HeldNote, { facts, signed }: DerivedText): DerivedNote {
+  const { id, chain, tags } = note
+  const { notebook } = fieldsWithDefaults(note.fields)
+  const title = () => (isLoaded(note) ? headOf(note) : note.body.head).title
+  return { id, chain, tags, facts, signed, notebook, title }
+}

@@ -1,0 +1,149 @@
+/** The signatures of one segment's notes, inverted: each distinct word with the slots of the notes that have it. */
+import { isAscii, type SoughtWord } from '../../../src-shared/notes/signature.ts'
+import { VarintReader, VarintWriter, varintLength } from './varints.ts'
+
+export interface StoredTable {
+  /** Each word is followed by a line end. ASCII words stand apart, because they are searched without a pattern. */
+  readonly ascii: string
+  readonly other: string
+  /** For each word in order: the length of its list in bytes, then the gaps between its slots. */
+  readonly lists: Uint8Array
+}
+
+/** The start of every so many words is kept. The others are found from there. */
+const wordsPerStep = 8
+
+export class WordTable {
+  readonly stored: StoredTable
+  /** By step: the offset in `ascii` and `other` taken together, and in `lists`. */
+  readonly #wordStarts: Uint32Array
+  readonly #listStarts: Uint32Array
+
+  constructor(stored: StoredTable) {
+    this.stored = stored
+    const [wordStarts, listStarts]: [number[], number[]] = [[], []]
+    const reader = new VarintReader(stored.lists)
+    for (const [words, offset] of this.#parts()) {
+      for (let at = 0, count = 0; at < words.length; at = endOfWord(words, at) + 1) {
+        if (count++ % wordsPerStep === 0) {
+          wordStarts.push(offset + at)
+          listStarts.push(reader.at)
+        }
+        skipList(reader)
+      }
+    }
+    this.#wordStarts = Uint32Array.from(wordStarts)
+    this.#listStarts = Uint32Array.from(listStarts)
+  }
+
+  /** Sets the bit `first + slot` for each note with a word that holds `sought`, and that `accepts` agrees to. */
+  mark(
+    sought: SoughtWord,
+    bits: Int32Array,
+    first: number,
+    accepts?: (word: string) => boolean,
+  ): void {
+    for (const [words, offset] of this.#parts()) {
+      const areAscii = offset === 0 && this.stored.ascii !== ''
+      const reader = new VarintReader(this.stored.lists)
+      // The word that the reader stands at.
+      let start = Number.NEGATIVE_INFINITY
+      for (
+        let at = sought.indexIn(words, 0, areAscii);
+        at >= 0;
+        at = sought.indexIn(words, start, areAscii)
+      ) {
+        const step = this.#stepAt(offset + at)
+        const stepStart = (this.#wordStarts[step] as number) - offset
+        if (stepStart > start) [start, reader.at] = [stepStart, this.#listStarts[step] as number]
+        let end = endOfWord(words, start)
+        for (; end < at; end = endOfWord(words, start)) {
+          skipList(reader)
+          start = end + 1
+        }
+        if (accepts?.(words.slice(start, end)) ?? true) markList(reader, bits, first)
+        else skipList(reader)
+        start = end + 1
+      }
+    }
+  }
+
+  /** Each word with its slots. */
+  *entries(): Iterable<readonly [string, readonly number[]]> {
+    const reader = new VarintReader(this.stored.lists)
+    for (const [words] of this.#parts()) {
+      for (const word of words.split('\n').slice(0, -1)) {
+        const slots: number[] = []
+        const end = reader.number() + reader.at
+        for (let slot = 0; reader.at < end; slots.push(slot)) slot += reader.number()
+        yield [word, slots]
+      }
+    }
+  }
+
+  #parts(): readonly (readonly [words: string, offset: number])[] {
+    const { ascii, other } = this.stored
+    return [
+      [ascii, 0],
+      [other, ascii.length],
+    ]
+  }
+
+  /** The last step that starts at or before the offset. */
+  #stepAt(offset: number): number {
+    let [low, high] = [0, this.#wordStarts.length - 1]
+    while (low < high) {
+      const middle = (low + high + 1) >> 1
+      if ((this.#wordStarts[middle] as number) <= offset) low = middle
+      else high = middle - 1
+    }
+    return low
+  }
+}
+
+function endOfWord(words: string, start: number): number {
+  const end = words.indexOf('\n', start)
+  return end < 0 ? words.length : end
+}
+
+function skipList(reader: VarintReader): void {
+  const length = reader.number()
+  reader.at += length
+}
+
+function markList(reader: VarintReader, bits: Int32Array, first: number): void {
+  const end = reader.number() + reader.at
+  for (let place = first; reader.at < end; ) {
+    place += reader.number()
+    bits[place >> 5] = (bits[place >> 5] as number) | (1 << place)
+  }
+}
+
+export class WordTableBuilder {
+  readonly #slots = new Map<string, number[]>()
+
+  /** A word's slots must be added in ascending order. */
+  add(word: string, slot: number): void {
+    const slots = this.#slots.get(word)
+    if (slots === undefined) this.#slots.set(word, [slot])
+    else slots.push(slot)
+  }
+
+  /** Yields after each word, so that the caller can pause. */
+  *finish(): Generator<void, WordTable> {
+    const words = [...this.#slots.keys()]
+    const [ascii, other] = [words.filter(isAscii), words.filter((word) => !isAscii(word))]
+    const lists = new VarintWriter()
+    for (const word of [...ascii, ...other]) {
+      const gaps = (this.#slots.get(word) ?? []).map(
+        (slot, at, all) => slot - (at === 0 ? 0 : (all[at - 1] as number)),
+      )
+      lists.number(gaps.reduce((sum, gap) => sum + varintLength(gap), 0))
+      for (const gap of gaps) lists.number(gap)
+      yield
+    }
+    // Through bytes, so that V8 keeps one byte for each letter, and none of the strings that the words were cut from.
+    const joined = (some: readonly string[]) => Buffer.from([...some, ''].join('\n')).toString()
+    return new WordTable({ ascii: joined(ascii), other: joined(other), lists: lists.finish() })
+  }
+}

@@ -1,0 +1,157 @@
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { noteFileName } from '../../../src-shared/links/note-names.ts'
+import { fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
+import type { Searchable } from '../../../src-shared/notes/query.ts'
+import type { Note } from '../../../src-shared/notes/replicated/note.ts'
+import { TextMemo } from '../../../src-shared/notes/text-memo.ts'
+import type { DerivedCache } from '../derived/derived-cache.ts'
+import type { KeyedText } from '../derived/note-texts.ts'
+import type { Segment } from '../derived/segment.ts'
+import { type Slot, slotAt } from '../derived/segment-set.ts'
+import { hasPlace, type PlaceSet } from './place-sets.ts'
+
+export type SearchMetadata = Pick<Note, 'fields' | 'trashed' | 'updatedAt' | 'origin'>
+
+/** The notes as they are now, with pending edits. None of these reads a text from disk. */
+export interface SearchedNotes {
+  readonly derived: DerivedCache
+  /** Null: there is no such note any more. */
+  metadata(id: NoteId): SearchMetadata | null
+  title(id: NoteId): string
+  /** Its own, and those in its text. */
+  tags(id: NoteId): readonly string[]
+  reviews(id: NoteId): number
+}
+
+/** The order of the notes and their signatures at one moment. */
+export interface Order {
+  /** Newest first. */
+  readonly ids: readonly NoteId[]
+  readonly times: readonly string[]
+  /** By position: the note's place in `lanes`; -1: it has no signature. */
+  readonly places: Int32Array
+  readonly lanes: readonly (Segment | null)[]
+}
+
+/** The notes to search. Their order is fixed, but each is looked at as it is when its turn comes. */
+export class Candidates {
+  readonly order: Order
+  readonly notes: SearchedNotes
+
+  constructor(order: Order, notes: SearchedNotes) {
+    this.order = order
+    this.notes = notes
+  }
+
+  /** The next position from `from` on whose note is in the set or has no signature; -1: none. */
+  next(set: PlaceSet, from: number): number {
+    const { places } = this.order
+    for (let at = from; at < places.length; at++) {
+      const place = places[at] as number
+      if (place < 0 || hasPlace(set, place)) return at
+    }
+    return -1
+  }
+
+  /** The notes in the set, and those without a signature. */
+  *rows(set: PlaceSet, from = 0): Iterable<Row> {
+    const { ids } = this.order
+    for (let at = this.next(set, from); at >= 0; at = this.next(set, at + 1)) {
+      const row = this.row(ids[at] as NoteId, at)
+      if (row !== null) yield row
+    }
+  }
+
+  /** Null: there is no such note any more. */
+  row(id: NoteId, position = -1): Row | null {
+    const metadata = this.notes.metadata(id)
+    return metadata === null ? null : new Row(this, id, metadata, position)
+  }
+
+  /** Those of the notes that still exist, with their texts, in any order. */
+  async *read(ids: readonly NoteId[]): AsyncIterable<Row> {
+    for await (const text of this.notes.derived.texts.each(ids)) {
+      const row = this.row(text.id)
+      if (row !== null) yield row.with(text)
+    }
+  }
+}
+
+/** One note during one search. It works out only what is asked for. */
+export class Row implements Searchable {
+  readonly id: NoteId
+  /** In the candidates' order; -1: unknown. */
+  readonly position: number
+  /** It counts only if there is a `slot`. */
+  readonly place: number
+  readonly trashed: boolean
+  /** Empty until `with`. */
+  text = ''
+  #source: KeyedText | null = null
+  #memo: TextMemo | undefined
+  #title: string | undefined
+  #tags: readonly string[] | undefined
+  readonly #candidates: Candidates
+  readonly #metadata: SearchMetadata
+
+  constructor(candidates: Candidates, id: NoteId, metadata: SearchMetadata, position: number) {
+    this.#candidates = candidates
+    this.#metadata = metadata
+    this.id = id
+    this.position = position
+    this.place = position < 0 ? -1 : (candidates.order.places[position] as number)
+    this.trashed = metadata.trashed
+  }
+
+  with(source: KeyedText): this {
+    this.#source = source
+    this.text = source.text
+    return this
+  }
+
+  /** Null: it has no signature, or has changed since the search began. */
+  slot(): Slot | null {
+    const { order, notes } = this.#candidates
+    const found = slotAt(order.lanes, this.place)
+    const chain = found?.segment.parts.chains[found.slot]
+    return chain !== undefined && chain === notes.derived.texts.keyOf(this.id) ? found : null
+  }
+
+  get memo(): TextMemo {
+    const source = this.#source
+    this.#memo ??= new TextMemo(() =>
+      source === null ? undefined : this.#candidates.notes.derived.markupOf(source),
+    )
+    return this.#memo
+  }
+
+  get title(): string {
+    this.#title ??= this.#candidates.notes.title(this.id)
+    return this.#title
+  }
+
+  get tags(): readonly string[] {
+    this.#tags ??= this.#candidates.notes.tags(this.id)
+    return this.#tags
+  }
+
+  get reviews(): number {
+    return this.#candidates.notes.reviews(this.id)
+  }
+
+  get fileName(): string {
+    return noteFileName(this.#metadata, this.title)
+  }
+
+  get notebook(): string | null {
+    return fieldsWithDefaults(this.#metadata.fields).notebook
+  }
+
+  get pinned(): boolean {
+    return fieldsWithDefaults(this.#metadata.fields).pinned
+  }
+
+  get archived(): boolean {
+    return fieldsWithDefaults(this.#metadata.fields).archived
+  }
+}

@@ -1,0 +1,133 @@
+/** Finds the rows that meet a query, and reads a text only if neither the metadata nor the signature decides. */
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { type Slice, sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
+import { type Condition, isFound, isInFields, noFields } from '../../../src-shared/notes/query.ts'
+import type { Slot } from '../derived/segment-set.ts'
+import type { Candidates, Row } from './candidates.ts'
+import { hasPlace, Lookup, type TermPlaces } from './place-sets.ts'
+
+/** A search yields after each slice, in ms. */
+export const searchSliceMs = 8
+/** Rows that are decided without their text are quick: reading the clock costs as much as one. */
+const rowsPerClockCheck = 16
+/** For each text that was read in vain, the next batch has this many. So a rare phrase takes few rounds, and a common one few texts. */
+const batchGrowth = 3
+
+/** Null: only the text can tell. */
+type Verdict = boolean | null
+
+export interface MatchRequest {
+  /** How many more matches are wanted at least; 0 ends the search. */
+  wanted(): number
+  found(row: Row): void
+  /** In ms. The time that the disk takes does not count. */
+  readonly budgetMs: number
+}
+
+/** One query on one set of candidates. */
+export class Matcher {
+  readonly lookup: Lookup
+  readonly slice: Slice
+  readonly #candidates: Candidates
+  readonly #conditions: readonly Condition[]
+  readonly #clock: Clock
+
+  constructor(candidates: Candidates, conditions: readonly Condition[], clock: Clock) {
+    this.#candidates = candidates
+    // A note that its signature lets through nearly always has the wanted words, so the others decide sooner.
+    this.#conditions = conditions.toSorted((a, b) => Number(a.isPositive) - Number(b.isPositive))
+    this.#clock = clock
+    this.slice = timeSlices(clock, searchSliceMs, () => sleep(clock))
+    this.lookup = new Lookup(candidates.order.lanes, this.slice)
+  }
+
+  /** Reports the matches in the order of the rows. False: some rows were not looked at. The look-up must be prepared. */
+  async run(rows: Iterable<Row>, { wanted, found, budgetMs }: MatchRequest): Promise<boolean> {
+    const clock = this.#clock
+    let deadline = clock.now() + budgetMs
+    /** The rows from the first undecided one on that may match. */
+    let queue: Row[] = []
+    const undecided = new Set<NoteId>()
+    let [misses, steps, isInTime] = [0, 0, true]
+    const pause = (): Promise<void> | null => {
+      const now = clock.now()
+      isInTime = now < deadline
+      return this.slice(now)
+    }
+    /** False if it leaves a row out. */
+    const settle = async (): Promise<boolean> => {
+      let asked = clock.now()
+      for await (const row of this.#candidates.read(isInTime ? [...undecided] : [])) {
+        deadline += clock.now() - asked
+        if (isFound(row, this.#conditions)) undecided.delete(row.id)
+        await pause()
+        if (!isInTime) break
+        asked = clock.now()
+      }
+      const wantedBefore = wanted()
+      for (const row of queue) {
+        if (undecided.has(row.id)) continue
+        if (wanted() <= 0) return false
+        found(row)
+      }
+      misses += queue.length - (wantedBefore - wanted() || 0)
+      queue = []
+      undecided.clear()
+      return isInTime
+    }
+    for (const row of rows) {
+      if (wanted() <= 0) return false
+      let verdict = this.#verdictOf(row, row.slot(), this.#conditions)
+      const text = verdict === null ? this.#candidates.notes.derived.texts.inMemory(row.id) : null
+      if (text !== null) verdict = isFound(row.with(text), this.#conditions)
+      if (verdict === null) undecided.add(row.id)
+      if (verdict === true && queue.length === 0) found(row)
+      else if (verdict !== false) queue.push(row)
+      const waiting = text !== null || ++steps % rowsPerClockCheck === 0 ? pause() : null
+      if (waiting !== null) await waiting
+      if (!isInTime) break
+      if (
+        queue.length > 0 &&
+        queue.length >= Math.max(wanted(), batchGrowth * misses) &&
+        !(await settle())
+      )
+        return false
+    }
+    return queue.length === 0 ? isInTime : settle()
+  }
+
+  #verdictOf(row: Row, slot: Slot | null, conditions: readonly Condition[]): Verdict {
+    let verdict: Verdict = true
+    for (const each of conditions) {
+      const holds = this.#holds(row, slot, each)
+      if (holds === null) verdict = null
+      else if (holds !== each.isPositive) return false
+    }
+    return verdict
+  }
+
+  #holds(row: Row, slot: Slot | null, condition: Condition): Verdict {
+    if (condition.kind === 'words') {
+      if (slot === null) return isInFields(row, condition.term) || null
+      const { text, isCertain, fields } = this.lookup.terms.get(condition.term.text) as TermPlaces
+      const mayBeInText = hasPlace(text, row.place)
+      if (mayBeInText && isCertain) return true
+      if (hasPlace(fields, row.place) && isInFields(row, condition.term)) return true
+      return mayBeInText ? null : false
+    }
+    if (condition.kind === 'any') {
+      if (condition.within !== undefined) return null
+      const verdicts = condition.options.map((option) => this.#verdictOf(row, slot, option))
+      return verdicts.includes(true) || (verdicts.includes(null) ? null : false)
+    }
+    if (condition.kind === 'is' && condition.what === 'open-task') {
+      const { openTasks } = this.lookup
+      return slot === null || openTasks === null ? null : hasPlace(openTasks, row.place)
+    }
+    if (!('key' in condition)) return isFound(row, [condition]) === condition.isPositive
+    if (slot === null) return null
+    const text = slot.segment.facts(slot.slot).frontMatter
+    return isFound({ ...noFields, text }, [condition]) === condition.isPositive
+  }
+}

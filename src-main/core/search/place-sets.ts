@@ -1,0 +1,187 @@
+/** Which notes the signatures let through. A set of notes is a bit for each place (see `SegmentSet`). */
+import type { Slice } from '../../../src-shared/base/time-slices.ts'
+import type { Condition } from '../../../src-shared/notes/query.ts'
+import {
+  isDecidedBySignature,
+  SoughtWord,
+  wordsOfTerm,
+} from '../../../src-shared/notes/signature.ts'
+import { markOf, marks, type Segment, segmentNotesMax, type TableName } from '../derived/segment.ts'
+
+export type PlaceSet = Int32Array
+
+export function hasPlace(set: PlaceSet, place: number): boolean {
+  return ((set[place >> 5] as number) & (1 << place)) !== 0
+}
+
+export function countOf(set: PlaceSet): number {
+  let count = 0
+  for (const word of set) for (let bits = word; bits !== 0; bits &= bits - 1) count++
+  return count
+}
+
+export function union(one: PlaceSet, other: PlaceSet): PlaceSet {
+  const both = one.slice()
+  for (let at = 0; at < both.length; at++) both[at] = (both[at] as number) | (other[at] as number)
+  return both
+}
+
+function intersection(one: PlaceSet, other: PlaceSet): PlaceSet {
+  const both = one.slice()
+  for (let at = 0; at < both.length; at++) both[at] = (both[at] as number) & (other[at] as number)
+  return both
+}
+
+/** What the signatures say about a word or phrase. */
+export interface TermPlaces {
+  /** The notes whose text may have it. */
+  readonly text: PlaceSet
+  /** They all have it. */
+  readonly isCertain: boolean
+  /** The notes whose title, tags or notebook may have it. */
+  readonly fields: PlaceSet
+}
+
+/** The look-ups of one search. */
+export class Lookup {
+  readonly #lanes: readonly (Segment | null)[]
+  readonly #slice: Slice
+  readonly #words = new Map<string, PlaceSet>()
+  /** After `prepare`: by the text of each term. */
+  readonly terms = new Map<string, TermPlaces>()
+  /** After `prepare`, if a condition asks for them. */
+  openTasks: PlaceSet | null = null
+
+  constructor(lanes: readonly (Segment | null)[], slice: Slice) {
+    this.#lanes = lanes
+    this.#slice = slice
+  }
+
+  none(): PlaceSet {
+    return new Int32Array((this.#lanes.length * segmentNotesMax) / 32)
+  }
+
+  /** Looks up all that the conditions ask for, wanted or not. */
+  async prepare(conditions: readonly Condition[]): Promise<void> {
+    for (const each of conditions) {
+      if (each.kind === 'any') await this.prepare(each.options.flat())
+      if (each.kind === 'is' && each.what === 'open-task')
+        this.openTasks ??= await this.#marked(marks.openTask)
+      if (each.kind !== 'words' || this.terms.has(each.term.text)) continue
+      const term = each.term.text
+      this.terms.set(term, {
+        text: await this.term('text', term),
+        isCertain: isDecidedBySignature(term),
+        fields: union(await this.term('title', term), await this.term('labels', term)),
+      })
+    }
+  }
+
+  /** The notes that may meet the conditions. Call `prepare` first. */
+  passing(conditions: readonly Condition[]): Promise<PlaceSet> {
+    return this.#meetingAll(conditions, async (each) => {
+      switch (each.kind) {
+        case 'words': {
+          const { text, fields } = this.terms.get(each.term.text) as TermPlaces
+          return union(text, fields)
+        }
+        case 'title':
+          return this.term('title', each.term.text)
+        case 'tag':
+        case 'notebook':
+          return this.#marked(marks[each.kind], (mark) => each.name.test(mark.slice(1)))
+        case 'is':
+          return each.what === 'open-task' ? this.openTasks : null
+        case 'any': {
+          // Within a part, only words are known to be in the whole text too.
+          const known = (option: readonly Condition[]) =>
+            each.within === undefined ? option : option.filter(({ kind }) => kind === 'words')
+          return this.#meetingAny(each.options.map(known), (option) => this.passing(option))
+        }
+        default:
+          return 'key' in each
+            ? this.#marked(marks.property, (mark) => mark === markOf('property', each.key))
+            : null
+      }
+    })
+  }
+
+  /** The notes whose title may have all wanted words; null if none are wanted. */
+  async named(conditions: readonly Condition[]): Promise<PlaceSet | null> {
+    const words = conditions.filter(({ isPositive, kind }) => isPositive && kind === 'words')
+    if (words.length > 0)
+      return this.#meetingAll(words, async (each) =>
+        'term' in each ? this.term('title', each.term.text) : null,
+      )
+    const options = conditions.flatMap((each) =>
+      each.isPositive && each.kind === 'any' ? each.options : [],
+    )
+    let found: PlaceSet | null = null
+    for (const option of options) {
+      const set = await this.named(option)
+      if (set !== null) found = union(found ?? set, set)
+    }
+    return found
+  }
+
+  /** The notes that have each word of the term inside a word of this table, which `accepts` agrees to. */
+  async term(
+    table: TableName,
+    term: string,
+    accepts?: (word: string) => boolean,
+  ): Promise<PlaceSet> {
+    let set: PlaceSet = this.none().fill(-1)
+    // A long word is rare, and saves looking for the others where it is missing.
+    for (const word of wordsOfTerm(term).toSorted((a, b) => b.length - a.length)) {
+      const key = `${table} ${word}`
+      const known = accepts === undefined ? this.#words.get(key) : undefined
+      const found = known ?? (await this.#find(table, new SoughtWord(word), accepts))
+      if (accepts === undefined) this.#words.set(key, found)
+      set = intersection(set, found)
+      if (set.every((bits) => bits === 0)) break
+    }
+    return set
+  }
+
+  #marked(start: string, accepts: (mark: string) => boolean = () => true): Promise<PlaceSet> {
+    return this.#find(
+      'marks',
+      new SoughtWord(start),
+      (mark) => mark.startsWith(start) && accepts(mark),
+    )
+  }
+
+  async #find(
+    table: TableName,
+    word: SoughtWord,
+    accepts?: (word: string) => boolean,
+  ): Promise<PlaceSet> {
+    const set = this.none()
+    for (const [lane, segment] of this.#lanes.entries()) {
+      segment?.parts.tables[table].mark(word, set, lane * segmentNotesMax, accepts)
+      const waiting = this.#slice()
+      if (waiting !== null) await waiting
+    }
+    return set
+  }
+
+  /** `setOf` null: any note may meet the condition. */
+  async #meetingAll(
+    conditions: readonly Condition[],
+    setOf: (condition: Condition) => Promise<PlaceSet | null>,
+  ): Promise<PlaceSet> {
+    let set: PlaceSet = this.none().fill(-1)
+    for (const each of conditions)
+      if (each.isPositive) set = intersection(set, (await setOf(each)) ?? set)
+    return set
+  }
+
+  async #meetingAny(
+    options: readonly (readonly Condition[])[],
+    setOf: (option: readonly Condition[]) => Promise<PlaceSet>,
+  ): Promise<PlaceSet> {
+    let set = this.none()
+    for (const option of options) set = union(set, await setOf(option))
+    return set
+  }
+}

@@ -1,0 +1,25 @@
+import type { TextInfo } from '../../../src-shared/links/note-links.ts'
+
+const none: readonly never[] = []
+const noInfo: TextInfo = {
+  links: none,
+  tags: none,
+  propertyTags: none,
+  propertyNames: none,
+  hasOpenTasks: false,
+}
+
+/** The part of a text's facts that the index keeps for every note. What is empty is shared. */
+export function infoIn(facts: TextInfo | null): TextInfo {
+  if (facts === null) return noInfo
+  const { links, tags, propertyTags, propertyNames, hasOpenTasks } = facts
+  if (links.length + tags.length + propertyNames.length === 0 && !hasOpenTasks) return noInfo
+  const orNone = (list: readonly string[]) => (list.length === 0 ? none : list)
+  return {
+    links: orNone(links),
+    tags: orNone(tags),
+    propertyTags: orNone(propertyTags),
+    propertyNames: orNone(propertyNames),
+    hasOpenTasks,
+  }
+}
