@@ -219,7 +219,10 @@ const rules: Readonly<Record<string, Rule>> = {
     ],
     packages: ['@noble/curves', '@noble/hashes', 'zod', 'node:crypto', 'node:zlib'],
   },
-  'src-main/storage/store': { modules: stores, packages: ['lowdb', 'node:zlib'] },
+  'src-main/storage/store': {
+    modules: [...stores, ...raftLayer],
+    packages: ['lowdb', 'node:zlib'],
+  },
   'src-main/features/history/storage': { modules: stores, packages: ['zod', 'node:zlib'] },
   'src-main/features/attachments/storage': {
     modules: [...base, 'src-shared/files', 'src-main/storage/disk'],
@@ -258,12 +261,12 @@ const rules: Readonly<Record<string, Rule>> = {
     ],
   },
   'src-main/core/requests': deviceModule('requests'),
-  'src-main/core/state': deviceModule('state'),
   'src-main/core/derived': {
     modules: ['src-shared', 'src-main/storage/disk'],
     packages: ['node:zlib'],
   },
   'src-main/core/search': { modules: ['src-shared', 'src-main/core/derived'], packages: [] },
+  'src-main/core/state': deviceModule('state', 'lowdb'),
   'src-main/core/cluster': deviceModule('cluster'),
   'src-main/core/notes': deviceModule('notes'),
   'src-main/features/history': deviceModule('history'),

@@ -4,7 +4,10 @@
  */
 import { assert } from '../base/assert.ts'
 import { fromUtf8, toUtf8 } from '../base/utf8.ts'
+import { linksIn, pathIn } from '../files/links.ts'
+import type { FieldMap } from './replicated/field-map.ts'
 import type { Note } from './replicated/note.ts'
+import { propertyTagsOf } from './tags-property.ts'
 import { type Head, headOf } from './title.ts'
 
 /** The part of an evicted text that the list and the digest need. */
@@ -12,6 +15,9 @@ export interface EvictedText {
   /** In UTF-16 units. */
   readonly length: number
   readonly head: Head
+  readonly propertyTags: readonly string[]
+  /** All links that may mean a file, if the text names a file ending at all. */
+  readonly fileLinks: readonly string[]
 }
 
 /** The fields of a note that leave memory. */
@@ -35,28 +41,58 @@ export function asLoaded(note: HeldNote): Note {
 }
 
 export function asEvicted(note: Note): EvictedNote {
-  const { title, preview } = headOf(note)
-  const head = { title: copyString(title), preview: copyString(preview) }
-  const { body, recent, tags, fields, conflicts } = note
+  const body = known.get(note) ?? evictedText(note)
+  known.set(note, body)
   return {
     ...note,
-    body: { length: body.length, head },
-    recent: { length: recent.length },
-    tags: tags.length === 0 ? none : tags,
-    fields: Object.keys(fields).length === 0 ? noFields : fields,
-    conflicts: conflicts.length === 0 ? none : conflicts,
+    body,
+    recent: shared.count(note.recent.length),
+    tags: shared.list(note.tags),
+    fields: shared.fields(note.fields),
+    conflicts: shared.list(note.conflicts),
   }
 }
 
-/** Shared by all evicted notes: most have none of these, and each empty value of its own takes 32 to 56 bytes. */
+/** A note is stored without its text, and evicted later; its text is parsed once for both. */
+const known = new WeakMap<Note, EvictedText>()
+
+function evictedText(note: Note): EvictedText {
+  const { body } = note
+  const { title, preview } = headOf(note)
+  return {
+    length: body.length,
+    head: { title: copyString(title), preview: copyString(preview) },
+    propertyTags: shared.list(propertyTagsOf(body).map(copyString)),
+    fileLinks: shared.list(/(?:\.|%2e)[a-z\d]/i.test(body) ? fileLinksIn(body) : none),
+  }
+}
+
+/** The links of a text that are neither addresses nor anchors. */
+export function fileLinksIn(text: string): readonly string[] {
+  return linksIn(text)
+    .filter((link) => pathIn(link) !== null)
+    .map(copyString)
+}
+
 const none: readonly never[] = []
 const noFields = {}
+const counts: { readonly length: number }[] = []
+
+/** Values that all evicted notes share: most have the same, and each one of its own takes 32 to 56 bytes. */
+export const shared = {
+  list: <T>(list: readonly T[]): readonly T[] => (list.length === 0 ? none : list),
+  fields: (fields: FieldMap): FieldMap => (Object.keys(fields).length === 0 ? noFields : fields),
+  count: (length: number): { readonly length: number } => (counts[length] ??= { length }),
+}
 
 /** The note with the evicted fields of a stored copy; null if the copy is of another version. */
 export function loadedFrom(note: EvictedNote, copy: Evicted & Pick<Note, 'chain'>): Note | null {
   const { body, recent, chain } = copy
   const isSame = chain === note.chain && recent.length === note.recent.length
-  return isSame ? { ...note, body, recent } : null
+  if (!isSame) return null
+  const loaded = { ...note, body, recent }
+  known.set(loaded, note.body)
+  return loaded
 }
 
 /** Copies a string, because a slice keeps its whole source string in memory. */

@@ -234,6 +234,7 @@ function limitsOf(profile: Profile): MemberLimits {
     tickMs,
     hourMs,
     putOffMs: 200,
+    saveMs: 300,
     segmentBytes,
     outboxGarbageBytes: 4_096,
     snapshots: {

@@ -1,5 +1,6 @@
 /** A data directory of one device that was used for long, made by the parts that would have made it. */
 
+import { appVersion } from '../../src-main/app/version.ts'
 import type { Log, Transport } from '../../src-main/consensus/replica/ports.ts'
 import { Replica } from '../../src-main/consensus/replica/replica.ts'
 import { makeRaft } from '../../src-main/core/cluster/timing/raft-settings.ts'
@@ -40,7 +41,14 @@ export async function fillDirectory(dataDir: string, filling: Filling): Promise<
     restored: () => undefined,
     outdated: () => undefined,
   })
-  const recovered = await recover({ disk, clock: systemClock, random, log: silent, machine })
+  const recovered = await recover({
+    disk,
+    clock: systemClock,
+    random,
+    log: silent,
+    machine,
+    version: appVersion,
+  })
   if (!recovered.ok) throw new Error(recovered.error.message)
   const { journal, storage, outbox, store, confState } = recovered.value
   const { nodeId: id, name, credential } = identity
@@ -62,6 +70,7 @@ export async function fillDirectory(dataDir: string, filling: Filling): Promise<
   await propose(replica, commandsOf(id, filling))
   await replica.stop()
   store.reconcile(Array.from(machine.state.notes.values(), asLoaded), machine.index)
+  if (!filling.hasNoSnapshot) await machine.db.write()
   await close({ journal, outbox, store })
   await disk.close()
 }

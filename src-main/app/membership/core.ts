@@ -27,6 +27,7 @@ export function createCore(options: MemberOptions, machine: StateMachine, files:
       clock,
       offload,
       dir: 'history',
+      syncMs: options.limits?.saveMs,
       failed: (error) => log.error(`history: ${String(error)}; it is fetched from another device`),
     }),
     contact: new GroupContact(clock),

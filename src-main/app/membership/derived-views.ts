@@ -36,7 +36,7 @@ export function derivedViews(member: FeatureParts): NoteObserver {
   ])
 }
 
-/** All notes. Only valid right after the state was loaded or replaced, when every text is in memory. */
+/** All notes. Only valid right after the state was replaced, when every text is in memory. */
 export function loadedNotes({ state }: StateMachine): readonly Note[] {
   return Array.from(state.notes.values(), asLoaded)
 }

@@ -1,5 +1,6 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { WindowId } from '../../../src-shared/ipc/contract.ts'
+import { isDifference } from '../../core/cluster/failure.ts'
 import { Documents } from '../../core/notes/editing/documents.ts'
 import { KeptNotes } from '../../core/notes/editing/kept-notes.ts'
 import { longMerges } from '../../core/notes/editing/long-merges.ts'
@@ -9,6 +10,7 @@ import { Proposer } from '../../core/notes/editing/proposer.ts'
 import { memberProgress } from '../../core/notes/renaming/member-progress.ts'
 import { Renames } from '../../core/notes/renaming/renames.ts'
 import { Writes, type WritesPorts } from '../../core/notes/writes/writes.ts'
+import { StateSaver } from '../../core/state/state-saver.ts'
 import { TextEviction } from '../../core/state/text-eviction.ts'
 import type { NoteSource } from '../../features/export/note-outlines.ts'
 import type { ReplicationParts } from './replication-parts.ts'
@@ -74,6 +76,12 @@ export function createEditingParts(
     limits: options.limits?.texts ?? undefined,
   })
   machine.restIn(texts)
+  files.store.repairFrom((note) => texts.fromSnapshot(note))
+  const saver: StateSaver = new StateSaver({
+    ...{ machine, file: files.stateFile, clock, log, afterMs: options.limits?.saveMs },
+    needsReplay: () =>
+      !parts.history.isDurable || renames.lateArrivals.hasArrivals || isDifference(self.failure),
+  })
   /** `by`: the requesting window, which may undo the writes. */
   const writes = (by?: WindowId): Writes =>
     new Writes({
@@ -102,5 +110,16 @@ export function createEditingParts(
     pending: (id) => documents.get(id)?.pending,
     whole: (note) => texts.whole(note),
   }
-  return { ...parts, proposer, documents, presence, texts, renames, keptNotes, source, writes }
+  return {
+    ...parts,
+    proposer,
+    documents,
+    presence,
+    texts,
+    saver,
+    renames,
+    keptNotes,
+    source,
+    writes,
+  }
 }

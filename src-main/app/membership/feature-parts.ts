@@ -49,7 +49,6 @@ export function createFeatureParts(parts: EditingParts) {
     group: () => ({ members: roster.memberIds(), applied: machine.index }),
     hasFiles: (id) => attachments.hasFiles(id),
     inlineTags: (id) => links.index.get(id)?.text?.tags ?? [],
-    propertyTags: (id) => links.index.get(id)?.text?.propertyTags ?? [],
   })
   const links: Links = createLinks({
     ...parts,
@@ -80,6 +79,7 @@ function createAttachments(parts: EditingParts): Attachments {
     writeBlocker: () => self.writeBlocker(),
     state: () => machine.state,
     applied: () => machine.index,
+    wholeEach: (notes) => parts.texts.wholeEach(notes),
     pending: () => parts.documents.withPending(),
     savedCommit: () => replica.savedCommit,
     logged: () => parts.files.storage.lastIndex(),

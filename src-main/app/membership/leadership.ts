@@ -72,6 +72,7 @@ export class Leadership {
     else options.log.error(`${line}, others: ${verdict.others.join(', ')}`)
     const nameOf = (id: DeviceId) => machine.state.members.get(id)?.name ?? id
     if (!self.health.judged(verdict, nameOf)) return
+    if (isDifference(self.failure)) this.#parts.saver.erase()
     if (self.failure !== null) void this.handOver()
     conditions.check()
     options.events.status()

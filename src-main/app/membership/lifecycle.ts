@@ -4,7 +4,6 @@ import { type Removal, removalIn } from '../../core/cluster/conf-state.ts'
 import { clone, haltedBy, logTruncated } from '../../core/cluster/failure.ts'
 import { type FenceReason, readFenced, saveFenced } from '../../core/cluster/fenced-file.ts'
 import { markUnsent } from '../../features/data-dir/unsent-mark.ts'
-import { loadedNotes } from './derived-views.ts'
 import type { FeatureParts } from './feature-parts.ts'
 import type { GroupParts } from './group-parts.ts'
 import type { Leadership } from './leadership.ts'
@@ -13,6 +12,8 @@ import type { Leadership } from './leadership.ts'
 export const replayMs = 30_000
 /** How long a close writes notes to their files; what is left is rebuilt at the next start. */
 export const storeCloseMs = 300
+/** The same for the state, which saves the next start seconds. */
+export const stateCloseMs = 2_000
 
 type Parts = FeatureParts & GroupParts
 
@@ -47,12 +48,14 @@ export class Lifecycle {
       () => machine.index >= committed || self.failure !== null,
       replayMs,
     )
+    await Promise.all(files.pending.map(({ noteId }) => parts.texts.load(noteId)))
     parts.documents.resume(files.pending)
     files.store.onFailureChange(() => options.events.status())
-    files.store.reconcile(loadedNotes(machine), machine.index)
+    files.store.reconcile(machine.state.notes.values(), machine.index)
     self.isStoreBased = true
     parts.texts.start()
     parts.derived.start()
+    parts.saver.start()
     await Promise.all([attachments.start(), parts.keptNotes.open(), parts.renames.open()])
     if (self.isRemoved) parts.proposer.stop()
     if (self.isSilent) return
@@ -108,6 +111,7 @@ export class Lifecycle {
     if (self.failure?.kind === 'halted' || self.isClosed) return
     const failure = haltedBy(error)
     self.health.stop(failure)
+    this.#parts.saver.distrust()
     options.log.error(`app: ${failure.message}`)
     this.#goOffline()
     options.events.status()
@@ -227,8 +231,9 @@ async function closeFiles(parts: FeatureParts): Promise<void> {
   await hints.close()
   await hours.close()
   await Promise.all([parts.renames.settled(), parts.keptNotes.settled()])
+  const history = closed('history', parts.history.close(storeCloseMs))
   await Promise.all([
-    closed('history', parts.history.close(storeCloseMs)),
+    history.then(() => closed('state', parts.saver.close(stateCloseMs))),
     closed('outbox', outbox.close()),
     closed('notes', store.close(storeCloseMs)),
     closed('search cache', parts.derived.close()),

@@ -25,15 +25,18 @@ export function machineEvents(
     settled: () => {
       member.documents.log.settle()
       member.renames.lateArrivals.tick()
+      member.saver.changed()
       member.conditions.check()
     },
     members: (change, confState) => {
+      member.saver.changed()
       lifecycle.membersChanged(change.removed, confState)
       // Each note's badge shows the number of devices.
       if (change.added.length + change.removed.length > 0) allNotesChanged()
     },
     restored: (metadata) => {
       const notes = loadedNotes(machine)
+      member.saver.erase()
       views.reset()
       member.history.replaced(notes)
       member.fetcher.scheduleScan(snapshotScanMs)
@@ -67,6 +70,7 @@ function emitApplied(applied: Applied, at: LogPosition, member: Parts, views: No
   const { command, note, change } = applied
   const { noteId } = command
   member.renames.lateArrivals.applied(command, at.index)
+  if (note === null || command.kind === 'note.forget') member.saver.erase()
   if (note === null) {
     history.purged(noteId)
     if (member.self.isStoreBased) store.purged(noteId, at.index)

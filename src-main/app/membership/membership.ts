@@ -12,7 +12,7 @@ import { withFormerName } from '../../features/links/text-edits.ts'
 import { createReports, type Reports } from '../../features/status/status.ts'
 import type { NetworkEvents } from '../../network/net/network.ts'
 import { type Core, createCore } from './core.ts'
-import { derivedViews, loadedNotes } from './derived-views.ts'
+import { derivedViews } from './derived-views.ts'
 import { createEditingParts, type EditingParts } from './editing-parts.ts'
 import { createFeatureParts, type FeatureParts } from './feature-parts.ts'
 import { createGroupParts, type GroupParts } from './group-parts.ts'
@@ -108,7 +108,7 @@ function assemble(options: MemberOptions, { machine, files, raw }: MemberParts):
   Object.assign(fromNetwork, networkEvents(parts, lifecycle))
   const ticks: Ticks = createTicks(parts)
   parts.byIndex.reset(machine.state.notes.values())
-  parts.history.begin(loadedNotes(machine))
+  parts.history.begin(machine.state.notes.values())
   parts.attachments.links.reset()
   return {
     ...parts,

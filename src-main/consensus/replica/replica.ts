@@ -83,6 +83,9 @@ export class Replica {
       report: (id, arrived) => this.#node.reportSnapshot(id, arrived),
       failed: (error) => this.#halt(error),
     })
+    // A start with a state that is ahead of the snapshot must not put off the next one.
+    const logged = entriesAfter(options.storage, options.storage.snapshotMetadata().index)
+    this.#snapshots.applied(logged.filter(({ index }) => index <= options.applied))
     this.#applier = new Applier(options, {
       node: this.#node,
       writer: this.#writer,

@@ -1,3 +1,4 @@
+import { type Adapter, Low, Memory } from 'lowdb'
 import { assert } from '../../../src-shared/base/assert.ts'
 import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
 import { noOffload, type Offload, turnLengthMax } from '../../../src-shared/base/offload.ts'
@@ -25,7 +26,6 @@ import {
 import {
   exchangeNote,
   freeze,
-  type NotesState,
   newState,
   recount,
 } from '../../../src-shared/notes/replicated/state.ts'
@@ -36,6 +36,7 @@ import type {
   SnapshotMetadata,
 } from '../../consensus/raft/entry.ts'
 import type { FrozenState, Machine, StateRecord } from '../../consensus/replica/ports.ts'
+import { type AppliedState, appliedState } from '../../storage/store/applied-state.ts'
 import { contextOf, memberChangeOf } from './change-context.ts'
 import { allLoaded, frozenRecords } from './frozen-records.ts'
 import { type StateHash, StateHashes } from './state-hashes.ts'
@@ -77,10 +78,10 @@ export interface TextLoader {
 export class StateMachine implements Machine {
   readonly #events: MachineEvents
   readonly #offload: Offload
-  #state: NotesState = newState()
-  #index = 0
+  /** Its data is the applied state, which every view reads. `StateSaver` decides when it is written. */
+  readonly db = new Low<AppliedState>(new Memory(), appliedState(newState()))
   readonly #hashes = new StateHashes()
-  /** The entry at `#index` has a newer format and was not applied. */
+  /** The entry at `index` has a newer format and was not applied. */
   #isWaiting = false
   /** Clients that ever had a half-sent command in this state: an incremental snapshot must delete their records. */
   #seriesSeen = new Set<DeviceId>()
@@ -99,13 +100,25 @@ export class StateMachine implements Machine {
   }
 
   /** To be read, never changed. */
-  get state(): NotesState {
-    return this.#state
+  get state(): AppliedState {
+    return this.db.data
   }
 
   /** Index of the last applied entry, or of the restored snapshot. */
   get index(): number {
-    return this.#index
+    return this.state.index
+  }
+
+  /** At a start: begins with the adapter's state, if it has one. Later writes go to this adapter. */
+  async load(adapter: Adapter<AppliedState>): Promise<void> {
+    this.db.adapter = adapter
+    await this.db.read()
+    this.#begin(this.state)
+  }
+
+  /** At a start: drops a loaded state that does not fit the log. */
+  clear(): void {
+    this.#begin(appliedState(newState()))
   }
 
   /** Sets the loader for evicted texts. */
@@ -115,7 +128,7 @@ export class StateMachine implements Machine {
 
   /** Swaps a note for its evicted or loaded form. */
   exchange(note: HeldNote): void {
-    exchangeNote(this.#state, note)
+    exchangeNote(this.state, note)
   }
 
   async apply(entries: readonly Entry[]): Promise<void> {
@@ -144,21 +157,22 @@ export class StateMachine implements Machine {
   }
 
   async applyConfChange(entry: Entry, change: ConfChangeV2, confState: ConfState): Promise<void> {
-    this.#moveTo(entry.index)
+    this.#moveTo(entry)
+    this.state.confState = confState
     const context = contextOf(change)
     if (!context.ok) return this.#waitForUpdate(context.error, entry.index)
-    const members = memberChangeOf(change, this.#state.members)
-    applyMembers(this.#state, members, context.value, entry.index)
+    const members = memberChangeOf(change, this.state.members)
+    applyMembers(this.state, members, context.value, entry.index)
     this.#events.members(members, confState, entry.index)
   }
 
   /** Verifies the digest in steps, on a frozen copy, so that applying can continue. */
   recount(): Generator<undefined, boolean> {
-    return recount(freeze(this.#state))
+    return recount(freeze(this.state))
   }
 
   freeze(): FrozenState {
-    return frozenRecords(freeze(this.#state), {
+    return frozenRecords(freeze(this.state), {
       seriesSeen: new Set(this.#seriesSeen),
       whole: (note) => this.#texts.whole(note),
       offload: this.#offload,
@@ -190,17 +204,16 @@ export class StateMachine implements Machine {
         const finished = error === null ? finishReading(reading) : fail(error)
         if (!finished.ok) throw new SnapshotUnreadable(finished.error)
         reading.seen.clear() // the journal keeps `addRecord`, and with it a key for each note
-        this.#begin(finished.value, metadata)
+        this.#begin(appliedState(finished.value, metadata))
+        this.#events.restored(metadata)
       },
     }
   }
 
-  #begin(state: NotesState, metadata: SnapshotMetadata): void {
-    this.#state = state
+  #begin(state: AppliedState): void {
+    this.db.data = state
     this.#seriesSeen = new Set(state.series.keys())
-    this.#index = metadata.index
     this.#hashes.clear()
-    this.#events.restored(metadata)
   }
 
   /** Ends the wait for an update, so that the member can stop. */
@@ -210,8 +223,8 @@ export class StateMachine implements Machine {
 
   /** Recent state hashes for comparison with other devices; the current one is last. */
   get hashes(): readonly StateHash[] {
-    const now = { index: this.#index, hash: digestHex(this.#state.digest) }
-    return this.#isWaiting || this.#index === 0 ? this.#hashes.all : [...this.#hashes.all, now]
+    const now = { index: this.index, hash: digestHex(this.state.digest) }
+    return this.#isWaiting || this.index === 0 ? this.#hashes.all : [...this.#hashes.all, now]
   }
 
   /** Applying has stopped at an entry in a newer format. */
@@ -232,24 +245,25 @@ export class StateMachine implements Machine {
 
   /** Null unless the entry completes a command that is too long to decode in this thread. */
   #assembling(entry: Entry): Promise<Assembled> | null {
-    const assembly = assemblyAt(this.#state, entry.data, entry)
+    const assembly = assemblyAt(this.state, entry.data, entry)
     if (assembly === null || assembly.bytes.length < this.#offload.lengthMin) return null
     this.#events.settled()
     return this.#offload.run(assemble, assembly)
   }
 
   #apply(entry: Entry, assembled?: Assembled): Applied {
-    const before = this.#index
-    this.#moveTo(entry.index)
-    const applied = applyEntry(this.#state, entry.data, entry, assembled)
-    if (applied.kind === 'evicted') this.#index = before
+    const { index, term } = this.state
+    this.#moveTo(entry)
+    const applied = applyEntry(this.state, entry.data, entry, assembled)
+    if (applied.kind === 'evicted') Object.assign(this.state, { index, term })
     return applied
   }
 
-  #moveTo(index: number): void {
-    assert(index > this.#index, 'entries are applied in order, each once')
-    this.#hashes.passed(this.#index, this.#state.digest)
-    this.#index = index
+  #moveTo({ index, term }: LogPosition): void {
+    assert(index > this.index, 'entries are applied in order, each once')
+    this.#hashes.passed(this.index, this.state.digest)
+    this.state.index = index
+    this.state.term = term
   }
 
   async #waitForUpdate(version: number, index: number): Promise<void> {

@@ -144,6 +144,11 @@ export class TextEviction implements TextLoader {
     return this.#loaded.get(note) ?? this.#read(note)
   }
 
+  /** For the store, when a note's file is missing or damaged. */
+  fromSnapshot(note: EvictedNote): Promise<Note | null> {
+    return this.#snapshot.one(note)
+  }
+
   /** Evicts texts that were not used for `idleMs`. */
   async evictIdle(): Promise<void> {
     if (this.#isScanning) return
@@ -207,10 +212,12 @@ export class TextEviction implements TextLoader {
     return found
   }
 
-  #lost({ id }: EvictedNote): never {
+  #lost(note: EvictedNote): never {
+    const { id } = note
     const reason = 'it cannot be read, and neither can the snapshot that has the same text'
     const failure = new DiskFailed('broken', `notes/${id}.json`, reason)
-    this.#ports.failed(failure)
+    // A version that has left the state may have left the disk too.
+    if (this.#notes.get(id)?.chain === note.chain) this.#ports.failed(failure)
     throw failure
   }
 }

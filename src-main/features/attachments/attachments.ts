@@ -13,7 +13,7 @@ import {
 import { FileNames, type LinkHome } from '../../../src-shared/files/links.ts'
 import { causeOf, type Text, TextError } from '../../../src-shared/i18n/fields.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
-import { isLoaded } from '../../../src-shared/notes/evicted-text.ts'
+import type { EvictedNote } from '../../../src-shared/notes/evicted-text.ts'
 import { nameOf } from '../../../src-shared/notes/file-path.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import type { NotesState } from '../../../src-shared/notes/replicated/state.ts'
@@ -36,6 +36,7 @@ export interface AttachmentsPorts extends Omit<NamingPorts, 'state'>, Omit<Purge
   readonly peers: Peers
   readonly pipes: FetcherPorts['pipes']
   memberIds(): readonly DeviceId[]
+  wholeEach(notes: readonly EvictedNote[]): AsyncIterable<Note>
   /** Called when file names or their holders change. */
   changed(): void
 }
@@ -62,7 +63,7 @@ export class Attachments {
     this.links = new NoteLinks(
       () => state().files.size > 0 || this.naming.hasPending,
       () => this.names,
-      () => [...state().notes.values()].filter(isLoaded),
+      () => state().notes.values(),
     )
     this.#fetcher = new Fetcher({ ...ports, records, arrived: () => ports.changed() })
     this.#holders = new Holders({ ...ports, records, here })
@@ -114,8 +115,23 @@ export class Attachments {
   /** Parsing every note after a start takes seconds, so it is done in slices. */
   #scanLinks(): void {
     this.#stopScanning()
+    void this.#scanEvicted()
     if (this.links.settle()) return
     this.#stopScanning = this.#ports.clock.after(scanPauseMs, () => this.#scanLinks())
+  }
+
+  async #scanEvicted(): Promise<void> {
+    const notes = this.links.takeUnsure()
+    if (notes.length === 0) return
+    try {
+      for await (const note of this.#ports.wholeEach(notes)) {
+        if (this.#ports.isClosed()) return
+        if (this.#ports.state().notes.get(note.id)?.chain === note.chain) this.links.scan(note)
+      }
+      this.#ports.changed()
+    } catch (error) {
+      this.#ports.log.warn(`attachments: cannot read the notes' links: ${String(error)}`)
+    }
   }
 
   /** Some device is known to lack the bytes of a file. */

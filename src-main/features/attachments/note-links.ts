@@ -1,7 +1,12 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
-import { type FileNames, type LinkHome, linksIn, pathIn } from '../../../src-shared/files/links.ts'
-import { copyString } from '../../../src-shared/notes/evicted-text.ts'
+import type { FileNames, LinkHome } from '../../../src-shared/files/links.ts'
+import {
+  type EvictedNote,
+  fileLinksIn,
+  type HeldNote,
+  isLoaded,
+} from '../../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { homeOfNote } from '../../core/notes/note-home.ts'
 
@@ -20,32 +25,44 @@ interface Links {
 export class NoteLinks {
   readonly #areFiles: () => boolean
   readonly #names: () => FileNames
-  readonly #loadedNotes: () => Iterable<Note>
+  readonly #notes: () => Iterable<HeldNote>
   /** Set by the first scan after the group got a file. */
   #isOn = false
   readonly #links = new Map<NoteId, Links>()
   readonly #changed = new Map<NoteId, Note>()
   /** The notes of `#changed` that were not scanned since the last reset. */
   readonly #unseen = new Set<NoteId>()
+  /** Evicted notes without known links. They may still link to a file whose name has no ending. */
+  #unsure: EvictedNote[] = []
 
-  /** `loadedNotes`: the notes whose texts are in memory. */
-  constructor(areFiles: () => boolean, names: () => FileNames, loadedNotes: () => Iterable<Note>) {
+  constructor(areFiles: () => boolean, names: () => FileNames, notes: () => Iterable<HeldNote>) {
     this.#areFiles = areFiles
     this.#names = names
-    this.#loadedNotes = loadedNotes
+    this.#notes = notes
   }
 
-  /** Call after all notes were replaced, while their texts are in memory. The texts are scanned lazily. */
+  /** Call after all notes were loaded or replaced. The texts are scanned lazily. */
   reset(): void {
     this.#links.clear()
     this.#changed.clear()
     this.#unseen.clear()
+    this.#unsure = []
     this.#isOn = this.#areFiles()
     if (!this.#isOn) return
-    for (const note of this.#loadedNotes()) {
-      this.#changed.set(note.id, note)
-      this.#unseen.add(note.id)
+    for (const note of this.#notes()) {
+      if (isLoaded(note)) {
+        this.#changed.set(note.id, note)
+        this.#unseen.add(note.id)
+      } else if (note.body.fileLinks.length === 0) this.#unsure.push(note)
+      else this.#links.set(note.id, { home: homeOfNote(note.origin), links: note.body.fileLinks })
     }
+  }
+
+  /** The evicted notes that must be read and passed to `scan`; each is returned once. */
+  takeUnsure(): readonly EvictedNote[] {
+    return this.#unsure.length > 0 && this.#names().mayBeLinkedFrom('')
+      ? this.#unsure.splice(0)
+      : []
   }
 
   applied(note: Note): void {
@@ -64,7 +81,7 @@ export class NoteLinks {
     for (const note of this.#changed.values()) {
       if (length >= settleLengthMax) return false
       length += note.body.length
-      this.#scan(note)
+      this.scan(note)
     }
     return true
   }
@@ -87,20 +104,17 @@ export class NoteLinks {
       (changed.body.length <= eagerScanLengthMax || this.#unseen.has(id))
     ) {
       this.#unseen.delete(id)
-      if (this.#names().mayBeLinkedFrom(changed.body)) this.#scan(changed)
+      if (this.#names().mayBeLinkedFrom(changed.body)) this.scan(changed)
       else this.#links.delete(id)
     }
     const found = this.#links.get(id)
     return found?.links.flatMap((link) => this.#names().find(link, found.home) ?? []) ?? []
   }
 
-  #scan({ id, body, origin }: Note): void {
+  scan({ id, body, origin }: Note): void {
     this.#changed.delete(id)
     this.#unseen.delete(id)
-    // Copied, because a slice would keep the whole text in memory.
-    const links = linksIn(body)
-      .filter((link) => pathIn(link) !== null)
-      .map(copyString)
+    const links = fileLinksIn(body)
     if (links.length === 0) this.#links.delete(id)
     else this.#links.set(id, { home: homeOfNote(origin), links })
   }

@@ -13,9 +13,8 @@ import { PeerRecords } from '../../core/cluster/peer-records.ts'
 import { hourMs, Uptime } from '../../core/cluster/uptime.ts'
 import { SnapshotUnreadable, type StateMachine } from '../../core/state/machine.ts'
 import { closedJournal, loadReadOnly } from '../../core/state/read-only-log.ts'
-import type { Disk } from '../../storage/disk/disk.ts'
+import { type Disk, DiskFailed } from '../../storage/disk/disk.ts'
 import { advices } from '../../storage/journal/errors.ts'
-import { openJournal } from '../../storage/journal/open.ts'
 import { nothingRecovered } from '../../storage/journal/recovered.ts'
 import {
   type Outbox,
@@ -24,6 +23,8 @@ import {
   openOutbox,
 } from '../../storage/outbox/outbox.ts'
 import { NoteStore } from '../../storage/store/note-store.ts'
+import { StateFile } from '../../storage/store/state-file.ts'
+import { openWithState } from './restore-state.ts'
 import { forgetUnsentMark, lossMessage, unsentMissing } from './unsent-mark.ts'
 
 export const notesDir = 'notes'
@@ -36,10 +37,11 @@ export interface Recovery {
   readonly pending: OutboxOpened['pending']
   readonly committed: OutboxOpened['committed']
   readonly store: NoteStore
+  readonly stateFile: StateFile
   readonly peerRecords: PeerRecords
   readonly hints: AddressHints
   readonly hours: Uptime
-  /** Index and configuration of the restored snapshot; 0 and empty without a snapshot. */
+  /** Index and configuration of the restored state; 0 and empty if the whole log is to be replayed. */
   readonly applied: number
   readonly confState: ConfState
   /** The log has lost acknowledged entries. The membership is read-only and takes no part in Raft. */
@@ -63,6 +65,8 @@ export interface StorageLimits {
   readonly hourMs: number
   /** How long the store delays writing note files while edits keep coming. */
   readonly putOffMs: number
+  /** Delay before the state is stored, and the interval between fsyncs of the history, which it waits for. */
+  readonly saveMs?: number
   readonly segmentBytes: number
   readonly outboxGarbageBytes: number
 }
@@ -73,56 +77,70 @@ export interface RecoverOptions {
   readonly random: Random
   readonly log: Log
   readonly machine: StateMachine
+  /** Of the app. */
+  readonly version: string
   readonly offload?: Offload
   readonly limits?: StorageLimits
 }
 
 /** Opens a membership's log, snapshot, outbox and note files, and restores the state machine. */
 export async function recover(options: RecoverOptions): Promise<Outcome<Recovery, RecoverError>> {
-  const { disk, clock, random, log, machine } = options
+  const { disk, clock, random, log, machine, offload, version: appVersion } = options
   const notices: string[] = []
   const onNotice = ({ file, message }: { file: string; message: string }) => {
     log.warn(`journal: ${file}: ${message}`)
     notices.push(`${file}: ${message}`)
   }
-  let restoring = machine.restoring(true)
-  const restore = () => {
-    restoring = machine.restoring(true)
-    return restoring.addRecord
-  }
+  const stateFile = new StateFile({ disk, dir: notesDir, clock, offload, appVersion })
   const segmentBytesMax = options.limits?.segmentBytes
-  const opened = await openJournal(disk, { clock, random, onNotice, restore, segmentBytesMax })
+  const opened = await openWithState(
+    disk,
+    { clock, random, onNotice, segmentBytesMax },
+    { machine, file: stateFile },
+  )
   if (!opened.ok) {
     const { kind, file, message } = opened.error
     const mayBeRead = kind === 'behind-its-mark' && (await loadReadOnly(disk, machine))
-    if (mayBeRead) return openFiles(options, { ...nothingLogged, notices: [`${file}: ${message}`] })
+    if (mayBeRead)
+      return openFiles(options, { ...nothingLogged, stateFile, notices: [`${file}: ${message}`] })
     const as = kind === 'newer-format' ? 'newer' : kind === 'disk' ? 'disk' : 'damaged'
     return fail(userError(as, logError(file, message, advices[kind])))
   }
-  const { journal, recovered } = opened.value
+  const { id, journal, recovered, restore } = opened.value
   try {
-    if (recovered.snapshot !== null) restoring.finish(recovered.snapshot)
+    await restore()
   } catch (cause) {
+    if (cause instanceof DiskFailed)
+      return closing(journal, userError('disk', fileError('snap', cause.message)))
     if (!(cause instanceof SnapshotUnreadable)) throw cause
     const kind = cause.error.kind === 'newer' ? 'newer' : 'damaged'
     return closing(journal, userError(kind, fileError('snap', cause.message)))
   }
-  assert(
-    machine.index === (recovered.snapshot?.index ?? 0),
-    'the state stands where the log begins',
-  )
-  return openFiles(options, { journal, recovered, isLogTruncated: false, notices })
+  assert(machine.index >= (recovered.snapshot?.index ?? 0), 'the log goes on from the state')
+  const files = await openFiles(options, {
+    journal,
+    recovered,
+    stateFile,
+    isLogTruncated: false,
+    notices,
+  })
+  if (files.ok) {
+    const { storage } = files.value
+    stateFile.follow({ logId: id, snapshotIndex: () => storage.snapshotMetadata().index })
+  }
+  return files
 }
 
 /** The result of opening the journal. */
 interface Logged {
   readonly journal: Journal
   readonly recovered: Recovered
+  readonly stateFile: StateFile
   readonly isLogTruncated: boolean
   readonly notices: string[]
 }
 
-const nothingLogged: Omit<Logged, 'notices'> = {
+const nothingLogged: Omit<Logged, 'notices' | 'stateFile'> = {
   journal: closedJournal,
   recovered: nothingRecovered,
   isLogTruncated: true,
@@ -130,8 +148,8 @@ const nothingLogged: Omit<Logged, 'notices'> = {
 
 /** Opens all files of the membership other than the journal. */
 async function openFiles(
-  { disk, clock, log, limits, offload }: RecoverOptions,
-  { journal, recovered, isLogTruncated, notices }: Logged,
+  { disk, clock, log, limits, offload, machine }: RecoverOptions,
+  { journal, recovered, stateFile, isLogTruncated, notices }: Logged,
 ): Promise<Outcome<Recovery, RecoverError>> {
   const peerRecords = await PeerRecords.open({ disk, clock, log })
   if (!peerRecords.ok) return closing(journal, newerFile('identity/met.json'))
@@ -155,7 +173,12 @@ async function openFiles(
   const storage = new MemoryStorage()
   const { snapshot, hardState, entries } = recovered
   if (snapshot !== null) storage.applySnapshot({ data: null, metadata: snapshot })
-  storage.setHardState(hardState)
+  const { index: applied, confState } = isLogTruncated
+    ? { index: 0, confState: emptyConfState }
+    : machine.state
+  // What was applied is committed, although the log may not have stored that yet.
+  storage.setHardState({ ...hardState, commit: Math.max(hardState.commit, applied) })
+  storage.setInitialConfState(confState)
   storage.append(packed(entries))
   return ok({
     journal,
@@ -164,11 +187,12 @@ async function openFiles(
     pending: outbox.value.pending,
     committed: outbox.value.committed,
     store,
+    stateFile,
     peerRecords: peerRecords.value,
     hints: await AddressHints.open({ disk, clock, log }),
     hours: await Uptime.open({ disk, clock, log, hourMs: limits?.hourMs ?? hourMs }),
-    applied: snapshot?.index ?? 0,
-    confState: snapshot?.confState ?? emptyConfState,
+    applied,
+    confState,
     isLogTruncated,
     notices,
     loss,

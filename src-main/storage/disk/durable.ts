@@ -157,6 +157,15 @@ export function readSmallFile(disk: Disk, name: string): Promise<Uint8Array | nu
   return readIfThere(disk, name, 0, smallFileBytesMax)
 }
 
+/** A file of unknown size. It is found by doubling `sizeGuess`, because listing a directory of thousands is slow. */
+export async function readWhole(disk: Disk, name: string, sizeGuess = 16 * 1024): Promise<Buffer> {
+  for (let size = sizeGuess; ; size *= 2) {
+    if (size > sizeGuess && (await disk.read(name, size - 1, size)).length > 0) continue
+    const { buffer, byteOffset, length } = await disk.read(name, 0, size)
+    if (length < size) return Buffer.from(buffer, byteOffset, length)
+  }
+}
+
 /** Removes a file durably. Does nothing if the file or its directory is missing. */
 export async function removeForGood(disk: Disk, name: string): Promise<void> {
   if ((await readIfThere(disk, name, 0, 0)) === null) return

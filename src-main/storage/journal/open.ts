@@ -36,6 +36,8 @@ export interface JournalOptions {
 }
 
 export interface OpenedJournal {
+  /** Tells this log from every other. */
+  readonly id: string
   readonly journal: Journal
   readonly recovered: Recovered
   /** The repairs made, for the app's log and the screen. Empty after a clean stop. */
@@ -84,7 +86,7 @@ async function create(
     unread: null,
     repair: null,
   })
-  return { journal, recovered: nothingRecovered, notices: [] }
+  return { id: id.toString('hex'), journal, recovered: nothingRecovered, notices: [] }
 }
 
 async function reopen(
@@ -117,7 +119,7 @@ async function reopen(
   if (isRepaired && scan.chains.length > 0 && scan.damagedSnapshots.length > 0) {
     await dropDamagedSnapshot(writer, scan)
   }
-  return { journal, recovered: recoveredFrom(scan), notices }
+  return { id: scan.log.journal.toString('hex'), journal, recovered: recoveredFrom(scan), notices }
 }
 
 /**

@@ -5,8 +5,8 @@ import { damaged, type JournalError, newerFormat } from './errors.ts'
 import { SnapshotDamaged } from './frame-reader.ts'
 import { parseSnapshotName, type SnapshotPointers, snapshotName } from './snapshot-set.ts'
 
-/** Called once per snapshot tried, until one is intact. Each call must discard the records of the previous attempt. */
-export type Restore = () => RecordSink
+/** Called once per snapshot tried, until one is intact. Each call must discard the records of the previous attempt. Null: only verify. */
+export type Restore = () => RecordSink | null
 
 export interface SnapshotsRead {
   /** The usable snapshots, newest first; the state begins with the first. */

@@ -1,22 +1,21 @@
-import type { Adapter } from 'lowdb'
 import { noOffload, type Offload } from '../../../src-shared/base/offload.ts'
 import type { Disk } from '../disk/disk.ts'
-import { writeAtomicallyInCleanDir } from '../disk/durable.ts'
+import { readWhole, writeAtomicallyInCleanDir } from '../disk/durable.ts'
 import { decodeRecord, encodeRecord, type RecordError, type RecordKind } from './record-file.ts'
 
 export interface FileLocation {
   readonly disk: Disk
   readonly name: string
-  /** File size in bytes; needed only for reading. */
-  readonly size?: number
+  /** File size in bytes, if it is known. */
+  readonly size?: number | undefined
 }
 
 /**
- * Our lowdb adapter. lowdb's own renames without fsync, so a power cut leaves empty files. This one syncs before the rename, so
+ * A file with one record. It is synced before the rename, so
  * a reader finds the complete old or new file. The rename is durable after `syncDir`, which the caller runs once for many
  * files. The caller also removes what a failed write leaves behind: to look for that before each write is slow.
  */
-export class DurableFile<T> implements Adapter<T> {
+export class DurableFile<T> {
   readonly #location: FileLocation
   readonly #kind: RecordKind
   readonly #offload: Offload
@@ -31,8 +30,9 @@ export class DurableFile<T> implements Adapter<T> {
 
   /** Rejects with `RecordUnreadable` if the content is damaged or newer, with `DiskFailed` if the read fails. */
   async read(): Promise<T> {
-    const { disk, name, size = 0 } = this.#location
-    const record = decodeRecord(this.#kind, await disk.read(name, 0, size))
+    const { disk, name, size } = this.#location
+    const bytes = await (size === undefined ? readWhole(disk, name) : disk.read(name, 0, size))
+    const record = decodeRecord(this.#kind, bytes)
     if (!record.ok) throw new RecordUnreadable(name, record.error)
     return record.value as T
   }

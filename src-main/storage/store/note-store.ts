@@ -6,12 +6,16 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { noOffload, type Offload } from '../../../src-shared/base/offload.ts'
-import type { HeldNote } from '../../../src-shared/notes/evicted-text.ts'
+import {
+  type EvictedNote,
+  type HeldNote,
+  isLoaded,
+} from '../../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { type Disk, DiskFailed } from '../disk/disk.ts'
 import { isTransient } from '../disk/durable.ts'
 import type { StoredNote } from './note-file.ts'
-import { scan } from './scan.ts'
+import { readUnscanned, scan } from './scan.ts'
 import { StoreDirectory } from './store-directory.ts'
 import { settleMs, type WaitingNote, WaitingNotes } from './waiting-notes.ts'
 
@@ -35,6 +39,9 @@ export interface StoreOptions {
   readonly failed?: (failure: DiskFailed) => void
 }
 
+/** Null: this version of the note is nowhere else. */
+type WholeOf = (note: EvictedNote) => Promise<Note | null>
+
 const firstIndex = 1
 
 export class NoteStore {
@@ -49,6 +56,9 @@ export class NoteStore {
   #directory: StoreDirectory | null = null
   /** The ids of all notes, from a `reconcile` before the scan. */
   #present: Set<NoteId> | null = null
+  /** The evicted notes of that `reconcile`. They are many, and nearly all have their files, so they are not queued. */
+  #unchecked: EvictedNote[] = []
+  #wholeOf: WholeOf = async () => null
   /** The highest log index reported to the store. */
   #index = 0
   #timer: { readonly at: number; cancel(): void } | null = null
@@ -73,7 +83,12 @@ export class NoteStore {
 
   /** Null if the note has no intact file. The next `reflect` rewrites a damaged file. */
   async read(noteId: NoteId): Promise<StoredNote | null> {
-    return (await this.#scanned()).read(noteId)
+    return this.#directory?.read(noteId) ?? readUnscanned(this.#disk, this.#options.dir, noteId)
+  }
+
+  /** Sets where the text of an evicted note comes from, if its file must be written again. */
+  repairFrom(wholeOf: WholeOf): void {
+    this.#wholeOf = wholeOf
   }
 
   /** Whether exactly this state of the note is durable and no newer state is queued. */
@@ -99,14 +114,16 @@ export class NoteStore {
    * Passes all notes as of `index`: call at every start and after the whole state was replaced. Returns at once. Missing,
    * damaged, outdated and surplus files are repaired in the background; until then the durable index is 0.
    */
-  reconcile(notes: Iterable<Note>, index: number): void {
+  reconcile(notes: Iterable<HeldNote>, index: number): void {
     this.#present = new Set()
+    this.#unchecked = []
     this.#reach(index)
     for (const note of notes) {
       this.#present.add(note.id)
-      this.#put(note.id, note, firstIndex)
+      if (isLoaded(note)) this.#put(note.id, note, firstIndex)
+      else this.#unchecked.push(note)
     }
-    if (this.#directory !== null) this.#removeSurplus(this.#directory)
+    if (this.#directory !== null) this.#compare(this.#directory)
     this.#armForRest()
   }
 
@@ -166,18 +183,22 @@ export class NoteStore {
   }
 
   /** `since`: index of the first command that the note's file may lack. */
-  #put(noteId: NoteId, note: Note | null, since: number): void {
+  #put(noteId: NoteId, note: HeldNote | null, since: number): void {
     if (this.#failure !== null) return
     const isQueued = this.#waiting.has(noteId) || this.#inFlight.has(noteId)
     if (!isQueued && this.#directory?.holds(noteId, note)) return
     this.#arm(this.#waiting.put(noteId, note, { since, now: this.#clock.now() }))
   }
 
-  /** Schedules the removal of stored or queued notes that no longer exist. */
-  #removeSurplus(directory: StoreDirectory): void {
+  /** Schedules the files that evicted notes lack, and the removal of stored or queued notes that no longer exist. */
+  #compare(directory: StoreDirectory): void {
     const present = this.#present
     this.#present = null
     if (present === null) return
+    for (const note of this.#unchecked.splice(0)) {
+      if (directory.holds(note.id, note)) directory.shareStrings(note)
+      else if (!this.#waiting.has(note.id)) this.#put(note.id, note, firstIndex)
+    }
     const ids = [...directory.ids(), ...this.#waiting.ids(), ...this.#inFlight.keys()]
     for (const id of ids) if (!present.has(id)) this.#put(id, null, firstIndex)
   }
@@ -196,7 +217,7 @@ export class NoteStore {
     const found = await scan(this.#disk, dir)
     const directory = new StoreDirectory(this.#disk, dir, found, offload)
     this.#directory = directory
-    this.#removeSurplus(directory)
+    this.#compare(directory)
     this.#armForRest()
     return directory
   }
@@ -283,7 +304,12 @@ export class NoteStore {
       if (!directory.holds(id, waiting.note)) this.#inFlight.set(id, waiting)
       else if (waiting.note !== null) directory.shareStrings(waiting.note)
     }
-    if (this.#inFlight.size > 0) await directory.write(this.#inFlight)
+    const notes = new Map<NoteId, Note | null>()
+    for (const [id, { note }] of this.#inFlight) {
+      const whole = note === null || isLoaded(note) ? note : await this.#wholeOf(note)
+      if (whole !== null || note === null) notes.set(id, whole)
+    }
+    if (notes.size > 0) await directory.write(notes)
     this.#inFlight.clear()
   }
 }

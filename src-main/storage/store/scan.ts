@@ -1,8 +1,14 @@
-import { Low } from 'lowdb'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { withLoadedNames } from '../../../src-shared/notes/stored-names.ts'
 import { type Disk, DiskFailed } from '../disk/disk.ts'
 import { DurableFile, RecordUnreadable } from './durable-file.ts'
-import { type Fingerprint, noteIdOf, quarantineDir, type StoredNote } from './note-file.ts'
+import {
+  type Fingerprint,
+  noteIdOf,
+  noteNameOf,
+  quarantineDir,
+  type StoredNote,
+} from './note-file.ts'
 
 export interface DamagedFile {
   readonly noteId: NoteId
@@ -46,21 +52,34 @@ export async function scan(disk: Disk, dir: string): Promise<Scan> {
 /** The note still has its stored property names (`withLoadedNames`). A string result explains why the file is unreadable. */
 export async function readNote(
   disk: Disk,
-  { noteId, file, size }: { noteId: NoteId; file: string; size: number },
+  { noteId, file, size }: { noteId: NoteId; file: string; size?: number },
 ): Promise<StoredNote | string> {
   try {
     const location = { disk, name: file, size }
-    const low = new Low<StoredNote | null>(new DurableFile('note', location), null)
-    await low.read()
+    const stored = await new DurableFile<StoredNote>('note', location).read()
     // A sound file under another note's name was moved, or written to the wrong place.
-    if (low.data?.note.id !== noteId) return 'It is the file of another note.'
-    return low.data
+    if (stored.note.id !== noteId) return 'It is the file of another note.'
+    return stored
   } catch (cause) {
     if (cause instanceof DiskFailed) return `The disk cannot read it (${cause.message}).`
     if (!(cause instanceof RecordUnreadable)) throw cause
     if (cause.error.kind === 'damaged') return 'Its checksum is wrong.'
     return `It was written by a later version of the app (format ${cause.error.version}).`
   }
+}
+
+/** For a text that is needed before the scan has ended. Null: there is no intact file. */
+export async function readUnscanned(
+  disk: Disk,
+  dir: string,
+  noteId: NoteId,
+): Promise<StoredNote | null> {
+  const read = await readNote(disk, { noteId, file: `${dir}/${noteNameOf(noteId)}` })
+  return typeof read === 'string' ? null : asLoadedNote(read)
+}
+
+export function asLoadedNote(stored: StoredNote): StoredNote {
+  return { ...stored, note: withLoadedNames(stored.note) }
 }
 
 async function withQuarantinePaths(

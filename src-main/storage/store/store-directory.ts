@@ -1,9 +1,8 @@
-import { Low } from 'lowdb'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { type Offload, offloadFor } from '../../../src-shared/base/offload.ts'
 import type { HeldNote } from '../../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
-import { withLoadedNames, withStoredNames } from '../../../src-shared/notes/stored-names.ts'
+import { withStoredNames } from '../../../src-shared/notes/stored-names.ts'
 import type { Disk } from '../disk/disk.ts'
 import {
   ifThere,
@@ -14,7 +13,7 @@ import {
 } from '../disk/durable.ts'
 import { DurableFile } from './durable-file.ts'
 import { type Fingerprint, noteNameOf, quarantineDir, type StoredNote } from './note-file.ts'
-import { type DamagedFile, inParallel, readNote, type Scan } from './scan.ts'
+import { asLoadedNote, type DamagedFile, inParallel, readNote, type Scan } from './scan.ts'
 
 /** Files that are written at a time. */
 export const writersMax = 4
@@ -57,7 +56,7 @@ export class StoreDirectory {
   }
 
   /** Call for a note that its file holds: keeps the note's id and chain in place of the copies that were read from the file. */
-  shareStrings({ id, chain }: Note): void {
+  shareStrings({ id, chain }: HeldNote): void {
     const fingerprint = this.#files.get(id)
     if (fingerprint === undefined) return
     this.#files.delete(id)
@@ -69,7 +68,7 @@ export class StoreDirectory {
     if (fingerprint === undefined) return null
     const { size, chain } = fingerprint
     const read = await readNote(this.#disk, { noteId, file: this.#fileOf(noteId), size })
-    const stored = typeof read === 'string' ? null : { ...read, note: withLoadedNames(read.note) }
+    const stored = typeof read === 'string' ? null : asLoadedNote(read)
     if (stored?.note.chain === chain) return stored
     // Unless a write ran during the read, the file is damaged. An empty chain matches no note, so the file gets rewritten.
     if (this.#files.get(noteId) === fingerprint)
@@ -90,17 +89,17 @@ export class StoreDirectory {
   }
 
   /** Durable when it resolves. When it rejects each note's file is old or new: tidy, and write all of them again. */
-  async write(notes: ReadonlyMap<NoteId, { readonly note: Note | null }>): Promise<void> {
+  async write(notes: ReadonlyMap<NoteId, Note | null>): Promise<void> {
     // If the round fails, the files may exist with unknown content. An empty chain records that: it matches no note.
     for (const id of notes.keys())
       this.#files.set(id, { index: 0, size: 0, ...this.#files.get(id), chain: '' })
     this.#staleFiles = Array.from(notes.keys(), (id) => this.#fileOf(id) + temporarySuffix)
     const written = new Map<NoteId, Fingerprint | null>()
-    const write = async ([id, { note }]: readonly [NoteId, { readonly note: Note | null }]) => {
+    const write = async ([id, note]: readonly [NoteId, Note | null]) => {
       written.set(id, note === null ? await this.#removeNote(id) : await this.#writeNote(note))
     }
-    const long = [...notes].filter(([, { note }]) => isLong(note))
-    const short = [...notes].filter(([, { note }]) => !isLong(note))
+    const long = [...notes].filter(([, note]) => isLong(note))
+    const short = [...notes].filter(([, note]) => !isLong(note))
     await inParallel(short, writersMax, write)
     await inParallel(long, 1, write)
     await syncDirOrFail(this.#disk, this.#dir)
@@ -126,7 +125,7 @@ export class StoreDirectory {
     const location = { disk: this.#disk, name: this.#fileOf(note.id) }
     const offload = offloadFor(this.#offload, note.body.length)
     const file = new DurableFile<object>('note', location, offload)
-    await new Low(file, { note: withStoredNames(note), index }).write()
+    await file.write({ note: withStoredNames(note), index })
     return { index, chain, size: file.size }
   }
 

@@ -1,5 +1,5 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import type { Note } from '../../../src-shared/notes/replicated/note.ts'
+import { type HeldNote, isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 
 /** Delay before a changed note is written, in ms. It is added again per 64 Ki units of text, up to the maximum. */
 export const settleMs = 1_000
@@ -10,7 +10,7 @@ export const waitingLengthMax = 32 * 1024 * 1024
 
 /** `note` null: the file is to be removed. */
 export interface WaitingNote {
-  readonly note: Note | null
+  readonly note: HeldNote | null
   /** Index of the first command that is not in the file yet. */
   readonly since: number
   /** By the clock, in ms. */
@@ -37,7 +37,7 @@ export class WaitingNotes {
   }
 
   /** Replaces a waiting state of the note without extending its deadline. Returns the due time. */
-  put(id: NoteId, note: Note | null, { since, now }: { since: number; now: number }): number {
+  put(id: NoteId, note: HeldNote | null, { since, now }: { since: number; now: number }): number {
     this.#changedAt = now
     const due = this.#merge(id, { note, since, due: now + delayOf(note) }, this.#notes.get(id))
     return this.#length > waitingLengthMax ? now : this.#atNextPause(due)
@@ -99,10 +99,10 @@ export class WaitingNotes {
   }
 }
 
-function delayOf(note: Note | null): number {
+function delayOf(note: HeldNote | null): number {
   return Math.min(settleMsMax, settleMs * (1 + Math.floor(lengthOf(note) / settleLength)))
 }
 
-function lengthOf(note: Note | null): number {
-  return note === null ? 0 : note.body.length
+function lengthOf(note: HeldNote | null): number {
+  return note === null || !isLoaded(note) ? 0 : note.body.length
 }

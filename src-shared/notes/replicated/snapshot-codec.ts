@@ -186,10 +186,14 @@ export function readRecord(
   return ok(null)
 }
 
-export function finishReading(reading: SnapshotReading): Outcome<NotesState, SnapshotError> {
+/** `otherNotes`: how many notes the caller has put into the state itself. */
+export function finishReading(
+  reading: SnapshotReading,
+  otherNotes = 0,
+): Outcome<NotesState, SnapshotError> {
   const { state, head, seen } = reading
   if (head === null || !seen.has('members') || !seen.has('purged')) return malformed('no head')
-  if (seen.size !== head.records) return malformed('a record is missing')
+  if (seen.size + otherNotes !== head.records) return malformed('a record is missing')
   if (reading.isOwn) state.digest.set(digestFromHex(head.digest))
   else if (digestHex(state.digest) !== head.digest) return malformed('the digest differs')
   return ok(state)

@@ -7,7 +7,7 @@ import {
   type TextLimits,
 } from '../../../src-main/core/state/text-eviction.ts'
 import { type Recovery, recover } from '../../../src-main/features/data-dir/recover.ts'
-import { asLoaded, isLoaded } from '../../../src-shared/notes/evicted-text.ts'
+import { isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import { applyEntry } from '../../../src-shared/notes/replicated/apply-entry.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { encodeCommand } from '../../../src-shared/notes/replicated/command-codec.ts'
@@ -21,7 +21,10 @@ export const at = '2030-01-01T00:00:00.000Z'
 
 /** A machine whose texts rest, on its real files; beside it the same log in a state that keeps all in memory. */
 export class EvictionBench {
-  readonly disk = new LyingDisk()
+  disk = new LyingDisk()
+  version = '1.0.0'
+  /** The index that the last start began with, before it replayed the log. */
+  startedAt = 0
   readonly clock = new ManualClock()
   readonly witness: NotesState = newState()
   readonly failures: unknown[] = []
@@ -58,19 +61,22 @@ export class EvictionBench {
       random: seededRandom(1),
       log,
       machine: this.machine,
+      version: this.version,
     })
     if (!recovered.ok) throw new Error(recovered.error.message)
     this.#files = recovered.value
     const { storage, store } = recovered.value
+    this.texts = new TextEviction({ ...this.#ports(), limits: this.#limits })
+    this.machine.restIn(this.texts)
+    store.repairFrom((note) => this.texts.fromSnapshot(note))
+    this.startedAt = this.machine.index
     const last = storage.lastIndex()
     if (last > this.machine.index) {
       const after = storage.entries(this.machine.index + 1, last + 1, Number.POSITIVE_INFINITY)
       if (after.ok) await this.machine.apply(after.value)
     }
-    store.reconcile(Array.from(this.machine.state.notes.values(), asLoaded), this.machine.index)
-    this.texts = new TextEviction({ ...this.#ports(), limits: this.#limits })
+    store.reconcile(this.machine.state.notes.values(), this.machine.index)
     this.texts.start()
-    this.machine.restIn(this.texts)
   }
 
   async restart(): Promise<void> {
@@ -78,6 +84,13 @@ export class EvictionBench {
     this.texts.stop()
     await Promise.all([store.close(), outbox.close(), peerRecords.close(), hints.close()])
     await journal.close()
+    await this.start()
+  }
+
+  /** Starts again on what a crash or damage has left. */
+  async startOn(disk: LyingDisk): Promise<void> {
+    this.texts.stop()
+    this.disk = disk
     await this.start()
   }
 
@@ -97,6 +110,7 @@ export class EvictionBench {
     for (const entry of entries) applyEntry(this.witness, entry.data, entry)
     for (const { noteId } of commands) {
       const note = this.machine.state.notes.get(noteId)
+      if (note === undefined) await this.files.stateFile.remove()
       if (note === undefined) store.purged(noteId, index)
       else if (isLoaded(note)) store.reflect(note)
     }

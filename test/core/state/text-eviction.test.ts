@@ -48,7 +48,12 @@ test('[E15] a text is evicted once the snapshot and its file hold it, and reload
   await bench.texts.evictIdle()
   expect(bench.evicted()).toEqual([noteId(1), noteId(2)])
   const head = { title: 'One', preview: 'and more of it' }
-  expect(bench.machine.state.notes.get(noteId(1))?.body).toEqual({ length: 20, head })
+  expect(bench.machine.state.notes.get(noteId(1))?.body).toEqual({
+    length: 20,
+    head,
+    propertyTags: [],
+    fileLinks: [],
+  })
   expect((await bench.texts.note(noteId(1)))?.body).toBe('# One\nand more of it')
   expect(bench.evicted()).toEqual([noteId(2)])
   expect(await bench.texts.note(noteId(3))).toBeUndefined()
@@ -142,7 +147,17 @@ test('a frozen state returns evicted texts as they were when it was frozen', asy
 
 test('[W2] under any evictions, restarts and faults, texts and digests match those of a machine without eviction', async () => {
   const step = fc.record({
-    kind: fc.constantFrom('type', 'pin', 'purge', 'settle', 'read', 'all', 'restart', 'damage'),
+    kind: fc.constantFrom(
+      'type',
+      'pin',
+      'purge',
+      'settle',
+      'read',
+      'all',
+      'restart',
+      'damage',
+      'save',
+    ),
     number: fc.integer({ min: 1, max: 4 }),
     word: fc.string({ minLength: 1, maxLength: 8, unit: fc.constantFrom('a', '\n', 'ü', '😀') }),
   })
@@ -161,6 +176,7 @@ test('[W2] under any evictions, restarts and faults, texts and digests match tho
         if (kind === 'read') expect(await bench.texts.note(id)).toEqual(note)
         if (kind === 'all') await bench.texts.loadAll()
         if (kind === 'all') expect(bench.evicted()).toEqual([])
+        if (kind === 'save') await bench.machine.db.write()
         if (kind === 'restart') await bench.restart()
         if (kind === 'damage' && bench.disk.files().has(fileOf(number))) {
           bench.disk.tamper(fileOf(number), new TextEncoder().encode(word))

@@ -141,7 +141,8 @@ test('a round of many notes is one fsync of the directory', async () => {
 test('the durable index is the one below the first that waits', async () => {
   const disk = new WatchedDisk()
   const { store, clock } = opened(disk)
-  await store.read(noteId(1))
+  store.reconcile([], 0)
+  await store.flush()
   expect(store.durableIndex()).toBe(0)
   store.reflect(note(1, 5))
   store.reflect(note(2, 6))

@@ -23,9 +23,18 @@ export class MemoryStorage implements Storage {
   #termBefore = 0
   #hardState: HardState = { term: 0, vote: 0n, commit: 0 }
   #snapshot = emptySnapshot
+  #confState: ConfState | null = null
 
   initialState(): InitialState {
-    return { hardState: this.#hardState, confState: this.#snapshot.metadata.confState }
+    return {
+      hardState: this.#hardState,
+      confState: this.#confState ?? this.#snapshot.metadata.confState,
+    }
+  }
+
+  /** For a start whose state is ahead of the snapshot: raft must begin with the configuration as of the applied index. */
+  setInitialConfState(confState: ConfState): void {
+    this.#confState = confState
   }
 
   setHardState(hardState: HardState): void {

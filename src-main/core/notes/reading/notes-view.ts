@@ -48,8 +48,6 @@ export interface NotesViewPorts {
   readonly hasFiles: (note: NoteId) => ((member: DeviceId) => boolean) | null
   /** As far as the link index knows them. */
   readonly inlineTags: (note: NoteId) => readonly string[]
-  /** The same, for a note whose text is not in memory. */
-  readonly propertyTags: (note: NoteId) => readonly string[]
 }
 
 /** Other work gets a turn this often while many texts are looked at. */
@@ -256,7 +254,8 @@ export class NotesView {
     const draft = this.#ports.documents.pending(id)?.text
     if (draft !== undefined) return tagUnion(own, propertyTagsOf(draft).map(copyString))
     const note = this.#ports.state().notes.get(id)
-    if (note === undefined || !isLoaded(note)) return tagUnion(own, this.#ports.propertyTags(id))
+    if (note === undefined) return own
+    if (!isLoaded(note)) return tagUnion(own, note.body.propertyTags)
     if (!note.body.startsWith('---')) return own
     const tags = this.#propertyTags.get(note) ?? propertyTagsOf(note.body).map(copyString)
     this.#propertyTags.set(note, tags)

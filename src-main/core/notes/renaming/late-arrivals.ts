@@ -108,6 +108,11 @@ export class LateArrivals {
     void this.#moveArrivals()
   }
 
+  /** Arrivals wait in memory. A start finds them again only by replaying their entries. */
+  get hasArrivals(): boolean {
+    return this.#arrivals.length > 0 || this.#isMoving
+  }
+
   /** Until the jobs are read, the log that a start replays may hold arrivals. */
   get #isIdle(): boolean {
     return this.#jobs.isOpen && this.#jobs.items.length === 0

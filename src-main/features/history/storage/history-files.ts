@@ -44,6 +44,8 @@ export class HistoryFiles {
   /** Notes that may have a file; null: the directory was not listed yet. */
   #listed: Set<NoteId> | null = null
   #hasDir = false
+  /** A name, or the removal of one, is not durable yet. */
+  #isDirDirty = false
 
   constructor(disk: Disk, dir: string, offload: Offload) {
     this.#offload = offload
@@ -52,7 +54,11 @@ export class HistoryFiles {
   }
 
   get hasDirty(): boolean {
-    return this.#dirty.size > 0
+    return this.#dirty.size > 0 || this.#isDirDirty
+  }
+
+  get dirtyCount(): number {
+    return this.#dirty.size
   }
 
   async state(id: NoteId): Promise<FileState> {
@@ -135,6 +141,7 @@ export class HistoryFiles {
 
   async remove(id: NoteId): Promise<void> {
     this.#files.delete(id)
+    this.#isDirDirty = true
     for (const name of this.#namesOf(id)) {
       this.#dirty.delete(name)
       await removeIfThere(this.#disk, name)
@@ -143,11 +150,14 @@ export class HistoryFiles {
 
   /** Makes all that was written durable. */
   async sync(): Promise<void> {
+    this.#isDirDirty = true
     for (const name of [...this.#dirty]) {
       await ifThere(syncOrFail(this.#disk, name))
       this.#dirty.delete(name)
     }
+    await this.#makeDir()
     await syncDirOrFail(this.#disk, this.#dir)
+    this.#isDirDirty = false
   }
 
   /** The last recorded log index up to which all commands were written; 0: not known. */

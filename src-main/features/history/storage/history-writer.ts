@@ -22,6 +22,8 @@ export const putOffMsMax = 10_000
 export const backlogNotesMax = 200
 /** Interval between fsyncs, in ms. Until then the log or another device has the commands. */
 export const syncMs = 30_000
+/** A close syncs at most this many files. More would hold it up, and the log has their commands. */
+export const closeSyncsMax = 32
 /** Retry delay after a full or read-only disk, in ms. */
 export const retryMs = 5_000
 /** While the disk is not writable, all queued steps are dropped above this many UTF-16 units, to be fetched from other devices. */
@@ -33,6 +35,8 @@ export interface HistoryOptions {
   readonly dir: string
   /** Encodes and decodes long commands. */
   readonly offload?: Offload
+  /** Instead of `syncMs`. */
+  readonly syncMs?: number | undefined
   /** Called on a fatal error. Nothing more is written in this run. */
   failed(error: unknown): void
 }
@@ -61,6 +65,8 @@ export class HistoryWriter {
   /** More than `backlogNotesMax` notes have waited, and the write that takes them has not ended. */
   #isFarBehind = false
   #isStopped = false
+  /** Steps were dropped, so only a replay of the log can bring them back on this device. */
+  #hasFailed = false
   /** The deadline of `close` has passed. */
   #isHurried = false
 
@@ -73,6 +79,12 @@ export class HistoryWriter {
   /** Much is unwritten, as during an import. A start gets it from the log again, unless a snapshot has covered it by then. */
   get hasBacklog(): boolean {
     return this.#isFarBehind && !this.#isDiskUnwritable && !this.#isStopped
+  }
+
+  /** Nothing that was reported so far needs to be replayed from the log, even after a power cut. */
+  get isDurable(): boolean {
+    const queued = this.#waiting.size + this.#purged.size + this.#forgetting.size
+    return queued === 0 && !this.#files.hasDirty && !this.#hasFailed
   }
 
   /** `note` is the state after the step. */
@@ -123,7 +135,7 @@ export class HistoryWriter {
       this.#isHurried = true
     })
     await this.flush()
-    if (!this.#isStopped) await this.inTurn(() => this.#mark()).catch(() => undefined)
+    if (!this.#isStopped) await this.inTurn(() => this.#finish()).catch(() => undefined)
     stopClock()
     this.#isStopped = true
     this.#timer?.cancel()
@@ -189,6 +201,12 @@ export class HistoryWriter {
     }
   }
 
+  async #finish(): Promise<void> {
+    const { hasDirty, dirtyCount } = this.#files
+    if (hasDirty && dirtyCount <= closeSyncsMax && !this.#isHurried) await this.#files.sync()
+    await this.#mark()
+  }
+
   /** If the mark turns out to be ahead of the files, the chain reveals it and the missing commands are fetched. */
   async #mark(): Promise<void> {
     if (this.#waiting.size > 0 || this.#purged.size > 0 || this.#index === 0) return
@@ -233,7 +251,7 @@ export class HistoryWriter {
   async #sync(): Promise<void> {
     if (!this.#files.hasDirty) return
     const { clock } = this.#options
-    const wait = this.#syncedAt + syncMs - clock.now()
+    const wait = this.#syncedAt + (this.#options.syncMs ?? syncMs) - clock.now()
     if (wait > 0) return this.#arm(wait)
     await this.#files.sync()
     await this.#mark()
@@ -249,6 +267,7 @@ export class HistoryWriter {
 
   /** Bounds memory while the disk accepts no writes. The dropped steps become a gap that other devices can fill. */
   #forgetWaiting(): void {
+    this.#hasFailed = true
     this.#waiting.clear()
     this.#waitingLength = 0
   }

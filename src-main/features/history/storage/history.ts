@@ -2,6 +2,7 @@ import type { Clock } from '../../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { noOffload } from '../../../../src-shared/base/offload.ts'
 import { sleep } from '../../../../src-shared/base/time-slices.ts'
+import { type HeldNote, isLoaded } from '../../../../src-shared/notes/evicted-text.ts'
 import type { LogPosition } from '../../../../src-shared/notes/replicated/chain.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import type {
@@ -54,8 +55,12 @@ export class History {
     return this.#writer.hasBacklog
   }
 
+  get isDurable(): boolean {
+    return this.#writer.isDurable
+  }
+
   /** Call at startup with all notes. Their files are assumed to hold the commands reported so far. */
-  begin(notes: Iterable<Note>): void {
+  begin(notes: Iterable<HeldNote>): void {
     for (const note of notes) this.#track(note)
   }
 
@@ -172,16 +177,17 @@ export class History {
     return this.#writer.close(withinMs)
   }
 
-  #track(note: Note): void {
+  #track(note: HeldNote): void {
     const { id, rev, index, chain } = note
     this.#known.set(id, { rev, index, chain })
     this.#forgetOlder(note)
   }
 
-  #forgetOlder(note: Note): void {
+  #forgetOlder(note: HeldNote): void {
     if (note.historyStart === undefined) return
     this.#historyStarts.set(note.id, note.historyStart)
-    this.#writer.trim(note)
+    // A start finds a note without its text only in a state that was stored after the trimming.
+    if (isLoaded(note)) this.#writer.trim(note)
   }
 
   #markComplete(id: NoteId): true {

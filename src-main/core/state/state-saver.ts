@@ -1,0 +1,113 @@
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { Log } from '../../consensus/replica/ports.ts'
+import { DiskFailed } from '../../storage/disk/disk.ts'
+import { isTransient } from '../../storage/disk/durable.ts'
+import type { StateFile } from '../../storage/store/state-file.ts'
+import type { StateMachine } from './machine.ts'
+
+/** How long after a change the state is stored, or its storing is tried again, in ms. */
+export const saveAfterMs = 5_000
+
+export interface StateSaverPorts {
+  readonly machine: StateMachine
+  readonly file: StateFile
+  readonly clock: Clock
+  readonly log: Log
+  /** Something would be lost if a start did not replay the entries that are applied now. */
+  needsReplay(): boolean
+  /** Instead of `saveAfterMs`. */
+  readonly afterMs?: number | undefined
+}
+
+/** Decides when the machine's lowdb is written: behind the log, and never in the way of an acknowledgment. */
+export class StateSaver {
+  readonly #ports: StateSaverPorts
+  #stopClock: (() => void) | null = null
+  #work: Promise<unknown> = Promise.resolve()
+  #isStarted = false
+  #isStopped = false
+  #isWriting = false
+  /** The file holds what was deleted, or a state that was replaced. */
+  #mustRemove = false
+
+  constructor(ports: StateSaverPorts) {
+    this.#ports = ports
+  }
+
+  /** Call once the log is replayed. */
+  start(): void {
+    this.#isStarted = true
+    this.changed()
+  }
+
+  changed(): void {
+    if (this.#stopClock !== null || this.#isStopped) return
+    const { clock, afterMs = saveAfterMs } = this.#ports
+    this.#stopClock = clock.after(afterMs, () => {
+      this.#stopClock = null
+      if (this.#isWriting) this.changed()
+      else this.#save()
+    })
+  }
+
+  /** Removes the file now. The next write makes a new one. */
+  erase(): void {
+    if (this.#mustRemove) return
+    this.#mustRemove = true
+    this.#remove()
+  }
+
+  /** The state in memory may be wrong, so the next start must rebuild it from snapshot and log. */
+  distrust(): void {
+    this.#isStopped = true
+    this.erase()
+  }
+
+  /** Writes what has changed, unless that takes longer than `withinMs`. */
+  async close(withinMs: number): Promise<void> {
+    const { clock, file } = this.#ports
+    const stopDeadline = clock.after(withinMs, () => {
+      this.#isStopped = true
+      file.abandon()
+    })
+    await this.#work
+    this.#save()
+    this.#isStopped = true
+    this.#stopClock?.()
+    await this.#work
+    stopDeadline()
+  }
+
+  #save(): void {
+    const { machine, file, needsReplay } = this.#ports
+    if (this.#mustRemove) return this.#remove()
+    if (!this.#isStarted || this.#isStopped || machine.isWaiting) return
+    if (machine.index === 0 || file.holds(machine.index)) return
+    if (needsReplay()) return this.changed()
+    this.#isWriting = true
+    this.#track(
+      machine.db.write().finally(() => {
+        this.#isWriting = false
+      }),
+    )
+  }
+
+  #remove(): void {
+    this.changed()
+    this.#track(
+      this.#ports.file.remove().then(() => {
+        this.#mustRemove = false
+      }),
+    )
+  }
+
+  #track(work: Promise<void>): void {
+    const failed = (cause: unknown): void => {
+      if (isTransient(cause)) return this.changed()
+      this.#isStopped = true
+      const reason = cause instanceof DiskFailed ? cause.message : String(cause)
+      this.#ports.log.error(`store: ${reason}; the next start replays more of the log`)
+    }
+    this.#work = Promise.all([this.#work, work.catch(failed)])
+  }
+}

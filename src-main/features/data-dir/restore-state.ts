@@ -1,0 +1,57 @@
+/** Opens the journal, and gives the machine the newest state that is on disk: the stored one if it fits the log, else the snapshot. */
+import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import type { Recovered } from '../../consensus/replica/ports.ts'
+import type { StateMachine } from '../../core/state/machine.ts'
+import type { Disk } from '../../storage/disk/disk.ts'
+import type { JournalError } from '../../storage/journal/errors.ts'
+import { type JournalOptions, type OpenedJournal, openJournal } from '../../storage/journal/open.ts'
+import type { StateFile } from '../../storage/store/state-file.ts'
+
+export interface JournalWithState extends OpenedJournal {
+  /** Sets the machine's state. May throw `SnapshotUnreadable`, or what the disk throws. */
+  restore(): Promise<void>
+}
+
+/** After a failure the machine is empty. */
+export async function openWithState(
+  disk: Disk,
+  options: JournalOptions,
+  { machine, file }: { readonly machine: StateMachine; readonly file: StateFile },
+): Promise<Outcome<JournalWithState, JournalError>> {
+  await machine.load(file)
+  const isLoaded = file.stored !== null
+  let restoring = machine.restoring(true)
+  const decode = () => {
+    restoring = machine.restoring(true)
+    return restoring.addRecord
+  }
+  // The snapshot is verified either way: it is the second copy of the texts that the stored state leaves out.
+  const opened = await openJournal(disk, { ...options, restore: isLoaded ? () => null : decode })
+  const isUsed = opened.ok && fits(file, machine.state.term, opened.value)
+  if (!isUsed) machine.clear()
+  if (!opened.ok) return opened
+  const { journal, recovered } = opened.value
+  const restore = async (): Promise<void> => {
+    if (isUsed) return
+    // It must not be taken for a state of this log later, when the log has grown.
+    await file.remove().catch(() => undefined) // a disk that refuses this lets no log grow
+    if (recovered.snapshot === null) return
+    if (!isLoaded) return restoring.finish(recovered.snapshot)
+    const reader = await journal.openSnapshot()
+    if (reader === null) return
+    await machine.restore(reader.metadata, reader.records(), true).finally(() => reader.close())
+  }
+  return ok({ ...opened.value, restore })
+}
+
+/** [E22] The state comes from this log, the log goes on from it, and the snapshot has the texts that it leaves out. */
+function fits({ stored }: StateFile, term: number, { id, recovered }: OpenedJournal): boolean {
+  if (stored === null || stored.logId !== id) return false
+  const isInSnapshot = stored.snapshotIndex <= (recovered.snapshot?.index ?? 0)
+  return isInSnapshot && termAt(recovered, stored.index) === term
+}
+
+function termAt({ snapshot, entries }: Recovered, index: number): number | undefined {
+  const start = snapshot?.index ?? 0
+  return index === start ? snapshot?.term : entries[index - start - 1]?.term
+}

@@ -1,0 +1,19 @@
+import type { NotesState } from '../../../src-shared/notes/replicated/state.ts'
+import type { ConfState, SnapshotMetadata } from '../../consensus/raft/entry.ts'
+import { emptyConfState } from '../../consensus/raft/log/memory-storage.ts'
+
+/** The data of the device's lowdb: the replicated state, and the log entry that it includes last. */
+export interface AppliedState extends NotesState {
+  index: number
+  term: number
+  confState: ConfState
+}
+
+const beforeTheLog: SnapshotMetadata = { index: 0, term: 0, confState: emptyConfState }
+
+export function appliedState(
+  state: NotesState,
+  { index, term, confState }: SnapshotMetadata = beforeTheLog,
+): AppliedState {
+  return { ...state, index, term, confState }
+}

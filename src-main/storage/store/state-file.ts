@@ -1,0 +1,207 @@
+import type { Adapter } from 'lowdb'
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import { noOffload, type Offload } from '../../../src-shared/base/offload.ts'
+import { sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
+import { freeze } from '../../../src-shared/notes/replicated/state.ts'
+import { type Disk, DiskFailed } from '../disk/disk.ts'
+import {
+  makeDurableDir,
+  readWhole,
+  removeForGood,
+  syncDirOrFail,
+  syncOrFail,
+  temporarySuffix,
+  writeAll,
+} from '../disk/durable.ts'
+import type { AppliedState } from './applied-state.ts'
+import { type Change, framesOf, type Reach, stateIn } from './state-codec.ts'
+import {
+  committedFrames,
+  encodeFrames,
+  type Frame,
+  type FramesEnd,
+  frameKinds,
+  noFrames,
+} from './state-frames.ts'
+
+export const stateFileName = 'state.db'
+/** A file of another version is rebuilt, as is one of another release, whose titles and previews may differ. */
+export const stateFileVersion = 1
+/** The file is written anew when it has grown by half since the last time, and by at least this many bytes. */
+export const growthBytesMin = 256 * 1024
+const chunkBytes = 256 * 1024
+/** Other work gets a turn this often during a write, in ms. */
+const sliceMs = 4
+
+export interface StateFileOptions {
+  readonly disk: Disk
+  readonly dir: string
+  readonly clock: Clock
+  readonly appVersion: string
+  readonly offload?: Offload | undefined
+}
+
+/** The log that the state comes from. */
+export interface StateSource {
+  readonly logId: string
+  /** Index of the newest durable snapshot. */
+  snapshotIndex(): number
+}
+
+/** What the file holds. */
+export interface Stored extends Reach {
+  readonly logId: string
+  readonly end: FramesEnd
+  /** Bytes up to the first commit. */
+  readonly firstSize: number
+}
+
+/**
+ * Our lowdb adapter for the applied state; lowdb's own never fsync. `write` appends what has changed, and `read` loads the state
+ * as of the last whole write. The file is a cache of snapshot and log: `read` finds nothing rather than fail.
+ */
+export class StateFile implements Adapter<AppliedState> {
+  readonly #options: StateFileOptions
+  readonly #name: string
+  #source: StateSource | null = null
+  /** Null: the next write makes a new file. */
+  #stored: Stored | null = null
+  /** Bytes may follow the last commit. */
+  #isTorn = false
+  /** Raised to abandon the writes that were asked for until then. */
+  #epoch = 0
+  #turn: Promise<unknown> = Promise.resolve()
+
+  constructor(options: StateFileOptions) {
+    this.#options = options
+    this.#name = `${options.dir}/${stateFileName}`
+  }
+
+  get stored(): Stored | null {
+    return this.#stored
+  }
+
+  /** Call before the first write. */
+  follow(source: StateSource): void {
+    this.#source = source
+  }
+
+  /** Whether the file is up to date with the log applied to `index`. */
+  holds(index: number): boolean {
+    const stored = this.#stored
+    return stored?.index === index && stored.snapshotIndex === this.#source?.snapshotIndex()
+  }
+
+  async read(): Promise<AppliedState | null> {
+    const { disk, appVersion } = this.#options
+    const bytes = await readWhole(disk, this.#name).catch((cause: unknown) => {
+      if (cause instanceof DiskFailed) return Buffer.alloc(0)
+      throw cause
+    })
+    const { frames, end, firstSize } = committedFrames(bytes)
+    const [header, start] = [frames[0]?.body.toString() ?? '', headerStart(appVersion)]
+    const found = header.startsWith(start) ? stateIn(frames) : null
+    if (found === null) return null
+    const { state, snapshotIndex } = found
+    const logId = header.slice(start.length)
+    this.#stored = { logId, index: state.index, snapshotIndex, end, firstSize }
+    this.#isTorn = end.size < bytes.length
+    return state
+  }
+
+  /** Stores the state as it is at the call. Rejects with `DiskFailed`; the file then holds an earlier state, or this one. */
+  write(data: AppliedState): Promise<void> {
+    const source = this.#source
+    if (source === null) return Promise.resolve()
+    const { index, term, confState } = data
+    const position = { index, term, confState }
+    const change = { state: freeze(data), position, snapshotIndex: source.snapshotIndex() }
+    const epoch = this.#epoch
+    return this.#inTurn(() => this.#write(change, source.logId, () => this.#epoch !== epoch))
+  }
+
+  /** Ends the writes under way soon. The file keeps its last whole state. */
+  abandon(): void {
+    this.#epoch++
+  }
+
+  /** Removes the file durably, with every title and text in it. */
+  remove(): Promise<void> {
+    this.abandon()
+    this.#stored = null
+    return this.#inTurn(async () => {
+      this.#stored = null
+      await removeForGood(this.#options.disk, this.#name + temporarySuffix)
+      await removeForGood(this.#options.disk, this.#name)
+    })
+  }
+
+  #inTurn(work: () => Promise<void>): Promise<void> {
+    const mine = this.#turn.then(work)
+    this.#turn = mine.catch(() => undefined) // the caller gets the error
+    return mine
+  }
+
+  async #write(change: Omit<Change, 'since'>, logId: string, isAbandoned: () => boolean) {
+    if (isAbandoned()) return
+    const { disk, dir, appVersion, offload = noOffload } = this.#options
+    const since = this.#stored !== null && !isOvergrown(this.#stored) ? this.#stored : null
+    const name = since === null ? this.#name + temporarySuffix : this.#name
+    if (since === null) {
+      await makeDurableDir(disk, dir)
+      await removeForGood(disk, name)
+    } else if (this.#isTorn) await disk.truncate(name, since.end.size)
+    this.#isTorn = true
+    const header = { kind: frameKinds.header, body: Buffer.from(headerStart(appVersion) + logId) }
+    const frames = (function* () {
+      if (since === null) yield header
+      yield* framesOf({ ...change, since }, offload)
+    })()
+    const end = await this.#append(name, since?.end ?? noFrames, frames, isAbandoned)
+    if (end === null) return since === null ? removeForGood(disk, name) : undefined
+    await syncOrFail(disk, name)
+    if (since === null) {
+      this.#stored = null // a failed rename may have happened
+      await disk.rename(name, this.#name)
+      await syncDirOrFail(disk, dir)
+    }
+    const { position, snapshotIndex } = change
+    const firstSize = since?.firstSize ?? end.size
+    this.#stored = { logId, index: position.index, snapshotIndex, end, firstSize }
+    this.#isTorn = false
+  }
+
+  /** Null: abandoned before the commit was written. */
+  async #append(
+    name: string,
+    after: FramesEnd,
+    frames: Iterable<Frame | Promise<Frame> | null>,
+    isAbandoned: () => boolean,
+  ): Promise<FramesEnd | null> {
+    const { disk, clock } = this.#options
+    const slice = timeSlices(clock, sliceMs, () => sleep(clock))
+    let [end, length, chunk] = [after, 0, [] as Frame[]]
+    for (const each of frames) {
+      const frame = each instanceof Promise ? await each : each
+      const pause = slice()
+      if (pause !== null) await pause
+      if (isAbandoned()) return null
+      if (frame === null) continue
+      chunk.push(frame)
+      length += frame.body.length
+      if (length < chunkBytes && frame.kind !== frameKinds.commit) continue
+      const encoded = encodeFrames(chunk, end)
+      await writeAll(disk, name, end.size, encoded.bytes)
+      ;[end, length, chunk] = [encoded.end, 0, []]
+    }
+    return end
+  }
+}
+
+function headerStart(appVersion: string): string {
+  return `quire-state ${stateFileVersion} ${appVersion} `
+}
+
+function isOvergrown({ end, firstSize }: Stored): boolean {
+  return end.size - firstSize > Math.max(growthBytesMin, firstSize / 2)
+}
