@@ -86,6 +86,12 @@ test('Rename edits the first line of a note that takes its title from it', async
   await expect(page.getByLabel('Title', { exact: true })).toBeFocused()
   await page.keyboard.type('Soup\n')
   await note.becomes('# Soup\n\nServes 2')
+  await note.insertElsewhere('Soup', '[Pea](https://example.org) ')
+  await expect(page.getByLabel('Title', { exact: true })).toHaveValue(/Pea/)
+  await press(page, 'F2')
+  await expect(page.getByLabel('Title', { exact: true })).toBeFocused()
+  await press(page, 'ControlOrMeta+End', 's', 'Enter')
+  await note.becomes('# [Pea](https://example.org) Soups\n\nServes 2')
 })
 
 test('typing in today’s note starts below the template’s embed', async ({ page, device }) => {

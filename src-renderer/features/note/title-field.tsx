@@ -79,7 +79,10 @@ export function TitleField({ session, note, isWritable, view, head }: TitleField
   const own = given || fileTitle || early || null
   useLayoutEffect(() => showOwnTitle(view, own), [view, own])
   const shown = useStore(head.title)
-  const title = given || (shown ?? derived)
+  // Rename replaces the line's words, so the field must have their marks and addresses too.
+  const source = isReading ? titleLineWords(session.state) : null
+  const written = source && session.state.sliceDoc(source.from, source.to)
+  const title = given || (shown ?? written ?? derived)
   useEffect(() => {
     if (!isRequested) return
     request.set(null)

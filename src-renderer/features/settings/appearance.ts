@@ -34,7 +34,7 @@ function read(): Appearance {
 
 export const appearance: Store<Appearance> = createStored(key, { read, isShared: true })
 
-/** Keeps the page's appearance as the user chose them. */
+/** Keeps the page's appearance as the user chose it. */
 export function applyAppearance(): void {
   const dark = matchMedia('(prefers-color-scheme: dark)')
   const apply = (): void => {
