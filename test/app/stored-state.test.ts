@@ -1,13 +1,15 @@
 /** A device that starts from its stored state, with every text out of memory. */
 import { readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { afterEach, expect, test } from 'vitest'
+import { afterEach, expect, test, vi } from 'vitest'
+import { Replica } from '../../src-main/consensus/replica/replica.ts'
 import { isLoaded } from '../../src-shared/notes/evicted-text.ts'
 import { applied, Household, textOf, until, value, wait } from './support/devices.ts'
 import { notesOn, versionsOf } from './support/operations.ts'
 
 let house = new Household()
 afterEach(async () => {
+  vi.restoreAllMocks()
   await house.close()
   house = new Household()
 })
@@ -85,6 +87,21 @@ test('an offline edit of an evicted note is there after a restart, and reaches t
   expect(value(await again.notes.read(id, { linearizable: false })).draft).toBe('one two')
   const other = await house.start('Desktop', otherDir)
   await until('the edit', async () => (await textOf(other, id)) === 'one two')
+})
+
+test('a note stays open in its window when the device moves to a group whose snapshot has it', async () => {
+  const { device } = await begin()
+  const id = await create(device, 'one')
+  const { version } = value(await device.windows.open(id, 'page-1'))
+  const { stop } = Replica.prototype
+  vi.spyOn(Replica.prototype, 'stop').mockImplementation(async function () {
+    await this.snapshot()
+    return stop.call(this)
+  })
+  await house.pair(await house.start('Desktop'), device, true)
+  const steps = [{ author: 'page-1', changes: [3, [0, ' two']] }]
+  value(await device.windows.push({ id, version, steps }, 'page-1'))
+  await until('the edit', async () => (await textOf(device, id)) === 'one two')
 })
 
 test('a permanently deleted note leaves the stored state at once', async () => {

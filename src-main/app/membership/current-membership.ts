@@ -203,6 +203,7 @@ export class CurrentMembership {
     this.#upgrade = null
     this.#parent = await readParent(disk)
     await opened.value.lifecycle.start()
+    await Promise.all(handed.map(({ noteId }) => opened.value.texts.load(noteId)))
     this.#switching = null
     events.replaced(before, opened.value)
     opened.value.documents.takeOver(handed)
