@@ -116,6 +116,10 @@ test('in a small window, a notice covers no button, the date is whole, and a pag
   expect(await gap()).toBeGreaterThan(0)
   await page.setViewportSize({ width: 420, height: 780 })
   await page.getByRole('button', { name: 'Back to notes' }).click()
+  // The first notice may have timed out by now.
+  for (const name of ['Unpin notes', 'Pin notes'])
+    await page.getByRole('button', { name, exact: true }).press('Enter')
+  await page.getByText(/^Pinned 3 notes/).hover()
   await expect.poll(gap).toBeGreaterThan(0)
 
   await option(page, 'Beans').click()

@@ -3,10 +3,11 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { CommandId } from '../../../src-shared/ipc/commands.ts'
 import { useCommands } from '../../commands/commands.ts'
 import { useBrowse } from '../../notes/browse-store.ts'
+import { useNoteStore } from '../../notes/notes-store.ts'
 import { useSelection } from '../../notes/selection.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { formatShortcut } from '../../ui/keys.ts'
-import { useStore } from '../../ui/store.ts'
+import { useSelected, useStore } from '../../ui/store.ts'
 
 type Actions = readonly (readonly [CommandId, LucideIcon])[]
 
@@ -29,6 +30,8 @@ export function SelectionBar() {
   const { filter, current } = useStore(useBrowse())
   const ids = useStore(picked)
   const count = ids.size
+  // The labels depend on whether the notes are pinned or archived.
+  useSelected(useNoteStore(), ({ byId }) => (count === 0 ? null : byId))
   if (!useStore(isSelecting) && [...ids].every((id) => id === current)) return null
   return (
     <div className="selection-bar">
