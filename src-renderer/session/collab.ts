@@ -22,36 +22,62 @@ interface Synced {
   /** The number of steps received. */
   readonly version: number
   readonly unconfirmed: readonly Step[]
+  /** Shared by all states of an editor: the version up to which `confirmSteps` has confirmed its steps. */
+  readonly confirmed: { version: number }
+}
+
+/** Without the steps that were confirmed since the state was made. */
+function current(state: Synced): Synced {
+  const { version } = state.confirmed
+  if (version <= state.version) return state
+  return { ...state, version, unconfirmed: state.unconfirmed.slice(version - state.version) }
+}
+
+function initial(author: string): Synced {
+  return { author, version: 0, unconfirmed: [], confirmed: { version: 0 } }
 }
 
 const received = Annotation.define<Synced>()
 
 const synced = StateField.define<Synced>({
-  create: () => ({ author: '', version: 0, unconfirmed: [] }),
+  create: () => initial(''),
   update: (before, transaction) => {
     const after = transaction.annotation(received)
     if (after !== undefined) return after
     if (!transaction.docChanged) return before
     const step = { author: before.author, changes: transaction.changes }
-    return { ...before, unconfirmed: [...before.unconfirmed, step] }
+    const now = current(before)
+    return { ...now, unconfirmed: [...now.unconfirmed, step] }
   },
 })
 
 export function collab(author: string): Extension {
-  return synced.init(() => ({ author, version: 0, unconfirmed: [] }))
+  return synced.init(() => initial(author))
 }
 
 export function sendableUpdates(state: EditorState): readonly Step[] {
-  return state.field(synced).unconfirmed
+  return current(state.field(synced)).unconfirmed
 }
 
 export function getSyncedVersion(state: EditorState): number {
-  return state.field(synced).version
+  return current(state.field(synced)).version
+}
+
+/**
+ * Does what `receiveUpdates` would if the steps only confirm ours, and returns whether they do. It needs no transaction, which would
+ * run every extension a second time for each key.
+ */
+export function confirmSteps(state: EditorState, steps: readonly Step[]): boolean {
+  const { author, version, unconfirmed, confirmed } = current(state.field(synced))
+  if (steps.length > unconfirmed.length || steps.some((step) => step.author !== author))
+    return false
+  confirmed.version = version + steps.length
+  return true
 }
 
 /** A step with our author id confirms the oldest unconfirmed step. Any other step changes the text. */
 export function receiveUpdates(state: EditorState, steps: readonly Step[]): Transaction {
-  let { author, version, unconfirmed } = state.field(synced)
+  let { author, version, unconfirmed, confirmed } = current(state.field(synced))
   let changes = state.changes()
   for (const step of steps) {
     if (step.author === author && unconfirmed.length > 0) {
@@ -66,7 +92,7 @@ export function receiveUpdates(state: EditorState, steps: readonly Step[]): Tran
     })
     changes = changes.compose(over)
   }
-  const after = received.of({ author, version: version + steps.length, unconfirmed })
+  const after = received.of({ author, version: version + steps.length, unconfirmed, confirmed })
   if (changes.empty) return state.update({ annotations: after })
   const annotations = [after, Transaction.addToHistory.of(false), Transaction.remote.of(true)]
   return state.update({ changes, annotations, filter: false })

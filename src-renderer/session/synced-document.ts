@@ -3,7 +3,7 @@ import { ChangeSet, EditorState, type Extension, Text, type Transaction } from '
 import type { StepBatch } from '../../src-shared/ipc/contract.ts'
 import type { Changes } from '../../src-shared/notes/replicated/splice.ts'
 import { createStore } from '../ui/store.ts'
-import { getSyncedVersion, receiveUpdates, sendableUpdates } from './collab.ts'
+import { confirmSteps, getSyncedVersion, receiveUpdates, sendableUpdates } from './collab.ts'
 import { fromOldEnds, toOldEnds } from './difference.ts'
 import { pushStepsMax, resynchronise } from './resynchronise.ts'
 import type { ViewLike } from './session-ports.ts'
@@ -86,7 +86,8 @@ export class SyncedDocument {
       received.push({ author: step.author, changes })
     }
     this.#base = doc
-    this.#dispatch(receiveUpdates(this.state, received))
+    if (confirmSteps(this.state, received)) this.#onReceived()
+    else this.#dispatch(receiveUpdates(this.state, received))
     return true
   }
 
