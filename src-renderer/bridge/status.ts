@@ -1,7 +1,9 @@
+import { replaceEqualDeep } from '@tanstack/react-query'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { Status } from '../../src-shared/ipc/status.ts'
 import { createService } from '../ui/service.ts'
 import { createMapOf, createStore, type Readable, useSelected, useStore } from '../ui/store.ts'
+import { throttled } from '../ui/throttle.ts'
 import { type WindowBridge, whenConnected } from './bridge.ts'
 
 /** The group's status as this device knows it; null until first received. */
@@ -10,10 +12,30 @@ export interface StatusStore extends Readable<Status | null> {
   readonly deviceNames: Readable<ReadonlyMap<string, string>>
 }
 
+/** Minimum interval between updates in which only counters differ, in ms. Every key changes those. */
+export const progressGapMs = 1_000
+
+/** The status as text, without what each edit changes. */
+function withoutProgress(status: Status | null): string {
+  if (status === null) return ''
+  const { cluster, members, diagnostics, outbox, details, sentence, sentenceI18n, ...rest } = status
+  return JSON.stringify([
+    rest,
+    [cluster.id, cluster.term, cluster.leaderId],
+    [diagnostics.disk, diagnostics.store.failure],
+    members.map(({ matchIndex, holds, lastSeen, ...member }) => member),
+    status.steady.isWaiting ? outbox.pending : 0,
+  ])
+}
+
 export function createStatus(bridge: WindowBridge): StatusStore {
   const status = createStore<Status | null>(null)
-  bridge.subscribe('status', status.set)
-  whenConnected(bridge, () => bridge.call('status/get', null).then(status.set))
+  const updates = throttled<Status>(
+    (events) => status.set(replaceEqualDeep(status.get(), events.at(-1) ?? null)),
+    (next) => (withoutProgress(next) === withoutProgress(status.get()) ? progressGapMs : 0),
+  )
+  bridge.subscribe('status', updates.push)
+  whenConnected(bridge, () => bridge.call('status/get', null).then(updates.push))
   const deviceNames = createMapOf(
     status,
     (now) => new Map(now?.members.map(({ id, name }) => [id, name])),

@@ -1,3 +1,4 @@
+import { firstWhere } from '../../src-shared/base/collections.ts'
 import { compareCodeUnits } from '../../src-shared/base/compare.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
@@ -6,7 +7,8 @@ import { inListOrder } from '../../src-shared/notes/list-order.ts'
 import { hasQuery, isFound, readQuery } from '../../src-shared/notes/query.ts'
 import { folded, isInScope, isListed, type Scope, tagsOf } from '../../src-shared/notes/scope.ts'
 import { escapeBidi } from '../ui/number-format.ts'
-import { byName, reversed, type Sort, sortedNotes } from './list-sort.ts'
+import { byName, orderOf, reversed, type Sort, sortedNotes } from './list-sort.ts'
+import { NoteMap, type NotesById } from './note-map.ts'
 import type { TreeRow } from './sidebar-tree.ts'
 
 /** Which notes the list shows. */
@@ -25,18 +27,14 @@ export function sameFilter(a: Filter, b: Filter): boolean {
 
 /** The rows in list order: pinned first, then by `sort`. Search hits keep their own order. */
 export function rowsOf(
-  byId: ReadonlyMap<NoteId, NoteSummary>,
+  byId: NotesById,
   filter: Filter,
   query: string,
   hits: readonly SearchHit[],
   sort: Sort = 'edited',
   isReversed = false,
 ): readonly Row<NoteSummary>[] {
-  if (!hasQuery(query)) {
-    const notes = [...byId.values()].filter((note) => isListed(note, filter))
-    const sorted = sortedNotes(notes, sort)
-    return (isReversed ? reversed(sorted) : sorted).map(plainRow)
-  }
+  if (!hasQuery(query)) return listedRows(byId, filter, sort, isReversed)
   return hits.flatMap((hit) => {
     const note = byId.get(hit.id)
     return note === undefined || !isInScope(note, filter) ? [] : [{ note, hit }]
@@ -55,13 +53,34 @@ export function notesNamed(
   return found.sort(inListOrder)
 }
 
-const plainRows = new WeakMap<NoteSummary, Row<NoteSummary>>()
+/** The last list. After an edit only the changed rows are moved; the others keep their identity, and do not render again. */
+let last: { byId: NotesById; key: string; rows: readonly Row<NoteSummary>[] } | null = null
 
-/** Cached per summary, so that unchanged rows do not render again. */
-function plainRow(note: NoteSummary): Row<NoteSummary> {
-  const row = plainRows.get(note) ?? { note, hit: null }
-  plainRows.set(note, row)
-  return row
+function listedRows(
+  byId: NotesById,
+  filter: Filter,
+  sort: Sort,
+  isReversed: boolean,
+): readonly Row<NoteSummary>[] {
+  const key = JSON.stringify([filter, sort, isReversed])
+  const changes = last?.key === key ? NoteMap.changes(last.byId, byId) : null
+  if (last === null || changes === null) {
+    const notes = [...byId.values()].filter((note) => isListed(note, filter))
+    const sorted = sortedNotes(notes, sort)
+    const rows = (isReversed ? reversed(sorted) : sorted).map((note) => ({ note, hit: null }))
+    last = { byId, key, rows }
+  } else if (changes.length > 0) {
+    const rows = last.rows.slice()
+    const order = orderOf(sort, isReversed)
+    const placeOf = (note: NoteSummary) => firstWhere(rows, (row) => order(row.note, note) >= 0)
+    for (const { before, after } of changes) {
+      if (before !== undefined && isListed(before, filter)) rows.splice(placeOf(before), 1)
+      if (after !== undefined && isListed(after, filter))
+        rows.splice(placeOf(after), 0, { note: after, hit: null })
+    }
+    last = { byId, key, rows }
+  }
+  return last.rows
 }
 
 export interface SidebarCounts {
@@ -76,59 +95,74 @@ export interface SidebarCounts {
   readonly tags: readonly { readonly tag: string; readonly notes: number }[]
 }
 
-const countsCache = new WeakMap<ReadonlyMap<NoteId, NoteSummary>, SidebarCounts>()
+/** The counts of the last state. They follow its changes, so that an edit does not visit all notes. */
+let counted: { byId: NotesById; tally: Tally; counts: SidebarCounts } | null = null
 
-/** Note counts for the sidebar, cached per state. */
-export function sidebarCountsOf(byId: ReadonlyMap<NoteId, NoteSummary>): SidebarCounts {
-  const known = countsCache.get(byId)
-  if (known !== undefined) return known
-  let [all, pinned, archive, trash, review] = [0, 0, 0, 0, 0]
-  const tags = new Names()
-  const notebooks = new Names()
-  for (const note of byId.values()) {
-    if (note.trashed) {
-      trash += 1
-      continue
-    }
-    if (note.reviews > 0) review += 1
-    if (note.archived) {
-      archive += 1
-      continue
-    }
-    all += 1
-    if (note.pinned) pinned += 1
-    if (note.notebook !== null) notebooks.add(note.notebook)
-    for (const tag of withParents(tagsOf(note))) tags.add(tag)
+/** Note counts for the sidebar. They keep their identity while they are equal. */
+export function sidebarCountsOf(byId: NotesById): SidebarCounts {
+  const changes = counted === null ? null : NoteMap.changes(counted.byId, byId)
+  if (counted === null || changes === null) {
+    const tally = new Tally()
+    for (const note of byId.values()) tally.add(note, 1)
+    counted = { byId, tally, counts: tally.counts }
+    return counted.counts
   }
-  const counts: SidebarCounts = {
-    all,
-    pinned,
-    archive,
-    trash,
-    review,
-    notebooks: notebooks.sorted,
-    tags: tags.sorted.map(({ name: tag, notes }) => ({ tag, notes })),
+  const { tally } = counted
+  const moved = changes.filter(({ before, after }) => placesOf(before) !== placesOf(after))
+  for (const { before, after } of moved) {
+    if (before !== undefined) tally.add(before, -1)
+    if (after !== undefined) tally.add(after, 1)
   }
-  countsCache.set(byId, counts)
-  return counts
+  counted = { byId, tally, counts: moved.length === 0 ? counted.counts : tally.counts }
+  return counted.counts
+}
+
+/** All that `Tally` reads of a note. */
+function placesOf(note: NoteSummary | undefined): string {
+  if (note === undefined) return ''
+  const { trashed, archived, pinned, reviews, notebook } = note
+  return JSON.stringify([trashed, archived, pinned, reviews > 0, notebook, tagsOf(note)])
+}
+
+class Tally {
+  readonly #totals = { all: 0, pinned: 0, archive: 0, trash: 0, review: 0 }
+  readonly #tags = new Names()
+  readonly #notebooks = new Names()
+
+  add(note: NoteSummary, count: 1 | -1): void {
+    const totals = this.#totals
+    totals[note.trashed ? 'trash' : note.archived ? 'archive' : 'all'] += count
+    if (!note.trashed && note.reviews > 0) totals.review += count
+    if (note.trashed || note.archived) return
+    if (note.pinned) totals.pinned += count
+    if (note.notebook !== null) this.#notebooks.add(note.notebook, count)
+    for (const tag of withParents(tagsOf(note))) this.#tags.add(tag, count)
+  }
+
+  get counts(): SidebarCounts {
+    const tags = this.#tags.sorted.map(({ name: tag, notes }) => ({ tag, notes }))
+    return { ...this.#totals, notebooks: this.#notebooks.sorted, tags }
+  }
 }
 
 /** Counts names ignoring case, and reports the most common spelling of each. */
 class Names {
-  readonly #spellings = new Map<string, Map<string, number>>()
+  readonly #counts = new Map<string, number>()
 
-  add(name: string): void {
-    const spellings = this.#spellings.get(folded(name)) ?? new Map<string, number>()
-    this.#spellings.set(folded(name), spellings)
-    spellings.set(name, (spellings.get(name) ?? 0) + 1)
+  add(name: string, count: number): void {
+    const now = (this.#counts.get(name) ?? 0) + count
+    if (now === 0) this.#counts.delete(name)
+    else this.#counts.set(name, now)
   }
 
   get sorted(): { readonly name: string; readonly notes: number }[] {
-    const all = [...this.#spellings.values()].map((spellings) => {
-      const [[name] = ['']] = [...spellings].sort(([, a], [, b]) => b - a)
-      return { name, notes: [...spellings.values()].reduce((sum, notes) => sum + notes, 0) }
-    })
-    return all.sort((a, b) => byName(a.name, b.name))
+    const all = new Map<string, { name: string; notes: number }>()
+    for (const [name, notes] of [...this.#counts].sort(([, a], [, b]) => b - a)) {
+      const known = all.get(folded(name))
+      if (known === undefined) all.set(folded(name), { name, notes })
+      else known.notes += notes
+    }
+    return [...all.values()].sort((a, b) => byName(a.name, b.name))
   }
 }
 

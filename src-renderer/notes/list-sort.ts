@@ -21,7 +21,7 @@ const orders: Readonly<Record<Exclude<Sort, 'edited'>, Compare>> = {
   title: (a, b) => Number(a.title === '') - Number(b.title === '') || byName(a.title, b.title),
 }
 
-/** The last result. The list is sorted again after each edit, and that is fast if it starts nearly in order. */
+/** The last result. Sorting again, for another filter or after many changes, is fast if it starts nearly in order. */
 let previous: readonly NoteSummary[] = []
 
 /** Turns a sorted list around. Pinned notes stay on top. */
@@ -30,12 +30,17 @@ export function reversed(sorted: readonly NoteSummary[]): readonly NoteSummary[]
   return [...pinned.toReversed(), ...sorted.slice(pinned.length).reverse()]
 }
 
+/** The order of `sortedNotes`, or that of `reversed`. No two notes are equal in it. */
+export function orderOf(sort: Sort, isReversed = false): Compare {
+  const within: Compare =
+    sort === 'edited' ? inListOrder : (a, b) => orders[sort](a, b) || inListOrder(a, b)
+  return (a, b) => Number(b.pinned) - Number(a.pinned) || (isReversed ? within(b, a) : within(a, b))
+}
+
 export function sortedNotes(notes: readonly NoteSummary[], sort: Sort): readonly NoteSummary[] {
   if (sort === 'edited') return notes.toSorted(inListOrder)
   const unplaced = new Set(notes)
   const placed = previous.filter((note) => unplaced.delete(note))
-  previous = [...placed, ...unplaced].sort(
-    (a, b) => Number(b.pinned) - Number(a.pinned) || orders[sort](a, b) || inListOrder(a, b),
-  )
+  previous = [...placed, ...unplaced].sort(orderOf(sort))
   return previous
 }

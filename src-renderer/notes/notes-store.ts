@@ -1,3 +1,4 @@
+import { replaceEqualDeep } from '@tanstack/react-query'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { Events, FirstRow, NoteEdit, NoteSummary } from '../../src-shared/ipc/contract.ts'
 import { inlineTagsUndo } from '../../src-shared/ipc/links.ts'
@@ -10,6 +11,9 @@ import {
 } from '../bridge/bridge.ts'
 import { createService } from '../ui/service.ts'
 import { createStore, type Readable } from '../ui/store.ts'
+import { throttled } from '../ui/throttle.ts'
+import { loadNotes } from './load-notes.ts'
+import { NoteMap } from './note-map.ts'
 
 export interface NotesStoreState {
   /** `loading` until the first list is here. */
@@ -20,8 +24,8 @@ export interface NotesStoreState {
 }
 
 export interface NotesStore extends Readable<NotesStoreState> {
-  /** The notes as the device has them now; `byId` can lag behind by a moment. */
-  latest(): Promise<NotesStoreState['byId']>
+  /** These notes, or all, as the device has them now; `byId` can lag behind by a moment. */
+  latest(ids?: readonly NoteId[]): Promise<NotesStoreState['byId']>
   edit(edit: NoteEdit): Promise<ErrorMessage>
   editAll(edits: readonly NoteEdit[]): Promise<ErrorMessage>
   /** Renames a notebook or a tag, and those nested in it. */
@@ -37,39 +41,47 @@ export function createNotesStore(
   bridge: WindowBridge,
   onPurged: (ids: readonly NoteId[]) => void,
 ): NotesStore {
-  const store = createStore<NotesStoreState>({ phase: 'loading', first: [], byId: new Map() })
+  let byId = new NoteMap()
+  const store = createStore<NotesStoreState>({ phase: 'loading', first: [], byId })
   /** Events received while the list was loading; they may be newer than the list. */
   let early: Events['notes'][] | null = null
 
   const applyEvents = (events: readonly Events['notes'][]): void => {
-    const byId = new Map(store.get().byId)
+    const changes = new Map<NoteId, NoteSummary | undefined>()
     for (const { changed, gone } of events) {
-      for (const note of changed) byId.set(note.id, note)
-      for (const id of gone) byId.delete(id)
+      // Equal parts keep their identity, so that what shows them does not render again.
+      for (const note of changed) changes.set(note.id, replaceEqualDeep(byId.get(note.id), note))
+      for (const id of gone) changes.set(id, undefined)
     }
+    byId = byId.with(changes)
     store.merge({ byId })
     const purged = events.flatMap((event) => event.gone)
     if (purged.length > 0) onPurged(purged)
   }
-  const applyThrottled = throttled(applyEvents)
+  const gapOf = ({ changed, gone }: Events['notes']): number =>
+    gone.length === 0 && changed.every((note) => isTypedFurther(byId.get(note.id), note))
+      ? typingGapMs
+      : listGapMs
+  const updates = throttled(applyEvents, gapOf)
   const showFirst = async (): Promise<void> => {
-    const first = await bridge.call('notes/first', null).catch(() => []) // `notes/list` reports errors
+    const first = await bridge.call('notes/first', null).catch(() => []) // `loadNotes` reports errors
     if (store.get().phase === 'loading') store.merge({ first })
   }
   const load = async (): Promise<void> => {
+    updates.flush() // or they would replace the newer list
     early = []
     if (store.get().phase === 'loading') void showFirst()
-    const list = await bridge.call('notes/list', null)
-    const before = store.get().byId
-    store.set({ phase: 'ready', first: [], byId: new Map(list.map((note) => [note.id, note])) })
-    const missedPurges = [...before.keys()].filter((id) => !store.get().byId.has(id))
+    const loaded = await loadNotes(bridge)
+    const missedPurges = [...byId.keys()].filter((id) => !loaded.has(id))
+    byId = new NoteMap(loaded)
+    store.set({ phase: 'ready', first: [], byId })
     if (missedPurges.length > 0) onPurged(missedPurges)
     applyEvents(early)
     early = null
   }
 
   bridge.subscribe('notes', (event) => {
-    if (early === null) applyThrottled(event)
+    if (early === null) updates.push(event)
     else early.push(event)
   })
   whenConnected(bridge, () =>
@@ -82,11 +94,7 @@ export function createNotesStore(
   return {
     get: store.get,
     subscribe: store.subscribe,
-    latest: () =>
-      bridge.call('notes/list', null).then(
-        (list) => new Map(list.map((note) => [note.id, note])),
-        () => store.get().byId, // the write that follows reports the error
-      ),
+    latest: (ids) => loadNotes(bridge, ids).catch(() => byId), // the write that follows reports the error
     edit: (edit) => errorMessageOf(bridge.call('notes/edit', edit)),
     editAll: (edits) => errorMessageOf(bridge.call('notes/edit-all', { edits })),
     renameAll: (change) => errorMessageOf(bridge.call('names/rename', change)),
@@ -99,18 +107,18 @@ export function createNotesStore(
 }
 
 /** Minimum interval between list updates, in ms: rendering the list costs as much as several keystrokes. */
-const throttleMs = 200
+export const listGapMs = 200
+/** The same while notes are only typed in further. Below the second after which badges and thumbnails take typing to have paused. */
+export const typingGapMs = 800
+/** An edit this soon after the last one changes neither the time that its row shows nor, as a rule, the row's place. In ms. */
+const sameSpellMs = 5_000
 
-/** Throttles events: delivers the first at once, and later ones in batches. */
-function throttled<E>(applyEvents: (events: readonly E[]) => void): (event: E) => void {
-  let waiting: E[] | null = null
-  const deliver = (events: readonly E[]): void => {
-    waiting = events.length === 0 ? null : []
-    if (waiting === null) return
-    setTimeout(() => deliver(waiting ?? []), throttleMs)
-    applyEvents(events)
-  }
-  return (event) => (waiting === null ? deliver([event]) : void waiting.push(event))
+/** Whether the note's row looks as before, although the note has a new revision. */
+function isTypedFurther(before: NoteSummary | undefined, after: NoteSummary): boolean {
+  if (before === undefined || after.reviews > 0) return false
+  const { rev, index, pending, updatedAt } = before
+  const isSoon = Math.abs(Date.parse(after.updatedAt) - Date.parse(updatedAt)) < sameSpellMs
+  return isSoon && replaceEqualDeep(before, { ...after, rev, index, pending, updatedAt }) === before
 }
 
 export const [useNoteStore, provideNoteStore] = createService<NotesStore>()

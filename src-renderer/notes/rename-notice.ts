@@ -19,8 +19,8 @@ export function announceRename(
       : ` ${t('Updated links in {count, plural, one {# note} other {# notes}}.', { count: updated.length })}`
   if (undo === null) return notices.notify(done + links)
   const titleNow = (): Promise<string | undefined> =>
-    bridge.call('notes/list', null).then(
-      (notes) => notes.find((note) => note.id === id)?.title,
+    bridge.call('notes/summaries', { ids: [id] }).then(
+      ([note]) => note?.title,
       () => undefined,
     )
   const given = titleNow()

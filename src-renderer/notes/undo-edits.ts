@@ -47,7 +47,7 @@ export async function undoEdits(
   made: readonly MadeEdit[],
 ): Promise<ErrorMessage> {
   if (made.length === 0) return null
-  const now = await store.latest()
+  const now = await store.latest(made.map(({ edit }) => edit.id))
   const edits = made.flatMap((each) => inverseOf(each, now.get(each.edit.id)) ?? [])
   const error = edits.length === 0 ? null : await store.editAll(edits)
   return error ?? changedSince(made.length - edits.length, made.length)
@@ -59,10 +59,10 @@ export async function undoOfAdding(
   ids: readonly NoteId[],
 ): Promise<() => Promise<ErrorMessage>> {
   if (ids.length === 0) return () => Promise.resolve(null)
-  const restored = await store.latest()
+  const restored = await store.latest(ids)
   const dates = ids.map((id) => restored.get(id)?.updatedAt)
   return async () => {
-    const now = await store.latest()
+    const now = await store.latest(ids)
     const same = ids.filter((id, at) => now.has(id) && now.get(id)?.updatedAt === dates[at])
     const error = same.length === 0 ? null : await store.trash(same)
     return error ?? changedSince(ids.length - same.length, ids.length)

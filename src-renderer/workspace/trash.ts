@@ -99,7 +99,7 @@ export function createTrash(ports: TrashPorts): Trash {
 
   /** Leaves out notes that were restored or deleted permanently since. */
   const untrash = async (ids: readonly NoteId[]): Promise<ErrorMessage> => {
-    const now = await store.latest()
+    const now = await store.latest(ids)
     const still = ids.filter((id) => now.get(id)?.trashed)
     const error = still.length === 0 ? null : await store.restore(still)
     return error ?? changedSince(ids.length - still.length, ids.length)

@@ -25,7 +25,10 @@ export interface NoteSummary extends Public<z.ZodObject<ReturnType<typeof summar
   readonly reviews: number
 }
 
-/** A list row that may have been saved before the last restart, so its durability is unknown. */
+/** A window loads the list in parts of this many notes, each of which takes a few milliseconds. */
+export const summariesPerRequestMax = 500
+
+/** A list row that is shown before the whole list, without its durability. */
 export type FirstRow = Omit<NoteSummary, 'durability'>
 
 export type Durability = NoteSummary['durability']

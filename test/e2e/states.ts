@@ -237,7 +237,7 @@ export const states: readonly State[] = [
   {
     name: 'starting',
     set: async (device) => {
-      device.proxy.responses['notes/list'] = never
+      device.proxy.responses['notes/ids'] = never
       device.proxy.responses['status/get'] = never
     },
     isEmpty: true,

@@ -96,7 +96,7 @@ export function streams({ keys, connections }: StreamPorts): readonly Operation[
 }
 
 async function requireNotes(device: Device, ids: readonly NoteId[]): Promise<void> {
-  const known = new Set((await device.notes.all()).map(({ id }) => id))
+  const known = new Set(await device.notes.ids())
   const missing = ids.find((id) => !known.has(id))
   if (missing !== undefined) throw new ProblemError('not-found', `there is no note ${missing}`)
 }

@@ -67,6 +67,16 @@ export class NotesApi {
     return view.all()
   }
 
+  /** The ids of `all`, in its order. */
+  async ids(): Promise<readonly NoteId[]> {
+    return (await this.#ports.member()).view.idsByAge()
+  }
+
+  /** As in `all`, for those of these notes that exist. */
+  async summaries(ids: readonly NoteId[]): Promise<readonly NoteSummary[]> {
+    return (await this.#ports.member()).view.displaySummaries(ids)
+  }
+
   async list(request: ListNotes): Result<NotePage> {
     const { view, links } = await this.#ports.member()
     if (request.tag !== null || namesTag(request.query ?? '')) await links.index.read()

@@ -1,8 +1,9 @@
 import { CircleAlert, ShieldCheck } from 'lucide-react'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { useStatus } from '../../bridge/status.ts'
+import { useStatusStore } from '../../bridge/status.ts'
 import { useCommands } from '../../commands/commands.ts'
 import { classes } from '../../ui/button.tsx'
+import { useSelected } from '../../ui/store.ts'
 import { useNow } from '../../ui/time.ts'
 import { summaryOf } from './backup-time.ts'
 import './backup.css'
@@ -10,7 +11,7 @@ import './backup.css'
 /** One line for the sidebar, once backups are in use. */
 export function BackupLine() {
   const { run } = useCommands()
-  const status = useStatus()?.backup
+  const status = useSelected(useStatusStore(), (all) => all?.backup)
   const now = useNow()
   if (status === undefined) return null
   const { folder, error, verifiedAt, isRunning } = status
@@ -32,7 +33,7 @@ export function BackupLine() {
 /** One line for the sidebar, while the mirror needs attention. */
 export function MirrorLine() {
   const { run } = useCommands()
-  const status = useStatus()?.mirror
+  const status = useSelected(useStatusStore(), (all) => all?.mirror)
   if (!status || (status.error === null && status.skipped.length === 0)) return null
   return (
     <button type="button" className="backup-line attention" onClick={() => run('mirror.open')}>

@@ -15,22 +15,38 @@ interface Period {
   readonly label: string
 }
 
-/** `dates` are those of the rows, in either order; null stands for a pinned note, and those come first. */
-export function dateGroups(dates: readonly (string | null)[], now: number): readonly RowGroup[] {
+/** The dates of the rows, in either order; null stands for a pinned note, and those come first. */
+export interface Dates {
+  readonly length: number
+  at(index: number): string | null | undefined
+}
+
+/** Finds the end of each group by bisection, so it reads only a few of the dates. */
+export function dateGroups(dates: Dates, now: number): readonly RowGroup[] {
   const groups: RowGroup[] = []
-  // Times are stored in one form, so they compare as text and most need no parse.
-  let [from, to] = ['', '']
-  for (const [start, date] of dates.entries()) {
-    if (date === null) {
-      if (start === 0) groups.push({ start, label: t('Pinned') })
-    } else if (date < from || date >= to) {
-      const period = periodOf(new Date(date), new Date(now))
-      from = new Date(period.from).toISOString()
-      to = period.to === Number.POSITIVE_INFINITY ? '~' : new Date(period.to).toISOString()
-      if (groups.at(-1)?.label !== period.label) groups.push({ start, label: period.label })
+  for (let start = 0; start < dates.length; ) {
+    const { label, has } = groupOf(dates.at(start) ?? null, now)
+    if (groups.at(-1)?.label !== label) groups.push({ start, label })
+    start += 1
+    for (let end = dates.length; start < end; ) {
+      const middle = (start + end) >> 1
+      if (has(dates.at(middle) ?? null)) start = middle + 1
+      else end = middle
     }
   }
   return groups
+}
+
+function groupOf(
+  first: string | null,
+  now: number,
+): { readonly label: string; has(date: string | null): boolean } {
+  if (first === null) return { label: t('Pinned'), has: (date) => date === null }
+  const period = periodOf(new Date(first), new Date(now))
+  // Times are stored in one form, so they compare as text and need no parse.
+  const from = new Date(period.from).toISOString()
+  const to = period.to === Number.POSITIVE_INFINITY ? '~' : new Date(period.to).toISOString()
+  return { label: period.label, has: (date) => date !== null && date >= from && date < to }
 }
 
 function periodOf(date: Date, now: Date): Period {

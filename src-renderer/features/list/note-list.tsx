@@ -70,16 +70,18 @@ export function NoteList() {
   const today = new Date(now).setHours(0, 0, 0, 0)
   const groups = useMemo(() => {
     if (!isGrouped) return []
-    const dateOf = ({ note }: Row) =>
-      note.pinned && filter.kind !== 'pinned' ? null : note[dateKey]
-    return dateGroups(rows.map(dateOf), today)
+    const at = (index: number) => {
+      const note = rows[index]?.note
+      return note?.pinned && filter.kind !== 'pinned' ? null : note?.[dateKey]
+    }
+    return dateGroups({ length: rows.length, at }, today)
   }, [isGrouped, rows, filter, dateKey, today])
   const { virtual, sections, isCompact, style } = useVirtualRows(scroller, rows, groups)
   const lastSeen = virtual.getVirtualItems().at(-1)?.index ?? 0
   useEffect(() => {
     if (hits.length > 0 && lastSeen >= hits.length - 1 - rowsAhead) browse.more()
   }, [hits, lastSeen, browse])
-  const at = rows.findIndex((row) => row.note.id === current)
+  const at = useMemo(() => rows.findIndex((row) => row.note.id === current), [rows, current])
   const isDrawn = virtual.getVirtualItems().some(({ index }) => index === at)
   const scrolledTo = useRef<string | null>(null)
   const listKey = JSON.stringify([filter, resultQuery, sort, isReversed])

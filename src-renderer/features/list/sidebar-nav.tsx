@@ -21,7 +21,7 @@ import { movedPath, type TreeRow, visibleRows } from '../../notes/sidebar-tree.t
 import { useNotices } from '../../ui/announce.ts'
 import { classes } from '../../ui/button.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
-import { useStore } from '../../ui/store.ts'
+import { useSelected, useStore } from '../../ui/store.ts'
 import { createStoredList } from '../../ui/stored.ts'
 import { useLayout } from '../../workspace/layout-store.ts'
 import { useTrash } from '../../workspace/trash.ts'
@@ -52,8 +52,9 @@ export function SidebarNav() {
   const searches = useSearches()
   const { run } = useCommands()
   const { filter } = useStore(browse)
-  const { phase, byId } = useStore(useNoteStore())
-  const counts = sidebarCountsOf(byId)
+  const store = useNoteStore()
+  const phase = useSelected(store, (state) => state.phase)
+  const counts = useSelected(store, ({ byId }) => sidebarCountsOf(byId))
   const notebooks = notebookRows(counts, useStore(organise.empty))
   const saved = useStore(searches)
   const isCrowded = saved.length + notebooks.length + counts.tags.length > roomyRowsMax
@@ -88,7 +89,7 @@ export function SidebarNav() {
   const trash = useTrash()
   const bringTo = (place: Place): DropTarget => forNotes((ids) => organise.bring(ids, place))
   const toArchive = forNotes((ids) =>
-    ids.some((id) => byId.get(id)?.trashed)
+    ids.some((id) => store.get().byId.get(id)?.trashed)
       ? organise.bring(ids, { kind: 'archive' })
       : trash.archive(ids),
   )

@@ -1,7 +1,6 @@
 /** Which rows of the list are drawn, where, and under which heading. */
 import { useVirtualizer, type VirtualItem } from '@tanstack/react-virtual'
 import { type RefObject, useCallback, useMemo } from 'react'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { Row } from '../../notes/browse.ts'
 import { useStore } from '../../ui/store.ts'
 import { createStoredFlag } from '../../ui/stored.ts'
@@ -27,12 +26,9 @@ export function useVirtualRows(
   const isCompact = useStore(compactRows)
   const isTouch = useMemo(() => matchMedia('(pointer: coarse)').matches, [])
   const rowHeight = heights[isCompact ? (isTouch ? 'compactForTouch' : 'compact') : 'usual']
-  const starts = useMemo(() => new Set(groups.map(({ start }) => start)), [groups])
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the virtualizer places all rows anew when this function changes, and only then.
-  const getItemKey = useCallback(
-    (index: number): NoteId | number => rows[index]?.note.id ?? index,
-    [rows, starts, rowHeight],
-  )
+  const starts = new Set(groups.map(({ start }) => start))
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the virtualizer places all rows anew when this function or their number changes, and only then.
+  const getItemKey = useCallback((index: number) => index, [[...starts].join(), rowHeight])
   // A heading is part of its first row's item, so that items and rows have the same positions.
   const virtual = useVirtualizer({
     count: rows.length,
@@ -47,7 +43,7 @@ export function useVirtualRows(
   for (const item of virtual.getVirtualItems()) {
     const group = groups.findLast(({ start }) => start <= item.index) ?? null
     if (sections.at(-1)?.group !== group) sections.push({ group, items: [] })
-    sections.at(-1)?.items.push(item)
+    sections.at(-1)?.items.push({ ...item, key: rows[item.index]?.note.id ?? item.index })
   }
   const style = { '--row-height': `${rowHeight}px`, '--heading-height': `${heights.heading}px` }
   return { virtual, sections, isCompact, style }

@@ -13,7 +13,7 @@ import { tagLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { isSameName } from '../../../src-shared/notes/scope.ts'
 import { sidebarCountsOf } from '../../notes/browse.ts'
 import { classes } from '../../ui/button.tsx'
-import { useStore } from '../../ui/store.ts'
+import { useSelected, useStore } from '../../ui/store.ts'
 import type { NoteFieldProps } from './note-icon.tsx'
 import './tags-field.css'
 import { useBrowse } from '../../notes/browse-store.ts'
@@ -158,7 +158,7 @@ interface TagInputProps {
 
 /** Enter adds the tag and closes the input; a comma adds it and starts the next tag. */
 function TagInput({ existing, onAdd, onEnd }: TagInputProps) {
-  const counts = sidebarCountsOf(useStore(useNoteStore()).byId)
+  const counts = useSelected(useNoteStore(), ({ byId }) => sidebarCountsOf(byId))
   const [typed, setTyped] = useState('')
   const known = useId()
   const isEnded = useRef(false)

@@ -6,7 +6,7 @@ import {
   MalformedRequest,
 } from '../../../src-main/entry/operations/window-handlers.ts'
 import type { CallName } from '../../../src-shared/ipc/calls.ts'
-import { searchLimitMax } from '../../../src-shared/ipc/contract.ts'
+import { searchLimitMax, summariesPerRequestMax } from '../../../src-shared/ipc/contract.ts'
 import {
   bodyBytesMax,
   codeLengthMax,
@@ -33,6 +33,17 @@ test('every call of the contract has a handler', async () => {
   expect(Object.keys(await opened()).sort()).toEqual(
     operations.flatMap((row) => ('call' in row ? row.call.name : [])).sort(),
   )
+})
+
+test('the list in parts is the whole list, without unknown notes', async () => {
+  const calls = await opened()
+  for (const year of [2021, 2023, 2022])
+    await calls['notes/create']({ body: 'one', updatedAt: `${year}-01-01T00:00:00.000Z` }, 'w')
+  const ids = await calls['notes/ids'](null, 'w')
+  expect(ids).toEqual((await calls['notes/list'](null, 'w')).map(({ id }) => id))
+  const unknown = Array(summariesPerRequestMax - ids.length).fill(noteId)
+  const summaries = await calls['notes/summaries']({ ids: [...ids, ...unknown] }, 'w')
+  expect(summaries.map(({ updatedAt }) => updatedAt.slice(0, 4))).toEqual(['2023', '2022', '2021'])
 })
 
 test('a window creates a note, types in it and finds it again', async () => {
@@ -101,6 +112,7 @@ test('invalid parameters reject calls that have no error result', async () => {
   const bad: [CallName, unknown][] = [
     ['status/get', {}],
     ['notes/list', 1],
+    ['notes/summaries', { ids: Array(summariesPerRequestMax + 1).fill(noteId) }],
     ['notes/close', { id: 1 }],
     ['notes/pull', { id: noteId, version: 1.5 }],
     ['notes/search', { query: 'x'.repeat(queryLengthMax + 1), limit: 1 }],

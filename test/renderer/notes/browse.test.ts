@@ -7,27 +7,7 @@ import {
 } from '../../../src-renderer/notes/browse.ts'
 import { rankNotes } from '../../../src-renderer/notes/note-ranking.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
-import { fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
-
-function note(id: string, part: Partial<NoteSummary> = {}): NoteSummary {
-  return {
-    id,
-    title: id,
-    titleDerived: true,
-    preview: '',
-    rev: 1,
-    index: 1,
-    tags: [],
-    trashed: false,
-    ...fieldsWithDefaults({}),
-    createdAt: '2026-01-01T00:00:00.000Z',
-    updatedAt: '2026-01-01T00:00:00.000Z',
-    pending: 0,
-    reviews: 0,
-    durability: { state: 'all', holders: 3, members: 3 },
-    ...part,
-  }
-}
+import { note } from './note-summary.ts'
 
 const map = (...notes: readonly NoteSummary[]) => new Map(notes.map((one) => [one.id, one]))
 const ids = (rows: ReturnType<typeof rowsOf>) => rows.map((row) => row.note.id)

@@ -129,10 +129,19 @@ export class NotesView {
     return this.summary(id, { ...this.#ports.group(), debounced: this.#ports.debounced })
   }
 
-  /** As a window shows them, newest first by `updatedAt`, then by id. */
-  all(): NoteSummary[] {
+  /** As a window shows them, without those that do not exist. */
+  displaySummaries(ids: readonly NoteId[]): NoteSummary[] {
     const group = { ...this.#ports.group(), debounced: this.#ports.debounced }
-    return [...this.#ids()].flatMap((id) => this.summary(id, group) ?? []).sort(byAge)
+    return ids.flatMap((id) => this.summary(id, group) ?? [])
+  }
+
+  /** Newest first by `updatedAt`, then by id. */
+  idsByAge(): NoteId[] {
+    return [...this.#listKeys()].sort(byAge).map(({ id }) => id)
+  }
+
+  all(): NoteSummary[] {
+    return this.displaySummaries(this.idsByAge())
   }
 
   /** The top of the list as a window shows it first: pinned ones, then the newest. */

@@ -4,7 +4,11 @@ import { z } from 'zod'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { ok } from '../../../../src-shared/base/outcome.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
-import { bulkConfirmMin, type NoteSummary } from '../../../../src-shared/ipc/contract.ts'
+import {
+  bulkConfirmMin,
+  type NoteSummary,
+  summariesPerRequestMax,
+} from '../../../../src-shared/ipc/contract.ts'
 import type { FileInfo } from '../../../../src-shared/ipc/files.ts'
 import {
   newNote,
@@ -42,6 +46,7 @@ import { file, isPending, oneNote, publicFile, saved, written } from '../shared-
 
 const title = noteEdit.shape.title
 const noteEdits = z.strictObject({ edits: z.array(noteEdit).max(notesPerRequestMax) })
+const listPart = z.strictObject({ ids: z.array(noteIdSchema).max(summariesPerRequestMax) })
 const noteIds = z.strictObject({ ids: z.array(noteIdSchema).max(notesPerRequestMax) })
 const deletion = noteIds.extend({ confirmed: boolean.optional() })
 const name = string.max(notebookLengthMax)
@@ -92,6 +97,9 @@ export const noteOperations = [
   // Requested while the device starts: one note's text with all saved edits. Null: wait for `notes/open`.
   call('notes/first-text', oneNote, ({ id }, { notes }) => notes.firstText(id)),
   call('notes/list', nothing, (_, { notes }) => notes.all()),
+  // The same list in parts: all ids in its order, then the summaries of some. Notes that are gone by then are left out.
+  call('notes/ids', nothing, (_, { notes }) => notes.ids()),
+  call('notes/summaries', listPart, ({ ids }, { notes }) => notes.summaries(ids)),
   route('GET /v1/notes', 'List notes, newest first', {
     params: {
       query: text,
