@@ -1,6 +1,12 @@
 import { fileURLToPath } from 'node:url'
 import react from '@vitejs/plugin-react'
-import { defineConfig, type HtmlTagDescriptor, type Plugin } from 'vite'
+import {
+  defineConfig,
+  type HtmlTagDescriptor,
+  normalizePath,
+  type Plugin,
+  type Rolldown,
+} from 'vite'
 
 const here = fileURLToPath(new URL('.', import.meta.url))
 
@@ -18,10 +24,35 @@ export default defineConfig({
     // No data: addresses, so that the policy need not allow them for scripts, styles or fonts.
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
-    chunkSizeWarningLimit: 1_200,
+    chunkSizeWarningLimit: 1_800,
     reportCompressedSize: false,
+    rolldownOptions: { output: { codeSplitting: { groups: [windowGroup()] } } },
   },
 })
+
+/**
+ * One file for the scripts that the start needs. Left alone, the bundler makes a file for each set of lazy parts that share a
+ * module, and the start loads seventy. What main.tsx needs stays apart, because it must run before any text is translated.
+ */
+function windowGroup(): Rolldown.CodeSplittingGroup {
+  let needed: ReadonlySet<string> | undefined
+  const name: Rolldown.CodeSplittingNameFunction = (id, graph) => {
+    const importedBy = (file: string): Set<string> => {
+      const found = new Set(graph.getModuleInfo(normalizePath(here + file))?.importedIds)
+      for (const each of found) {
+        for (const next of graph.getModuleInfo(each)?.importedIds ?? [])
+          if (!next.includes('/@codemirror/lang-html/')) found.add(next) // see `markdownChunk`
+      }
+      return found
+    }
+    if (needed === undefined) {
+      const first = importedBy('main.tsx')
+      needed = new Set([...importedBy('start.tsx')].filter((each) => !first.has(each)))
+    }
+    return needed.has(id) && !id.endsWith('.css') ? 'window' : null
+  }
+  return { name, debugName: 'window', includeDependenciesRecursively: false }
+}
 
 /**
  * The table of languages loads the whole Markdown package on demand, which needs the grammars of HTML, CSS and JavaScript. The

@@ -3,6 +3,8 @@
 import type { NoteId } from '../base/ids.ts'
 import { pathLengthMax } from '../notes/replicated/limits.ts'
 
+export const linksPerRequestMax = 1_000
+
 /** The note that a link leads to. */
 export interface LinkedNote {
   readonly id: NoteId

@@ -25,7 +25,6 @@ import {
 export const notesPerRequestMax = 10_000
 export const stepsPerPushMax = 1_000
 export const authorLengthMax = 64
-export const linksPerRequestMax = 1_000
 export const codeLengthMax = 32
 export { bodyBytesMax }
 

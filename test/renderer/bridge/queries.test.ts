@@ -4,7 +4,7 @@ import { type Connection, LostConnection } from '../../../src-renderer/bridge/br
 import { createLinkLookup } from '../../../src-renderer/bridge/link-lookup.ts'
 import { type Following, queriesOf } from '../../../src-renderer/bridge/queries.ts'
 import { createStore } from '../../../src-renderer/ui/store.ts'
-import { linksPerRequestMax } from '../../../src-shared/ipc/schemas.ts'
+import { linksPerRequestMax } from '../../../src-shared/ipc/links.ts'
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => {

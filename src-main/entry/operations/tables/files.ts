@@ -5,12 +5,9 @@ import { isNoteId } from '../../../../src-shared/base/ids.ts'
 import { stateFrom } from '../../../../src-shared/files/codec.ts'
 import { fileBytesMax, filePathLengthMax } from '../../../../src-shared/files/file.ts'
 import type { FileInfo } from '../../../../src-shared/ipc/files.ts'
+import { linksPerRequestMax } from '../../../../src-shared/ipc/links.ts'
 import { object, string, strings } from '../../../../src-shared/ipc/public-schema.ts'
-import {
-  chosenNotesSchema,
-  linksPerRequestMax,
-  noteIdSchema as note,
-} from '../../../../src-shared/ipc/schemas.ts'
+import { chosenNotesSchema, noteIdSchema as note } from '../../../../src-shared/ipc/schemas.ts'
 import { mergedBodyBytesMax } from '../../../../src-shared/notes/replicated/limits.ts'
 import type { Result } from '../../../core/requests/errors.ts'
 import { call, fallible, nothing, route, write } from '../operation.ts'

@@ -6,16 +6,13 @@ import { fail, ok } from '../../../../src-shared/base/outcome.ts'
 import {
   inlineTagsUndo,
   linkNameLengthMax,
+  linksPerRequestMax,
   nameMatchesMax,
   paragraphLengthMax,
   type Renamed,
 } from '../../../../src-shared/ipc/links.ts'
 import { int, object, string, strings } from '../../../../src-shared/ipc/public-schema.ts'
-import {
-  noteIdSchema as id,
-  linksPerRequestMax,
-  titleSchema,
-} from '../../../../src-shared/ipc/schemas.ts'
+import { noteIdSchema as id, titleSchema } from '../../../../src-shared/ipc/schemas.ts'
 import { queryLengthMax } from '../../../../src-shared/notes/query.ts'
 import type { Device } from '../../../app/device/open-device.ts'
 import { noSuchNote, type Result } from '../../../core/requests/errors.ts'
