@@ -2,11 +2,11 @@
 import type { NoteId } from '../base/ids.ts'
 import { noteInLink } from '../ipc/note-link.ts'
 import { fileNameOf, pathRanking } from '../markdown/paths.ts'
-import { wikiSpelling } from '../markdown/wiki-spelling.ts'
 import { splitNoteEnding } from '../notes/file-names.ts'
 import { possibleIds, presentId } from '../notes/restored-id.ts'
 import { folded } from '../notes/scope.ts'
-import { fileSpelling, type NoteNames, type NotePath } from './note-names.ts'
+import { type Entry, entriesOf, foldedFolder, fullPath, type Kind, kinds } from './name-entries.ts'
+import type { NoteNames, NotePath } from './note-names.ts'
 
 /** A link's target without heading, block and label. A Markdown link's is percent-decoded. */
 export interface LinkName {
@@ -17,26 +17,14 @@ export interface LinkName {
 /** Where a link stands. */
 export type LinkBase = Pick<NoteNames, 'id' | 'source' | 'folder'>
 
-/** In the order in which they are tried. */
-const kinds = ['name', 'title', 'former', 'alias'] as const
-type Kind = (typeof kinds)[number]
-
 export interface Resolved {
   readonly note: NoteNames
   /** `number`: as `Plan (2)`, the second of several notes with one path. */
   readonly by: Kind | 'id' | 'number'
 }
 
-/** One of the paths under which a note is found. */
-interface Entry {
-  readonly note: NoteNames
-  readonly kind: Kind
-  /** Folded, with the ending. */
-  readonly path: string
-  /** A title may hold slashes: a link must cover at least this much of the path. */
-  readonly nameLength: number
-  readonly since: string
-}
+/** The entries of this many names are kept at most. */
+const cachedNamesMax = 16_384
 
 const numbered = /^(.+) \(([1-9]\d{0,5})\)$/
 
@@ -62,7 +50,9 @@ function keyOf(path: string): string {
 
 export class NameTable {
   readonly #notes = new Map<NoteId, NoteNames>()
-  /** By the last segment of their path. */
+  /** By the last segment of each of their paths. Most have one note, which then stands without an array. */
+  readonly #holders = new Map<string, NoteNames | readonly NoteNames[]>()
+  /** Made on demand: those of all notes would take more memory than the rest of the link index. */
   readonly #entries = new Map<string, readonly Entry[]>()
 
   readonly #base: NameTable | null
@@ -84,21 +74,15 @@ export class NameTable {
   set(note: NoteNames): void {
     this.delete(note.id)
     this.#notes.set(note.id, note)
-    for (const entry of entriesOf(note)) {
-      const key = fileNameOf(entry.path)
-      this.#entries.set(key, (this.#entries.get(key) ?? []).concat(entry))
-    }
+    for (const key of fileNamesOf(note)) this.#setHolders(key, [...this.#holdersOf(key), note])
   }
 
   delete(id: NoteId): void {
     const note = this.#notes.get(id)
     if (note === undefined) return
     this.#notes.delete(id)
-    for (const { path } of entriesOf(note)) {
-      const key = fileNameOf(path)
-      const others = this.#entries.get(key)?.filter((entry) => entry.note !== note) ?? []
-      if (others.length === 0) this.#entries.delete(key)
-      else this.#entries.set(key, others)
+    for (const key of fileNamesOf(note)) {
+      this.#setHolders(key, this.#holdersOf(key).filter((other) => other !== note))
     }
   }
 
@@ -183,10 +167,38 @@ export class NameTable {
   }
 
   #named(key: string): readonly Entry[] {
-    const entries = this.#entries.get(key) ?? []
+    const entries = this.#entries.get(key) ?? this.#makeEntries(key)
     if (this.#base === null) return entries
     return [...this.#base.#named(key).filter(({ note }) => !this.#notes.has(note.id)), ...entries]
   }
+
+  #makeEntries(key: string): readonly Entry[] {
+    const entries = this.#holdersOf(key).flatMap(entriesOf).filter(({ path }) => fileNameOf(path) === key)
+    if (this.#entries.size >= cachedNamesMax) this.#entries.clear()
+    if (entries.length > 0) this.#entries.set(copied(key), entries)
+    return entries
+  }
+
+  #holdersOf(key: string): readonly NoteNames[] {
+    const holders = this.#holders.get(key) ?? []
+    return 'id' in holders ? [holders] : holders
+  }
+
+  #setHolders(key: string, holders: readonly NoteNames[]): void {
+    const [first] = holders
+    this.#entries.delete(key)
+    if (first === undefined) this.#holders.delete(key)
+    else this.#holders.set(copied(key), holders.length === 1 ? first : holders)
+  }
+}
+
+/** A slice would keep its whole source in memory. */
+function copied(key: string): string {
+  return JSON.parse(JSON.stringify(key)) as string
+}
+
+function fileNamesOf(note: NoteNames): ReadonlySet<string> {
+  return new Set(entriesOf(note).map(({ path }) => fileNameOf(path)))
 }
 
 /** The best match within each import; among imports, the one that had its name first. */
@@ -233,42 +245,3 @@ function bySeniority(a: Entry, b: Entry): number {
   return a.since < b.since === (a.kind !== 'former') ? -1 : 1
 }
 
-/** An import tidies the white space in folder names when it makes notebooks of them. */
-function foldedFolder(folder: string): string {
-  return folded(folder)
-    .replace(/\s+/g, ' ')
-    .replace(/ ?\/ ?/g, '/')
-}
-
-function fullPath({ folder, name }: NotePath, ending: string): string {
-  const file = folded(name + ending)
-  return folder === '' ? file : `${foldedFolder(folder)}/${file}`
-}
-
-function entriesOf(note: NoteNames): readonly Entry[] {
-  const entries: Entry[] = []
-  const add = (kind: Kind, { folder, name }: NotePath, ending: string, since = note.since) => {
-    const path = fullPath({ folder, name }, ending)
-    if (name === '' || entries.some((entry) => entry.path === path)) return
-    entries.push({ note, kind, path, nameLength: folded(name + ending).length, since })
-  }
-  const addSpellings = (kind: Kind, { folder, name }: NotePath, since?: string) => {
-    add(kind, { folder, name }, note.ending, since)
-    add(kind, { folder, name }, '.md', since)
-    const inWiki = (each: string) => each.split('/').map(wikiSpelling).join('/')
-    add(kind, { folder: inWiki(folder), name: wikiSpelling(name) }, '.md', since)
-    const inFile = folder.split('/').map(fileSpelling).join('/')
-    add(kind, { folder: inFile, name: fileSpelling(name) }, '.md', since)
-  }
-  add('name', note, note.ending)
-  if (note.ending !== '.md' || isAwkward(note)) addSpellings('title', note)
-  if (note.title !== note.name) addSpellings('title', { folder: note.folder, name: note.title })
-  for (const former of note.formerNames) addSpellings('former', former, former.since)
-  for (const name of note.aliases) add('alias', { folder: note.folder, name }, '.md')
-  return entries
-}
-
-/** Whether a wiki link or an export spells the path differently. */
-function isAwkward({ folder, name }: NotePath): boolean {
-  return /[#|[\]/\\:*?"<>]|^[ .]|[ .]$|\s\s/.test(name) || /[#|[\]\\:*?"<>.]/.test(folder)
-}

@@ -92,7 +92,10 @@ export function noteFileName(note: Pick<Note, 'origin' | 'fields'>, title: strin
 function nameParts({ origin, fields }: Pick<Note, 'origin' | 'fields'>, title: string) {
   const file = origin === null ? null : splitNoteEnding(fileNameOf(origin.path))
   const isFileNamed = file !== null && fields[renamedField] !== true
-  return { name: isFileNamed ? file.stem : title, ending: file?.ending || '.md', isFileNamed }
+  // The link index keeps these for every note, so equal strings are shared.
+  const name = isFileNamed && file.stem !== title ? file.stem : title
+  const ending = file === null || file.ending === '' || file.ending === '.md' ? '.md' : file.ending
+  return { name, ending, isFileNamed }
 }
 
 export function pathOf({ folder, name }: NotePath): string {

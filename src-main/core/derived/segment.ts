@@ -8,8 +8,11 @@ import { type WordTable, WordTableBuilder } from './word-table.ts'
 /** A multiple of 32. A purge rewrites one segment, and a search goes through the words of each. */
 export const segmentNotesMax = 2_048
 
-/** `labels`: the words of tags and notebook. `marks`: whole entries, see `marks` below. */
-export const tableNames = ['text', 'title', 'labels', 'marks'] as const
+/**
+ * `letters`: the single letters of `text`, because a search for one would go through most of its words. `labels`: the words of tags
+ * and notebook. `marks`: whole entries, see `marks` below.
+ */
+export const tableNames = ['text', 'letters', 'title', 'labels', 'marks'] as const
 export type TableName = (typeof tableNames)[number]
 
 /** What an entry of the `marks` table starts with. */
@@ -158,6 +161,7 @@ function wordsOf({
   const allTags = [...tags, ...facts.propertyTags, ...facts.tags]
   return {
     text: signed.words === '' ? none : signed.words.split('\n'),
+    letters: lettersIn(signed.words),
     title: signatureOf([title()]),
     labels: signatureOf([notebook ?? '', ...allTags]),
     marks: new Set([
@@ -167,6 +171,22 @@ function wordsOf({
       ...(signed.hasOpenTask ? [markOf('openTask')] : []),
     ]),
   }
+}
+
+/** No ASCII letter finds a character from here on. */
+const lettersEnd = 0x2200
+const isSeen = new Uint8Array(lettersEnd)
+
+function lettersIn(words: string): readonly string[] {
+  const letters: string[] = []
+  for (let at = 0; at < words.length; at++) {
+    const unit = words.charCodeAt(at)
+    if (unit >= lettersEnd || isSeen[unit] === 1) continue
+    isSeen[unit] = 1
+    letters.push(words.charAt(at))
+  }
+  for (const letter of letters) isSeen[letter.charCodeAt(0)] = 0
+  return signatureOf([letters.join(' ')])
 }
 
 function recordOf({ facts, signed }: DerivedText): Uint8Array {

@@ -1,6 +1,7 @@
 /** The signatures of one segment's notes, inverted: each distinct word with the slots of the notes that have it. */
 import { isAscii, type SoughtWord } from '../../../src-shared/notes/signature.ts'
 import { VarintReader, VarintWriter, varintLength } from './varints.ts'
+import { WordFilter } from './word-filter.ts'
 
 export interface StoredTable {
   /** Each word is followed by a line end. ASCII words stand apart, because they are searched without a pattern. */
@@ -8,6 +9,13 @@ export interface StoredTable {
   readonly other: string
   /** For each word in order: the length of its list in bytes, then the gaps between its slots. */
   readonly lists: Uint8Array
+}
+
+interface Marking {
+  readonly sought: SoughtWord
+  readonly bits: Int32Array
+  readonly first: number
+  readonly accepts: ((word: string) => boolean) | undefined
 }
 
 /** The start of every so many words is kept. The others are found from there. */
@@ -18,6 +26,7 @@ export class WordTable {
   /** By step: the offset in `ascii` and `other` taken together, and in `lists`. */
   readonly #wordStarts: Uint32Array
   readonly #listStarts: Uint32Array
+  readonly #filter: WordFilter
 
   constructor(stored: StoredTable) {
     this.stored = stored
@@ -34,37 +43,38 @@ export class WordTable {
     }
     this.#wordStarts = Uint32Array.from(wordStarts)
     this.#listStarts = Uint32Array.from(listStarts)
+    this.#filter = new WordFilter(stored.ascii, wordStarts.filter((start) => start < stored.ascii.length))
   }
 
   /** Sets the bit `first + slot` for each note with a word that holds `sought`, and that `accepts` agrees to. */
-  mark(
-    sought: SoughtWord,
-    bits: Int32Array,
-    first: number,
-    accepts?: (word: string) => boolean,
-  ): void {
-    for (const [words, offset] of this.#parts()) {
-      const areAscii = offset === 0 && this.stored.ascii !== ''
-      const reader = new VarintReader(this.stored.lists)
-      // The word that the reader stands at.
-      let start = Number.NEGATIVE_INFINITY
-      for (
-        let at = sought.indexIn(words, 0, areAscii);
-        at >= 0;
-        at = sought.indexIn(words, start, areAscii)
-      ) {
-        const step = this.#stepAt(offset + at)
-        const stepStart = (this.#wordStarts[step] as number) - offset
-        if (stepStart > start) [start, reader.at] = [stepStart, this.#listStarts[step] as number]
-        let end = endOfWord(words, start)
-        for (; end < at; end = endOfWord(words, start)) {
-          skipList(reader)
-          start = end + 1
-        }
-        if (accepts?.(words.slice(start, end)) ?? true) markList(reader, bits, first)
-        else skipList(reader)
+  mark(sought: SoughtWord, bits: Int32Array, first: number, accepts?: (word: string) => boolean): void {
+    const { ascii, other } = this.stored
+    const target = { sought, bits, first, accepts }
+    for (const [from, to] of this.#filter.stretchesWith(sought)) this.#markIn(ascii.slice(from, to), from, target)
+    this.#markIn(other, ascii.length, target)
+  }
+
+  /** `words` are whole words, and begin at `offset`. */
+  #markIn(words: string, offset: number, { sought, bits, first, accepts }: Marking): void {
+    const areAscii = offset < this.stored.ascii.length
+    const reader = new VarintReader(this.stored.lists)
+    // The word that the reader stands at.
+    let start = -1
+    for (let at = sought.indexIn(words, 0, areAscii); at >= 0; at = sought.indexIn(words, start, areAscii)) {
+      const step = this.#stepAt(offset + at)
+      const stepStart = (this.#wordStarts[step] as number) - offset
+      if (stepStart > start) {
+        start = stepStart
+        reader.at = this.#listStarts[step] as number
+      }
+      let end = endOfWord(words, start)
+      for (; end < at; end = endOfWord(words, start)) {
+        skipList(reader)
         start = end + 1
       }
+      if (accepts?.(words.slice(start, end)) ?? true) markList(reader, bits, first)
+      else skipList(reader)
+      start = end + 1
     }
   }
 
@@ -131,7 +141,8 @@ export class WordTableBuilder {
 
   /** Yields after each word, so that the caller can pause. */
   *finish(): Generator<void, WordTable> {
-    const words = [...this.#slots.keys()]
+    // Sorted, so that the words with one beginning are in one stretch of the filter.
+    const words = [...this.#slots.keys()].sort()
     const [ascii, other] = [words.filter(isAscii), words.filter((word) => !isAscii(word))]
     const lists = new VarintWriter()
     for (const word of [...ascii, ...other]) {

@@ -135,7 +135,8 @@ export class Lookup {
     for (const word of wordsOfTerm(term).toSorted((a, b) => b.length - a.length)) {
       const key = `${table} ${word}`
       const known = accepts === undefined ? this.#words.get(key) : undefined
-      const found = known ?? (await this.#find(table, new SoughtWord(word), accepts))
+      const isLetter = table === 'text' && accepts === undefined && /^[a-z0-9]$/.test(word)
+      const found = known ?? (await this.#find(isLetter ? 'letters' : table, new SoughtWord(word), accepts))
       if (accepts === undefined) this.#words.set(key, found)
       set = intersection(set, found)
       if (set.every((bits) => bits === 0)) break

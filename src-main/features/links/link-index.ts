@@ -195,7 +195,7 @@ export class LinkIndex implements NoteObserver {
 
   #setNames(note: ReadNote, aliases: readonly string[]): null {
     const { id, tags, trashed, updatedAt, stamp } = note
-    const title = detached(note.title)
+    const title = note.text === null ? note.title : detached(note.title)
     const derived = namesOf({ ...note, title }, aliases.length === 0 ? none : detached(aliases))
     const name = this.#held.get(id)
     const names = name === undefined ? derived : { ...derived, name }
