@@ -43,14 +43,23 @@ export class WordTable {
     }
     this.#wordStarts = Uint32Array.from(wordStarts)
     this.#listStarts = Uint32Array.from(listStarts)
-    this.#filter = new WordFilter(stored.ascii, wordStarts.filter((start) => start < stored.ascii.length))
+    this.#filter = new WordFilter(
+      stored.ascii,
+      wordStarts.filter((start) => start < stored.ascii.length),
+    )
   }
 
   /** Sets the bit `first + slot` for each note with a word that holds `sought`, and that `accepts` agrees to. */
-  mark(sought: SoughtWord, bits: Int32Array, first: number, accepts?: (word: string) => boolean): void {
+  mark(
+    sought: SoughtWord,
+    bits: Int32Array,
+    first: number,
+    accepts?: (word: string) => boolean,
+  ): void {
     const { ascii, other } = this.stored
     const target = { sought, bits, first, accepts }
-    for (const [from, to] of this.#filter.stretchesWith(sought)) this.#markIn(ascii.slice(from, to), from, target)
+    for (const [from, to] of this.#filter.stretchesWith(sought))
+      this.#markIn(ascii.slice(from, to), from, target)
     this.#markIn(other, ascii.length, target)
   }
 
@@ -60,7 +69,11 @@ export class WordTable {
     const reader = new VarintReader(this.stored.lists)
     // The word that the reader stands at.
     let start = -1
-    for (let at = sought.indexIn(words, 0, areAscii); at >= 0; at = sought.indexIn(words, start, areAscii)) {
+    for (
+      let at = sought.indexIn(words, 0, areAscii);
+      at >= 0;
+      at = sought.indexIn(words, start, areAscii)
+    ) {
       const step = this.#stepAt(offset + at)
       const stepStart = (this.#wordStarts[step] as number) - offset
       if (stepStart > start) {

@@ -136,7 +136,8 @@ export class Lookup {
       const key = `${table} ${word}`
       const known = accepts === undefined ? this.#words.get(key) : undefined
       const isLetter = table === 'text' && accepts === undefined && /^[a-z0-9]$/.test(word)
-      const found = known ?? (await this.#find(isLetter ? 'letters' : table, new SoughtWord(word), accepts))
+      const found =
+        known ?? (await this.#find(isLetter ? 'letters' : table, new SoughtWord(word), accepts))
       if (accepts === undefined) this.#words.set(key, found)
       set = intersection(set, found)
       if (set.every((bits) => bits === 0)) break

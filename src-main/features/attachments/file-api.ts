@@ -289,7 +289,19 @@ function homeIn({ documents, machine }: FileParts, id: NoteId): LinkHome {
   return homeOfNote((draft ?? machine.state.notes.get(id))?.origin ?? null)
 }
 
+/** An evicted note knows its links, unless they name no file ending that starts with an ASCII letter or digit. */
 async function* textsIn(member: FileParts, ids: readonly NoteId[]): AsyncIterable<LinkingText> {
-  for await (const { id, text } of member.derived.texts.each(ids))
+  const { attachments, machine, derived } = member
+  const areEndingsUsual = [...attachments.records()].every(({ path }) =>
+    /\.[a-z\d][^./]*$/i.test(path),
+  )
+  const unknown: NoteId[] = []
+  for (const id of ids) {
+    const note = derived.texts.inMemory(id) === null ? machine.state.notes.get(id) : undefined
+    const links = note === undefined || isLoaded(note) ? null : note.body.fileLinks
+    if (links === null || (links.length === 0 && !areEndingsUsual)) unknown.push(id)
+    else if (links.length > 0) yield { id, links, home: homeIn(member, id) }
+  }
+  for await (const { id, text } of derived.texts.each(unknown))
     yield { id, text, home: homeIn(member, id) }
 }

@@ -3,14 +3,16 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import { FileNames, type LinkHome } from '../../../src-shared/files/links.ts'
 
-export interface LinkingText {
-  readonly id: NoteId
-  readonly text: string
-  readonly home: LinkHome
-}
+/** A note's text, or the links in it if they are known. */
+export type LinkingText = { readonly id: NoteId; readonly home: LinkHome } & (
+  | { readonly text: string }
+  | { readonly links: readonly string[] }
+)
 
 /** Other calls get a turn after this much text is read, in UTF-16 units. */
 const turnLength = 65_536
+/** Resolving a known link takes as long as reading this much text. */
+const linkLength = 32
 
 /** Maps each file to the notes that link to it, in the given order. */
 export async function mentionsOf(
@@ -23,9 +25,14 @@ export async function mentionsOf(
   if (notesOf.size === 0) return notesOf
   const names = new FileNames(notesOf.keys())
   let length = 0
-  for await (const { id, text, home } of notes) {
-    for (const record of names.usedBy(text, home)) notesOf.get(record)?.push(id)
-    length += text.length
+  for await (const note of notes) {
+    const { id, home } = note
+    const used =
+      'text' in note
+        ? names.usedBy(note.text, home)
+        : new Set(note.links.flatMap((link) => names.find(link, home) ?? []))
+    for (const record of used) notesOf.get(record)?.push(id)
+    length += 'text' in note ? note.text.length : note.links.length * linkLength
     if (length < turnLength) continue
     length = 0
     await turn()
