@@ -82,7 +82,10 @@ export class NameTable {
     if (note === undefined) return
     this.#notes.delete(id)
     for (const key of fileNamesOf(note)) {
-      this.#setHolders(key, this.#holdersOf(key).filter((other) => other !== note))
+      this.#setHolders(
+        key,
+        this.#holdersOf(key).filter((other) => other !== note),
+      )
     }
   }
 
@@ -173,7 +176,9 @@ export class NameTable {
   }
 
   #makeEntries(key: string): readonly Entry[] {
-    const entries = this.#holdersOf(key).flatMap(entriesOf).filter(({ path }) => fileNameOf(path) === key)
+    const entries = this.#holdersOf(key)
+      .flatMap(entriesOf)
+      .filter(({ path }) => fileNameOf(path) === key)
     if (this.#entries.size >= cachedNamesMax) this.#entries.clear()
     if (entries.length > 0) this.#entries.set(copied(key), entries)
     return entries
@@ -244,4 +249,3 @@ function bySeniority(a: Entry, b: Entry): number {
   if (a.since === b.since) return a.note.id < b.note.id ? -1 : 1
   return a.since < b.since === (a.kind !== 'former') ? -1 : 1
 }
-

@@ -34,8 +34,8 @@ export interface SampleNote {
 }
 
 export class Shelf {
-  readonly clock = new ManualClock()
-  readonly disk = new LyingDisk()
+  clock = new ManualClock()
+  disk = new LyingDisk()
   readonly notes = new Map<string, HeldNote>()
   /** What a full scan would see, if nothing is pending. */
   readonly stored = new Map<string, Note>()
@@ -46,6 +46,8 @@ export class Shelf {
   /** Runs while a text is being read. */
   duringRead: (id: string) => void = () => undefined
   passesOverAll = 0
+  /** How often a text was derived. */
+  parses = 0
   cache!: DerivedCache
   index!: SearchIndex
   #version = 0
@@ -60,7 +62,15 @@ export class Shelf {
     return shelf
   }
 
-  /** As a new process would. */
+  /** A new process on this disk. The timers of the old one never ring. */
+  restart(disk = this.disk.copy()): void {
+    this.disk = disk
+    this.clock = new ManualClock()
+    this.evictAll()
+    this.open()
+    this.cache.start()
+  }
+
   open(): void {
     const { clock, disk, notes } = this
     const failed = (error: unknown) => void this.failures.push(error)
@@ -71,8 +81,13 @@ export class Shelf {
       return this.stored.get(id)?.chain === chain ? (this.stored.get(id) ?? null) : null
     }
     const passed = () => this.passesOverAll++
+    const run = (work, ...args) => {
+      this.parses++
+      return noOffload.run(work, ...args)
+    }
+    const offload = { ...noOffload, lengthMin: 0, run }
     this.cache = new DerivedCache({
-      ...{ disk, dir, clock, failed, offload: noOffload },
+      ...{ disk, dir, clock, failed, offload },
       notes: () => notes,
       pending: (id) => this.pending.get(id) ?? null,
       texts: {

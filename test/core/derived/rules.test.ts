@@ -1,0 +1,44 @@
+import { createHash } from 'node:crypto'
+import { expect, test } from 'vitest'
+import { deriveText, rulesVersion } from '../../../src-main/core/derived/derive-text.ts'
+import { encodeSegment, formatVersion } from '../../../src-main/core/derived/segment-codec.ts'
+import { dialect } from '../../../src-shared/markdown/dialect.ts'
+import { parseMarkdown } from '../../../src-shared/markdown/parse.ts'
+import { derivedTitle } from '../../../src-shared/notes/title.ts'
+import { Shelf } from './shelf.ts'
+
+const samples = [
+  '---\ntitle: "A: b"\nTags: [one, two/three]\naliases:\n  - Other name\nup: "[[Parent]]"\nempty:\n---\nText',
+  '# A *heading* #tag\n\nun**usual** _a_ ~~b~~ ==🟢c== `#code` $x^2$ \\* &eacute;&amp; <u>d</u><br> %% hidden %% <!-- e --> ^block',
+  '[[Note]] [[Folder/Note#Heading|label]]s ![[Image.png|30]] [a](Other%20note.md#x "t") [b][ref] <https://example.org> www.example.org <a href="c.md">c</a> [^1] ^[inline]\n\n[ref]: ../Ref.md\n[^1]: A footnote',
+  'Setext\n===\n\n- [ ] open **task** 📅 2030-01-02\n  - [x] done\n  - [/] half\n1. [ ] same\n2. [ ] same due:2030-02-30\n- [ ]',
+  '> [!note]- Callout\n> quoted #nested/tag #123 a#b\n\n| a | b |\n|---|--:|\n| [[x\\|y]] | 2 |\n\n***\n\n```js\n- [ ] [[code]]\n```\n\n    indented\n\n$$\nmath\n$$\n\n<div>\nhtml\n</div>',
+  'Résumé cafe\u0301 STRASSE Straße İı donʼt it’s snake_case 3.14 日本語のがくせい กับข้าว 한국어 שָׁלוֹם Ёж 😀\r\nnext',
+]
+
+const fingerprintOf = (data: string | Uint8Array) =>
+  createHash('sha256').update(data).digest('hex').slice(0, 16)
+
+// If a fingerprint differs, stored results are outdated. Raise the version, and only then write down the new fingerprint.
+
+test('`rulesVersion` changes whenever sample texts give other results', () => {
+  const results = samples.map((text) => [deriveText(text), derivedTitle(text)])
+  // A new construct has new nodes, even if no sample uses it.
+  const nodes = JSON.stringify([dialect], ['defineNodes', 'parseInline', 'parseBlock', 'name'])
+  const trees = samples.map((text) => String(parseMarkdown(text)))
+  expect([rulesVersion, fingerprintOf(JSON.stringify([results, nodes, trees]))]).toEqual([
+    1,
+    '186f2c034b516c2d',
+  ])
+})
+
+test('`formatVersion` changes whenever a file is written differently', async () => {
+  const text = '---\nkey: value\n---\n**plum** größe [[link]] #tag\n- [ ] task'
+  const shelf = Shelf.of([
+    { id: 'a', text, title: 'Title', notebook: 'Book' },
+    { id: 'b', text: 'plum' },
+  ])
+  await shelf.cache.update()
+  const bytes = encodeSegment(shelf.cache.segments.all()[0])
+  expect([formatVersion, fingerprintOf(bytes.subarray(bytes.indexOf(0x0a)))]).toEqual([2, 'b6e5fd33f492b19e'])
+})
