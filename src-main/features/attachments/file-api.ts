@@ -25,7 +25,7 @@ import type { History } from '../history/storage/history.ts'
 import { textsBefore } from '../history/storage/note-history.ts'
 import type { Attachments } from './attachments.ts'
 import { noSuchFile, notHere, tooManyUploads } from './errors.ts'
-import { type LinkingText, mentionsOf } from './mentions.ts'
+import { linkingTexts, mentionsOf } from './mentions.ts'
 import type { ByteSource } from './storage/contents.ts'
 import { thumbnailOf } from './thumbnails.ts'
 import type { ProxyResolver } from './web/proxy.ts'
@@ -136,7 +136,8 @@ export class FileApi {
   async list({ note, unused }: ListFiles): Promise<readonly ListedFile[]> {
     const member = await this.#parts()
     const ids = member.view.all().map(({ id }) => id)
-    return [...(await mentionsOf(member.attachments.records(), ids, textsIn(member, ids)))]
+    const texts = linkingTexts(member, ids, (id) => homeIn(member, id))
+    return [...(await mentionsOf(member.attachments.records(), ids, texts))]
       .filter(([, notes]) => note === null || notes.includes(note))
       .filter(([, notes]) => unused === null || unused === (notes.length === 0))
       .map(([record, notes]) => ({ ...member.attachments.info(record), notes }))
@@ -287,21 +288,4 @@ function homeIn({ documents, machine }: FileParts, id: NoteId): LinkHome {
   const document = documents.get(id)
   const draft = document === undefined ? null : draftOfDocument(document)
   return homeOfNote((draft ?? machine.state.notes.get(id))?.origin ?? null)
-}
-
-/** An evicted note knows its links, unless they name no file ending that starts with an ASCII letter or digit. */
-async function* textsIn(member: FileParts, ids: readonly NoteId[]): AsyncIterable<LinkingText> {
-  const { attachments, machine, derived } = member
-  const areEndingsUsual = [...attachments.records()].every(({ path }) =>
-    /\.[a-z\d][^./]*$/i.test(path),
-  )
-  const unknown: NoteId[] = []
-  for (const id of ids) {
-    const note = derived.texts.inMemory(id) === null ? machine.state.notes.get(id) : undefined
-    const links = note === undefined || isLoaded(note) ? null : note.body.fileLinks
-    if (links === null || (links.length === 0 && !areEndingsUsual)) unknown.push(id)
-    else if (links.length > 0) yield { id, links, home: homeIn(member, id) }
-  }
-  for await (const { id, text } of derived.texts.each(unknown))
-    yield { id, text, home: homeIn(member, id) }
 }

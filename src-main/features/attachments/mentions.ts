@@ -2,6 +2,9 @@ import { setImmediate as turn } from 'node:timers/promises'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import { FileNames, type LinkHome } from '../../../src-shared/files/links.ts'
+import { isLoaded } from '../../../src-shared/notes/evicted-text.ts'
+import type { DerivedCache } from '../../core/derived/derived-cache.ts'
+import type { StateMachine } from '../../core/state/machine.ts'
 
 /** A note's text, or the links in it if they are known. */
 export type LinkingText = { readonly id: NoteId; readonly home: LinkHome } & (
@@ -41,4 +44,29 @@ export async function mentionsOf(
   for (const ids of notesOf.values())
     ids.sort((a, b) => (positions.get(a) ?? 0) - (positions.get(b) ?? 0))
   return notesOf
+}
+
+interface LinkingParts {
+  readonly attachments: { records(): Iterable<FileRecord> }
+  readonly machine: Pick<StateMachine, 'state'>
+  readonly derived: Pick<DerivedCache, 'texts'>
+}
+
+/** An evicted note knows its links, unless they name no file ending that starts with an ASCII letter or digit. */
+export async function* linkingTexts(
+  { attachments, machine, derived }: LinkingParts,
+  ids: readonly NoteId[],
+  homeOf: (id: NoteId) => LinkHome,
+): AsyncIterable<LinkingText> {
+  const areEndingsUsual = [...attachments.records()].every(({ path }) =>
+    /\.[a-z\d][^./]*$/i.test(path),
+  )
+  const unknown: NoteId[] = []
+  for (const id of ids) {
+    const note = derived.texts.inMemory(id) === null ? machine.state.notes.get(id) : undefined
+    const links = note === undefined || isLoaded(note) ? null : note.body.fileLinks
+    if (links === null || (links.length === 0 && !areEndingsUsual)) unknown.push(id)
+    else if (links.length > 0) yield { id, links, home: homeOf(id) }
+  }
+  for await (const { id, text } of derived.texts.each(unknown)) yield { id, text, home: homeOf(id) }
 }

@@ -40,5 +40,8 @@ test('`formatVersion` changes whenever a file is written differently', async () 
   ])
   await shelf.cache.update()
   const bytes = encodeSegment(shelf.cache.segments.all()[0])
-  expect([formatVersion, fingerprintOf(bytes.subarray(bytes.indexOf(0x0a)))]).toEqual([2, 'b6e5fd33f492b19e'])
+  expect([formatVersion, fingerprintOf(bytes.subarray(bytes.indexOf(0x0a)))]).toEqual([
+    2,
+    'b6e5fd33f492b19e',
+  ])
 })
