@@ -34,6 +34,8 @@ export interface Journal {
    * including `releaseUpTo` may go. The journal asks `state` for what changed since the snapshot it builds on.
    */
   saveSnapshot(metadata: SnapshotMetadata, state: FrozenState, releaseUpTo: number): Promise<void>
+  /** Much of the log is kept only for the spare snapshot, as after an import. One more snapshot would release it. */
+  readonly isLogLong?: boolean
   /** The newest whole snapshot, for restore and for transfer. Null when there is none. */
   openSnapshot(): Promise<SnapshotReader | null>
   /** Starts receiving another member's snapshot. The current snapshot and log are not affected. */

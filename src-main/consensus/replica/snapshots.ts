@@ -68,6 +68,7 @@ export class Snapshots {
   get isDue(): boolean {
     const { entries, bytes } = this.#limits
     const factor = this.#options.needsLog?.() ? heldBackFactor : 1
+    if (factor === 1 && this.#entriesSince > 0 && this.#options.journal.isLogLong) return true
     return this.#entriesSince >= factor * entries || this.#bytesSince >= factor * bytes
   }
 

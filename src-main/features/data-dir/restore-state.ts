@@ -18,15 +18,15 @@ export async function openWithState(
   options: JournalOptions,
   { machine, file }: { readonly machine: StateMachine; readonly file: StateFile },
 ): Promise<Outcome<JournalWithState, JournalError>> {
-  await machine.load(file)
-  const isLoaded = file.stored !== null
+  const isPromising = await file.isPromising()
   let restoring = machine.restoring(true)
   const decode = () => {
     restoring = machine.restoring(true)
     return restoring.addRecord
   }
   // The snapshot is verified either way: it is the second copy of the texts that the stored state leaves out.
-  const opened = await openJournal(disk, { ...options, restore: isLoaded ? () => null : decode })
+  const opening = openJournal(disk, { ...options, restore: isPromising ? () => null : decode })
+  const [opened] = await Promise.all([opening, machine.load(file)])
   const isUsed = opened.ok && fits(file, machine.state.term, opened.value)
   if (!isUsed) machine.clear()
   if (!opened.ok) return opened
@@ -36,7 +36,7 @@ export async function openWithState(
     // It must not be taken for a state of this log later, when the log has grown.
     await file.remove().catch(() => undefined) // a disk that refuses this lets no log grow
     if (recovered.snapshot === null) return
-    if (!isLoaded) return restoring.finish(recovered.snapshot)
+    if (!isPromising) return restoring.finish(recovered.snapshot)
     const reader = await journal.openSnapshot()
     if (reader === null) return
     await machine.restore(reader.metadata, reader.records(), true).finally(() => reader.close())

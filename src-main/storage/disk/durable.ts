@@ -157,8 +157,9 @@ export function readSmallFile(disk: Disk, name: string): Promise<Uint8Array | nu
   return readIfThere(disk, name, 0, smallFileBytesMax)
 }
 
-/** A file of unknown size. It is found by doubling `sizeGuess`, because listing a directory of thousands is slow. */
-export async function readWhole(disk: Disk, name: string, sizeGuess = 16 * 1024): Promise<Buffer> {
+/** A file of unknown size. It is found by doubling a guess, because listing a directory of thousands is slow. */
+export async function readWhole(disk: Disk, name: string): Promise<Buffer> {
+  const sizeGuess = 8 * 1024
   for (let size = sizeGuess; ; size *= 2) {
     if (size > sizeGuess && (await disk.read(name, size - 1, size)).length > 0) continue
     const { buffer, byteOffset, length } = await disk.read(name, 0, size)

@@ -141,7 +141,13 @@ export class FrameReader {
     if (this.#at >= this.#aheadFrom + this.#ahead.length) await this.#readOn()
     const here = this.#here(length)
     if (here !== null) return here
-    // The range spans two chunks, or is larger than one.
+    // The range spans two chunks. Reading it again would leave the processor waiting for the disk.
+    const coming = this.#coming
+    if (coming !== null && this.#at + length <= coming.to) {
+      const start = this.#ahead.subarray(this.#at - this.#aheadFrom)
+      const rest = (await coming.bytes).subarray(0, length - start.length)
+      if (this.#at + start.length === coming.from) return Buffer.concat([start, rest])
+    }
     const to = Math.min(this.#size, this.#at + length)
     return bufferOf(await this.#disk.read(this.#file, this.#at, to))
   }

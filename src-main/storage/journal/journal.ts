@@ -20,7 +20,7 @@ import type { Chain } from './chain.ts'
 import type { JournalNotice } from './errors.ts'
 import { SnapshotDamaged } from './frame-reader.ts'
 import type { JournalWriter } from './journal-writer.ts'
-import { spareCheckMs } from './limits.ts'
+import { spareCheckMs, spareSegmentsMax } from './limits.ts'
 import type { MarkScheduler } from './mark-scheduler.ts'
 import type { SegmentFile } from './read-log.ts'
 import { repairReserve } from './repair.ts'
@@ -61,6 +61,15 @@ export class DiskJournal implements Journal {
     const check = () => void this.#inTurn(async () => undefined).catch(() => undefined)
     this.#stopClock =
       parts.checkSpare === null ? () => undefined : parts.clock.after(spareCheckMs, check)
+  }
+
+  get isLogLong(): boolean {
+    const { segments, snapshotStore } = this.#parts
+    const { releasableUpTo, newestIndex } = snapshotStore
+    const isSpareOnly = (end: number) => end > releasableUpTo && end <= newestIndex
+    return (
+      segments.filter(({ firstIndex }) => isSpareOnly(firstIndex - 1)).length > spareSegmentsMax
+    )
   }
 
   async save(hardState: HardState | null, entries: readonly Entry[]): Promise<void> {

@@ -2,6 +2,8 @@ import { entryBytesMax, mergedBodyBytesMax } from '../../../src-shared/notes/rep
 
 /** A segment that has reached this size is closed and the next one begun. */
 export const segmentBytesMax = 16 * 1024 * 1024
+/** A start reads the whole log, so more segments than this are not kept for the spare snapshot alone. */
+export const spareSegmentsMax = 2
 /** Far above the largest command part, but small enough to hold in memory. */
 export const recordBytesMax = 256 * entryBytesMax
 /** A batch may be larger, but its buffer is then not reused. */

@@ -6,21 +6,17 @@ import { decodeRecord, encodeRecord, type RecordError, type RecordKind } from '.
 export interface FileLocation {
   readonly disk: Disk
   readonly name: string
-  /** File size in bytes, if it is known. */
-  readonly size?: number | undefined
 }
 
 /**
- * A file with one record. It is synced before the rename, so
- * a reader finds the complete old or new file. The rename is durable after `syncDir`, which the caller runs once for many
- * files. The caller also removes what a failed write leaves behind: to look for that before each write is slow.
+ * A file with one record. It is synced before the rename, so a reader finds the complete old or new file. The rename is durable
+ * after `syncDir`, which the caller runs once for many files. The caller also removes what a failed write leaves behind: to look
+ * for that before each write is slow.
  */
 export class DurableFile<T> {
   readonly #location: FileLocation
   readonly #kind: RecordKind
   readonly #offload: Offload
-  /** Bytes of the file as it was written last. */
-  size = 0
 
   constructor(kind: RecordKind, location: FileLocation, offload = noOffload) {
     this.#offload = offload
@@ -30,9 +26,8 @@ export class DurableFile<T> {
 
   /** Rejects with `RecordUnreadable` if the content is damaged or newer, with `DiskFailed` if the read fails. */
   async read(): Promise<T> {
-    const { disk, name, size } = this.#location
-    const bytes = await (size === undefined ? readWhole(disk, name) : disk.read(name, 0, size))
-    const record = decodeRecord(this.#kind, bytes)
+    const { disk, name } = this.#location
+    const record = decodeRecord(this.#kind, await readWhole(disk, name))
     if (!record.ok) throw new RecordUnreadable(name, record.error)
     return record.value as T
   }
@@ -41,7 +36,6 @@ export class DurableFile<T> {
     const { disk, name } = this.#location
     const bytes = await this.#offload.run(encodeRecord, this.#kind, data)
     await writeAtomicallyInCleanDir(disk, name, bytes)
-    this.size = bytes.length
   }
 }
 

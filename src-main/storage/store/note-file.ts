@@ -30,6 +30,4 @@ export interface StoredNote {
 export interface Fingerprint {
   readonly index: number
   readonly chain: string
-  /** Bytes of the file; 0 when not known. */
-  readonly size: number
 }

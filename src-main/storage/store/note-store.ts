@@ -214,8 +214,9 @@ export class NoteStore {
   /** Reads the directory, once. */
   async #scan(): Promise<StoreDirectory> {
     const { dir, offload = noOffload } = this.#options
-    const found = await scan(this.#disk, dir)
+    const found = await scan(this.#disk, dir, () => this.#isHurried)
     const directory = new StoreDirectory(this.#disk, dir, found, offload)
+    if (this.#isHurried) return directory // it may lack files, and nothing more is written
     this.#directory = directory
     this.#compare(directory)
     this.#armForRest()
@@ -290,6 +291,7 @@ export class NoteStore {
   async #writeBehind(isAll: boolean): Promise<void> {
     if (this.#isHurried) return
     const directory = await this.#scanned()
+    if (this.#isHurried) return
     const ids = isAll ? this.#waiting.ids() : this.#waiting.due(this.#clock.now())
     await directory.tidy()
     for (let at = 0; at < ids.length && !this.#isHurried; at += roundNotesMax) {

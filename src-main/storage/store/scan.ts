@@ -29,34 +29,33 @@ export interface Scan {
 /** Files that are read at a time. */
 export const readersMax = 8
 
-/** Reads every note's file. Rejects only when the directory cannot be listed. */
-export async function scan(disk: Disk, dir: string): Promise<Scan> {
-  const entries = await disk.list(dir)
+/** Reads every note's file. Rejects only when the directory cannot be listed. After `isStopped`, the result is incomplete. */
+export async function scan(disk: Disk, dir: string, isStopped = () => false): Promise<Scan> {
+  const names = await disk.names(dir)
   const files = new Map<NoteId, Fingerprint>()
   const errors: Omit<DamagedFile, 'quarantinedAs'>[] = []
-  await inParallel(entries, readersMax, async ({ name, size }) => {
+  await inParallel(names, readersMax, async (name) => {
     const noteId = noteIdOf(name)
-    if (noteId === null) return
+    if (noteId === null || isStopped()) return
     const file = `${dir}/${name}`
-    const stored = await readNote(disk, { noteId, file, size })
+    const stored = await readNote(disk, { noteId, file })
     if (typeof stored === 'string') return void errors.push({ noteId, file, reason: stored })
-    files.set(noteId, { index: stored.index, chain: stored.note.chain, size })
+    files.set(noteId, { index: stored.index, chain: stored.note.chain })
   })
   return {
     files,
     damaged: await withQuarantinePaths(disk, dir, errors),
-    staleFiles: entries.flatMap(({ name }) => (name.endsWith('.json.tmp') ? `${dir}/${name}` : [])),
+    staleFiles: names.flatMap((name) => (name.endsWith('.json.tmp') ? `${dir}/${name}` : [])),
   }
 }
 
 /** The note still has its stored property names (`withLoadedNames`). A string result explains why the file is unreadable. */
 export async function readNote(
   disk: Disk,
-  { noteId, file, size }: { noteId: NoteId; file: string; size?: number },
+  { noteId, file }: { noteId: NoteId; file: string },
 ): Promise<StoredNote | string> {
   try {
-    const location = { disk, name: file, size }
-    const stored = await new DurableFile<StoredNote>('note', location).read()
+    const stored = await new DurableFile<StoredNote>('note', { disk, name: file }).read()
     // A sound file under another note's name was moved, or written to the wrong place.
     if (stored.note.id !== noteId) return 'It is the file of another note.'
     return stored

@@ -2,7 +2,6 @@
  * The applied state as frames. A note that the newest snapshot holds is a row without its text. A newer note, and all that is not
  * a note, is a record as in a snapshot. Later frames override earlier ones.
  */
-import { readJson } from '../../../src-shared/base/json.ts'
 import { type Offload, offloadFor } from '../../../src-shared/base/offload.ts'
 import { asEvicted, asLoaded, isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import { touchedAt } from '../../../src-shared/notes/replicated/purging.ts'
@@ -81,41 +80,56 @@ function recordFrame({ key, bytes }: KeyedRecord): Frame {
   return { kind: frameKinds.record, body: Buffer.concat([Buffer.from(`${key}\n`), bytes]) }
 }
 
-/** `frames` end with a commit. Null: they are not a whole state. */
-export function stateIn(
-  frames: readonly Frame[],
-): { readonly state: AppliedState; readonly snapshotIndex: number } | null {
-  const commit = frames.at(-1)?.body
-  const position = commit && decodeSnapshotMetadata(commit.subarray(8))
-  if (commit === undefined || !position?.ok) return null
-  const reading = snapshotReader(true)
-  const { notes } = reading.state
-  let [commits, rows] = [0, 0]
-  // Newest first, so that an overridden text is not decoded.
-  for (const { kind, body } of frames.toReversed()) {
-    if (kind === frameKinds.commit) commits++
-    if (kind === frameKinds.rows) {
-      const count = notes.size
-      for (const row of readJson(body) as Row[]) {
-        if (!notes.has(row[0])) notes.set(row[0], noteOfRow(row))
+/** Builds the state from the frames after the header, as of the last commit among them. */
+export class StateReader {
+  readonly #reading = snapshotReader(true)
+  /** Decoded at the end, because many are overridden. */
+  readonly #records = new Map<string, Buffer>()
+  /** The frames since the last commit. Those of the first write do not wait: without it there is no state at all. */
+  #uncommitted: Frame[] = []
+  #commit: Buffer | null = null
+
+  add({ kind, body }: Frame): void {
+    if (kind === frameKinds.commit) {
+      // Each write has all series that are left.
+      for (const key of this.#commit === null ? [] : this.#records.keys()) {
+        if (key.startsWith('series/')) this.#records.delete(key)
       }
-      rows += notes.size - count
+      for (const frame of this.#uncommitted.splice(0)) this.#take(frame)
+      this.#commit = Buffer.from(body)
+    } else if (this.#commit !== null) this.#uncommitted.push({ kind, body: Buffer.from(body) })
+    else this.#take({ kind, body: kind === frameKinds.rows ? body : Buffer.from(body) })
+  }
+
+  /** Null: the frames are not a whole state. */
+  finish(): { readonly state: AppliedState; readonly snapshotIndex: number } | null {
+    const [commit, reading] = [this.#commit, this.#reading]
+    const position = commit && decodeSnapshotMetadata(commit.subarray(8))
+    if (commit === null || !position?.ok) return null
+    const rows = reading.state.notes.size
+    for (const { buffer, byteOffset, length } of this.#records.values()) {
+      if (!readRecord(reading, new Uint8Array(buffer, byteOffset, length)).ok) return null
     }
-    if (kind !== frameKinds.record) continue
+    const finished = finishReading(reading, rows)
+    if (!finished.ok) return null
+    const state = appliedState(finished.value, position.value)
+    return { state, snapshotIndex: commit.readDoubleLE() }
+  }
+
+  #take({ kind, body }: Frame): void {
+    const { notes } = this.#reading.state
+    if (kind === frameKinds.rows) {
+      for (const row of JSON.parse(body.toString()) as Row[]) {
+        notes.set(row[0], noteOfRow(row))
+        if (this.#commit !== null) this.#records.delete(noteKey(row[0]))
+      }
+      return
+    }
     const end = body.indexOf('\n')
     const key = body.toString('utf8', 0, end)
-    // Each write has all series that are left.
-    const isOverridden = key.startsWith('series/') ? commits > 1 : reading.seen.has(key)
-    if (isOverridden || (key.startsWith(notePrefix) && notes.has(key.slice(notePrefix.length)))) {
-      continue
-    }
-    const bytes = new Uint8Array(body.buffer, body.byteOffset + end + 1, body.length - end - 1)
-    if (!readRecord(reading, bytes).ok) return null
+    if (key.startsWith(notePrefix)) notes.delete(key.slice(notePrefix.length))
+    this.#records.set(key, body.subarray(end + 1))
   }
-  const finished = finishReading(reading, rows)
-  if (!finished.ok) return null
-  const state = appliedState(finished.value, position.value)
-  return { state, snapshotIndex: commit.readDoubleLE() }
 }
 
 const notePrefix = noteKey('')

@@ -6,7 +6,6 @@ import { freeze } from '../../../src-shared/notes/replicated/state.ts'
 import { type Disk, DiskFailed } from '../disk/disk.ts'
 import {
   makeDurableDir,
-  readWhole,
   removeForGood,
   syncDirOrFail,
   syncOrFail,
@@ -14,14 +13,14 @@ import {
   writeAll,
 } from '../disk/durable.ts'
 import type { AppliedState } from './applied-state.ts'
-import { type Change, framesOf, type Reach, stateIn } from './state-codec.ts'
+import { type Change, framesOf, type Reach, StateReader } from './state-codec.ts'
 import {
-  committedFrames,
   encodeFrames,
   type Frame,
   type FramesEnd,
   frameKinds,
   noFrames,
+  readFrames,
 } from './state-frames.ts'
 
 export const stateFileName = 'state.db'
@@ -67,7 +66,7 @@ export class StateFile implements Adapter<AppliedState> {
   /** Null: the next write makes a new file. */
   #stored: Stored | null = null
   /** Bytes may follow the last commit. */
-  #isTorn = false
+  #isTorn = true
   /** Raised to abandon the writes that were asked for until then. */
   #epoch = 0
   #turn: Promise<unknown> = Promise.resolve()
@@ -92,21 +91,40 @@ export class StateFile implements Adapter<AppliedState> {
     return stored?.index === index && stored.snapshotIndex === this.#source?.snapshotIndex()
   }
 
-  async read(): Promise<AppliedState | null> {
-    const { disk, appVersion } = this.#options
-    const bytes = await readWhole(disk, this.#name).catch((cause: unknown) => {
-      if (cause instanceof DiskFailed) return Buffer.alloc(0)
-      throw cause
+  /** Whether the file begins like one that `read` can use. */
+  async isPromising(): Promise<boolean> {
+    let isOurs = false
+    await this.#readFrames(({ body }) => {
+      isOurs = body.toString().startsWith(headerStart(this.#options.appVersion))
+      return false
     })
-    const { frames, end, firstSize } = committedFrames(bytes)
-    const [header, start] = [frames[0]?.body.toString() ?? '', headerStart(appVersion)]
-    const found = header.startsWith(start) ? stateIn(frames) : null
+    return isOurs
+  }
+
+  async read(): Promise<AppliedState | null> {
+    const start = headerStart(this.#options.appVersion)
+    const reader = new StateReader()
+    let [header, end, firstSize] = ['', noFrames, 0]
+    await this.#readFrames((frame, after) => {
+      if (frame.kind === frameKinds.header) header = frame.body.toString()
+      if (!header.startsWith(start)) return false
+      if (frame.kind !== frameKinds.header) reader.add(frame)
+      if (frame.kind === frameKinds.commit) [end, firstSize] = [after, firstSize || after.size]
+      return true
+    })
+    const found = reader.finish()
     if (found === null) return null
     const { state, snapshotIndex } = found
     const logId = header.slice(start.length)
     this.#stored = { logId, index: state.index, snapshotIndex, end, firstSize }
-    this.#isTorn = end.size < bytes.length
     return state
+  }
+
+  /** A file that cannot be read ends there. */
+  async #readFrames(onFrame: Parameters<typeof readFrames>[2]): Promise<void> {
+    await readFrames(this.#options.disk, this.#name, onFrame).catch((cause: unknown) => {
+      if (!(cause instanceof DiskFailed)) throw cause
+    })
   }
 
   /** Stores the state as it is at the call. Rejects with `DiskFailed`; the file then holds an earlier state, or this one. */

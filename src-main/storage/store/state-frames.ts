@@ -6,6 +6,7 @@
  * A `header` comes first. Then each write appends `rows` and `record` frames, and a `commit` that makes them count.
  */
 import { crc32 } from 'node:zlib'
+import type { Disk } from '../disk/disk.ts'
 
 /** These numbers are stored: never reuse one. */
 export const frameKinds = { header: 1, rows: 2, record: 3, commit: 4 } as const
@@ -45,25 +46,40 @@ export function encodeFrames(
   return { bytes, end: { size: after.size + length, checksum } }
 }
 
-/** The frames up to the last commit that is intact, with everything before it. What follows was torn or is damaged. */
-export function committedFrames(bytes: Buffer): {
-  readonly frames: readonly Frame[]
-  readonly end: FramesEnd
-  /** Bytes up to the first commit. */
-  readonly firstSize: number
-} {
-  const frames: Frame[] = []
-  let [count, committed, firstSize] = [0, noFrames, 0]
-  for (let [at, checksum] = [0, 0]; at + headBytes <= bytes.length; ) {
-    const end = at + headBytes + bytes.readUInt32LE(at)
-    if (end + checksumBytes > bytes.length) break
-    checksum = crc32(bytes.subarray(at, end), checksum)
-    if (checksum !== bytes.readUInt32LE(end)) break
-    const kind = bytes[at + 4] as FrameKind
-    frames.push({ kind, body: bytes.subarray(at + headBytes, end) })
-    at = end + checksumBytes
-    if (kind === frameKinds.commit) [count, committed] = [frames.length, { size: at, checksum }]
-    firstSize ||= committed.size
+/** Larger reads leave more resident memory behind. */
+const chunkBytes = 256 * 1024
+/** No frame is longer, so a damaged length allocates no more than this. */
+const bodyBytesMax = 256 * 1024 * 1024
+
+/**
+ * Passes on the frames of a file, up to the first that is torn or damaged, or until `onFrame` returns false. A body is a view of
+ * the read buffer: copy it to keep it.
+ */
+export async function readFrames(
+  disk: Disk,
+  name: string,
+  onFrame: (frame: Frame, end: FramesEnd) => boolean,
+): Promise<void> {
+  let { size, checksum } = noFrames
+  let buffer = Buffer.allocUnsafeSlow(chunkBytes)
+  for (;;) {
+    const read = await disk.read(name, size, size + buffer.length, buffer)
+    const bytes = Buffer.from(read.buffer, read.byteOffset, read.length)
+    let [at, needed] = [0, headBytes]
+    while (at + headBytes <= bytes.length) {
+      const length = bytes.readUInt32LE(at)
+      if (length > bodyBytesMax) return
+      const end = at + headBytes + length
+      needed = headBytes + length + checksumBytes
+      if (at + needed > bytes.length) break
+      checksum = crc32(bytes.subarray(at, end), checksum)
+      if (checksum !== bytes.readUInt32LE(end)) return
+      const frame = { kind: bytes[at + 4] as FrameKind, body: bytes.subarray(at + headBytes, end) }
+      at += needed
+      size += needed
+      if (!onFrame(frame, { size, checksum })) return
+    }
+    if (bytes.length < buffer.length) return
+    if (needed > buffer.length) buffer = Buffer.allocUnsafeSlow(needed)
   }
-  return { frames: frames.slice(0, count), end: committed, firstSize }
 }

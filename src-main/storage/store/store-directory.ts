@@ -66,8 +66,8 @@ export class StoreDirectory {
   async read(noteId: NoteId): Promise<StoredNote | null> {
     const fingerprint = this.#files.get(noteId)
     if (fingerprint === undefined) return null
-    const { size, chain } = fingerprint
-    const read = await readNote(this.#disk, { noteId, file: this.#fileOf(noteId), size })
+    const { chain } = fingerprint
+    const read = await readNote(this.#disk, { noteId, file: this.#fileOf(noteId) })
     const stored = typeof read === 'string' ? null : asLoadedNote(read)
     if (stored?.note.chain === chain) return stored
     // Unless a write ran during the read, the file is damaged. An empty chain matches no note, so the file gets rewritten.
@@ -91,8 +91,7 @@ export class StoreDirectory {
   /** Durable when it resolves. When it rejects each note's file is old or new: tidy, and write all of them again. */
   async write(notes: ReadonlyMap<NoteId, Note | null>): Promise<void> {
     // If the round fails, the files may exist with unknown content. An empty chain records that: it matches no note.
-    for (const id of notes.keys())
-      this.#files.set(id, { index: 0, size: 0, ...this.#files.get(id), chain: '' })
+    for (const id of notes.keys()) this.#files.set(id, { index: 0, chain: '' })
     this.#staleFiles = Array.from(notes.keys(), (id) => this.#fileOf(id) + temporarySuffix)
     const written = new Map<NoteId, Fingerprint | null>()
     const write = async ([id, note]: readonly [NoteId, Note | null]) => {
@@ -126,7 +125,7 @@ export class StoreDirectory {
     const offload = offloadFor(this.#offload, note.body.length)
     const file = new DurableFile<object>('note', location, offload)
     await file.write({ note: withStoredNames(note), index })
-    return { index, chain, size: file.size }
+    return { index, chain }
   }
 
   async #removeNote(id: NoteId): Promise<null> {

@@ -94,20 +94,29 @@ export class EvictionBench {
     await this.start()
   }
 
-  async run(...commands: readonly NoteCommand[]): Promise<void> {
-    const { journal, storage, store } = this.files
-    let index = storage.lastIndex()
-    const entries = commands.flatMap((command) => {
+  entriesOf(...commands: readonly NoteCommand[]): Entry[] {
+    let index = this.files.storage.lastIndex()
+    return commands.flatMap((command) => {
       const encoded = encodeCommand(command)
       if (!encoded.ok) throw new Error(encoded.error.kind)
       return encoded.value.map((data): Entry => {
         return { type: 'EntryNormal', term: 1, index: ++index, data }
       })
     })
-    await journal.save({ term: 1, vote: 1n, commit: index }, entries)
+  }
+
+  async append(entries: readonly Entry[]): Promise<void> {
+    const { journal, storage } = this.files
+    await journal.save({ term: 1, vote: 1n, commit: storage.lastIndex() + entries.length }, entries)
     storage.append(entries)
     await this.machine.apply(entries)
     for (const entry of entries) applyEntry(this.witness, entry.data, entry)
+  }
+
+  async run(...commands: readonly NoteCommand[]): Promise<void> {
+    await this.append(this.entriesOf(...commands))
+    const { store } = this.files
+    const { index } = this.machine
     for (const { noteId } of commands) {
       const note = this.machine.state.notes.get(noteId)
       if (note === undefined) await this.files.stateFile.remove()

@@ -15,6 +15,18 @@ import { DiskFailed } from '../../../src-main/storage/disk/disk.ts'
 import { entriesOf, entryOf, snapshotOf, votersAlone } from '../../support/entries.ts'
 import { ListMachine, MemoryJournal, quiet } from '../../support/replica-world.ts'
 
+test('a long log makes the next snapshot due, but not without a new entry or while the log is needed', () => {
+  const journal = Object.assign(new MemoryJournal(), { isLogLong: true })
+  let isNeeded = false
+  const needsLog = () => isNeeded
+  const snapshots = new Snapshots({ journal, storage: new MemoryStorage(), needsLog })
+  expect(snapshots.isDue).toBe(false)
+  snapshots.applied([{ type: 'EntryNormal', term: 1, index: 1, data: null }])
+  expect(snapshots.isDue).toBe(true)
+  isNeeded = true
+  expect(snapshots.isDue).toBe(false)
+})
+
 function sender(confState: ConfState, fresh: () => Promise<void> = async () => undefined) {
   const metadata = { index: 5, term: 1, confState }
   const reader: SnapshotReader = {

@@ -157,3 +157,16 @@ test('a log spliced from two diverged logs is rejected at the seam', async () =>
   disk.tamper(name, Buffer.concat([one.log.subarray(0, seam), other.log.subarray(seam)]))
   expect(await openError(disk)).toMatchObject({ kind: 'damaged', offset: seam, entryIndex: 2 })
 })
+
+test('the log is long while more than two segments are kept only for the spare snapshot', async () => {
+  const journal = await inSegments(new LyingDisk(), 12)
+  const isLongAfter = async (index) => {
+    await journal.saveSnapshot(metadata(index), state({ a: `${index}` }), index)
+    return journal.isLogLong
+  }
+  expect([await isLongAfter(2), await isLongAfter(5), await isLongAfter(6)]).toEqual([
+    false,
+    true,
+    false,
+  ])
+})

@@ -34,3 +34,23 @@ test('a close that times out stops after the current round, and the rest is rebu
   expect(again.durableIndex()).toBe(notes.length)
   await again.close()
 })
+
+test('a close that times out does not wait for the check of all files, and changes none', async () => {
+  const disk = new LyingDisk()
+  const clock = new ManualClock()
+  const notes = Array.from({ length: 100 }, (_, n) => note(n + 1))
+  const first = new NoteStore(disk, { clock, dir: 'notes' })
+  first.reconcile(notes, notes.length)
+  await first.close()
+  const before = disk.files()
+  const store = new NoteStore(disk, { clock, dir: 'notes' })
+  store.reconcile(notes, notes.length)
+  let reads = 0
+  disk.fault = ({ verb }) => {
+    if (verb === 'read' && ++reads === 20) clock.advance(100)
+    return null
+  }
+  await store.close(100)
+  expect(reads).toBeLessThan(50)
+  expect(disk.files()).toEqual(before)
+})

@@ -262,3 +262,18 @@ test.each([undefined, null, [5, [0, '!']]])('a row keeps every field (changes: %
   expect(note.body).toMatchObject({ propertyTags: ['b'], fileLinks: ['pic.png'] })
   expect(noteOfRow(JSON.parse(JSON.stringify(rowOf(note))))).toStrictEqual(note)
 })
+
+test('a note that is longer than a read, and a command that has half arrived, are stored', async () => {
+  const bench = await saved()
+  await type(bench, 4, 'long '.repeat(120_000))
+  const [first, ...rest] = bench.entriesOf(typed(bench, 2, 'x'.repeat(100_000)))
+  await bench.append([first])
+  await bench.machine.db.write()
+  await bench.restart()
+  expect([bench.startedAt, bench.machine.state.series.size]).toEqual([first.index, 1])
+  await bench.append(rest)
+  await bench.machine.db.write()
+  await bench.restart()
+  expect([bench.startedAt, bench.machine.state.series.size]).toEqual([rest.at(-1).index, 0])
+  await expectRight(bench)
+})
