@@ -1,6 +1,6 @@
 import { type Adapter, Low, Memory } from 'lowdb'
 import { assert } from '../../../src-shared/base/assert.ts'
-import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { noOffload, type Offload, turnLengthMax } from '../../../src-shared/base/offload.ts'
 import { fail } from '../../../src-shared/base/outcome.ts'
 import type { MemberChange } from '../../../src-shared/members/table.ts'
@@ -83,8 +83,6 @@ export class StateMachine implements Machine {
   readonly #hashes = new StateHashes()
   /** The entry at `index` has a newer format and was not applied. */
   #isWaiting = false
-  /** Clients that ever had a half-sent command in this state: an incremental snapshot must delete their records. */
-  #seriesSeen = new Set<DeviceId>()
   /** Since the last pause, also of earlier batches: they may share a turn. The smallest change copies its whole text. */
   #copiedLength = 0
   #texts: TextLoader = noneEvicted
@@ -144,7 +142,7 @@ export class StateMachine implements Machine {
         applied = this.#apply(entry, assembled)
       }
       if (applied.kind === 'newer') return this.#waitForUpdate(applied.version, entry.index)
-      if (applied.kind === 'part') this.#seriesSeen.add(applied.client)
+      if (applied.kind === 'part') this.state.seriesSeen.add(applied.client)
       if (applied.kind === 'rename') this.#reportMoves(applied.moved, entry)
       this.#events.applied(applied, entry)
       if (applied.kind === 'note') this.#copiedLength += applied.note?.body.length ?? 0
@@ -173,7 +171,7 @@ export class StateMachine implements Machine {
 
   freeze(): FrozenState {
     return frozenRecords(freeze(this.state), {
-      seriesSeen: new Set(this.#seriesSeen),
+      seriesSeen: new Set(this.state.seriesSeen),
       whole: (note) => this.#texts.whole(note),
       offload: this.#offload,
     })
@@ -212,7 +210,6 @@ export class StateMachine implements Machine {
 
   #begin(state: AppliedState): void {
     this.db.data = state
-    this.#seriesSeen = new Set(state.series.keys())
     this.#hashes.clear()
   }
 

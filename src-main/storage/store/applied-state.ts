@@ -1,3 +1,4 @@
+import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import type { NotesState } from '../../../src-shared/notes/replicated/state.ts'
 import type { ConfState, SnapshotMetadata } from '../../consensus/raft/entry.ts'
 import { emptyConfState } from '../../consensus/raft/log/memory-storage.ts'
@@ -7,6 +8,8 @@ export interface AppliedState extends NotesState {
   index: number
   term: number
   confState: ConfState
+  /** Clients whose half-sent command a snapshot may hold: an incremental snapshot must delete their records. */
+  readonly seriesSeen: Set<DeviceId>
 }
 
 const beforeTheLog: SnapshotMetadata = { index: 0, term: 0, confState: emptyConfState }
@@ -14,6 +17,7 @@ const beforeTheLog: SnapshotMetadata = { index: 0, term: 0, confState: emptyConf
 export function appliedState(
   state: NotesState,
   { index, term, confState }: SnapshotMetadata = beforeTheLog,
+  seriesSeen: Iterable<DeviceId> = state.series.keys(),
 ): AppliedState {
-  return { ...state, index, term, confState }
+  return { ...state, index, term, confState, seriesSeen: new Set(seriesSeen) }
 }

@@ -2,6 +2,7 @@
  * The applied state as frames. A note that the newest snapshot holds is a row without its text. A newer note, and all that is not
  * a note, is a record as in a snapshot. Later frames override earlier ones.
  */
+import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { type Offload, offloadFor } from '../../../src-shared/base/offload.ts'
 import { asEvicted, asLoaded, isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import { touchedAt } from '../../../src-shared/notes/replicated/purging.ts'
@@ -35,6 +36,7 @@ export interface Reach {
 export interface Change {
   readonly state: FrozenNotesState
   readonly position: SnapshotMetadata
+  readonly seriesSeen: readonly DeviceId[]
   readonly snapshotIndex: number
   /** What the file holds already; null: nothing. */
   readonly since: Reach | null
@@ -44,7 +46,7 @@ const rowsPerFrame = 256
 
 /** Yields null after each note that ends no frame, so that the caller can pause. The last frame is the commit. */
 export function* framesOf(
-  { state, position, snapshotIndex, since }: Change,
+  { state, position, seriesSeen, snapshotIndex, since }: Change,
   offload: Offload,
 ): Generator<Frame | Promise<Frame> | null> {
   let rows: Row[] = []
@@ -67,9 +69,8 @@ export function* framesOf(
   }
   for (const series of state.series) yield recordFrame(encodeSeries(series))
   for (const record of encodeFiles(state.files, since?.index)) yield recordFrame(record)
-  const body = Buffer.concat([Buffer.alloc(8), encodeSnapshotMetadata(position)])
-  body.writeDoubleLE(snapshotIndex)
-  yield { kind: frameKinds.commit, body }
+  const line = JSON.stringify({ snapshotIndex, seriesSeen })
+  yield { kind: frameKinds.commit, body: joinLine(line, encodeSnapshotMetadata(position)) }
 }
 
 function rowsFrame(rows: readonly Row[]): Frame {
@@ -77,7 +78,16 @@ function rowsFrame(rows: readonly Row[]): Frame {
 }
 
 function recordFrame({ key, bytes }: KeyedRecord): Frame {
-  return { kind: frameKinds.record, body: Buffer.concat([Buffer.from(`${key}\n`), bytes]) }
+  return { kind: frameKinds.record, body: joinLine(key, bytes) }
+}
+
+function joinLine(line: string, rest: Uint8Array): Buffer {
+  return Buffer.concat([Buffer.from(`${line}\n`), rest])
+}
+
+function splitLine(body: Buffer): readonly [string, Buffer] {
+  const end = body.indexOf('\n')
+  return [body.toString('utf8', 0, end), body.subarray(end + 1)]
 }
 
 /** Builds the state from the frames after the header, as of the last commit among them. */
@@ -103,17 +113,18 @@ export class StateReader {
 
   /** Null: the frames are not a whole state. */
   finish(): { readonly state: AppliedState; readonly snapshotIndex: number } | null {
-    const [commit, reading] = [this.#commit, this.#reading]
-    const position = commit && decodeSnapshotMetadata(commit.subarray(8))
-    if (commit === null || !position?.ok) return null
+    if (this.#commit === null) return null
+    const [[line, metadata], reading] = [splitLine(this.#commit), this.#reading]
+    const position = decodeSnapshotMetadata(metadata)
+    if (!position.ok) return null
     const rows = reading.state.notes.size
     for (const { buffer, byteOffset, length } of this.#records.values()) {
       if (!readRecord(reading, new Uint8Array(buffer, byteOffset, length)).ok) return null
     }
     const finished = finishReading(reading, rows)
     if (!finished.ok) return null
-    const state = appliedState(finished.value, position.value)
-    return { state, snapshotIndex: commit.readDoubleLE() }
+    const { snapshotIndex, seriesSeen } = JSON.parse(line) as Change
+    return { state: appliedState(finished.value, position.value, seriesSeen), snapshotIndex }
   }
 
   #take({ kind, body }: Frame): void {
@@ -125,10 +136,9 @@ export class StateReader {
       }
       return
     }
-    const end = body.indexOf('\n')
-    const key = body.toString('utf8', 0, end)
+    const [key, record] = splitLine(body)
     if (key.startsWith(notePrefix)) notes.delete(key.slice(notePrefix.length))
-    this.#records.set(key, body.subarray(end + 1))
+    this.#records.set(key, record)
   }
 }
 

@@ -133,7 +133,8 @@ export class StateFile implements Adapter<AppliedState> {
     if (source === null) return Promise.resolve()
     const { index, term, confState } = data
     const position = { index, term, confState }
-    const change = { state: freeze(data), position, snapshotIndex: source.snapshotIndex() }
+    const [seriesSeen, snapshotIndex] = [[...data.seriesSeen], source.snapshotIndex()]
+    const change = { state: freeze(data), position, seriesSeen, snapshotIndex }
     const epoch = this.#epoch
     return this.#inTurn(() => this.#write(change, source.logId, () => this.#epoch !== epoch))
   }

@@ -32,6 +32,20 @@ export const replicaMutants: readonly Mutant[] = [
     tests: ['test/sim/regressions.test.ts'],
   },
   {
+    name: 'a start from the stored state forgets which half-sent commands the snapshot holds',
+    file: 'src-main/storage/store/state-codec.ts',
+    from: 'position.value, seriesSeen)',
+    to: 'position.value)',
+    tests: ['test/storage/store/state-file.test.ts'],
+  },
+  {
+    name: 'a start from the stored state takes the configuration of the snapshot',
+    file: 'src-main/features/data-dir/recover.ts',
+    from: '  storage.setInitialConfState(confState)\n',
+    to: '',
+    tests: ['test/app/stored-state.test.ts'],
+  },
+  {
     name: 'a founding that a crash cut short is not completed',
     file: 'src-main/consensus/raft/raw-node.ts',
     from: 'stored > 0 && !isFoundingCutShort(raft, peers)',

@@ -277,3 +277,19 @@ test('a note that is longer than a read, and a command that has half arrived, ar
   expect([bench.startedAt, bench.machine.state.series.size]).toEqual([rest.at(-1).index, 0])
   await expectRight(bench)
 })
+
+test('a snapshot after a start drops the parts of a command that was completed before it', async () => {
+  const bench = await saved()
+  const [first, ...rest] = bench.entriesOf(typed(bench, 2, 'x'.repeat(100_000)))
+  await type(bench, 4, 'long '.repeat(200_000)) // so that the next snapshot builds on this one
+  const moved = (entry) => ({ ...entry, index: bench.files.storage.lastIndex() + 1 })
+  await bench.append([moved(first)])
+  await bench.snapshot()
+  for (const entry of rest) await bench.append([moved(entry)])
+  await bench.machine.db.write()
+  await bench.restart()
+  await bench.snapshot()
+  bench.disk.tamper(name, null)
+  await bench.restart()
+  await expectRight(bench)
+})
