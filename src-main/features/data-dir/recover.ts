@@ -111,7 +111,7 @@ export async function recover(options: RecoverOptions): Promise<Outcome<Recovery
     await restore()
   } catch (cause) {
     if (cause instanceof DiskFailed)
-      return closing(journal, userError('disk', fileError('snap', cause.message)))
+      return closing(journal, userError('disk', fileError(cause.file, cause.message)))
     if (!(cause instanceof SnapshotUnreadable)) throw cause
     const kind = cause.error.kind === 'newer' ? 'newer' : 'damaged'
     return closing(journal, userError(kind, fileError('snap', cause.message)))
@@ -176,7 +176,6 @@ async function openFiles(
   const { index: applied, confState } = isLogTruncated
     ? { index: 0, confState: emptyConfState }
     : machine.state
-  // What was applied is committed, although the log may not have stored that yet.
   storage.setHardState({ ...hardState, commit: Math.max(hardState.commit, applied) })
   storage.setInitialConfState(confState)
   storage.append(packed(entries))

@@ -3,6 +3,7 @@ import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { Recovered } from '../../consensus/replica/ports.ts'
 import type { StateMachine } from '../../core/state/machine.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
+import { unlessTransient } from '../../storage/disk/durable.ts'
 import type { JournalError } from '../../storage/journal/errors.ts'
 import { type JournalOptions, type OpenedJournal, openJournal } from '../../storage/journal/open.ts'
 import type { StateFile } from '../../storage/store/state-file.ts'
@@ -27,12 +28,15 @@ export async function openWithState(
   // The snapshot is verified either way: it is the second copy of the texts that the stored state leaves out.
   const opening = openJournal(disk, { ...options, restore: isPromising ? () => null : decode })
   const [opened] = await Promise.all([opening, machine.load(file)])
-  const isUsed = opened.ok && fits(file, machine.state.term, opened.value)
-  if (!isUsed) machine.clear()
-  if (!opened.ok) return opened
+  if (!opened.ok) {
+    machine.clear()
+    return opened
+  }
   const { journal, recovered } = opened.value
   const restore = async (): Promise<void> => {
-    if (isUsed) return
+    const { index, term } = machine.state
+    if (fits(file, term, opened.value) && (await isCommitSaved(opened.value, index))) return
+    machine.clear()
     // It must not be taken for a state of this log later, when the log has grown.
     await file.remove().catch(() => undefined) // a disk that refuses this lets no log grow
     if (recovered.snapshot === null) return
@@ -49,6 +53,15 @@ function fits({ stored }: StateFile, term: number, { id, recovered }: OpenedJour
   if (stored === null || stored.logId !== id) return false
   const isInSnapshot = stored.snapshotIndex <= (recovered.snapshot?.index ?? 0)
   return isInSnapshot && termAt(recovered, stored.index) === term
+}
+
+/** The state is only a cache, so the log itself must know that its entries are committed before anything relies on them. */
+async function isCommitSaved(
+  { journal, recovered }: OpenedJournal,
+  commit: number,
+): Promise<boolean> {
+  const { hardState } = recovered
+  return hardState.commit >= commit || unlessTransient(journal.save({ ...hardState, commit }, []))
 }
 
 function termAt({ snapshot, entries }: Recovered, index: number): number | undefined {

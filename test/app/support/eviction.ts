@@ -105,9 +105,9 @@ export class EvictionBench {
     })
   }
 
-  async append(entries: readonly Entry[]): Promise<void> {
+  async append(entries: readonly Entry[], commit = entries.at(-1)?.index ?? 0): Promise<void> {
     const { journal, storage } = this.files
-    await journal.save({ term: 1, vote: 1n, commit: storage.lastIndex() + entries.length }, entries)
+    await journal.save({ term: 1, vote: 1n, commit }, entries)
     storage.append(entries)
     await this.machine.apply(entries)
     for (const entry of entries) applyEntry(this.witness, entry.data, entry)

@@ -293,3 +293,15 @@ test('a snapshot after a start drops the parts of a command that was completed b
   await bench.restart()
   await expectRight(bench)
 })
+
+test('a start from the stored state saves its commit index, so that losing the file takes nothing back', async () => {
+  const bench = await saved()
+  await bench.append(bench.entriesOf(typed(bench, 3, '!')), 3)
+  await bench.machine.db.write()
+  await bench.startOn(bench.disk.copy())
+  expect(bench.startedAt).toBe(4)
+  const after = bench.disk.crash(() => false)
+  after.tamper(name, null)
+  await bench.startOn(after)
+  expect(bench.files.storage.initialState().hardState.commit).toBe(4)
+})
