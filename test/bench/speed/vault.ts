@@ -2,6 +2,8 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { buffer } from 'node:stream/consumers'
+import { promisify } from 'node:util'
+import { deflateRaw } from 'node:zlib'
 import { ZipFile } from 'yazl'
 import { type HeadlessDevice, until } from '../../support/headless-device.ts'
 
@@ -19,11 +21,19 @@ export function vaultFiles(notes = vaultNotes, noteLength = 2_300): readonly Buf
   })
 }
 
-export function vaultZip(files = vaultFiles()): Promise<Buffer> {
+/** yazl starts to compress each file at once, with a quarter of a megabyte of memory. */
+const compressedAtOnceMax = 64
+
+export async function vaultZip(files = vaultFiles()): Promise<Buffer> {
   const zip = new ZipFile()
-  for (const [n, file] of files.entries()) zip.addBuffer(file, `Folder ${n % 40}/Note ${n}.md`)
+  const bytes = buffer(zip.outputStream)
+  for (const [n, file] of files.entries()) {
+    zip.addBuffer(file, `Folder ${n % 40}/Note ${n}.md`)
+    // This job waits in the thread pool behind yazl's.
+    if (n % compressedAtOnceMax === 0) await promisify(deflateRaw)('')
+  }
   zip.end()
-  return buffer(zip.outputStream)
+  return bytes
 }
 
 export async function importVault(
