@@ -28,7 +28,7 @@ async function measure(files: readonly Buffer[]) {
   const folder = mkdtempSync(join(tmpdir(), 'quire-bench-'))
   try {
     const device = group.device(0)
-    await importVault(device, await vaultZip(files), files.length)
+    await importVault(device, vaultZip(files), files.length)
     await filesWritten(device)
     const { id } = (await device.call('POST', '/v1/notes', { body: '' })).body
     await quiet([device.pid])

@@ -22,7 +22,7 @@ export async function benchCli(print: (line: object) => void): Promise<void> {
     for (const name of ['quire.cjs', 'cli']) {
       cpSync(resolve(import.meta.dirname, '../../dist', name), join(copy, name), options)
     }
-    await importVault(device(0), await vaultZip())
+    await importVault(device(0), vaultZip())
     await filesWritten(device(0))
     const quire = join(copy, 'quire.cjs')
     const runs = [

@@ -15,7 +15,7 @@ import { filesWritten, importVault, vaultFiles, vaultZip } from './speed/vault.t
 
 export async function benchImport(print: (line: object) => void): Promise<void> {
   const files = vaultFiles()
-  const zip = await vaultZip(files)
+  const zip = vaultZip(files)
   const into = (...names: string[]) => inTurns(builds(), (build) => imported(zip, names, build))
   print({
     oneDevice: await into('Laptop'),

@@ -26,7 +26,7 @@ export async function benchScale(print: (line: object) => void): Promise<void> {
   try {
     const imports: Record<string, Named<number>> = {}
     for (const notes of sizes) {
-      const zip = notes > 0 ? await vaultZip(vaultFiles(notes, noteLength)) : null
+      const zip = notes > 0 ? vaultZip(vaultFiles(notes, noteLength)) : null
       for (const [build, host] of Object.entries(builds())) {
         const name = `${build} ${notes}`
         const device = new HeadlessDevice('Bench', join(folder, name), [], host)

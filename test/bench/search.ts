@@ -32,7 +32,7 @@ const queries = [
 ]
 
 export async function benchSearch(print: (line: object) => void): Promise<void> {
-  const zip = await vaultZip()
+  const zip = vaultZip()
   const groups = await forEachOf(builds(), (build) => startGroup(['Laptop'], build))
   try {
     await forEachOf(groups, async ({ device }) => {

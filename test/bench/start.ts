@@ -34,7 +34,7 @@ export async function benchStart(print: (line: object) => void): Promise<void> {
 async function startsWith(notes: number, browser: BareBrowser): Promise<object> {
   const dir = await mkdtemp(join(tmpdir(), 'quire-bench-start-'))
   try {
-    const zip = await vaultZip(vaultFiles(notes, noteLength))
+    const zip = vaultZip(vaultFiles(notes, noteLength))
     // Each build writes its own folder: an earlier one may not open what this one wrote.
     const devices = await forEachOf(builds(), async (build) => {
       const device = new HeadlessDevice('Bench', await mkdtemp(join(dir, 'data-')), [], build)

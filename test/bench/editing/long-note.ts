@@ -38,7 +38,7 @@ export async function longNote(bytes: number, host?: DeviceHost): Promise<LongNo
     await arrived()
   }
   const importNote = async (text: string) => {
-    await importVault(device(0), await vaultZip([Buffer.from(text)]), 1)
+    await importVault(device(0), vaultZip([Buffer.from(text)]), 1)
     await arrived()
   }
   const [first, other] = [textOf('first', bytes), textOf('other', bytes)]

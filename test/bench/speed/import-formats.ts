@@ -56,7 +56,7 @@ export async function formatsAndSizes(files: readonly Buffer[]): Promise<object>
     Tenth: files.slice(0, files.length / 10),
     All: files,
   })) {
-    const zip = await vaultZip(some)
+    const zip = vaultZip(some)
     const enex = enexOf(
       some.map((file, at) => enexNote(`Note ${at}`, asEnml(file.toString()))).join(''),
     )

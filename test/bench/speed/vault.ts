@@ -1,10 +1,7 @@
 /** Notes (by default ten thousand, 23 MB) cut from text that people wrote: the Markdown that came with the dependencies. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { buffer } from 'node:stream/consumers'
-import { promisify } from 'node:util'
-import { deflateRaw } from 'node:zlib'
-import { ZipFile } from 'yazl'
+import { rawZip } from '../../features/export/raw-zip.ts'
 import { type HeadlessDevice, until } from '../../support/headless-device.ts'
 
 export const vaultNotes = 10_000
@@ -21,19 +18,10 @@ export function vaultFiles(notes = vaultNotes, noteLength = 2_300): readonly Buf
   })
 }
 
-/** yazl starts to compress each file at once, with a quarter of a megabyte of memory. */
-const compressedAtOnceMax = 64
-
-export async function vaultZip(files = vaultFiles()): Promise<Buffer> {
-  const zip = new ZipFile()
-  const bytes = buffer(zip.outputStream)
-  for (const [n, file] of files.entries()) {
-    zip.addBuffer(file, `Folder ${n % 40}/Note ${n}.md`)
-    // This job waits in the thread pool behind yazl's.
-    if (n % compressedAtOnceMax === 0) await promisify(deflateRaw)('')
-  }
-  zip.end()
-  return bytes
+/** Without yazl, whose time grows with the square of the number of files. */
+export function vaultZip(files = vaultFiles()): Buffer {
+  const entries = files.map((data, n) => ({ name: `Folder ${n % 40}/Note ${n}.md`, data, isPacked: true }))
+  return Buffer.from(rawZip(entries))
 }
 
 export async function importVault(
