@@ -38,7 +38,7 @@ export function derivedTitle(text: string, path: string | null = null): string {
   const matter = frontMatterOf(text)
   const named = namedTitle(matter, path)
   if (named !== null) return named
-  for (const plain of plainBeginnings(text, matter?.end ?? 0)) {
+  for (const plain of plainBeginnings(text, matter?.end ?? 0, hasWords)) {
     const { words } = firstLine(plain)
     if (words !== '') return words
   }
@@ -55,7 +55,7 @@ function readHead(text: string, given: string | null, path: string | null): Head
   const start = matter?.end ?? 0
   let title = given ?? namedTitle(matter, path)
   let words = ''
-  for (const plain of plainBeginnings(text, start)) {
+  for (const plain of plainBeginnings(text, start, fillsHead)) {
     const first = firstLine(plain)
     if (first.words !== '') title ??= first.words
     words = onOneLine(first.words === title ? plain.slice(first.end) : plain)
@@ -98,11 +98,18 @@ function namedTitle(matter: FrontMatter | null, path: string | null): string | n
   return names.find((name) => name !== '') ?? null
 }
 
-/** Ever longer beginnings of the text after `start`, as plain text. The first is mostly found without a parse. */
-function* plainBeginnings(text: string, start: number): Generator<string> {
+const hasWords = (plain: string): boolean => /\S/.test(plain) || fillsHead(plain)
+const fillsHead = (plain: string): boolean => plain.length >= firstScanLength
+
+/** Ever longer beginnings of the text after `start`, as plain text. The first ends once it `isEnough`, and mostly needs no parse. */
+function* plainBeginnings(
+  text: string,
+  start: number,
+  isEnough: (plain: string) => boolean,
+): Generator<string> {
   let isWhole = true
   const simple = simplePlainText(text, start, (plain) => {
-    isWhole = plain.length < firstScanLength
+    isWhole = !isEnough(plain)
     return !isWhole
   })
   if (simple !== null) yield simple

@@ -16,6 +16,7 @@ import { type NoteNames, namesOf } from '../../../src-shared/links/note-names.ts
 import type { NoteObserver } from '../../core/notes/note-observer.ts'
 import { infoIn } from './compact-info.ts'
 import type { NoteReader, ReadNote } from './note-reader.ts'
+import { UnreadLinks } from './unread-links.ts'
 import { sliceMs, WorkQueue } from './work-queue.ts'
 
 /** The first reading waits this long, so that the list is drawn before. In ms. */
@@ -58,6 +59,7 @@ export class LinkIndex implements NoteObserver {
   readonly #sources = new Map<string, NoteId[]>()
   readonly #unnamed = new WorkQueue((id) => this.#name(id))
   readonly #unread = new WorkQueue((id) => this.#read(id))
+  readonly #unreadLinks: UnreadLinks
   /** Names that stay while the first line that they come from is being typed. */
   readonly #held = new Map<NoteId, string>()
   /** Changes whenever `names` does. */
@@ -71,6 +73,7 @@ export class LinkIndex implements NoteObserver {
 
   constructor(ports: LinkIndexPorts) {
     this.#ports = ports
+    this.#unreadLinks = new UnreadLinks(this.#unread, ports.notes)
     this.#timer = new QuietTimer(ports.clock, { quietMs, waitMsMax: busyMsMax }, () => this.#work())
   }
 
@@ -131,10 +134,10 @@ export class LinkIndex implements NoteObserver {
     return new Set(ids.filter((id) => this.#notes.get(id)?.trashed === false))
   }
 
-  /** The notes that have changed since they were read. */
-  unread(): readonly NoteId[] {
+  /** Whether a link may mean one of these. Answers at once, and errs towards true. */
+  mayBeLinked(targets: readonly NoteNames[]): boolean {
     this.#fill()
-    return this.#unread.ids()
+    return this.#unreadLinks.mayExist() || (this.#sources.size > 0 && this.sourcesOf(targets).size > 0)
   }
 
   /** Keeps the note under this name until it is released with null. */
@@ -147,6 +150,7 @@ export class LinkIndex implements NoteObserver {
   #mark(id: NoteId): void {
     this.#unnamed.add(id)
     this.#unread.add(id)
+    this.#unreadLinks.forget(id)
   }
 
   #fill(): void {
@@ -230,6 +234,7 @@ export class LinkIndex implements NoteObserver {
 
   #read(id: NoteId): Promise<void> | null {
     const { notes } = this.#ports
+    this.#unreadLinks.forget(id)
     const naming = this.#unnamed.finish(id)
     if (naming !== null) return naming.then(() => this.#read(id) ?? undefined)
     const stamp = notes.note(id)?.stamp

@@ -26,6 +26,8 @@ export interface NoteReader {
   note(id: NoteId): ReadNote | null
   /** A promise only if the text has to be read from the disk. Null: there is no such note. */
   text(id: NoteId): string | null | Promise<string>
+  /** Null: the text is not in memory. "": there is no such note. */
+  heldText(id: NoteId): string | null
   /** What is derived from the text. A promise only if that takes a disk or a thread. Null: there is no such note. */
   facts(id: NoteId): TextFacts | null | Promise<TextFacts | null>
   /** Like `facts`, but parses no text. */
@@ -65,6 +67,10 @@ export function createNoteReader({ state, documents, derived }: NoteReaderPorts)
       const note = state().notes.get(id)
       if (note === undefined) return null
       return isLoaded(note) ? note.body : read(id)
+    },
+    heldText: (id) => {
+      const text = documents.pending(id)?.text ?? state().notes.get(id)?.body ?? ''
+      return typeof text === 'string' ? text : null
     },
     facts: (id) => derived.facts(id),
     aliases,

@@ -1,35 +1,16 @@
 /** Remembers a name that an edit takes away. */
-import { type NoteNames, namesOf, remembering } from '../../../src-shared/links/note-names.ts'
+import { namesOf, remembering } from '../../../src-shared/links/note-names.ts'
 import type { Document } from '../../../src-shared/notes/editing/document.ts'
 import { settingEdit, withMetadataEdits } from '../../core/notes/writes/metadata-edit.ts'
 import type { LinkIndex } from './link-index.ts'
-import { type NoteReader, readDocument } from './note-reader.ts'
-
-/** More unread notes than this are not looked through: one of them is taken to link. */
-export const unreadScannedMax = 200
-
-/** Answers at once, and errs towards true. */
-export function mayBeLinked(
-  { index, notes }: { readonly index: LinkIndex; readonly notes: NoteReader },
-  names: readonly NoteNames[],
-): boolean {
-  if (index.sourcesOf(names).size > 0) return true
-  const unread = index.unread()
-  return (
-    unread.length > unreadScannedMax ||
-    unread.some((id) => {
-      const text = notes.note(id)?.text
-      return text === null || /\[\[|\][(:]/.test(text ?? '')
-    })
-  )
-}
+import { readDocument } from './note-reader.ts'
 
 /**
  * If the edit from `before` to `after` gave the note another name, records both, so that links to the old one keep working. A
  * first line changes often, so its names are recorded only if links may use them.
  */
 export function withFormerName(
-  ports: Parameters<typeof mayBeLinked>[0],
+  { index }: { readonly index: LinkIndex },
   before: Document,
   after: Document,
   at: string,
@@ -38,7 +19,7 @@ export function withFormerName(
   if (was === null || is === null || was.title === is.title) return after
   const names = [namesOf(was), { ...namesOf(is), since: at }] as const
   if (names[0].name === names[1].name) return after
-  if (was.explicitTitle === is.explicitTitle && !mayBeLinked(ports, names)) return after
+  if (was.explicitTitle === is.explicitTitle && !index.mayBeLinked(names)) return after
   // Every setting counts as an edit, which must not replace a date that the write has given.
   const edits = [
     ...remembering(is.fields, names).map(settingEdit),

@@ -18,7 +18,6 @@ import { readDocument } from './note-reader.ts'
 import type { NameRequest, Precedents } from './rename-plan.ts'
 import type { RenamesPorts } from './rename-runner.ts'
 import type { Renames } from './renames.ts'
-import { mayBeLinked } from './text-edits.ts'
 
 type Result = Outcome<Renamed, ApiError>
 
@@ -60,7 +59,7 @@ export class TypedTitles {
     this.#typing.set(id, detached({ window, name: was.title, head }))
     this.#ports.index.hold(id, was.title)
     const names = namesOf(was)
-    if (!mayBeLinked(this.#ports, [names])) return
+    if (!this.#ports.index.mayBeLinked([names])) return
     // Other devices see each keystroke at once, and so does this one after a crash.
     const edits = remembering(was.fields, [names]).map(settingEdit)
     this.#ports
@@ -92,7 +91,7 @@ export class TypedTitles {
   async #rename(id: NoteId, { name, head }: Typing): Promise<Result> {
     const note = this.#ports.notes.note(id)
     if (note === null || note.title === name) return unchanged
-    if (name === '' && !mayBeLinked(this.#ports, [namesOf(note)])) return unchanged
+    if (name === '' && !this.#ports.index.mayBeLinked([namesOf(note)])) return unchanged
     const typedHead = detached(headOf((await this.#ports.notes.text(id)) ?? '', note.title))
     const undo = async ([request]: readonly NameRequest[], precedents: Precedents) => {
       const back = { ...request, id }

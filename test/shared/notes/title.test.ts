@@ -1,6 +1,7 @@
+import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { titleLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
-import { derivedTitle, preview, previewLengthMax } from '../../../src-shared/notes/title.ts'
+import { derivedTitle, headOf, preview, previewLengthMax } from '../../../src-shared/notes/title.ts'
 
 test('a title is the one in front matter, else the name of the file, else the first line with words', () => {
   const both = '---\nup: [[A]], [[B]]\ntitle: "Written\\tthere"\n---\n# First'
@@ -27,6 +28,21 @@ test('the title is the first line that is not empty, without its leading #', () 
   expect(derivedTitle('#tag')).toBe('tag')
   expect(derivedTitle('#\n##\nwords')).toBe('words')
   expect(derivedTitle('a\u0000b\tc')).toBe('a b c')
+})
+
+test('a title that is read alone is the one that is read with the preview', () => {
+  const line = fc.constantFrom(
+    ...['', ' ', '#', '# Plan', 'Buy milk', '    code', '---', '===', '```', '- item', '1. one', '-'],
+    ...['> quote', '**bold', 'bold**', '*it* is', '`a', 'a | b', '|-|-|', '%%', '$$', '<div>'],
+    ...['[a]', '[a]: b', '[[Jo|J]]', '![[a.png]]', '^id', '\u0000', 'a_b = c', 'x'.repeat(200)],
+  )
+  fc.assert(
+    fc.property(fc.array(line, { maxLength: 6 }), (lines) => {
+      const body = lines.join('\n')
+      expect(derivedTitle(body)).toBe(headOf({ title: null, body, origin: null }).title)
+    }),
+    { seed: 49, numRuns: 3_000 },
+  )
 })
 
 test('a title is cut at its limit and never inside a pair', () => {
