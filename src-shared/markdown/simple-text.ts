@@ -21,6 +21,11 @@ const anySign = new RegExp(`[${signs}]`)
 /** Marks right behind an address are part of it. */
 const markedAddress = /(?<!\]\()(?:https?:\/\/|www\.)\S*(?:[\x60*~[]|\([_=])/
 
+/** Whether the source has no inline markup, so that no later line can change its words. */
+export function isLiteral(source: string): boolean {
+  return !anySign.test(source)
+}
+
 /** Null if the line needs the parser. */
 function simpleInline(line: string): string | null {
   if (!anySign.test(line)) return line
@@ -54,11 +59,11 @@ const lineLengthMax = 2_048
 export function simplePlainText(
   text: string,
   start: number,
-  isEnough: (plain: string) => boolean,
+  isEnough: (plain: string, end: number) => boolean,
 ): string | null {
   const reader = new LineReader()
   let plain = ''
-  for (let from = start; from < text.length && !isEnough(plain); from = lineEnd.lastIndex) {
+  for (let from = start; from < text.length && !isEnough(plain, from); from = lineEnd.lastIndex) {
     lineEnd.lastIndex = from
     const to = lineEnd.exec(text)?.index ?? text.length
     const line = to - from > lineLengthMax ? null : reader.read(text.slice(from, to).trimEnd())

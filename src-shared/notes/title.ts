@@ -3,7 +3,7 @@ import { applyEdits, spansBefore } from '../markdown/edits.ts'
 import { type FrontMatter, frontMatterOf, textUnder } from '../markdown/front-matter.ts'
 import { fileNameOf } from '../markdown/paths.ts'
 import { markupOf, plainTextOf } from '../markdown/plain-text.ts'
-import { simplePlainText } from '../markdown/simple-text.ts'
+import { isLiteral, simplePlainText } from '../markdown/simple-text.ts'
 import { splitNoteEnding } from './file-names.ts'
 import { propertyPreview } from './property-preview.ts'
 import { titleLengthMax } from './replicated/limits.ts'
@@ -38,7 +38,10 @@ export function derivedTitle(text: string, path: string | null = null): string {
   const matter = frontMatterOf(text)
   const named = namedTitle(matter, path)
   if (named !== null) return named
-  for (const plain of plainBeginnings(text, matter?.end ?? 0, hasWords)) {
+  const start = matter?.end ?? 0
+  const hasTitle = (plain: string, end: number) =>
+    fillsHead(plain) || (/\S/.test(plain) && isLiteral(text.slice(start, end)))
+  for (const plain of plainBeginnings(text, start, hasTitle)) {
     const { words } = firstLine(plain)
     if (words !== '') return words
   }
@@ -98,18 +101,17 @@ function namedTitle(matter: FrontMatter | null, path: string | null): string | n
   return names.find((name) => name !== '') ?? null
 }
 
-const hasWords = (plain: string): boolean => /\S/.test(plain) || fillsHead(plain)
 const fillsHead = (plain: string): boolean => plain.length >= firstScanLength
 
 /** Ever longer beginnings of the text after `start`, as plain text. The first ends once it `isEnough`, and mostly needs no parse. */
 function* plainBeginnings(
   text: string,
   start: number,
-  isEnough: (plain: string) => boolean,
+  isEnough: (plain: string, end: number) => boolean,
 ): Generator<string> {
   let isWhole = true
-  const simple = simplePlainText(text, start, (plain) => {
-    isWhole = !isEnough(plain)
+  const simple = simplePlainText(text, start, (plain, end) => {
+    isWhole = !isEnough(plain, end)
     return !isWhole
   })
   if (simple !== null) yield simple

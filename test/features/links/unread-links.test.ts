@@ -23,7 +23,7 @@ test.each(['[[Garden]]', '[a](Garden.md)', '[a]: Garden.md', null])(
     expect(links.mayExist()).toBe(false)
     write('a', text)
     expect([links.mayExist(), links.mayExist()]).toEqual([true, true])
-    queue.finish('a')
+    void queue.finish('a')
     expect(links.mayExist()).toBe(false)
   },
 )

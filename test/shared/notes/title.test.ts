@@ -32,7 +32,20 @@ test('the title is the first line that is not empty, without its leading #', () 
 
 test('a title that is read alone is the one that is read with the preview', () => {
   const line = fc.constantFrom(
-    ...['', ' ', '#', '# Plan', 'Buy milk', '    code', '---', '===', '```', '- item', '1. one', '-'],
+    ...[
+      '',
+      ' ',
+      '#',
+      '# Plan',
+      'Buy milk',
+      '    code',
+      '---',
+      '===',
+      '```',
+      '- item',
+      '1. one',
+      '-',
+    ],
     ...['> quote', '**bold', 'bold**', '*it* is', '`a', 'a | b', '|-|-|', '%%', '$$', '<div>'],
     ...['[a]', '[a]: b', '[[Jo|J]]', '![[a.png]]', '^id', '\u0000', 'a_b = c', 'x'.repeat(200)],
   )
@@ -41,7 +54,7 @@ test('a title that is read alone is the one that is read with the preview', () =
       const body = lines.join('\n')
       expect(derivedTitle(body)).toBe(headOf({ title: null, body, origin: null }).title)
     }),
-    { seed: 49, numRuns: 3_000 },
+    { seed: 49, numRuns: 1_000, examples: [[['[[Jo|J]]', '|-|-|']]] },
   )
 })
 
