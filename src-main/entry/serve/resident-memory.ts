@@ -2,11 +2,14 @@ import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import type { Clock } from '../../../src-shared/base/clock.ts'
 
-/** When to collect garbage, in ms after start: once startup is over and unread texts have left memory, which a slow disk delays. */
+/** When to collect garbage, in ms after a start or after many changes: once that is over and unread texts have left memory, which a slow disk delays. */
 const settledMs: readonly number[] = [15_000, 50_000, 100_000]
 
 /** A collection stops the process long enough to delay a key. So it waits until no note has changed for this long, in ms. */
 export const pauseMs = 10_000
+
+/** This many changes without a pause are an import or a catch-up, which leaves as much garbage as a start. */
+export const manyChangesMin = 2_000
 
 /** Plans the collections. Returns the function to call whenever a note changes. */
 export function keepMemorySmall(clock: Clock, collect = collectGarbage): () => void {
@@ -17,9 +20,21 @@ export function keepMemorySmall(clock: Clock, collect = collectGarbage): () => v
     if (isDue) clock.after(pauseMs, attempt)
     else collect()
   }
-  for (const ms of settledMs) clock.after(ms, () => isDue || attempt())
+  const plan = (sinceMs: number) =>
+    settledMs.map((ms) => clock.after(ms - sinceMs, () => isDue || attempt()))
+  let planned = plan(0)
+  const planInPause = (): void => {
+    const quietMs = clock.now() - changedAt
+    if (quietMs < pauseMs) return void clock.after(pauseMs - quietMs, planInPause)
+    for (const cancel of planned) cancel()
+    planned = plan(pauseMs)
+  }
+  let changes = 0
   return () => {
-    changedAt = clock.now()
+    const now = clock.now()
+    changes = now - changedAt < pauseMs ? changes + 1 : 1
+    changedAt = now
+    if (changes === manyChangesMin) planInPause()
   }
 }
 
