@@ -1,4 +1,5 @@
 import type { Clock } from './clock.ts'
+import { sleep } from './time-slices.ts'
 
 /** More changes a second than people type. Such a flood is an import or a catch-up, which ends by itself. */
 export const floodChangesPerSecond = 100
@@ -10,6 +11,10 @@ export interface QuietTimes {
   readonly waitMsMax: number
 }
 
+function isFlood(changes: number, ms: number): boolean {
+  return changes > (floodChangesPerSecond * ms) / 1_000
+}
+
 /** Runs background work after changes, once they pause, so that it slows neither typing nor an import. Never twice at once. */
 export class QuietTimer {
   readonly #clock: Clock
@@ -19,6 +24,8 @@ export class QuietTimer {
   /** Since the timer was set, or the work began. */
   #changes = 0
   #changedAt = Number.NEGATIVE_INFINITY
+  /** When the running work last looked for a flood, and `#changes` then. */
+  #checked = { at: 0, changes: 0 }
   #cancel: () => void = () => undefined
 
   constructor(clock: Clock, times: QuietTimes, work: () => Promise<void>) {
@@ -45,14 +52,26 @@ export class QuietTimer {
     this.#changes++
   }
 
+  /** For the work, between its slices: it may have begun in a gap of a flood, and then waits for the rest of it. */
+  async floodEnded(): Promise<void> {
+    const { quietMs } = this.#times
+    while (this.#state !== 'stopped') {
+      const { at, changes } = this.#checked
+      const now = this.#clock.now()
+      if (now - at < quietMs) return
+      this.#checked = { at: now, changes: this.#changes }
+      if (!isFlood(this.#changes - changes, now - at)) return
+      await sleep(this.#clock, quietMs)
+    }
+  }
+
   #wait(ms: number, since: number): void {
     const { quietMs, waitMsMax } = this.#times
     this.#changes = 0
     this.#cancel = this.#clock.after(ms, () => {
       const now = this.#clock.now()
-      const isFlood = this.#changes > (floodChangesPerSecond * Math.max(ms, quietMs)) / 1_000
       const left = Math.min(this.#changedAt + quietMs, since + waitMsMax) - now
-      if (isFlood) this.#wait(quietMs, now)
+      if (isFlood(this.#changes, Math.max(ms, quietMs))) this.#wait(quietMs, now)
       else if (left > 0) this.#wait(left, since)
       else void this.#run()
     })
@@ -60,6 +79,7 @@ export class QuietTimer {
 
   async #run(): Promise<void> {
     this.#changes = 0
+    this.#checked = { at: this.#clock.now(), changes: 0 }
     await this.#work()
     if (this.#state === 'stopped') return
     this.#state = 'idle'

@@ -20,9 +20,11 @@ export function withLoadedNames<T extends Note | NoteCommand>(value: T): T {
 
 /** Keeps the order of the properties, and so the stored bytes. */
 function renamed(value: object, names: ReadonlyMap<string, string>): object {
-  const entries = Object.entries(value).map(([key, each]) => [
-    names.get(key) ?? key,
-    key === 'origin' && each !== null ? renamed(each, names) : each,
-  ])
-  return Object.fromEntries(entries)
+  const result: Record<string, unknown> = {}
+  for (const key in value) {
+    const each = (value as Record<string, unknown>)[key]
+    result[names.get(key) ?? key] =
+      key === 'origin' && each !== null ? renamed(each as object, names) : each
+  }
+  return result
 }

@@ -161,6 +161,7 @@ export class DerivedCache {
         await slice()
       }
       await slice()
+      await this.#timer.floodEnded()
     }
     if (this.#isClosed) return
     await this.#store()

@@ -137,7 +137,9 @@ export class LinkIndex implements NoteObserver {
   /** Whether a link may mean one of these. Answers at once, and errs towards true. */
   mayBeLinked(targets: readonly NoteNames[]): boolean {
     this.#fill()
-    return this.#unreadLinks.mayExist() || (this.#sources.size > 0 && this.sourcesOf(targets).size > 0)
+    return (
+      this.#unreadLinks.mayExist() || (this.#sources.size > 0 && this.sourcesOf(targets).size > 0)
+    )
   }
 
   /** Keeps the note under this name until it is released with null. */
@@ -178,7 +180,7 @@ export class LinkIndex implements NoteObserver {
 
   /** Takes at most half of the processor's time. */
   async #work(): Promise<void> {
-    const pause = () => sleep(this.#ports.clock, sliceMs)
+    const pause = () => sleep(this.#ports.clock, sliceMs).then(() => this.#timer.floodEnded())
     const { notes } = this.#event
     this.#event.notes = new Set()
     await this.#drain([this.#unnamed, this.#unread], pause).catch(this.#ports.failed)

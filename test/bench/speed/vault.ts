@@ -20,7 +20,11 @@ export function vaultFiles(notes = vaultNotes, noteLength = 2_300): readonly Buf
 
 /** Without yazl, whose time grows with the square of the number of files. */
 export function vaultZip(files = vaultFiles()): Buffer {
-  const entries = files.map((data, n) => ({ name: `Folder ${n % 40}/Note ${n}.md`, data, isPacked: true }))
+  const entries = files.map((data, n) => ({
+    name: `Folder ${n % 40}/Note ${n}.md`,
+    data,
+    isPacked: true,
+  }))
   return Buffer.from(rawZip(entries))
 }
 

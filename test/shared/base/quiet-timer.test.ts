@@ -53,3 +53,17 @@ test('a change during the work starts it again afterwards, unless the timer is s
   await pass(9, 2)
   expect(runs).toHaveLength(2)
 })
+
+test('work that began before a flood waits for its end, but not for typing', async () => {
+  const { timer, pass } = started(() => new Promise(() => undefined))
+  await pass(1)
+  await pass(1, floodChangesPerSecond)
+  await timer.floodEnded()
+  await pass(1, floodChangesPerSecond + 1)
+  let hasEnded = false
+  void timer.floodEnded().then(() => (hasEnded = true))
+  await pass(30, floodChangesPerSecond + 1)
+  expect(hasEnded).toBe(false)
+  await pass(1, 2)
+  expect(hasEnded).toBe(true)
+})

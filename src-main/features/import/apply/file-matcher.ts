@@ -91,6 +91,7 @@ export class FileMatcher {
     const notes = [...new Set([...at, ...this.#known.mirrored(file)])]
       .filter(({ origin }) => origin !== null)
       .map((note) => this.#candidate(note, 'none', [file.path], at.has(note) ? file.path : null))
+    if (notes.length === 0) return null
     const [match] = (await matchFiles([toMatch(file)], notes)).values()
     if (match !== undefined) this.#found.add(match.note)
     return match === undefined ? null : { note: match.note, movedTo: null }

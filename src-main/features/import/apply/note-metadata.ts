@@ -62,10 +62,12 @@ export function metadataIn({ text, path }: Pick<ImportedNote, 'path' | 'text'>):
   const metadata = frontMatterMetadataOf(text)
   // Other devices derive the title from plain YAML themselves.
   const title = metadata.isPlainYaml ? null : metadata.title
-  const { warnings, ...valid } = validMetadata({ path, title, text, tags: metadata.tags })
-  const times = {
+  const valid = validMetadata({ path, title, text, tags: metadata.tags })
+  return {
+    title: valid.title,
+    tags: valid.tags,
     createdAt: metadata.createdAt ?? undefined,
     updatedAt: metadata.updatedAt ?? undefined,
+    warnings: [...metadata.warnings, ...valid.warnings],
   }
-  return { ...valid, ...times, warnings: [...metadata.warnings, ...warnings] }
 }
