@@ -31,18 +31,28 @@ const filePorts = Facet.define<EmbeddedFilesPorts, EmbeddedFilesPorts | undefine
 })
 
 export function embeddedFiles(ports: EmbeddedFilesPorts): Extension {
-  const redrawing = ViewPlugin.define((view) => ({
-    update: ({ viewportMoved, transactions }) => {
-      if (viewportMoved || transactions.some(isRedrawRequested)) preloadAround(view, ports)
-    },
-    destroy: ports.store.subscribe(() => requestRedraw(view)),
-  }))
+  const redrawing = ViewPlugin.define((view) => {
+    let block = -1
+    return {
+      update: ({ viewportMoved, transactions }) => {
+        if (!viewportMoved && !transactions.some(isRedrawRequested)) return
+        preloadAround(view, ports)
+        const reached = Math.floor((view.viewport.to + preloadLength) / blockLength)
+        if (reached !== block) lookUpBlock(view.state, reached)
+        block = reached
+      },
+      destroy: ports.store.subscribe(() => requestRedraw(view)),
+    }
+  })
   return [filePorts.of(ports), redrawing]
 }
 
 /** How far beyond each end of the viewport pictures are loaded, in UTF-16 units, and how many at most. */
 const preloadLength = 4_000
 const preloadedMax = 12
+/** Each response to a lookup redraws the screen, so files are looked up for this much text at once, and at most so many. */
+const blockLength = 16_000
+const blockLinksMax = 100
 
 function embedsBetween(state: EditorState, from: number, to: number): readonly SyntaxNode[] {
   const embeds: SyntaxNode[] = []
@@ -69,6 +79,14 @@ function preloadAround({ state, viewport }: EditorView, { store }: EmbeddedFiles
     const url =
       file?.isHere && !file.isTrashed && mediaKindOf(file.type) === 'picture' && store.url(file)
     if (url) preloadSize(url)
+  }
+}
+
+function lookUpBlock(state: EditorState, block: number): void {
+  const embeds = embedsBetween(state, block * blockLength, (block + 1) * blockLength)
+  for (const embed of embeds.slice(0, blockLinksMax)) {
+    const link = linkOf(state, embed)
+    if (link !== null) fileOf(state, link)
   }
 }
 
