@@ -1,6 +1,10 @@
 import { expect, test } from 'vitest'
 import type { DeviceEvent } from '../../src-main/app/device/device-events.ts'
-import { DeviceEvents, listGapMs } from '../../src-main/app/device/device-events.ts'
+import {
+  DeviceEvents,
+  listGapMs,
+  notesPerEventMax,
+} from '../../src-main/app/device/device-events.ts'
 import { ManualClock } from '../network/net/manual-clock.ts'
 
 function events() {
@@ -59,4 +63,16 @@ test('rapid changes of a note emit one event at once, then throttled ones, endin
   expect(requests).toEqual(['0'])
   clock.advance(listGapMs)
   expect(requests).toEqual(['0', '1', '2', '3'])
+})
+
+test('more than `notesPerEventMax` changed notes are sent in parts', () => {
+  const { clock, made } = events()
+  const sizes: number[] = []
+  made.subscribe(({ name, event }) => name === 'notes' && sizes.push(event.gone.length), ['notes'])
+  for (const count of [notesPerEventMax, 2 * notesPerEventMax + 1]) {
+    made.notes(Array.from({ length: count }, (_, n) => `${n}`))
+    clock.advance(listGapMs)
+  }
+  clock.advance(1)
+  expect(sizes).toEqual([notesPerEventMax, notesPerEventMax, notesPerEventMax, 1])
 })

@@ -48,6 +48,8 @@ export interface DeviceEventsPorts {
  * note and of the group twice, and rendering every change would slow down typing.
  */
 export const listGapMs = 200
+/** A change of the group changes every note's badge. It is sent in parts of this many notes, with other work in between. */
+export const notesPerEventMax = 1_000
 /** Shorter, so that cursors move smoothly. */
 const cursorGapMs = 50
 
@@ -57,11 +59,12 @@ export class DeviceEvents {
   readonly #listeners = new Map<(event: DeviceEvent) => void, EventNames | null>()
   readonly #status: Coalesced
   readonly #notes: Coalesced
+  readonly #moreNotes: Coalesced
   readonly #presence: Coalesced
   readonly #files: Coalesced
-  /** False during log replay, whose events would be older than the cached rows on the screen. */
+  /** False during log replay, whose events would be older than the saved state. */
   #hasBegun = false
-  #changed = new Set<NoteId>()
+  readonly #changed = new Set<NoteId>()
   #emittedStatus = ''
   readonly #emittedMembers = new Map<string, string>()
 
@@ -69,6 +72,7 @@ export class DeviceEvents {
     this.#ports = ports
     this.#status = new Coalesced(ports.clock, listGapMs, () => this.#emitStatus())
     this.#notes = new Coalesced(ports.clock, listGapMs, () => this.#emitNotes())
+    this.#moreNotes = new Coalesced(ports.clock, 0, () => this.#emitNotes())
     this.#files = new Coalesced(ports.clock, listGapMs, () =>
       this.emit({ name: 'files', event: null }),
     )
@@ -116,6 +120,7 @@ export class DeviceEvents {
   close(): void {
     this.#status.close()
     this.#notes.close()
+    this.#moreNotes.close()
     this.#presence.close()
     this.#files.close()
     this.#listeners.clear()
@@ -149,15 +154,17 @@ export class DeviceEvents {
   }
 
   #emitNotes(): void {
-    const ids = this.#changed
-    this.#changed = new Set()
+    if (this.#changed.size === 0) return
     const changed: NoteSummary[] = []
     const purged: NoteId[] = []
-    for (const id of ids) {
+    for (const id of this.#changed) {
+      if (changed.length + purged.length === notesPerEventMax) break
+      this.#changed.delete(id)
       const summary = this.#ports.summary(id)
       if (summary === null) purged.push(id)
       else changed.push(summary)
     }
+    if (this.#changed.size > 0) this.#moreNotes.request()
     this.emit({ name: 'notes', event: { changed, gone: purged } })
   }
 }
