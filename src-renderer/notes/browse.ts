@@ -3,7 +3,7 @@ import { compareCodeUnits } from '../../src-shared/base/compare.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { FirstRow, NoteSummary, SearchHit } from '../../src-shared/ipc/contract.ts'
-import { inListOrder } from '../../src-shared/notes/list-order.ts'
+import { inListOrder, keepBest } from '../../src-shared/notes/list-order.ts'
 import { hasQuery, isFound, readQuery } from '../../src-shared/notes/query.ts'
 import { folded, isInScope, isListed, type Scope, tagsOf } from '../../src-shared/notes/scope.ts'
 import { escapeBidi } from '../ui/number-format.ts'
@@ -45,12 +45,18 @@ export function rowsOf(
 export function notesNamed(
   byId: ReadonlyMap<NoteId, FirstRow>,
   typed: string,
+  limit = byId.size,
 ): readonly FirstRow[] {
   const conditions = readQuery(typed)
-  const found = [...byId.values()].filter(
-    (note) => !note.trashed && isFound({ ...note, tags: tagsOf(note), text: '' }, conditions),
-  )
-  return found.sort(inListOrder)
+  const best: FirstRow[] = []
+  for (const note of byId.values()) {
+    const last = best[limit - 1]
+    if (note.trashed || (last !== undefined && inListOrder(note, last) > 0)) continue
+    const { title, notebook, pinned, archived, reviews } = note
+    const named = { title, notebook, pinned, archived, reviews, tags: tagsOf(note), text: '' }
+    if (isFound(named, conditions)) keepBest(best, note, limit, inListOrder)
+  }
+  return best
 }
 
 /** The last list. After an edit only the changed rows are moved; the others keep their identity, and do not render again. */

@@ -17,6 +17,7 @@ export interface RankedNote {
 const aliasPenalty = 0.5
 /** So does a path, which is the notebook and the title. It counts only if a slash is typed. */
 const pathPenalty = 0.75
+const noAliases: readonly string[] = []
 const titleForms = new WeakMap<FirstRow, string>()
 
 /** The best matches outside the trash: exact, then beginning, word, substring, and letters in order. */
@@ -37,7 +38,7 @@ export function rankNotes(
       rank = Math.min(rank, (rankOfPath(path) ?? Number.POSITIVE_INFINITY) + pathPenalty)
     }
     let alias: string | null = null
-    for (const name of aliases.get(note.id) ?? []) {
+    for (const name of aliases.get(note.id) ?? noAliases) {
       const other = (rankOf(searchForm(name)) ?? Number.POSITIVE_INFINITY) + aliasPenalty
       if (other < rank) [rank, alias] = [other, name]
     }
@@ -51,7 +52,9 @@ function compare(a: RankedNote, b: RankedNote): number {
 }
 
 function titleFormOf(note: FirstRow): string {
-  const form = titleForms.get(note) ?? searchForm(note.title)
+  const known = titleForms.get(note)
+  if (known !== undefined) return known
+  const form = searchForm(note.title)
   titleForms.set(note, form)
   return form
 }

@@ -19,13 +19,16 @@ export function listenForUndo(notices: Notices): () => void {
     // The shortcut that led to this step did not edit the text.
     if (notices.get()?.action?.undo) beforeKey = beforeTyping
   })
+  // A live collection, because a query would search the whole page three times for each key.
+  const dialogs = document.getElementsByTagName('dialog')
+  const isDialogOpen = (): boolean => [...dialogs].some(({ open }) => open)
   const onTyping = (event: Event): void => {
-    if (!isInText(event) || document.querySelector('dialog[open]') !== null) return
+    if (!isInText(event) || isDialogOpen()) return
     beforeTyping = notices.nextUndo()
     beforeKey = beforeTyping
   }
   const onKey = (event: KeyboardEvent): void => {
-    if (document.querySelector('dialog[open]') !== null) return
+    if (isDialogOpen()) return
     if (/^(?:Control|Meta|Shift|Alt)$/.test(event.key)) return
     if (!matches('CmdOrCtrl+Z', event)) {
       if (!event.ctrlKey && !event.metaKey) onTyping(event)

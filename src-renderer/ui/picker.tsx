@@ -1,4 +1,11 @@
-import { type KeyboardEvent, type MouseEvent, type ReactNode, useId, useState } from 'react'
+import {
+  type KeyboardEvent,
+  type MouseEvent,
+  type ReactNode,
+  useId,
+  useMemo,
+  useState,
+} from 'react'
 import { flushSync } from 'react-dom'
 import { Dialog, type DialogProps, first } from './dialog.tsx'
 import { useScrollIntoView } from './use-scroll-into-view.ts'
@@ -27,7 +34,7 @@ export function Picker({ title, placeholder, choices, nothing, onClose }: Picker
   const [typed, setTyped] = useState('')
   const [active, setActive] = useState<number | null>(null)
   const id = useId()
-  const visible = choices(typed)
+  const visible = useMemo(() => choices(typed), [choices, typed])
   // Until the user moves, the first choice that can be taken is selected; -1: there is none.
   const at =
     active === null

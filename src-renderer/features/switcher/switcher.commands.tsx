@@ -67,9 +67,7 @@ function matches(
   const ranked = typed.trim() === '' ? [] : rankNotes(byId.values(), aliases, typed, max)
   const close = ranked.filter(({ rank }) => rank < pathRank)
   if (close.length === max) return close
-  const filed = notesNamed(byId, typed)
-    .slice(0, max)
-    .map((note) => ({ note, alias: null }))
+  const filed = notesNamed(byId, typed, max).map((note) => ({ note, alias: null }))
   const all = [...close, ...filed, ...ranked.slice(close.length)]
   return all
     .filter(({ note }, at) => all.findIndex((each) => each.note === note) === at)

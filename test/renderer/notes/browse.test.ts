@@ -104,6 +104,7 @@ test('a note is matched by a few letters, ignoring accents and word order', () =
   expect(notesNamed(all, 'notes cafe').map(({ id }) => id)).toEqual(['Café notes'])
   expect(notesNamed(all, 'bicyc').map(({ id }) => id)).toEqual(['Rear hub'])
   expect(notesNamed(all, '')).toHaveLength(3)
+  expect(notesNamed(all, '', 2)).toEqual(notesNamed(all, '').slice(0, 2))
 })
 
 test('an archived note is listed and counted only in Archive and Conflicts, and a search finds it', () => {
