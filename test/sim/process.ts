@@ -195,6 +195,9 @@ function watched({ machine, files, raw }: MemberParts, options: ProcessOptions):
   if (files.isLogTruncated) return { machine, files, raw } // it takes part in nothing
   member.recovered(recoveredFrom(files))
   if (files.applied > 0) member.settled(files.applied, digestHex(machine.state.digest))
+  // The stored state may be ahead of the snapshot.
+  const { confState } = files.storage.initialState()
+  if (files.applied > profile.founders) member.configured(files.applied, confState, false)
   raw.bootstrap(founders.map((id) => ({ id: BigInt(id), context: memberContext(id, id) })))
   watchReadys(raw, member)
   watchMachine(machine, member, profile.founders)
