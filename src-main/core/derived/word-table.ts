@@ -12,6 +12,7 @@ export interface StoredTable {
 }
 
 interface Marking {
+  readonly guide: Guide
   readonly sought: SoughtWord
   readonly bits: Int32Array
   readonly first: number
@@ -21,32 +22,20 @@ interface Marking {
 /** The start of every so many words is kept. The others are found from there. */
 const wordsPerStep = 8
 
+interface Guide {
+  /** By step: the offset in `ascii` and `other` taken together, and in `lists`. */
+  readonly wordStarts: Uint32Array
+  readonly listStarts: Uint32Array
+  readonly filter: WordFilter
+}
+
 export class WordTable {
   readonly stored: StoredTable
-  /** By step: the offset in `ascii` and `other` taken together, and in `lists`. */
-  readonly #wordStarts: Uint32Array
-  readonly #listStarts: Uint32Array
-  readonly #filter: WordFilter
+  /** Made at the first search, so that reading a file is quick. */
+  #guide: Guide | null = null
 
   constructor(stored: StoredTable) {
     this.stored = stored
-    const [wordStarts, listStarts]: [number[], number[]] = [[], []]
-    const reader = new VarintReader(stored.lists)
-    for (const [words, offset] of this.#parts()) {
-      for (let at = 0, count = 0; at < words.length; at = endOfWord(words, at) + 1) {
-        if (count++ % wordsPerStep === 0) {
-          wordStarts.push(offset + at)
-          listStarts.push(reader.at)
-        }
-        skipList(reader)
-      }
-    }
-    this.#wordStarts = Uint32Array.from(wordStarts)
-    this.#listStarts = Uint32Array.from(listStarts)
-    this.#filter = new WordFilter(
-      stored.ascii,
-      wordStarts.filter((start) => start < stored.ascii.length),
-    )
   }
 
   /** Sets the bit `first + slot` for each note with a word that holds `sought`, and that `accepts` agrees to. */
@@ -57,14 +46,15 @@ export class WordTable {
     accepts?: (word: string) => boolean,
   ): void {
     const { ascii, other } = this.stored
-    const target = { sought, bits, first, accepts }
-    for (const [from, to] of this.#filter.stretchesWith(sought))
+    this.#guide ??= this.#makeGuide()
+    const target = { sought, bits, first, accepts, guide: this.#guide }
+    for (const [from, to] of this.#guide.filter.stretchesWith(sought))
       this.#markIn(ascii.slice(from, to), from, target)
     this.#markIn(other, ascii.length, target)
   }
 
   /** `words` are whole words, and begin at `offset`. */
-  #markIn(words: string, offset: number, { sought, bits, first, accepts }: Marking): void {
+  #markIn(words: string, offset: number, { sought, bits, first, accepts, guide }: Marking): void {
     const areAscii = offset < this.stored.ascii.length
     const reader = new VarintReader(this.stored.lists)
     // The word that the reader stands at.
@@ -74,11 +64,11 @@ export class WordTable {
       at >= 0;
       at = sought.indexIn(words, start, areAscii)
     ) {
-      const step = this.#stepAt(offset + at)
-      const stepStart = (this.#wordStarts[step] as number) - offset
+      const step = stepAt(guide, offset + at)
+      const stepStart = (guide.wordStarts[step] as number) - offset
       if (stepStart > start) {
         start = stepStart
-        reader.at = this.#listStarts[step] as number
+        reader.at = guide.listStarts[step] as number
       }
       let end = endOfWord(words, start)
       for (; end < at; end = endOfWord(words, start)) {
@@ -112,16 +102,39 @@ export class WordTable {
     ]
   }
 
-  /** The last step that starts at or before the offset. */
-  #stepAt(offset: number): number {
-    let [low, high] = [0, this.#wordStarts.length - 1]
-    while (low < high) {
-      const middle = (low + high + 1) >> 1
-      if ((this.#wordStarts[middle] as number) <= offset) low = middle
-      else high = middle - 1
+  #makeGuide(): Guide {
+    const { ascii, lists } = this.stored
+    const [wordStarts, listStarts]: [number[], number[]] = [[], []]
+    const reader = new VarintReader(lists)
+    for (const [words, offset] of this.#parts()) {
+      for (let at = 0, count = 0; at < words.length; at = endOfWord(words, at) + 1) {
+        if (count++ % wordsPerStep === 0) {
+          wordStarts.push(offset + at)
+          listStarts.push(reader.at)
+        }
+        skipList(reader)
+      }
     }
-    return low
+    return {
+      wordStarts: Uint32Array.from(wordStarts),
+      listStarts: Uint32Array.from(listStarts),
+      filter: new WordFilter(
+        ascii,
+        wordStarts.filter((start) => start < ascii.length),
+      ),
+    }
   }
+}
+
+/** The last step that starts at or before the offset. */
+function stepAt({ wordStarts }: Guide, offset: number): number {
+  let [low, high] = [0, wordStarts.length - 1]
+  while (low < high) {
+    const middle = (low + high + 1) >> 1
+    if ((wordStarts[middle] as number) <= offset) low = middle
+    else high = middle - 1
+  }
+  return low
 }
 
 function endOfWord(words: string, start: number): number {

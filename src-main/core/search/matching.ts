@@ -125,7 +125,11 @@ export class Matcher {
       const { openTasks } = this.lookup
       return slot === null || openTasks === null ? null : hasPlace(openTasks, row.place)
     }
-    if (!('key' in condition)) return isFound(row, [condition]) === condition.isPositive
+    if (!('key' in condition)) {
+      // A new kind of condition must say here whether the metadata decides it.
+      condition.kind satisfies 'title' | 'file' | 'path' | 'tag' | 'notebook' | 'is'
+      return isFound(row, [condition]) === condition.isPositive
+    }
     if (slot === null) return null
     const text = slot.segment.facts(slot.slot).frontMatter
     return isFound({ ...noFields, text }, [condition]) === condition.isPositive

@@ -167,7 +167,8 @@ export class LinkIndex implements NoteObserver {
     const slice = timeSlices(this.#ports.clock, sliceMs, pause)
     for (let round = 0, resets = this.#resets; round < 2 || resets !== this.#resets; round++) {
       resets = this.#resets
-      this.#fill()
+      if (ids === undefined) this.#fill()
+      else if (!this.#isFilled) for (const id of ids) this.#mark(id)
       for (const queue of queues) {
         for (const id of ids ?? queue.ids()) {
           const waiting = queue.finish(id) ?? slice()
