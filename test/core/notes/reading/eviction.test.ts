@@ -1,4 +1,4 @@
-import { readdir, readFile } from 'node:fs/promises'
+import { readdir, readFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
 import { afterAll, expect, test } from 'vitest'
@@ -58,7 +58,12 @@ async function seen(device: Device) {
     found,
     titles: listed.notes.map(({ title }) => title),
     zip,
-    again: { ...again, id: 'new for each import' },
+    // Files are listed as they are done, and one whose note is on disk is done later.
+    again: {
+      ...again,
+      id: 'new for each import',
+      files: { ...again.files, unchanged: again.files.unchanged.toSorted() },
+    },
   }
 }
 
@@ -68,9 +73,12 @@ test(
     const dataDir = await house.newDir()
     await fillDirectory(dataDir, filling)
     const before = await house.start('Laptop', dataDir)
+    await (await before.member()).texts.loadAll()
     const expected = await seen(before)
     expect(expected.again).toMatchObject({ imported: 0, unchanged: filling.notes })
     await house.stop(before)
+    // Without the stored state, a start has every text in memory.
+    await rm(join(dataDir, 'notes/state.db'), { force: true })
     const { clock, poll } = hurried()
     const device = await house.start('Laptop', dataDir, { clock })
     await until('texts are unloaded', async () => {
