@@ -9,6 +9,7 @@ import { shortenedLines } from '../../editor/shortened-lines.ts'
 import { difference, textOf } from '../../session/difference.ts'
 import { classes } from '../../ui/button.tsx'
 import { nonceOfPage } from '../../ui/nonce.ts'
+import { withoutSpacedParagraphs, withSpacedParagraphs } from './spaced-paragraphs.ts'
 import './comparison.css'
 
 interface VersionTextProps {
@@ -48,12 +49,13 @@ export function VersionText({ before, after, onPart = null }: VersionTextProps) 
   const restore = useRef(onPart)
   restore.current = onPart
   const hasParts = onPart !== null
+  const shown = (text: string): Text => textOf(hasParts ? withSpacedParagraphs(text) : text)
   const isCompared = useMemo(() => before === null || isComparable(before, after), [before, after])
   // biome-ignore lint/correctness/useExhaustiveDependencies: the comparison is not rebuilt each time the current text changes.
   useEffect(() => {
     if (container.current === null) return
     const state = EditorState.create({
-      doc: textOf(after),
+      doc: shown(after),
       extensions: [
         EditorState.lineSeparator.of('\n'),
         EditorState.readOnly.of(true),
@@ -66,7 +68,7 @@ export function VersionText({ before, after, onPart = null }: VersionTextProps) 
         before === null || !isCompared
           ? []
           : unifiedMergeView({
-              original: textOf(before),
+              original: shown(before),
               mergeControls: hasParts
                 ? (type) =>
                     partButton(type, (at) => applyPart(visible.current, at, restore.current))
@@ -89,9 +91,10 @@ export function VersionText({ before, after, onPart = null }: VersionTextProps) 
       view.destroy()
     }
   }, [before, hasParts, isCompared])
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the effect above follows `hasParts`.
   useEffect(() => {
     const view = visible.current
-    const target = textOf(after)
+    const target = shown(after)
     if (view === null || view.state.doc.eq(target)) return
     view.dispatch({ changes: difference(view.state.doc, target) })
   }, [after])
@@ -130,7 +133,11 @@ function applyPart(
   const at = view.posAtDOM(button)
   const chunk = getChunks(view.state)?.chunks.find(({ fromB, endB }) => fromB <= at && at <= endB)
   if (chunk === undefined) return
-  restore(view.state.doc, view.state.changes(partOf(chunk, getOriginalDoc(view.state))))
+  const { doc } = view.state
+  const part = view.state.changes(partOf(chunk, getOriginalDoc(view.state)))
+  const plain = (text: Text): Text => textOf(withoutSpacedParagraphs(text.toString()))
+  const visible = plain(doc)
+  restore(visible, difference(visible, plain(part.apply(doc))))
 }
 
 /** Only the chunk's exact changes: replacing whole lines would also replace their line ends. */

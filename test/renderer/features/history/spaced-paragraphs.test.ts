@@ -1,0 +1,24 @@
+import { Chunk } from '@codemirror/merge'
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import {
+  withoutSpacedParagraphs,
+  withSpacedParagraphs,
+} from '../../../../src-renderer/features/history/spaced-paragraphs.ts'
+import { textOf } from '../../../../src-renderer/session/difference.ts'
+
+test('changes in neighboring paragraphs are separate parts', () => {
+  const [before, after] = [
+    'We meet on Monday.\n\nThe hotel is near the river.\n',
+    'We meet on Friday.\n\nThe hotel is near the castle.\n',
+  ].map((text) => textOf(withSpacedParagraphs(text)))
+  expect(Chunk.build(before, after)).toHaveLength(2)
+})
+
+test('taking the spaces out gives the text again', () => {
+  const text = fc.string({ unit: fc.constantFrom('a', ' ', '\n', '\r') })
+  fc.assert(
+    fc.property(text, (each) => withoutSpacedParagraphs(withSpacedParagraphs(each)) === each),
+    { seed: 1 },
+  )
+})
