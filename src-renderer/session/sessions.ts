@@ -1,10 +1,11 @@
-import type { Extension } from '@codemirror/state'
+import type { EditorState, Extension, Transaction } from '@codemirror/state'
 import { toHex } from '../../src-shared/base/bytes.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { after, type WindowBridge, whenConnected } from '../bridge/bridge.ts'
 import { createStore, type Readable } from '../ui/store.ts'
 import { NoteSession } from './session.ts'
 import { isDeleted, type SessionPorts, type UnsentEdits } from './session-ports.ts'
+import { whenOpened } from './when-opened.ts'
 
 /** How many sessions that no tab uses stay cached, with their undo history and selection, when the user switches notes. */
 export const cachedSessionsMax = 12
@@ -19,6 +20,8 @@ export interface Sessions {
   draft(created: (id: NoteId) => void): NoteSession
   /** Names the sessions that panes and tabs use. Other drafts and second sessions end once their edits are sent. */
   retain(used: readonly NoteSession[]): void
+  /** Edits the note of a session. If that has ended meanwhile, the note's current session makes the edit. */
+  change(session: NoteSession, make: (state: EditorState) => Transaction): Promise<void>
   /** Resends edits that were stored before a reload. This session is never shown; use `open` for that. */
   restore(edits: UnsentEdits): NoteSession
   /** Steps of all notes that the main process does not have durably. */
@@ -82,6 +85,17 @@ export function createSessions(bridge: WindowBridge): Sessions {
       if (session.id !== null) close(session.id)
     }
   }
+  const open = (id: NoteId): NoteSession => {
+    const known = cached.get(id)
+    if (known !== undefined && !isDeleted(known.status.get())) {
+      cache(id, known)
+      return known
+    }
+    const session = counted(new NoteSession(ports(), id))
+    cache(id, session)
+    connect(session)
+    return session
+  }
 
   bridge.subscribe('note', (steps) => {
     cached.get(steps.id)?.receive(steps)
@@ -101,16 +115,12 @@ export function createSessions(bridge: WindowBridge): Sessions {
     },
     unsent,
     unconfirmed: () => all().filter(hasUnsent),
-    open: (id) => {
-      const known = cached.get(id)
-      if (known !== undefined && !isDeleted(known.status.get())) {
-        cache(id, known)
-        return known
-      }
-      const session = counted(new NoteSession(ports(), id))
-      cache(id, session)
-      connect(session)
-      return session
+    open,
+    change: async (session, make) => {
+      if (session.id === null || all().includes(session)) return session.change(make)
+      const current = open(session.id)
+      await whenOpened(current)
+      if (current.status.get().phase === 'open') current.change(make)
     },
     second: (id) => {
       const session = counted(new NoteSession(ports(), id))

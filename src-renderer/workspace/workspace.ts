@@ -42,6 +42,7 @@ export type Filing = Omit<NoteEdit, 'id'>
 
 export interface Workspace extends Readable<Tabs> {
   readonly editors: PaneEditors
+  readonly sessions: Pick<Sessions, 'change'>
   /** The window hung on this note last time, so it is not opened automatically. */
   readonly avoided: NoteId | null
   /** A command for a control in the active pane, such as its title field. The control resets it. */
@@ -177,6 +178,7 @@ export function createWorkspace({ sessions, notices, exists, file }: WorkspacePo
     get: store.get,
     subscribe: store.subscribe,
     editors,
+    sessions,
     avoided,
     request: createStore<CommandId | null>(null),
     start: () => show(store.get(), null),

@@ -40,6 +40,8 @@ export interface EditExtent {
   readonly to: number
   readonly added: number
   readonly removed: number
+  /** The longest unchanged stretch between two of its changes. */
+  readonly gap: number
 }
 
 export interface HistoryPage {
@@ -130,6 +132,9 @@ const conflict = object(() => ({
   after: string,
   /** The text before both edits. Absent for a removal, where `theirs` is that text. */
   original: string.optional(),
+  /** What replaces `now` if that side is chosen: its version, with undisputed and later edits. Absent if it equals `mine` or `theirs`. */
+  keepingMine: string.optional(),
+  keepingTheirs: string.optional(),
   /** The range of `now` in the note's text with this device's pending edits, in UTF-16 units. */
   from: int,
   to: int,

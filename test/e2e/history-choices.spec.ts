@@ -38,6 +38,30 @@ test('a conflict in a property offers two sides and says which is in use', async
   await expect.poll(device.text).toBe(rated(5))
 })
 
+test('a choice keeps an undisputed item, and its notice takes it back', async ({
+  page,
+  device,
+}) => {
+  const cake = (...items: string[]) =>
+    `Cake\n\n${[...items, 'sugar'].map((item, at) => `${at + 1}. ${item}\n`).join('')}`
+  await device.addDevice('Desktop')
+  const id = await addHistory(device, [
+    { age: 60, by: 'Laptop', text: cake('flour 200 g') },
+    { age: 2, by: 'Desktop', text: cake('flour 300 g') },
+  ])
+  device.skip(liveMs + 1)
+  const body = cake('flour 250 g', 'butter')
+  applied(await device.api.notes.putText(id, { body, baseRev: 1 }, wait))
+  await page.goto(device.open)
+  await page.getByRole('button', { name: 'Review', exact: true }).click()
+  await expect(page.getByRole('radio', { name: /^Desktop.*300 g\s+2\. butter/ })).toBeVisible()
+  await page.getByRole('button', { name: 'Keep version from Desktop' }).click()
+  await expect.poll(device.text).toBe(cake('flour 300 g', 'butter'))
+  await expect(page.locator('.cm-content')).not.toContainText('250')
+  await page.locator('.notice').getByRole('button', { name: 'Undo' }).click()
+  await expect.poll(device.text).toBe(cake('flour 300 g', 'flour 250 g', 'butter'))
+})
+
 for (const way of ['restore', 'revert']) {
   test(`the notice of a ${way} that renames a linked note stays, and takes all of it back`, async ({
     page,

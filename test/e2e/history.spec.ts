@@ -211,6 +211,7 @@ test('each conflict has its own choice, a list navigates to it, and the notice i
   const [first, second] = [1, 2].map((at) => page.getByRole('group', { name: `Conflict ${at}` }))
   await first?.getByRole('radio', { name: /Laptop/ }).check()
   await second?.getByRole('radio', { name: 'Edit' }).check()
+  await expect(page.getByRole('textbox', { name: 'Text for conflict 2' })).toBeFocused()
   await page.getByRole('textbox', { name: 'Text for conflict 2' }).fill('as I want it')
   await page.getByRole('button', { name: 'Apply my choices' }).click()
   const choices = ['mine', { text: 'as I want it' }]

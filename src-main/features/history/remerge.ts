@@ -9,6 +9,8 @@ import { followingRewrites } from '../../../src-shared/notes/editing/rewrites/fo
 import { type Rewrite, rewritesIn } from '../../../src-shared/notes/editing/rewrites/records.ts'
 import type { TextConflictRecord } from '../../../src-shared/notes/replicated/note.ts'
 import { type Changes, misfit, splice } from '../../../src-shared/notes/replicated/splice.ts'
+import { splitText } from './choices/passages.ts'
+import { type Swap, swapsFor } from './choices/swaps.ts'
 import { type NoteHistory, textAt } from './storage/note-history.ts'
 
 /** A conflict's range, and what each side wrote there. */
@@ -17,11 +19,12 @@ export interface Conflict extends Span {
   readonly theirs: string
   /** What stood there before both edits. A removal has only one edit. */
   readonly original?: string
+  /** What choosing each side changes. */
+  readonly swaps: Readonly<Record<'mine' | 'theirs', readonly Swap[]>>
 }
 
 export interface Remerged {
-  /** The ranges are in the merge's result. Otherwise they are in the text that was committed first. */
-  readonly isSame: boolean
+  /** The ranges are in the merge's result. */
   readonly conflicts: readonly Conflict[]
 }
 
@@ -52,13 +55,13 @@ function mergeOf(
   const { base, over, rev, changes } = record
   const [text, theirs] = [textAt(history, base), textAt(history, over[1])]
   const result = textAt(history, rev)
+  if (theirs === null || result === null) return null
   if (isRemoval(record)) {
-    if (theirs === null || result === null) return null
-    const removal = Promise.resolve({ isSame: true, conflicts: removedPassages(theirs, result) })
+    const removal = Promise.resolve(removalOf(theirs, result))
     known.set(record, removal)
     return removal
   }
-  if (text === null || theirs === null || changes === null) return null
+  if (text === null || changes === null) return null
   // Apply does not check a conflict record's changes, because it lacks the base text.
   if (misfit(changes, text) !== null) return null
   const thread = offloadFor(offload, Math.max(text.length, theirs.length))
@@ -70,7 +73,7 @@ function mergeOf(
     result,
     rewritesIn(history.note.fields),
   )
-  if (result !== null) known.set(record, merging)
+  known.set(record, merging)
   return merging
 }
 
@@ -79,19 +82,45 @@ export function remerged(
   base: string,
   first: string,
   changes: Changes,
-  result: string | null,
+  result: string,
   rewrites: readonly Rewrite[],
 ): Remerged {
   const texts = followingRewrites([base, first, splice(base, changes)], rewrites)
   const [original, theirs, mine] = texts
   const { text, conflicts: positions } = merge(...texts)
-  const toFirst = diff(theirs, first)
-  const isSame = text === result
-  const conflicts = positions.map(({ base: before, merged, committed, ours }) => ({
-    ...(isSame ? merged : mapRange(committed, toFirst)),
-    mine: mine.slice(ours.from, ours.to),
-    theirs: theirs.slice(committed.from, committed.to),
-    original: original.slice(before.from, before.to),
-  }))
-  return { isSame, conflicts }
+  const toResult = diff(text, result)
+  const [before, after] = [splitText(original), splitText(result)]
+  const [myText, theirText] = [splitText(mine), splitText(theirs)]
+  const ranges = positions.map(({ merged }) => mapRange(merged, toResult))
+  const conflicts: Conflict[] = []
+  for (const [at, { base: old, committed, ours }] of positions.entries()) {
+    const range = ranges[at] as Span
+    const room = { from: conflicts.at(-1)?.to ?? 0, to: ranges[at + 1]?.from ?? result.length }
+    const parts = { base: { whole: before, range: old }, merged: { whole: after, range } }
+    const own = { whole: myText, range: ours }
+    const other = { whole: theirText, range: committed }
+    const swaps = {
+      mine: swapsFor({ ...parts, chosen: own, rejected: other }, room),
+      theirs: swapsFor({ ...parts, chosen: other, rejected: own }, room),
+    }
+    const touched = [...swaps.mine, ...swaps.theirs].map(({ rejected }) => rejected)
+    conflicts.push({
+      from: touched.reduce((least, { from }) => Math.min(least, from), range.from),
+      to: touched.reduce((most, { to }) => Math.max(most, to), range.to),
+      mine: mine.slice(ours.from, ours.to),
+      theirs: theirs.slice(committed.from, committed.to),
+      original: original.slice(old.from, old.to),
+      swaps,
+    })
+  }
+  return { conflicts }
+}
+
+function removalOf(before: string, after: string): Remerged {
+  const conflicts = removedPassages(before, after).map((passage) => {
+    const { from, to, theirs } = passage
+    const rejected = { from, to, text: after.slice(from, to) }
+    return { ...passage, swaps: { mine: [], theirs: [{ rejected, chosen: theirs }] } }
+  })
+  return { conflicts }
 }

@@ -2,7 +2,12 @@
 import type { EditExtent } from '../../../src-shared/ipc/history.ts'
 import { diff } from '../../../src-shared/notes/editing/diff.ts'
 import { composeAll } from '../../../src-shared/notes/editing/text.ts'
-import { type Changes, insertedBy, normalise } from '../../../src-shared/notes/replicated/splice.ts'
+import {
+  type Changes,
+  insertedBy,
+  normalise,
+  type Section,
+} from '../../../src-shared/notes/replicated/splice.ts'
 
 export interface Replacement {
   readonly from: number
@@ -21,14 +26,36 @@ export function replacementsOf(text: string, changes: Changes): readonly Replace
   )
 }
 
+/** `replacements` are in order and do not overlap. */
+export function changesOf(replacements: readonly Replacement[], length: number): Changes {
+  const sections: Section[] = []
+  let done = 0
+  for (const { from, to, insert } of replacements) {
+    sections.push(from - done, [to - from, insert])
+    done = to
+  }
+  return normalise([...sections, length - done])
+}
+
 export function extentOf(changes: Changes): EditExtent {
   const all = joined(changes, 0)
+  // Typing also renumbers a list and aligns a table.
+  const typed = all.filter(({ from, to, insert }) => !isUpkeep(insert, to - from))
+  const places = typed.length > 0 ? typed : all
   return {
-    from: all[0]?.from ?? 0,
-    to: all.at(-1)?.to ?? 0,
+    from: places[0]?.from ?? 0,
+    to: places.at(-1)?.to ?? 0,
+    gap: places.reduce(
+      (most, { from }, at) => Math.max(most, from - (places[at - 1]?.to ?? from)),
+      0,
+    ),
     added: all.reduce((sum, { insert }) => sum + insert.length, 0),
     removed: all.reduce((sum, { from, to }) => sum + to - from, 0),
   }
+}
+
+function isUpkeep(insert: string, removed: number): boolean {
+  return removed <= 2 && /^(?:\d{0,2}|[ -]+)$/.test(insert)
 }
 
 /** Adjacent sections become one replacement. */

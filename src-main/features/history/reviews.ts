@@ -14,18 +14,16 @@ import type {
   ConflictRecord,
   TextConflictRecord,
 } from '../../../src-shared/notes/replicated/note.ts'
-import {
-  type Changes,
-  normalise,
-  replacing,
-  type Section,
-} from '../../../src-shared/notes/replicated/splice.ts'
+import { type Changes, splice } from '../../../src-shared/notes/replicated/splice.ts'
 import { reviewedElsewhere, type Written } from '../../core/notes/writes/write-requests.ts'
 import type { Writes } from '../../core/notes/writes/writes.ts'
 import type { ApiError } from '../../core/requests/errors.ts'
 import type { Wait } from '../../core/requests/wait.ts'
+import { chosenText } from './choices/chosen-text.ts'
 import { changesSince } from './current-text.ts'
+import { firstNumberAt, type NumberedList, numberingFrom } from './list-numbers.ts'
 import type { Conflict, ReviewedHistory } from './remerge.ts'
+import { changesOf, composed, type Replacement } from './replacements.ts'
 import type { NoteHistory } from './storage/note-history.ts'
 
 export interface ResolveReview {
@@ -82,8 +80,14 @@ function authorsOf(
   return [...authors].sort()
 }
 
-function toReviewConflict(conflict: Conflict, text: string): ReviewConflict {
+interface CurrentConflict extends Omit<Conflict, 'swaps'> {
+  /** What replaces the range if that side is chosen. */
+  readonly keeping: (side: 'mine' | 'theirs') => string
+}
+
+function toReviewConflict({ keeping, ...conflict }: CurrentConflict, text: string): ReviewConflict {
   const { from, to } = conflict
+  const [keepingMine, keepingTheirs] = [keeping('mine'), keeping('theirs')]
   const start = Math.max(text.lastIndexOf('\n', from - 1) + 1, from - contextLengthMax, 0)
   const newline = text.indexOf('\n', to)
   const end = Math.min(newline < 0 ? text.length : newline, to + contextLengthMax)
@@ -91,6 +95,8 @@ function toReviewConflict(conflict: Conflict, text: string): ReviewConflict {
   return {
     ...conflict,
     now,
+    ...(keepingMine !== conflict.mine && { keepingMine }),
+    ...(keepingTheirs !== conflict.theirs && { keepingTheirs }),
     before: text.slice(from === 0 ? 0 : start, from),
     after: text.slice(to, end),
   }
@@ -100,17 +106,18 @@ function toReviewConflict(conflict: Conflict, text: string): ReviewConflict {
 function currentConflicts(
   history: ReviewedHistory,
   document: Document,
-  { index, over, rev }: TextConflictRecord,
-): readonly Conflict[] | null {
+  { index, rev }: TextConflictRecord,
+): readonly CurrentConflict[] | null {
   const merged = history.merges.get(index)
   if (merged === undefined) return null
-  const since = changesSince(history, document, merged.isSame ? rev : over[1])
+  const since = changesSince(history, document, rev)
   if (since === null) return null
-  const found: Conflict[] = []
-  for (const conflict of merged.conflicts) {
+  const found: CurrentConflict[] = []
+  for (const { swaps, ...conflict } of merged.conflicts) {
     const now = since.reduce<Span>(mapRange, conflict)
     if (now.from < (found.at(-1)?.to ?? 0)) continue // later edits have joined two conflicts
-    found.push({ ...conflict, ...now })
+    const keeping = (side: 'mine' | 'theirs') => chosenText(document.text, now, swaps[side], since)
+    found.push({ ...conflict, ...now, keeping })
   }
   return found
 }
@@ -126,7 +133,7 @@ export function resolveReview(
   return writes.changeAmended(history.note.id, choose, wait)
 }
 
-/** The document with the review resolved. A chosen text replaces only the range of its conflict. */
+/** The document with the review resolved. A chosen text replaces only the range of its conflict, and renumbers its list. */
 export function withChoice(
   history: ReviewedHistory,
   document: Document,
@@ -153,28 +160,27 @@ function chosen(
   const conflicts = currentConflicts(history, document, record)
   if (conflicts === null || (typeof as !== 'string' && as.length !== conflicts.length)) return null
   const { text } = document
-  const sections: Section[] = []
-  let done = 0
+  const edits: Replacement[] = []
+  const lists: NumberedList[] = []
+  let shift = 0
   for (const [at, conflict] of conflicts.entries()) {
     const { from, to } = conflict
     const now = text.slice(from, to)
-    const requested = chosenText(conflict, now, typeof as === 'string' ? as : as[at])
-    if (now === requested) continue
-    sections.push(from - done, [to - from, requested])
-    done = to
+    const choice = typeof as === 'string' ? as : as[at]
+    const isSide = choice === 'mine' || choice === 'theirs'
+    const insert = isSide
+      ? conflict.keeping(choice)
+      : typeof choice === 'object'
+        ? choice.text
+        : now
+    if (now === insert) continue
+    edits.push({ from, to, insert })
+    const first = firstNumberAt(text, from)
+    if (first !== null) lists.push({ at: from + shift, first })
+    shift += insert.length - now.length
   }
-  return sections.length === 0
-    ? replacing(text.length, 0, 0, '')
-    : normalise([...sections, text.length - done])
-}
-
-function chosenText(
-  conflict: Conflict,
-  now: string,
-  as: ConflictChoice | ReviewChoice | undefined,
-): string {
-  if (as === 'mine' || as === 'theirs') return conflict[as]
-  return typeof as === 'object' ? as.text : now
+  const changes = changesOf(edits, text.length)
+  return composed(text, [changes, numberingFrom(splice(text, changes), lists)])
 }
 
 const notKnown: ApiError = userError(

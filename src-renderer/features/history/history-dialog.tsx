@@ -15,7 +15,7 @@ import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions, type DialogProps } from '../../ui/dialog.tsx'
 import { useSelected, useStore } from '../../ui/store.ts'
 import { relativeTimePhrase, useNow } from '../../ui/time.ts'
-import { usePane } from '../../workspace/workspace.ts'
+import { usePane, useWorkspace } from '../../workspace/workspace.ts'
 import { ChosenVersion } from './chosen-version.tsx'
 import { ForgetDialog } from './forget-dialog.tsx'
 import { changesOf, wholeChange } from './old-changes.ts'
@@ -49,6 +49,7 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
   const memberName = useNameOf()
   const bridge = useBridge()
   const notices = useNotices()
+  const { sessions } = useWorkspace()
   const { versions, isComplete, kept, cursor, problem, more } = useVersions(note.id)
   const versionGroups = useMemo(() => groupVersions(versions ?? []), [versions])
   const nameOf = (device: string): string | null =>
@@ -86,7 +87,7 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
     const time = relativeTimePhrase(at, Date.now())
     notices.notify(
       t('Restored the version saved {time}.', { time }),
-      takeBack(session, before, text),
+      takeBack(sessions, session, before, text),
     )
   }
   return (

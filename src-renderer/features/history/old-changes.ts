@@ -56,6 +56,10 @@ function goesOn(earlier: NoteVersion, later: NoteVersion): boolean {
   if (Math.abs(Date.parse(later.at) - Date.parse(earlier.at)) > changePauseMsMax) return false
   // Typing over a long selection.
   if (next.added > 0 && later.shrank >= ownDeletionMin) return false
+  // An edit in many places, such as Replace all, stands alone. Typing with several cursors goes on at the first.
+  if (one.gap > jumpMax || next.gap > jumpMax) {
+    return Math.min(one.gap, next.gap) > jumpMax && Math.abs(next.from - one.from) <= jumpMax
+  }
   const end = one.to - one.removed + one.added
   return next.from <= end + jumpMax && next.to >= one.from - jumpMax
 }

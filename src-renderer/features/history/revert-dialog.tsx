@@ -13,6 +13,7 @@ import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions, type DialogProps, first } from '../../ui/dialog.tsx'
 import { useStore } from '../../ui/store.ts'
 import { useNow } from '../../ui/time.ts'
+import { useWorkspace } from '../../workspace/workspace.ts'
 import { ChangeList } from './change-list.tsx'
 import { periodPhrase } from './merge-times.ts'
 import type { OldChange } from './old-changes.ts'
@@ -39,6 +40,7 @@ export function RevertDialog(props: RevertDialogProps) {
   const devices = namesOf(change, nameOf)
   const bridge = useBridge()
   const notices = useNotices()
+  const { sessions } = useWorkspace()
   const request = { id: note.id, from: change.from, to: change.to }
   const version = [note.rev, useStore(session.edits)]
   const { data, error } = useCall('notes/revert-preview', request, { version, gcTime: 0 })
@@ -61,7 +63,7 @@ export function RevertDialog(props: RevertDialogProps) {
     if (failure !== null) return notices.notify(failure)
     notices.notify(
       t('Undid the change made {time}. Later edits were kept.', { time }),
-      takeBack(session, textOf(preview.current), textOf(preview.text)),
+      takeBack(sessions, session, textOf(preview.current), textOf(preview.text)),
     )
   }
   return (

@@ -7,6 +7,7 @@ import { Button, classes } from '../../ui/button.tsx'
 import { Dialog, DialogActions, type DialogProps, first } from '../../ui/dialog.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { exactTime, useNow } from '../../ui/time.ts'
+import { chosenText } from './resolved-text.ts'
 import { labelsOf, type ReviewLabels } from './review-labels.ts'
 import { highlightedSides, Side } from './review-side.tsx'
 import { sideInUse } from './reviews.ts'
@@ -150,12 +151,20 @@ interface ConflictChooserProps {
   readonly onChoose: (choice: ConflictChoice) => void
 }
 
+function focusAtEnd(field: HTMLTextAreaElement | null): void {
+  field?.focus()
+  field?.setSelectionRange(field.value.length, field.value.length)
+}
+
 /** Offers either side's text, the merged text if it differs from both, or a text that the user types. */
 function ConflictChooser(props: ConflictChooserProps) {
   const { conflict, number, isRequested, labels, choice, onChoose } = props
   const name = useId()
   const isEdited = typeof choice === 'object'
-  const sides = useMemo(() => highlightedSides(conflict), [conflict])
+  const sides = useMemo(() => {
+    const [mine, theirs] = [chosenText(conflict, 'mine'), chosenText(conflict, 'theirs')]
+    return highlightedSides({ ...conflict, mine, theirs })
+  }, [conflict])
   const { before, after } = conflict
   const inUse = labels.mine === null ? null : sideInUse(conflict)
   const option = (side: 'mine' | 'theirs' | 'both', label: string) => {
@@ -209,6 +218,7 @@ function ConflictChooser(props: ConflictChooserProps) {
       </label>
       {isEdited ? (
         <textarea
+          ref={focusAtEnd}
           className="review-edit"
           aria-label={t('Text for conflict {number}', { number })}
           rows={Math.min(8, choice.text.split('\n').length + 1)}

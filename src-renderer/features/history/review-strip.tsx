@@ -5,17 +5,19 @@ import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import type { ConflictChoice } from '../../../src-shared/ipc/history.ts'
 import { errorMessageOf, useBridge } from '../../bridge/bridge.ts'
 import { useNameOf, useReadOnlyReason } from '../../bridge/status.ts'
-import { useNotices } from '../../ui/announce.ts'
+import { type NoticeAction, useNotices } from '../../ui/announce.ts'
 import { Button } from '../../ui/button.tsx'
 import { deferred } from '../../ui/deferred.tsx'
 import { useStore } from '../../ui/store.ts'
 import { useNow } from '../../ui/time.ts'
 import { useRouter } from '../../workspace/router.ts'
-import { usePane } from '../../workspace/workspace.ts'
+import { usePane, useWorkspace } from '../../workspace/workspace.ts'
 import { type ConflictPlace, markAtCursor, markedIn } from './conflict-marks.ts'
+import { resolvedText } from './resolved-text.ts'
 import type { ResolvedAs, ReviewDialogProps } from './review-dialog.tsx'
 import { timingSentence } from './review-labels.ts'
 import { reviewSentence, useReviews } from './reviews.ts'
+import { takeBack } from './take-back.ts'
 import { useConflictMarks } from './use-conflict-marks.ts'
 
 const ReviewDialog = deferred<ReviewDialogProps>(
@@ -35,6 +37,7 @@ function PendingReviews({ note }: { readonly note: NoteSummary }) {
   const nameOf = useNameOf()
   const now = useNow()
   const pane = usePane()
+  const { sessions } = useWorkspace()
   const paneSession = useStore(pane.session)
   const session = paneSession?.id === note.id ? paneSession : null
   /** What the dialog is open at; `first`: at no conflict in particular. */
@@ -68,9 +71,22 @@ function PendingReviews({ note }: { readonly note: NoteSummary }) {
     })
     router.focusText()
   }
+  /** Takes back what the choice is about to change. The conflict stays resolved. */
+  const undoOf = (as: ResolvedAs, choices?: readonly ConflictChoice[]): NoticeAction | null => {
+    if (session === null) return null
+    if (review.kind === 'title') {
+      const run = (): void => void session.retitle(review.title ?? '')
+      return as === 'theirs' ? { label: t('Undo'), run } : null
+    }
+    const before = session.state.doc
+    const all = as === 'done' ? 'both' : as
+    const after = resolvedText(before, review.places ?? [], (at) => choices?.[at] ?? all)
+    return after && takeBack(sessions, session, before, after)
+  }
   /** Without `choices`, which has a choice for each conflict, `as` applies to all. */
   const resolve = async (as: ResolvedAs, choices?: readonly ConflictChoice[]): Promise<void> => {
     const request = { id: note.id, review: review.id, as, ...(choices && { places: choices }) }
+    const undo = undoOf(as, choices)
     if (reviews.length === 1 || opened === null) {
       flushSync(close)
       router.focusText()
@@ -79,6 +95,7 @@ function PendingReviews({ note }: { readonly note: NoteSummary }) {
     const count = review.kind === 'text' ? Math.max(1, review.places?.length ?? 1) : 1
     notices.notify(
       failure ?? t('{count, plural, one {Conflict} other {# conflicts}} resolved.', { count }),
+      failure === null ? undo : null,
     )
     setEdited(null)
   }

@@ -3,6 +3,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import type { Review, ReviewConflict } from '../../../src-shared/ipc/history.ts'
 import { useCall } from '../../bridge/use-call.ts'
+import { chosenText } from './resolved-text.ts'
 
 /** The note's pending reviews, fetched again whenever the note changes or a review opens; null until the first reply. */
 export function useReviews(
@@ -18,9 +19,9 @@ export function useReviews(
 }
 
 /** The side whose version is all that the note has at a conflict, as with a property. Null: the note has something else. */
-export function sideInUse({ mine, theirs, now }: ReviewConflict): 'mine' | 'theirs' | null {
-  if (now === mine) return 'mine'
-  return now === theirs ? 'theirs' : null
+export function sideInUse(conflict: ReviewConflict): 'mine' | 'theirs' | null {
+  const sides = ['mine', 'theirs'] as const
+  return sides.find((side) => chosenText(conflict, side) === conflict.now) ?? null
 }
 
 /** "2 conflicts between two devices. Both edits were kept." */

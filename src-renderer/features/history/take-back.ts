@@ -2,6 +2,7 @@ import type { Text } from '@codemirror/state'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { difference } from '../../session/difference.ts'
 import type { NoteSession } from '../../session/session.ts'
+import type { Sessions } from '../../session/sessions.ts'
 import { asUndoGroup, merged } from '../../session/undo-groups.ts'
 import type { NoticeAction } from '../../ui/announce.ts'
 
@@ -10,12 +11,13 @@ import type { NoticeAction } from '../../ui/announce.ts'
  * is left to the editor, whose history has that step.
  */
 export function takeBack(
-  session: Pick<NoteSession, 'change'>,
+  sessions: Pick<Sessions, 'change'>,
+  session: NoteSession,
   before: Text,
   after: Text,
 ): NoticeAction {
   const run = (): void =>
-    session.change((state) => {
+    void sessions.change(session, (state) => {
       const target = state.doc.eq(after) ? before : merged(after, state.doc, before)
       return asUndoGroup(state, difference(state.doc, target))
     })

@@ -3,7 +3,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { attempt, useBridge } from '../../bridge/bridge.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
-import type { NoteSession } from '../../session/session.ts'
+import { whenOpened } from '../../session/when-opened.ts'
 import { useNotices } from '../../ui/announce.ts'
 import { useLayout } from '../../workspace/layout-store.ts'
 import { useRouter } from '../../workspace/router.ts'
@@ -28,26 +28,18 @@ export function usePutBack(): (note: NoteSummary, query: string) => Promise<void
     if (router.current()?.id === id) router.openAt(id, { at: { offset: from, length: to - from } })
     const after = session?.state.doc
     // If others wrote at the same moment, the difference is more than the passage.
-    const isExact = session && before && after?.replace(from, to, Text.empty).eq(before)
+    const rest = after?.replace(from, to, Text.empty)
+    const isExact = session && before && rest && withoutNumbers(rest) === withoutNumbers(before)
     notices.notify(
       trashed
         ? t('The text is back, and its note was restored from Trash.')
         : t('The text is back in the note.'),
-      isExact && after ? takeBack(session, before, after) : null,
+      isExact && after ? takeBack(workspace.sessions, session, before, after) : null,
     )
   }
 }
 
-function whenOpened(session: NoteSession | null): Promise<void> {
-  if (session === null) return Promise.resolve()
-  return new Promise((resolve) => {
-    const check = (): void => {
-      const { phase, isEarly, problem } = session.status.get()
-      if ((phase === 'opening' || isEarly) && problem === null) return
-      stop()
-      resolve()
-    }
-    const stop = session.status.subscribe(check)
-    check()
-  })
+/** Putting an item back renumbers its list. */
+function withoutNumbers(text: Text): string {
+  return text.toString().replace(/^([ \t]*)\d+(?=[.)])/gm, '$1')
 }

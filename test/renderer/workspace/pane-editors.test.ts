@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import type { WindowBridge } from '../../../src-renderer/bridge/bridge.ts'
 import { cachedSessionsMax, createSessions } from '../../../src-renderer/session/sessions.ts'
 import { createPaneEditors } from '../../../src-renderer/workspace/pane-editors.ts'
@@ -8,14 +8,18 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 const tabOf = (id: string): Tab => newTab({ kind: 'note', id: id as NoteId })
 const many = Array.from({ length: cachedSessionsMax + 2 }, (_, at) => `note ${at}`)
 
-function scene() {
+function silentSessions() {
   const silent = () => new Promise(() => {})
   const connection = { get: () => 'connecting', subscribe: () => () => {} }
   const bridge = new Proxy(
     { call: silent, connection },
     { get: (known, key) => Reflect.get(known, key) ?? (() => () => {}) },
   )
-  const editors = createPaneEditors(createSessions(bridge as unknown as WindowBridge), () => {})
+  return createSessions(bridge as unknown as WindowBridge)
+}
+
+function scene(sessions = silentSessions()) {
+  const editors = createPaneEditors(sessions, () => {})
   /** Each pane shows its first tab. Returns their sessions, which hold the undo history. */
   return (...all: Tab[][]) => {
     const panes = all.map((tabs, key) => ({ key, tabs, active: tabs[0]!.key }))
@@ -31,6 +35,22 @@ test('a tab keeps its session while many notes are read in another, and loses it
   expect(show([tab])[0]).toBe(session)
   for (const id of many) show([tabOf(id)])
   expect(show([tabOf('mine')])[0]).not.toBe(session)
+})
+
+test('an edit for the session of a closed pane goes to the session that is left, once that is open', async () => {
+  const sessions = silentSessions()
+  const [show, left] = [scene(sessions), tabOf('mine')]
+  const [first, second] = show([left], [tabOf('mine')])
+  const [toFirst, toSecond] = [first, second].map((each) =>
+    vi.spyOn(each!, 'change').mockReturnValue(),
+  )
+  await sessions.change(second!, (state) => state.update())
+  show([left])
+  const changed = sessions.change(second!, (state) => state.update())
+  expect(toFirst).not.toHaveBeenCalled()
+  first!.status.merge({ phase: 'open' })
+  await changed
+  expect([toFirst!.mock.calls.length, toSecond!.mock.calls.length]).toEqual([1, 1])
 })
 
 test('more tabs than the cache holds all keep their sessions', () => {

@@ -62,7 +62,10 @@ export class Desk {
     const start = this.text.indexOf(find)
     if (start < 0) throw new Error(`there is no ${find} in ${this.text}`)
     const from = start + find.length
-    const changes = replacing(this.text.length, from, from + remove, insert)
+    return this.edit(replacing(this.text.length, from, from + remove, insert))
+  }
+
+  edit(changes: Parameters<typeof push>[2][number]['changes']): this {
     const pushed = push(this.document, this.document.version, [{ author: 'w', changes }], this.now)
     if (!pushed.ok) throw new Error(pushed.error.kind)
     this.document = pushed.value

@@ -222,8 +222,14 @@ test('a review shows only the conflict between people, with the new name on both
   const theirs = base.replaceAll('Garden', 'Yard').replace('5', '6')
   const [{ changes }] = result.conflicts
   expect(remerged(base, theirs, changes, text, rewritesIn(result.fields))).toMatchObject({
-    isSame: true,
-    conflicts: [{ theirs: 'Meet in the [[Yard]] at 6.', mine: 'Meet in the [[Yard]] at 7.' }],
+    conflicts: [
+      {
+        theirs: 'Meet in the [[Yard]] at 6.',
+        mine: 'Meet in the [[Yard]] at 7.',
+        from: text.indexOf('Meet in'),
+        to: text.length,
+      },
+    ],
   })
 })
 

@@ -15,7 +15,6 @@ import {
   type Changes,
   invert,
   isInsidePair,
-  replacing,
   splice,
 } from '../../../../src-shared/notes/replicated/splice.ts'
 import { pushed } from '../../../core/notes/writes/based-edit.ts'
@@ -52,9 +51,9 @@ export async function putBack(
   if (!found.ok) return found
   const { history, query, held } = found.value
   let range: Span = { from: 0, to: 0 }
-  const finish = (now: Document, { at, insert }: Reinsertion, time: string) => {
-    range = { from: at, to: at + insert.length }
-    return pushed(now, { changes: replacing(now.text.length, at, at, insert) }, time)
+  const finish = (now: Document, found: Reinsertion, time: string) => {
+    range = found.range
+    return pushed(now, { changes: found.changes }, time)
   }
   const edit = offloaded(offload, (now) => {
     const oldest = oldestShownRev(now.note ?? history.note, now)

@@ -1,11 +1,22 @@
 /** Says how a deleted passage goes back into today's text [H9]. */
 import type { Span } from '../../../../src-shared/markdown/span.ts'
+import { mapRange } from '../../../../src-shared/notes/editing/map-range.ts'
 import { type Changes, splice } from '../../../../src-shared/notes/replicated/splice.ts'
-import { composed, type Replacement, replacementsOf } from '../replacements.ts'
+import { firstItemAt, firstNumberAt, numberingFrom } from '../list-numbers.ts'
+import { changesOf, composed, type Replacement, replacementsOf } from '../replacements.ts'
+import { returningRows } from './returning-rows.ts'
 
-export interface Reinsertion {
+interface Insertion {
   readonly at: number
   readonly insert: string
+}
+
+export interface Reinsertion {
+  readonly insert: string
+  /** Inserts it into today's text, and renumbers its list. */
+  readonly changes: Changes
+  /** Where it stands afterwards. */
+  readonly range: Span
 }
 
 /** Of a longer line that was edited, only the sentences of the match come back. In UTF-16 units. */
@@ -30,6 +41,11 @@ export function reinsertion(
     to: Math.max(match.to, hits.at(-1)?.to ?? match.to),
   }
   const [hit] = hits
+  const fitted = (insertion: Insertion) => renumbered(old, match, today, insertion)
+  const lines = hit?.insert === '' && hits.length === 1 ? wholeLines(old, hit) : null
+  const passage = trimmed(old, lines ?? gone)
+  const rows = returningRows(old, passage, today, place(passage.from))
+  if (rows !== null) return fitted(rows)
   if (hit?.insert === '' && hits.length === 1) {
     // A plain deletion is taken back exactly, if what stood on both sides of it still does.
     const at = place(hit.from)
@@ -37,10 +53,33 @@ export function reinsertion(
     const around = (text: string, from: number, to: number): string =>
       `${text.slice(Math.max(0, from - left), from)}\0${text.slice(to, to + right)}`
     if (around(old, hit.from, hit.to) === around(today, at, at)) {
-      return { at, insert: old.slice(hit.from, hit.to) }
+      return fitted({ at, insert: old.slice(hit.from, hit.to) })
     }
   }
-  return asPassage(old, trimmed(old, gone), today, place)
+  return fitted(asPassage(old, trimmed(old, gone), today, place))
+}
+
+/** The same deletion from the start of a line, if it can be told that way: rows begin alike. */
+function wholeLines(text: string, { from, to }: Span): Span | null {
+  const start = lineStart(text, from)
+  const end = to - (from - start)
+  const isSame = text[end - 1] === '\n' && text.slice(start, from) === text.slice(end, to)
+  return isSame ? { from: start, to: end } : null
+}
+
+function renumbered(old: string, match: Span, today: string, insertion: Insertion): Reinsertion {
+  const { at, insert } = insertion
+  const range = { from: at, to: at + insert.length }
+  const inserting = changesOf([{ from: at, to: at, insert }], today.length)
+  const oldFirst = insert.includes('\n') ? firstNumberAt(old, match.from) : null
+  if (oldFirst === null) return { insert, changes: inserting, range }
+  const text = splice(today, inserting)
+  const item = at + Math.max(insert.indexOf(old.slice(match.from, match.to)), insert.search(/\S/))
+  const top = firstItemAt(text, item)
+  const first = top !== undefined && top.from < at ? top.value : oldFirst
+  const numbering = numberingFrom(text, [{ at: item, first }])
+  const changes = composed(today, [inserting, numbering])
+  return { insert, changes, range: mapRange(range, numbering) }
 }
 
 /** Whole lines or sentences, before those that stand at their place today. */
@@ -49,7 +88,7 @@ function asPassage(
   gone: Span,
   today: string,
   place: (at: number) => number,
-): Reinsertion {
+): Insertion {
   const lines = { from: lineStart(old, gone.from), to: lineEnd(old, gone.to) }
   const isLong = lines.to - lines.from > wholeLineLengthMax
   const { from, to } = isLong ? sentencesAround(old, gone, lines) : lines

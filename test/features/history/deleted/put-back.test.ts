@@ -54,6 +54,36 @@ test.each([
     'a\n\nThe plumber\n\nThe roofer\n\nb',
   ],
   ['a line with CR LF', ['a\r\nplumber\r\n', 'a\r\nroofer\r\n'], 'a\r\nplumber\r\nroofer\r\n'],
+  [
+    'a numbered item',
+    ['1. a\n2. plumber\n3. b\n4. c\n', '1. a\n2. b\n3. c\n'],
+    '1. a\n2. plumber\n3. b\n4. c\n',
+  ],
+  ['the first of two items', ['1. plumber\n2. b\n', '1. b\n'], '1. plumber\n2. b\n'],
+  [
+    'an item of a list that has grown',
+    ['1. a\n2. plumber\n3. b\n', '1. a\n3. b\n', '1. z\n2. a\n3. b\n'],
+    '1. z\n2. a\n3. plumber\n4. b\n',
+  ],
+  ['an item among equal numbers', ['1. a\n1. plumber\n', '1. a\n'], '1. a\n1. plumber\n'],
+  [
+    'a row of a table with a new column',
+    [
+      '| Who | Paid |\n|-|-|\n| Ann | 1 |\n| plumber | 2 |\n| Bob | 3 |\n',
+      '| Who | Paid |\n|-|-|\n| Ann | 1 |\n| Bob | 3 |\n',
+      '| Who | City | Paid |\n|-|-|-|\n| Ann | x | 1 |\n| Bob | y | 3 |\n',
+    ],
+    '| Who | City | Paid |\n|-|-|-|\n| Ann | x | 1 |\n| plumber |  | 2 |\n| Bob | y | 3 |\n',
+  ],
+  [
+    'the last row of a table whose columns were moved and deleted',
+    [
+      '| Who | Note | Paid |\n|-|-|-|\n| Ann | x | 1 |\n| plumber | y | 2 |\n\nEnd',
+      '| Who | Note | Paid |\n|-|-|-|\n| Ann | x | 1 |\n\nEnd',
+      '| Paid | Who |\n|-|-|\n| 1 | Ann |\n\nEnd',
+    ],
+    '| Paid | Who |\n|-|-|\n| 1 | Ann |\n| 2 | plumber | y |\n\nEnd',
+  ],
   ['all of an emptied note', ['a\nplumber\n', ''], 'a\nplumber\n'],
 ])('%s comes back at its place', async (_, texts, text) => {
   expect((await restored(texts, 'plumber'))?.text).toBe(text)

@@ -8,7 +8,7 @@ import {
   ownDeletionMin,
   wholeChange,
 } from '../../../../src-renderer/features/history/old-changes.ts'
-import { replacing } from '../../../../src-shared/notes/replicated/splice.ts'
+import { type Changes, replacing } from '../../../../src-shared/notes/replicated/splice.ts'
 
 type Edit = readonly [at: number, removed: number, added: number, afterMs?: number, by?: string]
 
@@ -37,6 +37,23 @@ test('a pause, a jump and another device each end a change', () => {
   expect(sizes([0, 0, 1], [1 + jumpMax, 0, 1], [3 + 2 * jumpMax, 0, 1])).toEqual([2, 1])
   expect(sizes([50, 0, 1], [50 - jumpMax, 0, 1], [49 - 2 * jumpMax, 0, 1])).toEqual([2, 1])
   expect(sizes([0, 0, 1], [1, 0, 1, 100, '2'])).toEqual([1, 1])
+})
+
+test('an edit in many places stands alone, but renumbering a list is part of typing', () => {
+  const count = (...edits: Changes[]) => {
+    const versions = edits.map((changes, n) => ({
+      ...groupOf([[0, 0, 1]]).versions[0],
+      rev: n + 2,
+      extent: extentOf(changes),
+    }))
+    return changesOf({ versions: versions.toReversed() }, 1).length
+  }
+  const replaceAll = (gap: number): Changes => [10, [6, 'color'], gap, [6, 'color'], 10]
+  const typing = replacing(100, 16, 16, 'x')
+  expect(count(typing, replaceAll(jumpMax + 1), typing)).toBe(3)
+  expect(count(typing, replaceAll(jumpMax), typing)).toBe(1)
+  expect(count(typing, [17, [0, '\n2. '], 30, [1, '3'], 9], replacing(100, 21, 21, 'x'))).toBe(1)
+  expect(count([9, [0, 'a'], 30, [0, 'a']], [10, [0, 'b'], 31, [0, 'b']])).toBe(1)
 })
 
 test('a large deletion stands alone, at once or key by key, and a correction does not', () => {

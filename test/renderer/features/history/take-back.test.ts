@@ -9,9 +9,9 @@ test.each([
   ['does nothing after the editor’s Undo', 'a\nb\n', 'a\nb\n'],
 ])('the Undo of a notice %s', (_, doc, expected) => {
   let state = EditorState.create({ doc })
-  const change = (make) => {
+  const change = (_session, make) => {
     state = make(state).state
   }
-  takeBack({ change }, textOf('a\nb\n'), textOf('a\nback\nb\n')).run()
+  takeBack({ change }, null, textOf('a\nb\n'), textOf('a\nback\nb\n')).run()
   expect(state.doc.toString()).toBe(expected)
 })

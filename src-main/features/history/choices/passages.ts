@@ -1,0 +1,139 @@
+/** The sentences and lines of a conflict, and which of them are versions of each other. */
+import { countsOf } from '../../../../src-shared/base/collections.ts'
+import type { Span } from '../../../../src-shared/markdown/span.ts'
+import { cellsMax } from '../../../../src-shared/notes/editing/merging/matching.ts'
+import { type Segment, segmentsOf } from '../../../../src-shared/notes/editing/merging/segments.ts'
+
+/** A sentence in prose, otherwise a line. */
+export interface Passage extends Segment {
+  /** Equal for passages that differ only in white space or their list marker. */
+  readonly key: string
+}
+
+export interface SplitText {
+  readonly text: string
+  readonly passages: readonly Passage[]
+  readonly counts: ReadonlyMap<string, number>
+}
+
+function keyOf(text: string): string {
+  return text.replace(/^[\s>]*(?:\d{1,9}[.)]|[-*+])\s/, '-').replace(/\s+/g, '')
+}
+
+export function splitText(text: string): SplitText {
+  const passages = segmentsOf(text).map((each) => ({ ...each, key: keyOf(each.text) }))
+  return { text, passages, counts: countsOf(passages.map(({ key }) => key)) }
+}
+
+export function passagesIn({ text, passages }: SplitText, range: Span): readonly Passage[] {
+  const firstWith = (isReached: (each: Passage) => boolean): number => {
+    let [low, high] = [0, passages.length]
+    while (low < high) {
+      const middle = (low + high) >> 1
+      if (isReached(passages[middle] as Passage)) high = middle
+      else low = middle + 1
+    }
+    return low
+  }
+  return passages
+    .slice(
+      firstWith(({ to }) => to > range.from),
+      firstWith(({ from }) => from >= range.to),
+    )
+    .map((each) => {
+      const [from, to] = [Math.max(each.from, range.from), Math.min(each.to, range.to)]
+      return { ...each, from, to, text: text.slice(from, to) }
+    })
+}
+
+function wordsOf({ key, text }: Passage): readonly string[] {
+  const content = key.startsWith('-') ? text.replace(/^[\s>]*\d+[.)]/, '') : text
+  return content.toLowerCase().match(/\p{Script=Han}|[\p{L}\p{N}]+/gu) ?? []
+}
+
+/** Pairs the passages that share the most words first. Beyond `cellsMax` comparisons it pairs none. */
+export function pairedByWords(
+  some: readonly Passage[],
+  others: readonly Passage[],
+): Map<Passage, Passage> {
+  const pairs = new Map<Passage, Passage>()
+  if (some.length * others.length > cellsMax) return pairs
+  const otherWords = others.map((other) => ({ other, words: new Set(wordsOf(other)) }))
+  const scored = some.flatMap((one) => {
+    const own = [...new Set(wordsOf(one))]
+    return otherWords.map(({ other, words }) => {
+      const shared = own.filter((word) => words.has(word)).length
+      return { one, other, score: shared && shared / (own.length + words.size) }
+    })
+  })
+  const taken = new Set<Passage>()
+  for (const { one, other, score } of scored.sort((a, b) => b.score - a.score)) {
+    if (score === 0 || pairs.has(one) || taken.has(other)) continue
+    pairs.set(one, other)
+    taken.add(other)
+  }
+  return pairs
+}
+
+const rewordings = new WeakMap<SplitText, ReadonlyMap<number, Passage>>()
+
+/** The passages of the side that keep most words of one of the base, by the position of that. */
+function rewordingsOf(base: SplitText, side: SplitText): ReadonlyMap<number, Passage> {
+  const known = rewordings.get(side)
+  if (known !== undefined) return known
+  const onlyIn = (one: SplitText, other: SplitText) =>
+    one.passages.filter(({ key }) => !other.counts.has(key))
+  const found = new Map<number, Passage>()
+  for (const [original, version] of pairedByWords(onlyIn(base, side), onlyIn(side, base))) {
+    const [old, words] = [wordsOf(original), new Set(wordsOf(version))]
+    if (old.filter((word) => words.has(word)).length * 2 > old.length)
+      found.set(original.from, version)
+  }
+  rewordings.set(side, found)
+  return found
+}
+
+/** What one side did within a conflict. */
+export interface SideEdits {
+  /** The new form of each original passage that it changed. */
+  readonly versions: ReadonlyMap<Passage, Passage>
+  readonly added: readonly Passage[]
+  /** It neither deleted, joined nor split a passage. */
+  readonly isOneToOne: boolean
+}
+
+export function editsOf(
+  base: SplitText,
+  originals: readonly Passage[],
+  side: SplitText,
+  range: Span,
+): SideEdits {
+  const surplus = ({ key }: Passage): number =>
+    (side.counts.get(key) ?? 0) - (base.counts.get(key) ?? 0)
+  const changed = originals.filter((each) => surplus(each) < 0)
+  const written = passagesIn(side, range).filter((each) => surplus(each) > 0)
+  // The side may have moved its version away, and written something else in its place.
+  const moved = new Map<Passage, Passage>()
+  for (const original of changed) {
+    const version = rewordingsOf(base, side).get(original.from)
+    if (version && (version.to <= range.from || version.from >= range.to))
+      moved.set(original, version)
+  }
+  const stayed = changed.filter((each) => !moved.has(each))
+  const versions = new Map([...moved, ...pairedByWords(stayed, written)])
+  const paired = new Set(versions.values())
+  const rest = written.filter((each) => !paired.has(each))
+  // A passage that was rewritten entirely shares no word with its original.
+  for (const original of changed) {
+    const version = versions.has(original) ? undefined : rest.shift()
+    if (version !== undefined) versions.set(original, version)
+  }
+  const remaining = new Set([...versions.values()].flatMap(wordsOf))
+  const missing = new Set(changed.flatMap(wordsOf).filter((word) => !remaining.has(word)))
+  const added = rest.filter((each) => {
+    const words = wordsOf(each)
+    return words.filter((word) => missing.has(word)).length * 2 <= words.length
+  })
+  const isOneToOne = versions.size === changed.length && added.length === rest.length
+  return { versions, added, isOneToOne }
+}

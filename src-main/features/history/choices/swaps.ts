@@ -1,0 +1,184 @@
+/** What choosing one side of a conflict changes in the merged text [H10]. */
+import { countsOf } from '../../../../src-shared/base/collections.ts'
+import type { Span } from '../../../../src-shared/markdown/span.ts'
+import { rowOf } from '../../../../src-shared/notes/editing/merging/structures/table-readings.ts'
+import {
+  editsOf,
+  type Passage,
+  pairedByWords,
+  passagesIn,
+  type SideEdits,
+  type SplitText,
+} from './passages.ts'
+
+export interface Excerpt extends Span {
+  readonly text: string
+}
+
+/** A disputed passage of the merged text gives way to the chosen version. */
+export interface Swap {
+  readonly rejected: Excerpt
+  /** A string, if the merged text does not have that version. */
+  readonly chosen: Excerpt | string
+  /** The chosen row with the cells that only the other side changed. */
+  readonly completed?: string
+}
+
+/** A conflict's range in one of the texts of a merge. */
+export interface Part {
+  readonly whole: SplitText
+  readonly range: Span
+}
+
+type Parts = Readonly<Record<'base' | 'chosen' | 'rejected' | 'merged', Part>>
+
+interface Dispute extends Parts {
+  readonly own: SideEdits
+  readonly other: SideEdits
+}
+
+const passagesOf = ({ whole, range }: Part) => passagesIn(whole, range)
+const excerptOf = ({ from, to, text }: Excerpt): Excerpt => ({ from, to, text })
+const textOf = ({ whole, range }: Part): string => whole.text.slice(range.from, range.to)
+
+/** A version that its side moved is looked for in `room`, a range of the merged text around the conflict. */
+export function swapsFor(parts: Parts, room: Span): readonly Swap[] {
+  const { base, chosen, rejected, merged } = parts
+  const originals = passagesOf(base)
+  const edits = ({ whole, range }: Part) => editsOf(base.whole, originals, whole, range)
+  const dispute = { ...parts, own: edits(chosen), other: edits(rejected) }
+  const all = { ...merged.range, text: textOf(merged) }
+  if (passagesOf(merged).some(({ form }) => form === 'field')) {
+    return [{ rejected: all, chosen: textOf(chosen) }]
+  }
+  return byPassage(dispute, room) ?? [{ rejected: all, chosen: completedSide(dispute) }]
+}
+
+/** A code fence, or the row under a table's header. */
+const frame = /^[\s>]*(?:```|~~~|[\s:-]*\|[\s:|]*-[\s:|-]*$)/
+
+/** Null: the sides disagree about more than the wording of single passages. */
+function byPassage(
+  { own, other, chosen, rejected, merged }: Dispute,
+  room: Span,
+): readonly Swap[] | null {
+  const standing = passagesOf(merged)
+  const countIn = ({ whole }: Part, key: string): number => whole.counts.get(key) ?? 0
+  const most = (key: string): number => Math.max(countIn(chosen, key), countIn(rejected, key))
+  const isDoubled = ({ key }: Passage) => most(key) > 0 && countIn(merged, key) > most(key)
+  if (!own.isOneToOne || !other.isOneToOne) return null
+  const frames = standing.filter(({ text }) => frame.test(text))
+  if (frames.length > 1 || standing.some(isDoubled)) return null
+  const pairs = [...own.versions].flatMap(([original, version]) => {
+    const rival = other.versions.get(original)
+    return rival === undefined || rival.key === version.key ? [] : [[version, rival] as const]
+  })
+  const originalOf = new Map([...own.versions].map(([original, version]) => [version, original]))
+  const places = new Map<Passage, Passage>()
+  const free = new Set(standing)
+  for (const version of pairs.flat()) {
+    const isIt = ({ key }: Passage): boolean => key === version.key
+    const isUnique = countIn(merged, version.key) === 1
+    const place =
+      standing.find((each) => isIt(each) && free.has(each)) ??
+      (isUnique ? passagesIn(merged.whole, room).find(isIt) : undefined)
+    if (place === undefined) continue
+    free.delete(place)
+    places.set(version, place)
+  }
+  // The merge may have combined a version with words or cells of the other side.
+  const combined = standing.filter(({ key }) => most(key) === 0)
+  const unplaced = pairs.flat().filter((version) => !places.has(version))
+  for (const [version, place] of pairedByWords(unplaced, combined)) places.set(version, place)
+  const swaps: Swap[] = []
+  for (const [version, rival] of pairs) {
+    const [kept, dropped] = [places.get(version), places.get(rival)]
+    const only = kept ?? dropped
+    if (frame.test(version.text)) continue
+    if (only === undefined) return null
+    // One side changed the row's columns and the other its cells, which is no dispute.
+    if (!(kept && dropped) && only.form === 'row' && widthOf(version) !== widthOf(rival)) continue
+    const isBeyond = !kept && countIn(merged, version.key) >= countIn(chosen, version.key)
+    swaps.push(
+      kept && dropped
+        ? {
+            rejected: excerptOf(dropped),
+            chosen: excerptOf(kept),
+            ...completedRow(originalOf.get(version) ?? kept, kept, dropped),
+          }
+        : { rejected: excerptOf(only), chosen: isBeyond ? '' : inPlaceOf(only, version) },
+    )
+  }
+  return swaps.length === 0 ? null : swaps
+}
+
+function completedRow(original: Passage, kept: Passage, dropped: Passage): Pick<Swap, 'completed'> {
+  const rows = [original, kept, dropped]
+  if (rows.some((row) => row.form !== 'row' || widthOf(row) !== widthOf(kept))) return {}
+  const [old = [], own = [], other = []] = rows.map(({ text }) => rowOf(text).cells)
+  const isOthers = (at: number): boolean =>
+    own[at]?.trim() === old[at]?.trim() && other[at]?.trim() !== old[at]?.trim()
+  if (!own.some((_, at) => isOthers(at))) return {}
+  const cells = own.map((cell, at) => (isOthers(at) ? other[at] : cell))
+  return { completed: `${/^\s*/.exec(kept.text)?.[0]}|${cells.join('|')}|` }
+}
+
+/** The text of `version` with the indentation and number of `place`. */
+function inPlaceOf(place: Passage, version: Passage): string {
+  const start = /^\s*(?:\d{1,9}[.)](?=\s))?/
+  const [own, other] = [place, version].map(({ text }) => start.exec(text)?.[0] ?? '') as [
+    string,
+    string,
+  ]
+  return /\d/.test(own) === /\d/.test(other) ? own + version.text.slice(other.length) : version.text
+}
+
+/** The chosen side's text, with what the other side added, moved here or edited without dispute. */
+function completedSide({ base, own, other, chosen, rejected, merged }: Dispute): string {
+  const [passages, standing] = [passagesOf(chosen), passagesOf(merged)]
+  const [here, inRange] = [passages, standing].map((all) => countsOf(all.map(({ key }) => key)))
+  const isElsewhere = ({ key }: Passage): boolean =>
+    !inRange?.has(key) && (merged.whole.counts.get(key) ?? 0) >= (chosen.whole.counts.get(key) ?? 0)
+  const widths = new Set(passages.filter(({ form }) => form === 'row').map(widthOf))
+  const fits = (each: Passage): boolean =>
+    !frame.test(each.text) && (each.form !== 'row' || widths.has(widthOf(each)))
+  const edited = new Map<string, Passage>()
+  for (const [original, version] of other.versions) {
+    if (!own.versions.has(original) && fits(version)) edited.set(original.key, version)
+  }
+  const originals = new Set(passagesOf(base).map(({ key }) => key))
+  const added = new Set(other.added.map(({ key }) => key))
+  const isBrought = ({ key }: Passage): boolean =>
+    added.has(key) ||
+    (!originals.has(key) &&
+      rejected.whole.counts.has(key) &&
+      merged.whole.counts.get(key) === chosen.whole.counts.get(key))
+  // By the key of the passage that they follow; '' for the start.
+  const brought = new Map<string, string>()
+  let anchor = ''
+  for (const [at, each] of standing.entries()) {
+    if (here?.has(each.key)) anchor = each.key
+    else if (isBrought(each) && fits(each)) {
+      const gap = gapBetween(merged.whole.text, standing[at - 1], each)
+      brought.set(anchor, (brought.get(anchor) ?? '') + gap + each.text)
+    }
+  }
+  let text = ''
+  for (const [at, each] of passages.entries()) {
+    const version = edited.get(each.key)
+    const gap = text === '' ? '' : gapBetween(chosen.whole.text, passages[at - 1], each)
+    if (!isElsewhere(each)) text += gap + (version ? inPlaceOf(each, version) : each.text)
+    text += brought.get(each.key) ?? ''
+    brought.delete(each.key)
+  }
+  return (text + (brought.get('') ?? '')).replace(/^(?:\r?\n)+/, '')
+}
+
+function gapBetween(text: string, last: Passage | undefined, next: Passage): string {
+  if (last !== undefined) return text.slice(last.to, next.from)
+  return next.form === 'sentence' ? ' ' : (/\r?\n/.exec(text)?.[0] ?? '\n')
+}
+
+function widthOf({ text }: Passage): number {
+  return text.split(/(?<!\\)\|/).length
+}

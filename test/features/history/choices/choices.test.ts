@@ -1,0 +1,166 @@
+/** [H10] Choosing one side of a conflict changes only what was disputed. */
+import { expect, test } from 'vitest'
+import { withMerges } from '../../../../src-main/features/history/remerge.ts'
+import { reviewsOf, withChoice } from '../../../../src-main/features/history/reviews.ts'
+import { historyOf } from '../../../../src-main/features/history/storage/note-history.ts'
+import { noOffload } from '../../../../src-shared/base/offload.ts'
+import { advance } from '../../../../src-shared/notes/editing/advance.ts'
+import { diff } from '../../../../src-shared/notes/editing/diff.ts'
+import { Log, one, two } from '../../../shared/notes/commands.ts'
+import { Desk } from '../../../shared/notes/desk.ts'
+
+type Texts = readonly [base: string, mine: string, theirs: string]
+
+/** The merged text after `later`, and what each choice makes of it. */
+async function outcomes([base, own, other]: Texts, later = (text: string) => text) {
+  const log = new Log()
+  Desk.create(log, '1009', base).settle()
+  const [desk, theirs] = [Desk.open(log, one), Desk.open(log, two)]
+  theirs.edit(diff(base, other)).settle()
+  desk.edit(diff(base, own))
+  desk.document = advance(desk.document, log.note, [], Number.POSITIVE_INFINITY)
+  desk.settle()
+  const now = later(log.note.body)
+  if (now !== log.note.body) desk.edit(diff(log.note.body, now))
+  const history = await withMerges(historyOf(log.note, []), noOffload)
+  const [review] = reviewsOf(history, desk.document)
+  const choose = (as: 'mine' | 'theirs'): string => {
+    const chosen = withChoice(history, desk.document, { review: '3', as }, desk.now)
+    return chosen.ok ? chosen.value.text : now
+  }
+  const places = review?.kind === 'text' ? (review.places ?? []) : []
+  return { now, places, mine: choose('mine'), theirs: choose('theirs') }
+}
+
+const cake = '- flour 200 g\n- sugar\n- eggs\n'
+const more = cake.replace('200', '300')
+
+test.each<[string, Texts, string]>([
+  [
+    'a moved item',
+    [cake, '- flour 250 g\n- eggs\n- sugar\n', more],
+    '- flour 300 g\n- eggs\n- sugar\n',
+  ],
+  [
+    'a new item',
+    [cake, '- flour 250 g\n- butter\n- sugar\n- eggs\n', more],
+    '- flour 300 g\n- butter\n- sugar\n- eggs\n',
+  ],
+  [
+    'the numbers of a list',
+    [
+      '1. flour 200 g\n2. sugar\n',
+      '1. flour 250 g\n2. butter\n3. sugar\n',
+      '1. flour 300 g\n2. sugar\n',
+    ],
+    '1. flour 300 g\n2. butter\n3. sugar\n',
+  ],
+  [
+    'a new sentence',
+    ['We meet on Monday.', 'We meet on Tuesday. Bring a coat.', 'We meet on Friday.'],
+    'We meet on Friday. Bring a coat.',
+  ],
+  [
+    'another cell of the row',
+    [
+      '| a | b |\n|---|---|\n| Ann | 12 |\n',
+      '| a | b |\n|---|---|\n| Ann Lee | 15 |\n| Bob | 1 |\n',
+      '| a | b |\n|---|---|\n| Ann | 20 |\n',
+    ],
+    '| a | b |\n|---|---|\n| Ann Lee | 20 |\n| Bob | 1 |\n',
+  ],
+  [
+    'a new column',
+    [
+      '| Who | Paid |\n|---|---|\n| Ann | 12 |\n| Bob | 7 |\n',
+      '| Who | City | Paid |\n|---|---|---|\n| Ann | Rome | 15 |\n| Bob | Oslo | 7 |\n',
+      '| Who | Paid |\n|---|---|\n| Ann | 20 |\n| Bob | 7 |\n',
+    ],
+    '| Who | City | Paid |\n|---|---|---|\n| Ann | Rome | 20 |\n| Bob | Oslo | 7 |\n',
+  ],
+])('choosing the other side keeps %s', async (_, texts, theirs) => {
+  expect(await outcomes(texts)).toMatchObject({ mine: texts[1], theirs })
+})
+
+test('the review says what a choice gives where that is not what the side wrote', async () => {
+  const { places } = await outcomes([cake, cake.replace('200 g', '250 g\n- butter'), more])
+  expect(places).toMatchObject([
+    { theirs: '- flour 300 g', keepingTheirs: '- flour 300 g\n- butter' },
+  ])
+  expect(places[0]).not.toHaveProperty('keepingMine')
+})
+
+const meeting: Texts = ['We meet on Monday.', 'We meet on Tuesday.', 'We meet on Friday.']
+
+test('words typed after the merge stay, whichever version they were typed in', async () => {
+  expect(await outcomes(meeting, (text) => text.replace('Friday', '$& at the gate'))).toMatchObject(
+    {
+      mine: 'We meet on Tuesday at the gate.',
+      theirs: 'We meet on Friday at the gate.',
+    },
+  )
+})
+
+test('a version whose disputed word was retyped stays beside the chosen one', async () => {
+  const { mine } = await outcomes(meeting, (text) => text.replace('Friday', 'Sunday'))
+  expect(mine).toBe('We meet on Tuesday. We meet on Sunday.')
+})
+
+test('a version that was deleted by hand can still be chosen', async () => {
+  expect(await outcomes(meeting, () => meeting[1])).toMatchObject({
+    mine: meeting[1],
+    theirs: meeting[2],
+  })
+})
+
+const shapes: readonly ((lines: readonly string[]) => string)[] = [
+  (lines) => lines.map((line) => `- ${line}\n`).join(''),
+  (lines) => lines.map((line, at) => `${at + 1}. ${line}\n`).join(''),
+  (lines) =>
+    `- top\n${lines.map((line) => `  - [ ] ${line}\r\n`).join('')}`.replace('p\n', 'p\r\n'),
+  (lines) => `${lines.map((line) => `The ${line} today.`).join(' ')}\n`,
+  (lines) => lines.map((line) => `The ${line} today.\n`).join('\n'),
+]
+
+test('no undisputed or later word is lost or doubled, and the rejected word goes', async () => {
+  let conflicts = 0
+  for (let seed = 1; seed <= Number(process.env.RUNS ?? 150); seed++) {
+    let state = seed * 7_919
+    const below = (count: number): number => {
+      state = (state * 48_271) % 2_147_483_647
+      return state % count
+    }
+    const word = (): string =>
+      `q${Array.from({ length: 7 }, () => 'abcdefghijklmnoprstuvwxyz'[below(25)]).join('')}`
+    const line = (): string => `${word()} ${word()} ${word()}`
+    const base = Array.from({ length: 3 + below(4) }, line)
+    const disputed = base[below(base.length)] as string
+    const side = (own: string, mayMove: boolean): string[] => {
+      const lines = base.map((each) => (each === disputed ? each.replace(/ \w+/, ` ${own}`) : each))
+      if (mayMove) lines.splice(below(lines.length), 0, ...lines.splice(below(lines.length), 1))
+      for (let left = below(3); left > 0; left--) lines.splice(below(lines.length + 1), 0, line())
+      return lines
+    }
+    const [own, other, mover] = [word(), word(), below(3)]
+    const shape = shapes[seed % shapes.length] as (typeof shapes)[number]
+    const texts = [base, side(own, mover === 1), side(other, mover === 2)].map(shape)
+    const typed = (text: string): string =>
+      text.replace(/q\w{7}/g, (each) => (seed % 2 && below(5) === 0 ? `${each} ${word()}` : each))
+    const result = await outcomes(texts as unknown as Texts, typed)
+    // A line that was moved far and edited may count as a new line, which is no conflict.
+    if (result.places.length === 0) continue
+    conflicts++
+    const wordsOf = (text: string): string[] => (text.match(/q\w{7}/g) ?? []).sort()
+    for (const [text, rejected] of [
+      [result.mine, other],
+      [result.theirs, own],
+    ] as const) {
+      const story = JSON.stringify({ seed, texts, result }, null, 1)
+      const expected = new Set(wordsOf(result.now).filter((each) => each !== rejected))
+      expect.soft(wordsOf(text), story).toEqual([...expected])
+      const numbers = text.match(/^\d+/gm) ?? []
+      expect.soft(numbers.map(Number), story).toEqual(numbers.map((_, at) => at + 1))
+    }
+  }
+  expect(conflicts).toBeGreaterThan(100)
+}, 120_000)
