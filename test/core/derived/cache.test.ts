@@ -37,7 +37,7 @@ async function derivedAndRestarted(shelf: Shelf): Promise<Shelf> {
   return shelf
 }
 
-test('[G1] search and facts equal a full scan under edits, evictions, purges and restarts', async () => {
+test('[Z1] search and facts equal a full scan under edits, evictions, purges and restarts', async () => {
   const kind = fc.constantFrom(
     'put',
     'put',
@@ -137,7 +137,7 @@ test('after a restart nothing is parsed, and metadata, words and properties need
   expect([shelf.parses, shelf.reads.size]).toEqual([0, 0])
 })
 
-test('[G1] a pending text reaches no file, and is not parsed again when it is committed', async () => {
+test('[Z1] a pending text reaches no file, and is not parsed again when it is committed', async () => {
   const shelf = await derivedAndRestarted(Shelf.of([{ id: 'a', text: 'old' }]))
   const isStored = async () => Buffer.concat([...(await shelf.files()).values()]).includes('quince')
   shelf.type('a', 'quince')

@@ -40,7 +40,7 @@ async function expectRecovery(shelf: Shelf): Promise<void> {
   expect(shelf.parses).toBe(0)
 }
 
-test('[G2] a power cut at any disk call leaves right results, and nothing of a purged note', async () => {
+test('[Z2] a power cut at any disk call leaves right results, and nothing of a purged note', async () => {
   const work = async (cutAt: number): Promise<Shelf> => {
     const shelf = Shelf.of([secret, ...others.slice(0, 4)])
     await shelf.disk.makeDir(dir)
@@ -70,7 +70,7 @@ test('[G2] a power cut at any disk call leaves right results, and nothing of a p
   }
 })
 
-test('[G2] any flipped bit and any cut is noticed, and the file is rebuilt', async () => {
+test('[Z2] any flipped bit and any cut is noticed, and the file is rebuilt', async () => {
   const shelf = await stored([secret, ...others.slice(0, 2)])
   const [[name, intact]] = await shelf.files()
   const disk = shelf.disk
@@ -96,7 +96,7 @@ test.each([
   ],
   ['another Unicode', ` ${process.versions.unicode} `, ' 1.0 '],
   ['another program', 'quire-derived', 'PK'],
-])('[G2] a file of %s is replaced', async (_title, from, to) => {
+])('[Z2] a file of %s is replaced', async (_title, from, to) => {
   const shelf = await stored()
   const [[name, intact]] = await shelf.files()
   const other = Buffer.from(intact.toString('latin1').replace(from, to), 'latin1')
@@ -108,7 +108,7 @@ test.each([
   expect([...(await shelf.files()).keys()]).toEqual([`${dir}/2.seg`])
 })
 
-test('[G1] the intact files of other notes with the same ids are not used', async () => {
+test('[Z1] the intact files of other notes with the same ids are not used', async () => {
   const foreign = await stored()
   const shelf = Shelf.of([...others, secret].map(({ id }) => ({ id, text: 'plum' })))
   shelf.restart(foreign.disk.copy())
@@ -117,7 +117,7 @@ test('[G1] the intact files of other notes with the same ids are not used', asyn
 })
 
 test.each(['full', 'read-only', 'broken'] as const)(
-  '[G2] a disk that is %s changes no result, and is tried again',
+  '[Z2] a disk that is %s changes no result, and is tried again',
   async (failure) => {
     const shelf = Shelf.of([secret, ...others])
     shelf.disk.fault = ({ verb }) =>
@@ -133,7 +133,7 @@ test.each(['full', 'read-only', 'broken'] as const)(
   },
 )
 
-test('[G3] every version of a purged note leaves the files after `eraseMs`, while typing goes on', async () => {
+test('[Z3] every version of a purged note leaves the files after `eraseMs`, while typing goes on', async () => {
   const shelf = await stored()
   shelf.put({ ...secret, text: 'secretlater' })
   await shelf.pass(deriveQuietMs)
@@ -160,7 +160,7 @@ test('[G3] every version of a purged note leaves the files after `eraseMs`, whil
 })
 
 test.each(['a close', 'a full disk', 'a replaced state'])(
-  '[G3] a purged note leaves the files despite %s',
+  '[Z3] a purged note leaves the files despite %s',
   async (event) => {
     const shelf = await stored()
     if (event === 'a full disk') shelf.disk.capacity = 0
@@ -173,7 +173,7 @@ test.each(['a close', 'a full disk', 'a replaced state'])(
   },
 )
 
-test('[G3] the words of forgotten versions leave the files', async () => {
+test('[Z3] the words of forgotten versions leave the files', async () => {
   const shelf = await stored()
   shelf.put({ ...secret, text: 'harmless' })
   await shelf.pass(deriveQuietMs)
