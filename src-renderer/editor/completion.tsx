@@ -5,9 +5,12 @@ import {
   type Completion,
   completionKeymap,
   completionStatus,
+  currentCompletions,
+  moveCompletionSelection,
+  setSelectedCompletion,
 } from '@codemirror/autocomplete'
 import { type Extension, Prec } from '@codemirror/state'
-import { EditorView, keymap } from '@codemirror/view'
+import { type Command, EditorView, keymap } from '@codemirror/view'
 import type { LucideIcon } from 'lucide-react'
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
@@ -15,6 +18,8 @@ import './completion.css'
 
 export interface IconCompletion extends Completion {
   readonly icon?: LucideIcon
+  /** What was typed may be ordinary text, so the menu opens with nothing selected, and Enter stays a line break. */
+  readonly isGuess?: boolean
 }
 
 const drawn = new Map<LucideIcon, Node>()
@@ -31,6 +36,9 @@ function iconOf({ icon: Icon }: IconCompletion): Node | null {
   return drawn.get(Icon)?.cloneNode(true) ?? null
 }
 
+const acceptSelectedOrFirst: Command = (view) =>
+  acceptCompletion(view) || (moveCompletionSelection(true)(view) && acceptCompletion(view))
+
 export const completion: Extension = [
   autocompletion({
     defaultKeymap: false,
@@ -43,9 +51,12 @@ export const completion: Extension = [
   // CodeMirror's Option keys for macOS are left out: an Italian keyboard types ` with Option.
   Prec.highest(keymap.of(completionKeymap.filter(({ mac }) => !mac?.startsWith('Alt-')))),
   // Whatever scrolls must be able to take the focus.
-  EditorView.updateListener.of(({ view, state }) => {
+  EditorView.updateListener.of(({ view, state, startState }) => {
     if (completionStatus(state) === null) return
     view.dom.querySelector('.cm-tooltip-autocomplete > ul')?.setAttribute('tabindex', '0')
+    const options: readonly IconCompletion[] = currentCompletions(state)
+    if (options[0]?.isGuess && options !== currentCompletions(startState))
+      view.dispatch({ effects: setSelectedCompletion(-1) })
   }),
-  Prec.highest(keymap.of([{ key: 'Tab', run: acceptCompletion }])),
+  Prec.highest(keymap.of([{ key: 'Tab', run: acceptSelectedOrFirst }])),
 ]

@@ -5,7 +5,13 @@
 import { insertNewlineAndIndent } from '@codemirror/commands'
 import { insertNewlineContinueMarkupCommand } from '@codemirror/lang-markdown'
 import { syntaxTree } from '@codemirror/language'
-import type { EditorState, StateCommand, Transaction, TransactionSpec } from '@codemirror/state'
+import type {
+  ChangeSpec,
+  EditorState,
+  StateCommand,
+  Transaction,
+  TransactionSpec,
+} from '@codemirror/state'
 import type { SyntaxNode } from '@lezer/common'
 import { closestNode, isInside } from '../../src-shared/markdown/syntax-nodes.ts'
 import { lineMarks } from './line-marks.ts'
@@ -32,6 +38,7 @@ export const enter: StateCommand = ({ state, dispatch }) => {
   const before = split === null ? null : state.update(split.spec, { filter: false })
   const middle = before?.state ?? state
   const broken =
+    transactionOf(nextItem, middle) ??
     transactionOf(continueMarkup, middle) ??
     (before === null ? null : transactionOf(insertNewlineAndIndent, middle))
   if (broken === null) return false
@@ -43,6 +50,44 @@ export const enter: StateCommand = ({ state, dispatch }) => {
       { ...after, sequential: true },
     ),
   )
+  return true
+}
+
+/** Shift-Enter: a new line within the item or the quote. It adds only the line break and its margin. */
+export const lineWithin: StateCommand = ({ state, dispatch }) => {
+  const { ranges, main } = state.selection
+  const line = state.doc.lineAt(main.from)
+  const { lead, textFrom } = lineMarks(state, line)
+  if (state.readOnly || ranges.length > 1 || main.from < textFrom) return false
+  const margin = codeMargin(state) ?? (lead.trim() === '' ? null : marginBelow(lead))
+  if (margin === null) return false
+  const typed = state.replaceSelection(`\n${margin}`)
+  dispatch(state.update(typed, { scrollIntoView: true, userEvent: 'input' }))
+  return true
+}
+
+/** On a later line of an item's first paragraph, starts the next item. CodeMirror's command does that only on the first line. */
+const nextItem: StateCommand = ({ state, dispatch }) => {
+  const { ranges, main } = state.selection
+  const line = state.doc.lineAt(main.head)
+  const before = state.sliceDoc(line.from, main.head)
+  if (ranges.length > 1 || !main.empty || !/^[ >]*(?:\t| {2})/.test(before)) return false
+  const from = line.from + before.trimEnd().length
+  const text = closestNode(syntaxTree(state).resolveInner(from, -1), 'Paragraph', 'Task')
+  if (text?.prevSibling?.name !== 'ListMark' || !/[^\s>]/.test(before)) return false
+  const first = state.doc.lineAt(text.prevSibling.from)
+  if (first.from === line.from || text.from > first.to) return false
+  const selection = { anchor: first.from + first.text.trimEnd().length }
+  const there = transactionOf(continueMarkup, state.update({ selection, filter: false }).state)
+  const changes: ChangeSpec[] = []
+  let anchor = -1
+  there?.changes.iterChanges((start, end, _from, _to, insert) => {
+    const isBreak = insert.lines > 1
+    changes.push(isBreak ? { from, to: main.head, insert } : { from: start, to: end, insert })
+    if (isBreak) anchor = from + insert.length
+  })
+  if (anchor < 0) return false
+  dispatch(state.update({ changes, selection: { anchor } }))
   return true
 }
 

@@ -5,7 +5,8 @@ import type { KeyBinding } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
 import type { Span } from '../../src-shared/markdown/span.ts'
 import { closestNode } from '../../src-shared/markdown/syntax-nodes.ts'
-import { enter } from './enter-key.ts'
+import { enter, lineWithin } from './enter-key.ts'
+import { lineMarks } from './line-marks.ts'
 import { nest, onParsedText, unnest } from './list-keys.ts'
 import { tableAt } from './tables/find-table.ts'
 import { rowIndexAt, rowOf } from './tables/table-model.ts'
@@ -194,7 +195,29 @@ export const makeLink: StateCommand = ({ state, dispatch }) => {
   return true
 }
 
-/** Ticks the tasks of the selected lines, or unticks them when all are ticked. */
+const noTaskIn = ['FencedCode', 'CodeBlock', 'MathBlock', 'FrontMatter', 'HorizontalRule', 'Table']
+
+/** Gives the selected items and lines of text a box. It only inserts, and leaves headings, code and tables alone. */
+const addBoxes: StateCommand = ({ state, dispatch }) => {
+  const { doc, selection } = state
+  const { from, to } = selection.main
+  const [first, last] = [doc.lineAt(from).number, doc.lineAt(Math.max(from, to - 1)).number]
+  const added: { from: number; insert: string }[] = []
+  for (let number = first; number <= last; number++) {
+    const line = doc.line(number)
+    const { lead, kind, textFrom } = lineMarks(state, line)
+    const node = syntaxTree(state).resolve(line.to, line.length === 0 ? 0 : -1)
+    const isGap = first < last && !/[^\s>]/.test(line.text)
+    if (kind !== '' || isGap || closestNode(node, ...noTaskIn) !== null) continue
+    added.push({ from: textFrom, insert: /[^\s>]\s*$/.test(lead) ? '[ ] ' : '- [ ] ' })
+  }
+  if (added.length === 0) return false
+  const changes = state.changes(added)
+  dispatch(state.update({ changes, selection: selection.map(changes, 1), userEvent: 'input' }))
+  return true
+}
+
+/** Ticks the tasks of the selected lines, or unticks them when all are ticked. Lines without any task become tasks. */
 export const toggleTask: StateCommand = ({ state, dispatch }) => {
   if (state.readOnly) return false
   const boxes = new Map<number, string>()
@@ -208,11 +231,16 @@ export const toggleTask: StateCommand = ({ state, dispatch }) => {
       if (line.to >= to) break
     }
   }
-  if (boxes.size === 0) return false
+  if (boxes.size === 0) return addBoxes({ state, dispatch })
   const insert = [...boxes.values()].includes(' ') ? 'x' : ' '
   const changes = [...boxes].map(([at]) => ({ from: at, to: at + 1, insert }))
   dispatch(state.update({ changes, userEvent: 'input' }))
   return true
+}
+
+function hasSelectedWords({ doc, selection }: EditorState): boolean {
+  const { from, to } = selection.main
+  return from < to && to <= doc.lineAt(from).to
 }
 
 function isInCode(state: EditorState): boolean {
@@ -232,12 +260,12 @@ const insertTab: StateCommand = ({ state, dispatch }) => {
 }
 
 export const markdownKeys: readonly KeyBinding[] = [
-  { key: 'Enter', run: onParsedText(enter) },
+  { key: 'Enter', run: onParsedText(enter), shift: onParsedText(lineWithin) },
   { key: 'Mod-b', run: toggleMark('**'), preventDefault: true },
   { key: 'Mod-i', run: toggleMark('*'), preventDefault: true },
   { key: 'Mod-Shift-k', run: makeLink, preventDefault: true },
-  // With a selection this key makes a link; without one it opens the palette.
-  { key: 'Mod-k', run: (view) => !view.state.selection.main.empty && makeLink(view) },
+  // Over words of one line this key makes a link, as in other editors. Elsewhere it opens the palette.
+  { key: 'Mod-k', run: (view) => hasSelectedWords(view.state) && makeLink(view) },
   {
     key: 'Tab',
     run: onParsedText((at) => (isInCode(at.state) ? indentMore(at) : nest(at) || insertTab(at))),

@@ -1,4 +1,7 @@
-/** Alt-Up and Alt-Down. They only change the order of lines; a list item takes its nested lines along, past its whole neighbor. */
+/**
+ * Alt-Up and Alt-Down. They only change the order of lines; a list item takes its nested lines along, past its whole neighbor.
+ * The marker of an outer item on the same line, as in `- - a`, stays where it is.
+ */
 import { moveLineDown, moveLineUp } from '@codemirror/commands'
 import { syntaxTree } from '@codemirror/language'
 import type { EditorState, StateCommand } from '@codemirror/state'
@@ -29,19 +32,37 @@ function linesOf({ doc }: EditorState, { from, to }: Span): Span {
   return { from: doc.lineAt(from).from, to: last.to - (last.text.endsWith('\r') ? 1 : 0) }
 }
 
+/** The item around this one, if it begins on the same line. */
+function outerOnLine({ doc }: EditorState, item: SyntaxNode): SyntaxNode | null {
+  const outer = item.parent && closestNode(item.parent, 'ListItem')
+  return outer !== null && outer.from >= doc.lineAt(item.from).from ? outer : null
+}
+
+/** An item without a neighbor moves as part of the item whose line it shares. */
+function movedItem(state: EditorState, item: SyntaxNode, isDown: boolean): SyntaxNode {
+  const outer = neighborOf(item, isDown) === null ? outerOnLine(state, item) : null
+  return outer === null ? item : movedItem(state, outer, isDown)
+}
+
 function moving(isDown: boolean): StateCommand {
   const moveLine = isDown ? moveLineDown : moveLineUp
   return (target) => {
     const { state, dispatch } = target
     const { main, ranges } = state.selection
-    const item = state.readOnly || ranges.length > 1 ? null : itemOn(state, main.from)
-    if (item === null) return moveLine(target)
-    const own = linesOf(state, item)
-    if (main.to > own.to) return moveLine(target)
+    const inner = state.readOnly || ranges.length > 1 ? null : itemOn(state, main.from)
+    if (inner === null) return moveLine(target)
+    const item = movedItem(state, inner, isDown)
+    const lines = linesOf(state, item)
+    if (main.to > lines.to) return moveLine(target)
     const neighbor = neighborOf(item, isDown)
     // A single line may leave its list. An item with nested lines would lose them.
-    if (neighbor === null) return state.doc.lineAt(own.from).to < own.to || moveLine(target)
-    const other = linesOf(state, neighbor)
+    if (neighbor === null) return state.doc.lineAt(lines.from).to < lines.to || moveLine(target)
+    const keepsMarks = outerOnLine(state, isDown ? item : neighbor) !== null
+    const partOf = (node: SyntaxNode): Span => {
+      const whole = linesOf(state, node)
+      return keepsMarks ? { ...whole, from: node.getChild('ListMark')?.to ?? whole.from } : whole
+    }
+    const [own, other] = [partOf(item), partOf(neighbor)]
     const text = state.sliceDoc(other.from, other.to)
     // The neighbor is what is cut and inserted, so that the selection stays in its text.
     const [from, to] = isDown ? [own.to, other.to] : [other.from, own.from]
@@ -49,7 +70,10 @@ function moving(isDown: boolean): StateCommand {
     const inserted = isDown
       ? { from: own.from, insert: text + gap }
       : { from: own.to, insert: gap + text }
-    const selection = mapSelection(state.selection, (at) => at + (isDown ? to - from : from - to))
+    const selection = mapSelection(
+      state.selection,
+      (at) => Math.max(at, own.from) + (isDown ? to - from : from - to),
+    )
     dispatch(
       state.update({
         changes: [{ from, to }, inserted],

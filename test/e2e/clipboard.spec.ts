@@ -22,6 +22,16 @@ const article = {
   'text/plain': 'Plan\nA bold step\none',
 }
 
+test('a list takes the place of the empty item that it is pasted on', async ({ page, note }) => {
+  await note.open('Plan\n\n1. a')
+  await press(page, 'ControlOrMeta+End', 'Shift+Enter', 'b', 'Enter')
+  await paste(page, { 'text/plain': '1. p\n2. q' })
+  await note.becomes('Plan\n\n1. a\n   b\n2. p\n3. q')
+  await press(page, 'Enter')
+  await paste(page, { 'text/html': '<ul><li>r</li><li>s</li></ul>', 'text/plain': 'r\ns' })
+  await note.becomes('Plan\n\n1. a\n   b\n2. p\n3. q\n4. r\n5. s')
+})
+
 test('formatted text is pasted as Markdown, and as plain text with Shift or into code', async ({
   page,
   note,

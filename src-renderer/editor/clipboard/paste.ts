@@ -10,6 +10,7 @@ import { tableCommand } from '../tables/table-commands.ts'
 import { fillCells } from '../tables/table-edits.ts'
 import { addressAt } from '../tables/table-model.ts'
 import { markdownType } from './copy.ts'
+import { pastedItems } from './pasted-items.ts'
 import {
   addressIn,
   cellsIn,
@@ -64,6 +65,7 @@ class Pasting {
     const hasTable = /<t[dh][\s>]/i.test(html) && isWorthConverting(html)
     if (!hasTable && this.#fill(main, plainCellsIn(text, isSource))) return true
     if (isWorthConverting(html) && addressIn(text) === null) void this.#convert(html, text)
+    else if (pastedItems(state, main, text) !== null) this.#insert(main, text)
     else if (cells === null || cells.length < 2) return false
     else this.#insert(main, markdownTable(cells.map((row) => row.map(escapeCellText))))
     return true
@@ -96,9 +98,11 @@ class Pasting {
 
   #insert(range: SelectionRange, markdown: string): void {
     const view = this.#view
-    const { from, to } = range
+    const items = pastedItems(view.state, range, markdown)
+    const [from, to] = [items?.from ?? range.from, range.to]
     const isInCell = activeCell(view.state) !== null
-    const whole = isInCell ? markdown : fitted(markdown, around(view.state, from, to))
+    const whole =
+      items?.text ?? (isInCell ? markdown : fitted(markdown, around(view.state, from, to)))
     const { text: insert, pictures } = withoutInlinePictures(whole)
     const isThere = view.state.selection.main.eq(range)
     const length = view.state.doc.length - (to - from)

@@ -27,6 +27,7 @@ import {
 import { localTimeOf } from '../../../src-shared/daily/local-time.ts'
 import { msg, t } from '../../../src-shared/i18n/translate.ts'
 import type { IconCompletion } from '../completion.tsx'
+import { lineMarks } from '../line-marks.ts'
 import { makeLink } from '../markdown-keys.ts'
 import { startProperty } from '../properties/properties.ts'
 import { activeCell } from '../tables/find-table.ts'
@@ -152,6 +153,15 @@ function isMeant({ label, also = '' }: Entry, typed: string): boolean {
   return typed.split(' ').every((part) => words.some((word) => word.startsWith(part)))
 }
 
+/** Fewer letters behind a slash are often a unit or a word, as in `40 /h` and `yes /no`. */
+export const clearLengthMin = 3
+
+/** Whether Enter may take the first entry. `before` is the line's text in front of the slash, without its marks. */
+export function isClearCommand(before: string, typed: string): boolean {
+  if (/(?:^|\|)\s*$/.test(before)) return true
+  return typed.length >= clearLengthMin || /^h\d$|\p{Script=Han}/u.test(typed)
+}
+
 const command = /(?<=^|\s)\/(?:\p{L}[\p{L}\d ]{0,20})?$/u
 
 export function slashMenu(chooseFiles: () => void): Extension {
@@ -162,9 +172,11 @@ export function slashMenu(chooseFiles: () => void): Extension {
     if (found === null || isWithin(state, pos, literalNodes)) return null
     const typed = found.text.slice(1).toLowerCase()
     const isInCell = activeCell(state) !== null
+    const { textFrom } = lineMarks(state, state.doc.lineAt(pos))
+    const isGuess = !isClearCommand(state.sliceDoc(textFrom, found.from), typed)
     const options = all
       .filter(({ entry }) => isMeant(entry, typed) && (entry.isInline === true || !isInCell))
-      .map(({ completion }) => completion)
+      .map(({ completion }) => (isGuess ? { ...completion, isGuess } : completion))
     return options.length === 0 ? null : { from: found.from, options, filter: false }
   }
   const data = [{ autocomplete }]

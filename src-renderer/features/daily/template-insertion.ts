@@ -1,19 +1,26 @@
 import type { EditorState, Transaction } from '@codemirror/state'
 import { insertTemplate } from '../../../src-shared/daily/templates.ts'
 import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
+import { fitted } from '../../editor/clipboard/pasted-text.ts'
+import { around } from '../../editor/formatting/context.ts'
 import { tableAt } from '../../editor/tables/find-table.ts'
 import { endOf } from '../../editor/tables/table-model.ts'
 
-/** Inserts a filled template at the cursor. Several lines do not fit into a cell, so they go below its table. */
+/** Inserts a filled template at the cursor, its blocks on lines of their own. Several lines do not fit into a cell, so they go below its table. */
 export function templateInsertion(state: EditorState, template: string): Transaction {
   const { to } = state.selection.main
   const end = frontMatterOf(template)?.end ?? 0
   const body = template.slice(end).trim()
   const table = body.includes('\n') ? tableAt(state, to) : null
+  const text = state.doc.toString()
+  const isInProse = tableAt(state, to) === null && to >= (frontMatterOf(text)?.end ?? 0)
+  const placed = isInProse
+    ? template.slice(0, end) + fitted(template.slice(end), around(state, to, to))
+    : template
   const { edits, cursor } = insertTemplate(
-    state.doc.toString(),
+    text,
     table === null ? to : endOf(table),
-    table === null ? template : `${template.slice(0, end)}\n\n${body}`,
+    table === null ? placed : `${template.slice(0, end)}\n\n${body}`,
   )
   return state.update({
     changes: edits,

@@ -4,6 +4,7 @@ import { syntaxTreeAvailable } from '@codemirror/language'
 import { EditorSelection, EditorState, type StateCommand } from '@codemirror/state'
 import fc from 'fast-check'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { pastedItems } from '../../../src-renderer/editor/clipboard/pasted-items.ts'
 import { isRightToLeft } from '../../../src-renderer/editor/line-direction.ts'
 import {
   countedLists,
@@ -11,8 +12,9 @@ import {
   nest,
   unnest,
 } from '../../../src-renderer/editor/list-keys.ts'
-import { markdownKeys, toggleMark } from '../../../src-renderer/editor/markdown-keys.ts'
+import { markdownKeys, toggleMark, toggleTask } from '../../../src-renderer/editor/markdown-keys.ts'
 import { moveDown, moveUp } from '../../../src-renderer/editor/move-lines.ts'
+import { templateInsertion } from '../../../src-renderer/features/daily/template-insertion.ts'
 
 /** `|` is the cursor, or both ends of the selection. */
 function after(command: StateCommand, marked: string, times = 1): string {
@@ -211,7 +213,10 @@ test('moving only changes the order of the lines, and the cursor stays in its ow
       (lines, seed, isDown) => {
         const marked = lines.map((each, at) => (at === seed % lines.length ? `${each}|` : each))
         const moved = after(isDown ? moveDown : moveUp, marked.join('\n'))
-        expect(moved.split('\n').sort()).toEqual(marked.sort())
+        // The outer marker of a doubly marked line stays for the item that takes its place.
+        const inner = (all: string[]) => all.map((each) => each.replace(/^- (?=- )/, '  ')).sort()
+        expect(inner(moved.split('\n'))).toEqual(inner(marked))
+        expect([...moved].sort()).toEqual([...marked.join('\n')].sort())
       },
     ),
     { numRuns: 200 },
@@ -222,4 +227,122 @@ test('Enter behind a space at the end of bold words keeps them bold', () => {
   expect(after(enter, '**a |**')).toBe('**a**\n|')
   expect(after(enter, '- x ***a  |***')).toBe('- x ***a***\n- |')
   expect(after(enter, '- 2 |* 3')).toContain('* 3')
+})
+
+test('on a doubly marked line, the outer marker stays with its item', () => {
+  expect(after(moveDown, '- - a|\n  - b')).toBe('- - b\n  - a|')
+  expect(after(moveUp, '- 1. a\n|  2. b')).toBe('- 1.| b\n  2. a')
+  expect(after(moveUp, '- x\n- - a|\n  - b')).toBe('- - a|\n  - b\n- x')
+})
+
+const shiftEnter = markdownKeys.find(({ key }) => key === 'Enter')?.shift as unknown as StateCommand
+
+test.each([
+  ['1. one|\n2. two', '1. one\n   more\n2. |\n3. two'],
+  ['- [x] one|', '- [x] one\n  more\n- [ ] |'],
+  ['- a\n\t- b|', '- a\n\t- b\n\t  more\n\t- |'],
+  ['> - one|', '> - one\n>   more\n> - |'],
+  ['> one|', '> one\n> more\n> |'],
+])('Shift-Enter in %j stays in the item, and Enter then starts the next', (before, result) => {
+  expect(after(enter, after(shiftEnter, before).replace('|', 'more|'))).toBe(result)
+})
+
+test('Shift-Enter and Enter keep all words in their order', () => {
+  const line = fc.constantFrom(
+    '- a b',
+    '1. c',
+    '   d e',
+    '  f',
+    '> - g',
+    '>   h',
+    '- [ ] i',
+    '',
+    'j',
+  )
+  const words = (text: string) => text.replace(/[^a-z]/g, '')
+  fc.assert(
+    fc.property(fc.array(line, { maxLength: 6 }), fc.nat(), fc.boolean(), (lines, seed, shift) => {
+      const text = lines.join('\n')
+      const at = seed % (text.length + 1)
+      const broken = after(shift ? shiftEnter : enter, `${text.slice(0, at)}|${text.slice(at)}`)
+      expect(broken.split('|').map(words)).toEqual([text.slice(0, at), text.slice(at)].map(words))
+    }),
+    { numRuns: 300, seed: 6 },
+  )
+})
+
+function pasting(list: string): StateCommand {
+  return ({ state, dispatch }) => {
+    const { main } = state.selection
+    const { from, text } = pastedItems(state, main, list) ?? { from: main.from, text: list }
+    const changes = { from, to: main.to, insert: text }
+    const selection = { anchor: from + text.length }
+    dispatch(state.update({ changes, selection, userEvent: 'input.paste' }))
+    return true
+  }
+}
+
+test.each([
+  ['- [ ] |', '- [x] p\n- q\n', '- [x] p\n- [ ] q|'],
+  ['1. a\n2. |\n3. z', '1. p\n2. q', '1. a\n2. p\n3. q|\n4. z'],
+  ['9. |', '- p\n- q\n  - r', '9. p\n10. q\n    - r|'],
+  ['- a\n  - |', '- p\n  - q\n- r', '- a\n  - p\n    - q\n  - r|'],
+  ['- a\n\t- |', '\t\t- p\n\t\t\t- q', '- a\n\t- p\n\t\t- q|'],
+  ['> - |', '* p\n\nwords\n- q', '> - p\n>\n> words\n> - q|'],
+  ['- a |', '- p', '- a - p|'],
+  ['- |', '-5 degrees', '- -5 degrees|'],
+  ['```\n- |\n```', '- p', '```\n- - p|\n```'],
+])('in %j, pasting %j gives %j', (before, list, result) => {
+  expect(after(pasting(list), before)).toBe(result)
+})
+
+test('a list pasted on an empty item keeps its lines and their words, with one marker each', () => {
+  const line = fc.constantFrom('- a', '7. b', '  - c', '\t- d', '   e', 'f', '- [x] g', '* h')
+  const target = fc.constantFrom('- |', '1. |', '- [ ] |', '> - |', '10) |')
+  const words = (text: string) => text.split('\n').map((each) => each.replace(/[^a-z]/g, ''))
+  fc.assert(
+    fc.property(fc.array(line, { maxLength: 6 }), target, (lines, marked) => {
+      const list = ['- p', ...lines].join('\n')
+      const pasted = after(pasting(list), marked)
+      expect(words(pasted)).toEqual(words(list))
+      expect(pasted).not.toMatch(/[-*.)\]] +(?:[-*]|\d+\.) /)
+    }),
+    { numRuns: 200, seed: 7 },
+  )
+})
+
+test.each([
+  ['- milk|', '- [ ] milk|'],
+  ['1. |milk', '1. [ ] |milk'],
+  ['> milk|', '> - [ ] milk|'],
+  ['|', '- [ ] |'],
+  ['|a\n\n# b\n- c|', '- [ ] |a\n\n# b\n- [ ] c|'],
+  ['```\n|\n```', '```\n|\n```'],
+  ['- [ ] milk|', '- [x] milk|'],
+])('Toggle checkbox in %j gives %j', (before, result) => {
+  expect(after(toggleTask, before)).toBe(result)
+})
+
+test('Toggle checkbox on lines without a task adds only boxes and their bullets', () => {
+  const line = fc.constantFrom('- a', '1. b', '  c', '> d', '# e', '', '```', 'f')
+  const bare = (text: string) => text.replace(/(?:- )?\[ \] |- |\|/g, '')
+  fc.assert(
+    fc.property(fc.array(line, { maxLength: 6 }), (lines) => {
+      const marked = `|${lines.join('\n')}|`
+      expect(bare(after(toggleTask, marked))).toBe(bare(marked))
+    }),
+    { seed: 20 },
+  )
+})
+
+test.each([
+  ['Some words.|', '## Topics\n', 'Some words.\n\n## Topics\n|'],
+  ['Words|', '---\na: 1\n---\n- b', '---\na: 1\n---\nWords\n\n- b|'],
+  ['Regards, |', 'Mira', 'Regards, Mira|'],
+])('in %j, the template %j gives %j', (before, template, result) => {
+  const insert: StateCommand = ({ state, dispatch }) => {
+    dispatch(templateInsertion(state, template))
+    return true
+  }
+  expect(after(insert, before)).toBe(result)
 })
