@@ -125,12 +125,21 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
     await pending
   }
   whenConnected(bridge, answer)
-  // Ignores changes to the open note: its row would vanish while the user edits the matching words.
+  let pause: ReturnType<typeof setTimeout> | undefined
+  const isOpenNoteMissing = (): boolean => {
+    const { current, query, found } = store.get()
+    return hasQuery(query) && !found.hits.some(({ id }) => id === current)
+  }
+  // Edits of the open note count only while it is no hit, once typing pauses: its row would vanish while the user edits the matching words.
   bridge.subscribe('notes', ({ changed, gone }) => {
     const { current, query } = store.get()
     if (timer !== undefined || !hasQuery(query)) return
     const isElsewhere = gone.length > 0 || changed.some(({ id }) => id !== current)
-    if (isElsewhere) countSoon(searchHits, renewMs)
+    clearTimeout(pause)
+    if (isElsewhere) return countSoon(searchHits, renewMs)
+    pause = setTimeout(() => {
+      if (timer === undefined && isOpenNoteMissing()) countSoon(searchHits, 0)
+    }, renewMs)
   })
   return {
     get: store.get,

@@ -56,7 +56,7 @@ const states = {
 const taskTexts = (text: string, isDone?: boolean): readonly string[] =>
   tasksOf(text).flatMap((task) => (task.isDone === (isDone ?? task.isDone) ? task.text : []))
 
-const parts = {
+export const parts = {
   content: (text: string) => [text],
   line: (text: string) => text.split('\n'),
   task: (text: string) => taskTexts(text),

@@ -4,7 +4,13 @@ import {
   frontMatterOf,
   listUnder,
 } from '../../../src-shared/markdown/front-matter.ts'
-import type { Searchable } from '../../../src-shared/notes/query.ts'
+import {
+  type Condition,
+  isFound,
+  noFields,
+  parts,
+  type Searchable,
+} from '../../../src-shared/notes/query.ts'
 import { isInsidePair } from '../../../src-shared/notes/replicated/splice.ts'
 import { TextMemo } from '../../../src-shared/notes/text-memo.ts'
 import { onOneLine, plainLine, preview, withoutTitle } from '../../../src-shared/notes/title.ts'
@@ -28,6 +34,23 @@ export function excerptOf(note: Searchable, patterns: readonly RegExp[]): string
   )
   if (labels.length === 0) return excerpt
   return [...labels, excerpt || preview(note.text, title)].filter((part) => part !== '').join(' · ')
+}
+
+/** Shows the first task that meets a `task:`, `task-todo:` or `task-done:` of the query. Null without one. */
+export function excerptOfTask(
+  note: Searchable,
+  conditions: readonly Condition[],
+  patterns: readonly RegExp[],
+): string | null {
+  if (note.text.length > excerptParseLengthMax) return null
+  for (const each of conditions) {
+    if (!each.isPositive || each.kind !== 'any' || !each.within?.startsWith('task')) continue
+    const task = parts[each.within](note.text).find((text) =>
+      each.options.some((option) => isFound({ ...noFields, text }, option)),
+    )
+    if (task !== undefined) return excerptIn(task, patterns, plainLine) || null
+  }
+  return null
 }
 
 function excerptOfText(note: Searchable, patterns: readonly RegExp[]): string {

@@ -7,7 +7,7 @@ import type { SearchTerm } from '../../../src-shared/notes/text-memo.ts'
 import type { Candidates, Row } from './candidates.ts'
 import { Matcher } from './matching.ts'
 import { countOf, type Lookup, type PlaceSet } from './place-sets.ts'
-import { excerptOf } from './search-excerpts.ts'
+import { excerptOf, excerptOfTask } from './search-excerpts.ts'
 
 /** A search returns partial results after this long, in ms, unless all hits are wanted. Waiting for the disk does not count. */
 export const searchBudgetMs = 2_000
@@ -50,7 +50,7 @@ export async function search(
   const excerpts = new Map<NoteId, string>()
   // Without words there is nothing to show of a text.
   for await (const row of candidates.read(terms.length === 0 ? [] : page)) {
-    excerpts.set(row.id, excerptOf(row, terms))
+    excerpts.set(row.id, excerptOfTask(row, conditions, terms) ?? excerptOf(row, terms))
     const waiting = slice()
     if (waiting !== null) await waiting
   }

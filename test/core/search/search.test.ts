@@ -363,6 +363,13 @@ test('title:, file: and path: look only there', async () => {
   expect(await find('flour title:')).toEqual(['a'])
 })
 
+test('a search for a task shows that task', async () => {
+  const shelf = Shelf.of([note('a', 'a', 'With Mira\n\n- [x] Ask Mira\n- [ ] Call **Mira** back')])
+  await shelf.cache.update()
+  const [hit] = (await shelf.search({ query: 'task-todo:mira', limit: 10 })).hits
+  expect(hit.excerpt).toBe('Call Mira back')
+})
+
 test('an excerpt shows the word that the fewest notes have', async () => {
   const signed = (id, text) => note(id, id, text)
   const filler = 'and so on, '.repeat(40)

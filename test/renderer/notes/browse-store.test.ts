@@ -128,3 +128,20 @@ test('a search that restarts while all hits load requests all hits too', async (
   await vi.advanceTimersByTimeAsync(2 * settledMs)
   expect([await whole, found().hits.length]).toEqual([true, 1_000])
 })
+
+test.each([
+  ['other', ['count milk']],
+  ['milk', []],
+])('typing in the open note %j renews the search once, unless it is a hit', async (id, renewed) => {
+  const { requests, browse, device } = browsing()
+  browse.follow({ current: id, draft: 0 })
+  browse.search('milk')
+  await vi.advanceTimersByTimeAsync(settledMs)
+  requests.length = 0
+  for (let key = 0; key < 20; key++) {
+    device.changed({ changed: [{ id }], gone: [] })
+    await vi.advanceTimersByTimeAsync(200)
+  }
+  await vi.advanceTimersByTimeAsync(settledMs)
+  expect(requests).toEqual(renewed)
+})
