@@ -69,6 +69,24 @@ test('a note that is dragged into the text becomes a link there', async ({ page,
   await expect.poll(() => device.text(trip)).toBe('Trip\n\nSee [[Packing list]]\n\nEnd')
 })
 
+test('a note that another device moved to the top is followed with the next key', async ({
+  page,
+  device,
+}) => {
+  await device.addAll(Array.from({ length: 40 }, (_, at) => ({ body: `Note ${at}`, age: at + 1 })))
+  const id = await device.add({ body: 'Oldest\ntext', age: 9_000 })
+  await page.goto(device.open)
+  await page.getByRole('listbox').focus()
+  await page.keyboard.press('End')
+  const row = page.getByRole('option', { name: /^Oldest/ })
+  await expect(row).toBeInViewport()
+  await page.locator('.cm-line', { hasText: 'text' }).click()
+  await device.changeElsewhere(id, 7, 7, 'more ')
+  await expect(row).not.toBeInViewport()
+  await page.keyboard.type('x')
+  await expect(row).toBeInViewport()
+})
+
 test('the list follows an old note to the top when it is typed in; a tag rename is no edit from elsewhere', async ({
   page,
   device,

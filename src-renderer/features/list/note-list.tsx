@@ -35,6 +35,8 @@ const unknownSize = -1
 const pageRows = 8
 /** The list loads more hits this many rows before its end. */
 const rowsAhead = 20
+/** A row that moves this soon after another device's edit of its note was moved by that edit. In ms. */
+const remoteMoveMs = 5_000
 
 export function NoteList() {
   const layout = useLayout()
@@ -101,15 +103,23 @@ export function NoteList() {
     virtual.scrollToIndex(at, { align: 'auto' })
   }, [at, current, virtual])
 
-  // Typing moves the open note's row, and the list follows it.
-  const wasAt = useRef({ at, current })
+  // Typing moves the open note's row, and the list follows it. If another device moved the row, the list waits for the next key.
+  const wasAt = useRef({ at, current, isBehind: false })
   useEffect(() => {
     const before = wasAt.current
-    wasAt.current = { at, current }
-    const isTyped = workspace.editors.session.get()?.status.get().remoteEdit === null
-    const isInEditor = document.activeElement?.closest('.cm-editor') != null
-    if (before.current === current && at >= 0 && at < before.at && isTyped && isInEditor)
+    const hasRisen = at < before.at
+    const isBehind = before.current === current && at >= 0 && (hasRisen || before.isBehind)
+    wasAt.current = { at, current, isBehind }
+    if (!isBehind) return
+    const follow = (): void => {
+      if (!wasAt.current.isBehind || document.activeElement?.closest('.cm-editor') == null) return
+      wasAt.current.isBehind = false
       virtual.scrollToIndex(at, { align: 'auto' })
+    }
+    const remoteAt = workspace.editors.session.get()?.status.get().remoteEdit?.at ?? 0
+    if (hasRisen && Date.now() - remoteAt > remoteMoveMs) follow()
+    addEventListener('beforeinput', follow)
+    return () => removeEventListener('beforeinput', follow)
   }, [at, current, virtual, workspace])
 
   // The other row height would leave the list at an unrelated place.
