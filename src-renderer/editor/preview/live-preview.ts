@@ -4,6 +4,7 @@ import { blockEntry } from './block-entry.ts'
 import { calloutFolds } from './callouts.ts'
 import { construct } from './construct.ts'
 import { constructs } from './constructs.ts'
+import { firstParse } from './first-parse.ts'
 import { following } from './following.ts'
 import { footnoteHover } from './footnotes.ts'
 import { inlineBuilder } from './inline-builder.ts'
@@ -22,6 +23,7 @@ export function livePreview(): Extension {
     calloutFolds,
     blockBuilder,
     inlineBuilder,
+    firstParse,
     tokenClasses,
     footnoteHover,
     Prec.high([modeSwitch, following, mediaKeys]),

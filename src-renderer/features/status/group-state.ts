@@ -1,4 +1,5 @@
 /** How much of the group's status the sidebar shows without being asked, and how much room it keeps for it. */
+import { fieldText, translateText } from '../../../src-shared/i18n/fields.ts'
 import type { MemberStatus, Status } from '../../../src-shared/ipc/status.ts'
 
 /** `syncing` passes by itself and comes with ordinary typing; `trouble` is worth the user's attention. */
@@ -17,6 +18,15 @@ export function groupStateOf(status: Status): GroupState {
   if (cluster.leaderId === null || members.some(isAway)) return 'trouble'
   // Only the sentence tells whether attachments are under way.
   return steady.sentenceI18n?.code === 'status.on-all' ? 'well' : 'syncing'
+}
+
+/** While only attachments are under way, the sidebar says only that: the whole sentence would push its rows down. */
+export function sentenceOf({ steady }: Status): string {
+  const { before, next } = steady.sentenceI18n?.params ?? {}
+  const isTextOnAll = typeof before === 'object' && before.code === 'status.text-on-all'
+  return isTextOnAll && typeof next === 'object' && next.code === 'status.files-syncing'
+    ? translateText(next)
+    : fieldText(steady, 'sentence')
 }
 
 export function isAway({ isSelf, online, isApart }: MemberStatus): boolean {

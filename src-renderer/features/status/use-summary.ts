@@ -1,9 +1,8 @@
 import { useEffect, useState } from 'react'
-import { fieldText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'
 import { useSettled } from '../../ui/use-settled.ts'
-import { type GroupState, groupStateOf, type Summary } from './group-state.ts'
+import { type GroupState, groupStateOf, type Summary, sentenceOf } from './group-state.ts'
 
 /**
  * The device's status sentence and its state; null until known. It follows the badge's rule, so that the two agree: less safety is shown
@@ -12,7 +11,7 @@ import { type GroupState, groupStateOf, type Summary } from './group-state.ts'
 export function useSummary(status: Status | null, isLost: boolean): Summary | null {
   const sentence = isLost
     ? t('Quire isn’t responding. Reconnecting…')
-    : status && fieldText(status.steady, 'sentence')
+    : status && sentenceOf(status)
   const safety = status === null || isLost ? null : safetyOf(status)
   const [displayedSafety, setDisplayedSafety] = useState(safety)
   const isWorse = safety !== null && displayedSafety !== null && safety < displayedSafety

@@ -1,10 +1,13 @@
 import { expect, test } from 'vitest'
+import { sentence } from '../../../src-main/core/cluster/status-sentence.ts'
 import {
   type GroupState,
   groupStateOf,
   noRoom,
   roomFor,
+  sentenceOf,
 } from '../../../src-renderer/features/status/group-state.ts'
+import { textField } from '../../../src-shared/i18n/fields.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'
 import { groupStatus, groups, threeMembers } from '../../e2e/support/group-statuses.ts'
 
@@ -21,6 +24,19 @@ test.each<[string, Partial<Status>, GroupState]>([
   ['an attachment cannot sync', { ...groups.allHere, replacements: [] }, 'trouble'],
 ])('the state when %s', (_, status, state) => {
   expect(groupStateOf(status as Status)).toBe(state)
+})
+
+test.each([
+  [true, /^Attachments are still syncing\.$/],
+  [false, /^The text of all notes .* Pi is offline/],
+])('attachments that sync get a short sentence, unless there is more to say', (online, said) => {
+  const members = [
+    { id: 'a', name: 'Laptop', isSelf: true, online: true, holdsAll: true },
+    { id: 'b', name: 'Pi', isSelf: false, online, holdsAll: true },
+  ]
+  const group = { members, leaderId: 'a', pending: 0, failure: null, removed: null }
+  const steady = textField('sentence', sentence({ ...group, isFileReplicating: true }))
+  expect(sentenceOf({ steady } as Status)).toMatch(said)
 })
 
 test('syncing keeps the room, and trouble gives none back until it is over', () => {
