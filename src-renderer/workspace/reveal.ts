@@ -15,12 +15,14 @@ export function revealTarget(view: EditorView, target: Target): boolean {
   if (found === null) return false
   const anchor = Math.max(0, Math.min(found, doc.length))
   const head = Math.min(anchor + ('offset' in target ? (target.length ?? 0) : 0), doc.length)
-  const y = 'heading' in target ? 'start' : 'center'
+  const startsLine = 'offset' in target && target.startsLine === true
+  // To write at the end, as much as fits of the note's top stays in view.
+  const y = 'heading' in target ? 'start' : startsLine ? 'nearest' : 'center'
   view.dispatch({
     selection: { anchor, head },
     effects: [
       EditorView.scrollIntoView(anchor, { y, yMargin: headingMargin }),
-      ...('offset' in target && target.startsLine ? [offerFreshLine.of(null)] : []),
+      ...(startsLine ? [offerFreshLine.of(null)] : []),
     ],
   })
   return true

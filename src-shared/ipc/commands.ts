@@ -50,6 +50,8 @@ export const commands = [
   entry('file', 'note.new', msg('New note'), 'CmdOrCtrl+N', { inBrowser: 'Alt+N' }),
   entry('file', 'template.new', msg('New note from a template…')),
   entry('file', 'go.today', msg('Today’s note'), 'CmdOrCtrl+Shift+D'),
+  entry('file', 'go.day-before', msg('Previous daily note')),
+  entry('file', 'go.day-after', msg('Next daily note')),
   entry('file', 'tab.new', msg('New tab'), 'CmdOrCtrl+T', { inBrowser: 'Alt+T' }),
   entry('file', 'tab.close', msg('Close tab'), 'CmdOrCtrl+W', {
     inBrowser: 'Alt+W',

@@ -74,6 +74,72 @@ test('the slash menu inserts blocks, and leaves paths alone', async ({ page, not
   )
 })
 
+test('behind words, Enter takes a slash entry only after an arrow key', async ({ page, note }) => {
+  await note.open('')
+  const menu = page.locator('.cm-tooltip-autocomplete:not(.cm-tooltip-autocomplete-disabled)')
+  for (const keys of [['Enter'], ['ArrowDown', 'Enter']]) {
+    await page.keyboard.type('Rate 40 /h')
+    await expect(menu.getByRole('option').first()).toContainText('Heading 1')
+    await expect(menu.getByRole('option', { selected: true })).toHaveCount(0)
+    await press(page, ...keys)
+  }
+  await note.becomes('Rate 40 /h\n# Rate 40 ')
+})
+
+test('keys go where they are expected after the pin, the paperclip, a tag and Replace all', async ({
+  page,
+  note,
+}) => {
+  await note.open('Pets\ncat')
+  const button = (name: string) => page.getByRole('button', { name, exact: true })
+  await press(page, 'ControlOrMeta+End')
+  await button('Pin note').click()
+  await page.keyboard.type(' cat')
+  await button('Tag').click()
+  await page.keyboard.type('alpha\nbeta\n\n')
+  await expect(page.locator('.tag-name')).toHaveText(['#alpha', '#beta'])
+  await runCommand(page, 'Replace in this')
+  await page.getByLabel('Find in this note').fill('cat')
+  await press(page, 'Tab', 'x')
+  await button('Replace all').click()
+  await note.becomes('Pets\nx x')
+  await press(page, 'ControlOrMeta+z')
+  await note.becomes('Pets\ncat cat')
+  const chooser = page.waitForEvent('filechooser')
+  await button('Attach a file').press('Enter')
+  await (await chooser).setFiles({
+    name: 'a.txt',
+    mimeType: 'text/plain',
+    buffer: Buffer.from('a'),
+  })
+  await expect(page.locator('.cm-content')).toBeFocused()
+})
+
+test('the palette finds the theme and daily notes, and a template opens at its top', async ({
+  page,
+  note,
+  device,
+}) => {
+  const properties = Array.from({ length: 9 }, (_, at) => `key${at}: a\n`).join('')
+  await device.add({ title: 'Daily', notebook: 'Templates', body: `---\n${properties}---\n` })
+  for (const title of ['2001-01-01', '2001-03-01', '2001-13-01'])
+    await device.add({ title, body: `On ${title}` })
+  await note.open('Start')
+  await runCommand(page, 'daily')
+  await expect(page.locator('.cm-content')).toContainText('Add property')
+  await expect(page.locator('.note-edited')).toBeInViewport()
+  for (const [command, day] of [
+    ['Previous', '03'],
+    ['Previous', '01'],
+    ['Next', '03'],
+  ]) {
+    await runCommand(page, `${command} daily`)
+    await expect(page.locator('.cm-content')).toContainText(`On 2001-${day}-01`)
+  }
+  await runCommand(page, 'dark')
+  await expect(page.getByRole('dialog', { name: 'Settings' })).toBeVisible()
+})
+
 test('the toolbar over a selection formats it', async ({ page, note }) => {
   await note.open('First line\n\nSow beans')
   await press(page, 'ControlOrMeta+End', `${wordKey}+Shift+ArrowLeft`)

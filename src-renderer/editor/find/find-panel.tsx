@@ -130,9 +130,19 @@ function FindBar({ view, changes, replacing }: FindBarProps) {
   }
   const keys = (event: KeyboardEvent): void => {
     if (event.nativeEvent.isComposing) return
-    if (runScopeHandlers(view, event.nativeEvent, 'search-panel')) event.preventDefault()
+    // A field has its own undo. On a button, those keys are meant for the note.
+    const isUndo =
+      event.target instanceof HTMLButtonElement &&
+      (event.ctrlKey || event.metaKey) &&
+      /^[yz]$/i.test(event.key)
+    if (runScopeHandlers(view, event.nativeEvent, isUndo ? 'editor' : 'search-panel'))
+      event.preventDefault()
   }
   const find = (event: KeyboardEvent): void => {
+    if (event.key === 'Tab' && !event.shiftKey && isReplacing && !isReadOnly) {
+      event.preventDefault()
+      focusReplacement(view)
+    }
     if (event.key !== 'Enter' || event.nativeEvent.isComposing) return
     event.preventDefault()
     if (event.shiftKey) previous(view)

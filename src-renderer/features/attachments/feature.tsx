@@ -29,7 +29,10 @@ export function attachmentsFeature(services: Services): Feature & Pick<NoteFiles
           <FileInput
             ref={picker}
             aria-label={t('Files to attach')}
-            onPick={(list) => files.attach([...list])}
+            onPick={(list) => {
+              router.focusText()
+              void files.attach([...list])
+            }}
           />
           <PictureDialog />
         </>

@@ -1,13 +1,14 @@
 /** Opens daily notes, and applies templates. */
 
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { localTimeOf } from '../../../src-shared/daily/local-time.ts'
+import { isDate, localTimeOf } from '../../../src-shared/daily/local-time.ts'
 import { fillTemplate } from '../../../src-shared/daily/templates.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { errorMessage, type WindowBridge } from '../../bridge/bridge.ts'
 import type { Notices } from '../../ui/announce.ts'
 import type { Services } from '../../workspace/services.ts'
+import { neighborDay } from './neighbor-day.ts'
 import { templateInsertion } from './template-insertion.ts'
 
 export type DailyPorts = Pick<Services, 'bridge' | 'notices' | 'store' | 'router' | 'workspace'>
@@ -30,6 +31,24 @@ export function openToday({ bridge, notices, router, workspace }: DailyPorts): P
     router.openAt(id, id === current ? {} : { at: atEnd })
     if (state === 'restored') notices.notify(t('Restored today’s note from Trash.'))
   })
+}
+
+/** Counts from the open daily note, or else from today. It creates no note. */
+export function openNeighborDay(
+  { layout, notices, router, store }: Services,
+  side: 'before' | 'after',
+): void {
+  const title = router.current()?.title ?? ''
+  const date = isDate(title) ? title : localTimeOf(new Date()).date
+  const note = neighborDay(store.get().byId.values(), date, side)
+  if (note === null) {
+    notices.notify(
+      side === 'before' ? t('There is no earlier daily note.') : t('There is no later daily note.'),
+    )
+    return
+  }
+  layout.showNotes('main')
+  router.openAt(note.id)
 }
 
 /** Inserts the template at the cursor of the open note. */

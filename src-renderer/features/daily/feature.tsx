@@ -2,7 +2,7 @@ import { flushSync } from 'react-dom'
 import { deferred } from '../../ui/deferred.tsx'
 import type { Feature } from '../../workspace/feature.tsx'
 import type { Services } from '../../workspace/services.ts'
-import { openToday } from './daily-actions.ts'
+import { openNeighborDay, openToday } from './daily-actions.ts'
 import { openDailyTemplate, openTodayIfEnabled } from './daily-settings.ts'
 
 const DailySection = deferred(async () => (await import('./daily-section.tsx')).DailySection)
@@ -14,6 +14,8 @@ export function dailyFeature(services: Services): Feature {
   }
   return {
     commands: {
+      'go.day-before': () => openNeighborDay(services, 'before'),
+      'go.day-after': () => openNeighborDay(services, 'after'),
       'go.today': () => {
         services.layout.showNotes('main')
         void openToday(services)

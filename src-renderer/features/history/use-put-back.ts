@@ -25,7 +25,8 @@ export function usePutBack(): (note: NoteSummary, query: string) => Promise<void
     const put = await attempt(bridge.call('history/put-back', { id, query }))
     if (!put.ok) return notices.notify(put.error)
     const { from, to } = put.value
-    if (router.current()?.id === id) router.openAt(id, { at: { offset: from, length: to - from } })
+    // A selection would be replaced by the next key.
+    if (router.current()?.id === id) router.openAt(id, { at: { offset: to } })
     const after = session?.state.doc
     // If others wrote at the same moment, the difference is more than the passage.
     const rest = after?.replace(from, to, Text.empty)

@@ -1,4 +1,5 @@
 import { Ellipsis, History, Paperclip, Pin, Trash2, Type } from 'lucide-react'
+import type { MouseEvent } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { CommandId } from '../../../src-shared/ipc/commands.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
@@ -41,6 +42,9 @@ const ofTrashed: Groups = [
   ['note.restore', 'note.purge'],
 ]
 
+/** A click must not take the focus from the text. */
+const leaveFocus = (event: MouseEvent): void => event.preventDefault()
+
 /** The toolbar of a note. In a narrow pane the buttons with `is-spare` leave their job to the menu. */
 export function NoteActions({ note }: { readonly note: NoteSummary }) {
   const { button, keysOf, menuItem } = useCommands()
@@ -64,7 +68,12 @@ export function NoteActions({ note }: { readonly note: NoteSummary }) {
           <MenuButton label={t('Format')} blocked={cannotWrite} items={() => itemsOf(formats)}>
             <Type size={17} aria-hidden />
           </MenuButton>
-          <IconButton label={t('Attach a file')} blocked={cannotWrite} {...button('note.attach')}>
+          <IconButton
+            label={t('Attach a file')}
+            blocked={cannotWrite}
+            onMouseDown={leaveFocus}
+            {...button('note.attach')}
+          >
             <Paperclip size={17} aria-hidden />
           </IconButton>
         </>
@@ -81,6 +90,7 @@ export function NoteActions({ note }: { readonly note: NoteSummary }) {
             keys={keysOf('note.pin')}
             pressed={note.pinned}
             blocked={blocked}
+            onMouseDown={leaveFocus}
             onClick={() => void organise.pin([note.id])}
           >
             <Pin size={17} aria-hidden fill={note.pinned ? 'currentColor' : 'none'} />

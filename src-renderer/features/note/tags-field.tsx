@@ -156,7 +156,7 @@ interface TagInputProps {
   readonly onEnd: (isByKey: boolean) => void
 }
 
-/** Enter adds the tag and closes the input; a comma adds it and starts the next tag. */
+/** Enter or a comma adds the tag and starts the next one. Escape, or Enter in the empty input, closes it. */
 function TagInput({ existing, onAdd, onEnd }: TagInputProps) {
   const counts = useSelected(useNoteStore(), ({ byId }) => sidebarCountsOf(byId))
   const [typed, setTyped] = useState('')
@@ -176,7 +176,7 @@ function TagInput({ existing, onAdd, onEnd }: TagInputProps) {
     if (event.nativeEvent.isComposing || !['Enter', ',', 'Escape'].includes(event.key)) return
     event.preventDefault()
     if (event.key !== 'Escape') add()
-    if (event.key !== ',') end(true)
+    if (event.key === 'Escape' || (event.key === 'Enter' && typed.trim() === '')) end(true)
   }
   return (
     <>

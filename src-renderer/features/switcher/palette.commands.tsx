@@ -1,5 +1,5 @@
-import { t } from '../../../src-shared/i18n/translate.ts'
-import { commands as entries } from '../../../src-shared/ipc/commands.ts'
+import { msg, t } from '../../../src-shared/i18n/translate.ts'
+import { type CommandId, commands as entries } from '../../../src-shared/ipc/commands.ts'
 import { type CommandTable, useCommands } from '../../commands/commands.ts'
 import { notebookRows, sidebarCountsOf, titleOf } from '../../notes/browse.ts'
 import { useBrowse } from '../../notes/browse-store.ts'
@@ -16,6 +16,12 @@ import { useNoteChoices } from './switcher.commands.tsx'
 /** Only a few notes are listed below the commands; the switcher lists more. */
 const notesMax = 8
 
+/** Other words that find a command. */
+const keywords: Partial<Record<CommandId, string>> = {
+  'go.today': msg('daily note journal'),
+  'look.appearance': msg('theme dark light mode font size accent color line width'),
+}
+
 export function commands({ dialogs }: Services): CommandTable {
   return { 'app.commands': () => dialogs.open(Palette) }
 }
@@ -29,10 +35,19 @@ function Palette({ onClose }: DialogProps) {
     const terms = typed.toLowerCase().split(/\s+/)
     const found = entries
       .filter(({ id }) => id !== 'app.commands')
-      .map(({ id, label }) => ({ id, label: labelOf(id), english: label }))
+      .map(({ id, label }) => ({
+        id,
+        label: labelOf(id),
+        english: [label, keywords[id] ?? []].flat(),
+      }))
       // The manual names commands in English, so those names find them in every language.
       .filter(({ label, english }) =>
-        terms.every((word) => `${label} ${t(english)} ${english}`.toLowerCase().includes(word)),
+        terms.every((word) =>
+          [label, ...english, ...english.map((each) => t(each))]
+            .join(' ')
+            .toLowerCase()
+            .includes(word),
+        ),
       )
       .map(({ id, label }) => ({
         key: id,
