@@ -67,16 +67,24 @@ export function createNotesStore(
     const first = await bridge.call('notes/first', null).catch(() => []) // `loadNotes` reports errors
     if (store.get().phase === 'loading') store.merge({ first })
   }
+  /** A reconnection can start a load while another runs. Only the latest counts. */
+  let loads = 0
   const load = async (): Promise<void> => {
     updates.flush() // or they would replace the newer list
-    early = []
+    const own: Events['notes'][] = []
+    const turn = ++loads
+    early = own
     if (store.get().phase === 'loading') void showFirst()
-    const loaded = await loadNotes(bridge)
+    const loaded = await loadNotes(bridge).catch((error: unknown) => {
+      if (turn === loads) early = null
+      throw error
+    })
+    if (turn !== loads) return
     const missedPurges = [...byId.keys()].filter((id) => !loaded.has(id))
     byId = new NoteMap(loaded)
     store.set({ phase: 'ready', first: [], byId })
     if (missedPurges.length > 0) onPurged(missedPurges)
-    applyEvents(early)
+    applyEvents(own)
     early = null
   }
 
@@ -84,12 +92,7 @@ export function createNotesStore(
     if (early === null) updates.push(event)
     else early.push(event)
   })
-  whenConnected(bridge, () =>
-    load().catch((error: unknown) => {
-      early = null
-      throw error
-    }),
-  )
+  whenConnected(bridge, load)
 
   return {
     get: store.get,

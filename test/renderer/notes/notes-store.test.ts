@@ -33,7 +33,7 @@ function storeWith(count: number) {
   }
   const store = createNotesStore(bridge as unknown as WindowBridge, () => undefined)
   const emit = (changed: NoteSummary[], gone: string[] = []) => listener({ changed, gone })
-  return { store, parts, emit }
+  return { store, parts, emit, reconnect: () => bridge.connection.set({ kind: 'open' }) }
 }
 
 test('the list loads in parts, and has the changes made meanwhile', async () => {
@@ -44,6 +44,14 @@ test('the list loads in parts, and has the changes made meanwhile', async () => 
   expect(parts).toEqual([summariesPerRequestMax, 1])
   expect([phase, byId.size]).toEqual(['ready', summariesPerRequestMax + 1])
   expect([byId.get('0')?.title, byId.has('1'), byId.has('new')]).toEqual(['Edited', false, true])
+})
+
+test('a reconnection during the load loses no change', async () => {
+  const { store, emit, reconnect } = storeWith(2)
+  reconnect()
+  emit([note('0', { title: 'Edited' })])
+  await vi.runAllTimersAsync()
+  expect(store.get().byId.get('0')?.title).toBe('Edited')
 })
 
 test.each([
