@@ -10,11 +10,13 @@ import { HeadlessDevice } from '../support/headless-device.ts'
 import { rounded, statsOf } from './editing/stats.ts'
 import { rowsOf, tableOf } from './speed/scale-table.ts'
 import { builds, forEachOf, inTurns, type Named, noteCounts } from './speed/turns.ts'
-import { meter, peakMiB, residentMiB } from './speed/usage.ts'
+import { meter, peakMiB, quiet, residentMiB } from './speed/usage.ts'
 import { importVault, vaultFiles, vaultZip } from './speed/vault.ts'
 
 const noteLength = 2_000
 const settlingMs = 30_000
+/** Longer than the pauses between a device's jobs in the background. */
+const restMs = 6_000
 const searches = 15
 const commonWord = 'function'
 const absentWord = 'marmalade'
@@ -55,7 +57,7 @@ async function imported(device: HeadlessDevice, zip: Buffer, notes: number) {
   const { seconds, cpuMs } = used()
   const importMiB = residentMiB(device.pid)
   await wait(settlingMs)
-  return {
+  const early = {
     importSeconds: seconds,
     importCpuSeconds: cpuMs / 1_000,
     importMiB,
@@ -64,6 +66,8 @@ async function imported(device: HeadlessDevice, zip: Buffer, notes: number) {
     commonMs: (await searched(device, commonWord)).medianMs,
     absentMs: (await searched(device, absentWord)).medianMs,
   }
+  await quiet([device.pid], restMs)
+  return { ...early, backgroundSeconds: used().seconds - seconds - restMs / 1_000 }
 }
 
 async function restarted(device: HeadlessDevice) {

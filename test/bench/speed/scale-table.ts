@@ -36,6 +36,7 @@ const figures: Named<Figure> = {
   importMiB: { label: 'memory just after it, MiB', target: '350' },
   settledMiB: { label: 'half a minute later, MiB' },
   importPeakMiB: { label: 'the most until then, MiB' },
+  backgroundSeconds: { label: 'until its background work has ended, s (at least 30)' },
 }
 
 /** `sizes` ascend, and begin with 0. */

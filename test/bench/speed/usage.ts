@@ -27,12 +27,12 @@ export function meter(pids: readonly number[]) {
 }
 
 /** Resolves when the processes have done what they put off: a device writes its files a second after the last edit. */
-export async function quiet(pids: readonly number[]): Promise<void> {
+export async function quiet(pids: readonly number[], forMs = 250): Promise<void> {
   await wait(1_000)
   for (let isBusy = true; isBusy; ) {
     const before = cpuMsOf(pids)
-    await wait(250)
-    isBusy = cpuMsOf(pids) - before > 25
+    await wait(forMs)
+    isBusy = cpuMsOf(pids) - before > forMs / 10
   }
 }
 
