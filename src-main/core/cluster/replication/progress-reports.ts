@@ -80,7 +80,9 @@ export class ProgressReports {
     this.#ports.onReport(table)
     const wasKnown = replication.isKnown
     const moved = replication.receive(table)
-    if (moved !== null) notes(byIndex.between(moved.from, moved.to))
+    // A lone device's badges do not depend on reports, and the first one after a start would name every note.
+    const isAlone = table.rows.length === 1 && this.#ports.present().length === 1
+    if (moved !== null && !isAlone) notes(byIndex.between(moved.from, moved.to))
     if (moved !== null || !wasKnown) status()
   }
 

@@ -54,3 +54,23 @@ test('a new leader does not report entries that are not yet on its disk', async 
   ])
   journal.release()
 })
+
+test.each([
+  ['no note of a lone device', ['1'], []],
+  ['the notes of a group', ['1', '2'], ['a']],
+])('the first report after a start changes %s', (_what, members, expected) => {
+  const byIndex = new NotesByIndex()
+  byIndex.touch('a', 3)
+  const changed: string[] = []
+  const reports = new ProgressReports({
+    replication: new ReplicationStatus('1'),
+    byIndex,
+    present: () => members,
+    onReport: () => undefined,
+    notes: (ids: Iterable<string>) => changed.push(...ids),
+    status: () => undefined,
+  } as unknown as ConstructorParameters<typeof ProgressReports>[0])
+  const rows = members.map((id) => ({ id, match: 5 }))
+  reports.receive({ term: 1, commit: 5, rows } as unknown as StatusTable)
+  expect(changed).toEqual(expected)
+})
