@@ -1,8 +1,9 @@
+import { performance } from 'node:perf_hooks'
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import type { Clock } from '../../../src-shared/base/clock.ts'
 
-/** When to collect garbage, in ms after a start or after many changes: once that is over and unread texts have left memory, which a slow disk delays. */
+/** When to collect garbage, in ms after start: once startup is over and unread texts have left memory, which a slow disk delays. */
 const settledMs: readonly number[] = [15_000, 50_000, 100_000]
 
 /** A collection stops the process long enough to delay a key. So it waits until no note has changed for this long, in ms. */
@@ -10,9 +11,19 @@ export const pauseMs = 10_000
 
 /** This many changes without a pause are an import or a catch-up, which leaves as much garbage as a start. */
 export const manyChangesMin = 2_000
+/**
+ * After them, the collection waits until the files are written and the texts evicted, because compacting briefly doubles all that
+ * is alive. That is taken to be so after this many times `pauseMs`, in each of which the event loop was hardly active.
+ */
+export const restingPausesMin = 4
+export const restingActiveMsMax = 500
 
 /** Plans the collections. Returns the function to call whenever a note changes. */
-export function keepMemorySmall(clock: Clock, collect = collectGarbage): () => void {
+export function keepMemorySmall(
+  clock: Clock,
+  collect = collectGarbage,
+  activeMs = (): number => performance.eventLoopUtilization().active,
+): () => void {
   let changedAt = Number.NEGATIVE_INFINITY
   let isDue = false
   const attempt = (): void => {
@@ -20,21 +31,22 @@ export function keepMemorySmall(clock: Clock, collect = collectGarbage): () => v
     if (isDue) clock.after(pauseMs, attempt)
     else collect()
   }
-  const plan = (sinceMs: number) =>
-    settledMs.map((ms) => clock.after(ms - sinceMs, () => isDue || attempt()))
-  let planned = plan(0)
-  const planInPause = (): void => {
-    const quietMs = clock.now() - changedAt
-    if (quietMs < pauseMs) return void clock.after(pauseMs - quietMs, planInPause)
-    for (const cancel of planned) cancel()
-    planned = plan(pauseMs)
+  for (const ms of settledMs) clock.after(ms, () => isDue || attempt())
+  let isWaitingForRest = false
+  const collectAtRest = (pauses: number, activeBefore: number): void => {
+    isWaitingForRest = pauses < restingPausesMin
+    if (!isWaitingForRest) return void (isDue || attempt())
+    clock.after(pauseMs, () => {
+      const active = activeMs()
+      collectAtRest(active - activeBefore > restingActiveMsMax ? 0 : pauses + 1, active)
+    })
   }
   let changes = 0
   return () => {
     const now = clock.now()
     changes = now - changedAt < pauseMs ? changes + 1 : 1
     changedAt = now
-    if (changes === manyChangesMin) planInPause()
+    if (changes === manyChangesMin && !isWaitingForRest) collectAtRest(0, activeMs())
   }
 }
 

@@ -3,6 +3,8 @@ import {
   keepMemorySmall,
   manyChangesMin,
   pauseMs,
+  restingActiveMsMax,
+  restingPausesMin,
 } from '../../../src-main/entry/serve/resident-memory.ts'
 import { ManualClock } from '../../network/net/manual-clock.ts'
 
@@ -20,18 +22,26 @@ test('no collection is forced while somebody types, and one in the first pause',
 
 test.each([
   [manyChangesMin - 1, 0],
-  [manyChangesMin, 3],
-  [5 * manyChangesMin, 3],
-])('%i changes in a row are followed by %i collections', (changes, collections) => {
+  [manyChangesMin, 1],
+  [5 * manyChangesMin, 1],
+])('%i changes in a row are followed by %i collections at rest', (changes, collections) => {
   const [clock, collect] = [new ManualClock(), vi.fn()]
-  const changed = keepMemorySmall(clock, collect)
-  clock.advance(100 * pauseMs)
-  collect.mockClear()
-  for (let change = 0; change < changes; change++) {
-    changed()
-    clock.advance(10)
+  let activeMs = 0
+  const changed = keepMemorySmall(clock, collect, () => activeMs)
+  const work = (pauses: number, msEach: number) => {
+    for (let pause = 0; pause < pauses; pause++) {
+      activeMs += msEach
+      clock.advance(pauseMs)
+    }
   }
+  work(100, 0)
+  collect.mockClear()
+  for (let change = 0; change < changes; change++) changed()
+  work(20, restingActiveMsMax + 1)
+  work(restingPausesMin - 1, restingActiveMsMax)
   expect(collect).toHaveBeenCalledTimes(0)
-  clock.advance(100 * pauseMs)
+  work(1, restingActiveMsMax)
+  expect(collect).toHaveBeenCalledTimes(collections)
+  work(100, 0)
   expect(collect).toHaveBeenCalledTimes(collections)
 })
