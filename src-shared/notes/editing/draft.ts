@@ -30,16 +30,17 @@ export function draftOf(
   displayText: string | null = null,
 ): NoteDraft | null {
   const text = pending?.baseText ?? note?.body ?? ''
-  let draft: NoteDraft | null = note === null ? null : { ...metadataOf(note), text, purged: false }
+  let draft: NoteDraft | null = note === null ? null : unedited(note, text)
   // The member lost its cache and has not replayed this note yet: show the text from the outbox.
   if (note === null && pending !== null && pending.base > 0) draft = bare(pending)
   for (const command of pending?.commands ?? []) draft = after(draft, command, displayText)
   return draft
 }
 
-function metadataOf(note: Note): Omit<NoteDraft, 'text' | 'purged'> {
+/** Runs several times for each edit, so it spreads no object. */
+function unedited(note: Note, text: string): NoteDraft {
   const { title, tags, fields, trashed, origin, createdAt, updatedAt } = note
-  return { title, tags, fields, trashed, origin, createdAt, updatedAt }
+  return { title, text, tags, fields, trashed, origin, purged: false, createdAt, updatedAt }
 }
 
 function bare({ baseText: text, commands }: PendingNote): NoteDraft {
