@@ -32,8 +32,9 @@ export class SendWindow {
     this.#arrivedAt = clock.now()
   }
 
+  /** A window that has shrunk may be full of bytes that no ping follows. No pong would ever open it, so one more frame may go. */
   get hasRoom(): boolean {
-    return this.#sent - this.#arrived < this.#window
+    return this.#marks.length === 0 || this.#sent - this.#arrived < this.#window
   }
 
   /** Longer frames are split into parts of this size, so that urgent frames can pass between them. */

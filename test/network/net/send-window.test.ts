@@ -8,6 +8,7 @@ import {
   partBytesMax,
 } from '../../../src-main/network/net/limits.ts'
 import { SendWindow } from '../../../src-main/network/net/send-window.ts'
+import { seededRandom } from '../../support/seeded-random.ts'
 import { ManualClock } from './manual-clock.ts'
 
 /** Sends until there is no room; answers how much that was and what the way was asked with. */
@@ -79,4 +80,23 @@ test('the window resets after an idle second, except on a slow link', () => {
   windows(slow, clock, 10, paceMs + 1)
   clock.advance(paceIdleMs)
   expect(windows(slow, clock, 1, paceMs)).toBe(paceBytesMin)
+})
+
+test('whatever the sizes and delays, a full window always has a ping to wait for', () => {
+  for (let seed = 1; seed <= 300; seed++) {
+    const random = seededRandom(seed)
+    const clock = new ManualClock()
+    const pace = new SendWindow(clock)
+    const marks: number[] = []
+    for (let step = 0; step < 100; step++) {
+      while (pace.hasRoom && random.below(20) > 0) {
+        const mark = pace.sent(1 + random.below(pace.partBytes / 2))
+        if (mark !== null) marks.push(mark)
+      }
+      clock.advance(random.below(3) === 0 ? 2 * paceMs : 1)
+      const mark = marks.shift()
+      if (mark !== undefined) pace.arrived(mark)
+      expect(pace.hasRoom || marks.length > 0, `seed ${seed}`).toBe(true)
+    }
+  }
 })
