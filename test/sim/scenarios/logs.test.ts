@@ -96,8 +96,7 @@ test('36 (etcd-io/raft#31, #36): a long uncommitted tail is overwritten, by entr
     expect(await world.until(() => third.isLeader, 5_000)).toBe(true)
     world.network.healAll()
     await writeThrough(world, third)
-    const { last } = third.believed
-    expect(await world.until(() => old.durable.log.last === last, 10_000)).toBe(true)
+    expect(await world.until(() => old.durable.log.last === third.believed.last, 10_000)).toBe(true)
     await endWell(world)
   }
 })
