@@ -49,6 +49,8 @@ export const searchHits = 50
 const countDelayMs = 90
 /** Delay before an active search is repeated after other notes changed. */
 const renewMs = 1_000
+/** Delay before a count that was cut short is made again, in ms. */
+export const recountMs = 5_000
 const nothing: SearchResult = { hits: [], total: 0, elsewhere: 0, isComplete: true }
 const noResults = { found: nothing, counted: nothing, resultQuery: '' }
 
@@ -84,6 +86,8 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
     const isLagging = isCountDue && found.total === limit && now.counted.total >= limit
     store.merge({ found, counted: isLagging ? now.counted : found, resultQuery: query.trim() })
     if (isCountDue) countSoon(limit, countDelayMs)
+    // It ran out of time, as it can while new notes are being indexed.
+    else if (!found.isComplete) countSoon(limit, recountMs)
   }
   const stopTimer = (): void => {
     clearTimeout(timer)

@@ -1,6 +1,10 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { LostConnection, type WindowBridge } from '../../../src-renderer/bridge/bridge.ts'
-import { createBrowseStore, searchHits } from '../../../src-renderer/notes/browse-store.ts'
+import {
+  createBrowseStore,
+  recountMs,
+  searchHits,
+} from '../../../src-renderer/notes/browse-store.ts'
 import { createStore } from '../../../src-renderer/ui/store.ts'
 import type { Calls } from '../../../src-shared/ipc/calls.ts'
 
@@ -35,7 +39,7 @@ function browsing() {
       hits,
       total: isCounted ? all : hits.length,
       elsewhere: 0,
-      isComplete: isCounted,
+      isComplete: isCounted && !device.isSlow,
     }
   }
   const subscribe = (_name: string, changed: typeof device.changed) =>
@@ -52,6 +56,17 @@ test('a letter is searched for at once, those typed meanwhile together, and hits
   expect([requests, found().hits[0]?.id]).toEqual([['m', 'milk'], 'milk'])
   await vi.advanceTimersByTimeAsync(settledMs)
   expect([requests.slice(2), found().total]).toEqual([['count milk'], 250])
+})
+
+test('a count that ran out of time is made again until it is complete', async () => {
+  const { requests, browse, device, found } = browsing()
+  device.isSlow = true
+  browse.search('milk')
+  await vi.advanceTimersByTimeAsync(settledMs)
+  expect(found().isComplete).toBe(false)
+  device.isSlow = false
+  await vi.advanceTimersByTimeAsync(3 * recountMs)
+  expect([requests, found().isComplete]).toEqual([['milk', 'count milk', 'count milk'], true])
 })
 
 test('a page is never shown as the whole count, and the number changes once for a further letter', async () => {
