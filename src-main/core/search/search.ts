@@ -21,6 +21,8 @@ export interface SearchRequest {
   readonly within?: Scope
   /** Go on after `limit` hits, to count the rest. For a common word that takes several times as long. */
   readonly isCounted?: boolean | undefined
+  /** Take as long as it must. For a script, which would not ask again. */
+  readonly isPatient?: boolean
 }
 
 /**
@@ -29,7 +31,7 @@ export interface SearchRequest {
  */
 export async function search(
   candidates: Candidates,
-  { query, limit, within = { kind: 'all' }, isCounted = false }: SearchRequest,
+  { query, limit, within = { kind: 'all' }, isCounted = false, isPatient = false }: SearchRequest,
   clock: Clock,
 ): Promise<SearchResult> {
   const conditions = readQuery(query)
@@ -43,7 +45,7 @@ export async function search(
   const isComplete = await matcher.run(worthReading(candidates, sets, conditions, within), {
     wanted: () => (isCounted ? Number.POSITIVE_INFINITY : limit - found.length),
     found: (row) => (isInScope(row, within) ? found.push(row.id) : elsewhere++),
-    budgetMs: limit >= searchLimitMax ? Number.POSITIVE_INFINITY : searchBudgetMs,
+    budgetMs: isPatient || limit >= searchLimitMax ? Number.POSITIVE_INFINITY : searchBudgetMs,
   })
   const terms = rarestFirst(lookup, wantedTerms(conditions))
   const page = found.slice(0, limit)

@@ -184,6 +184,12 @@ test('a search yields between slices, and returns partial results when its budge
   expect(hits.length).toBeLessThanOrEqual(searchBudgetMs / searchSliceMs)
   const all = await searchAmong(candidates, { query: 'same', limit: searchLimitMax }, clock)
   expect(all.hits).toHaveLength(notes.length)
+  const patient = await searchAmong(
+    candidates,
+    { query: 'same', limit: 9_000, isPatient: true },
+    clock,
+  )
+  expect(patient.hits).toHaveLength(9_000)
 })
 
 test('words may be in title, text, tags and notebook at once', async () => {

@@ -64,6 +64,7 @@ export const searchOperations = [
       const { hits, isComplete } = await device.notes.search({
         ...request,
         within: { kind: 'all' },
+        isPatient: true,
       })
       const { view } = await device.member()
       const found = hits.slice(0, limit).flatMap(({ id, excerpt }) => {
