@@ -29,6 +29,8 @@ const sliceMs = 8
 const notesPerFileRead = 16
 /** Note files that are read at a time. */
 const readersMax = 8
+/** After a crash during an import or a catch-up, thousands of files can be missing. */
+const loggedRepairsMax = 10
 
 export interface TextEvictionPorts {
   readonly machine: StateMachine
@@ -71,6 +73,7 @@ export class TextEviction implements TextLoader {
   readonly #loaded = new WeakMap<EvictedNote, Note>()
   #stopClock: (() => void) | null = null
   #isScanning = false
+  #repairs = 0
 
   constructor(ports: TextEvictionPorts) {
     this.#ports = ports
@@ -207,7 +210,9 @@ export class TextEviction implements TextLoader {
     if (inFile !== null) return inFile
     const found = await this.#snapshot.one(note)
     if (found === null) return null
-    log.warn(`app: the file of note ${note.id} cannot be read; restoring it from the snapshot`)
+    if (++this.#repairs <= loggedRepairsMax) {
+      log.info(`app: the file of note ${note.id} is missing or differs; using the snapshot`)
+    }
     if (this.#notes.get(note.id) === note) store.reflect(found)
     return found
   }
