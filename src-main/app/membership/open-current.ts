@@ -40,8 +40,12 @@ export async function openWithoutKey(
   const isSilent = !before.isAlone()
   await before.lifecycle.start(isSilent ? { index: 0, by: null } : null)
   // A sole voter elects itself and commits its whole log. The replay may show that it is no sole voter after all.
+  const { machine, replica, self } = before
+  const isElected = () => self.leaderId !== null && machine.state.term === replica.term
   const isWhole = () =>
-    isSilent || !before.isAlone() || before.machine.index >= before.files.storage.lastIndex()
+    isSilent ||
+    !before.isAlone() ||
+    (isElected() && machine.index >= before.files.storage.lastIndex())
   if (!(await before.conditions.until(isWhole, replayMs))) {
     await before.lifecycle.close()
     return fail(
