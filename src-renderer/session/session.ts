@@ -8,7 +8,7 @@
 import type { EditorState, Transaction } from '@codemirror/state'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { type CallError, errorText } from '../../src-shared/i18n/fields.ts'
-import type { StepBatch } from '../../src-shared/ipc/contract.ts'
+import type { NoteSummary, StepBatch } from '../../src-shared/ipc/contract.ts'
 import type { Renamed } from '../../src-shared/ipc/links.ts'
 import { unlessLost } from '../bridge/bridge.ts'
 import { createStore, type Readable } from '../ui/store.ts'
@@ -42,6 +42,8 @@ export class NoteSession {
   readonly edits: Readable<number>
   /** A typed title that the main process has not confirmed yet. */
   readonly title = createStore<string | null>(null)
+  /** The note as it was opened, with the title given since. It stands in until the list has loaded. */
+  readonly summary = createStore<NoteSummary | undefined>(undefined)
   readonly #ports: SessionPorts
   readonly #document: SyncedDocument
   readonly #sync: StepSync
@@ -186,6 +188,8 @@ export class NoteSession {
       const id = await this.ensureNote()
       const response = await this.#ports.call('links/rename', { id, name: title || null })
       if (!response.ok) return response.error
+      const summary = this.summary.get()
+      if (summary !== undefined) this.summary.set({ ...summary, title, titleDerived: title === '' })
       if (this.title.get() === title) this.#setTitle(null)
       done?.(response.value)
     } catch (error) {

@@ -20,6 +20,7 @@ const rejectedRetryMs = 3_000
 interface SyncedSession {
   readonly id: NoteId | null
   readonly status: Store<SessionStatus>
+  readonly summary: Store<OpenedNote['summary'] | undefined>
   change(make: (state: EditorState) => Transaction): void
   resume(): Promise<void>
 }
@@ -157,6 +158,7 @@ export class StepSync {
     this.#held = []
     const opened = await this.#ports.call('notes/open', { id })
     if (!opened.ok) return this.onRejected(opened.error)
+    this.#session.summary.set(opened.value.summary)
     if (!this.#isOpening) return this.#catchUp(opened.value)
     const { text, version, epoch } = opened.value
     const resumes = this.#resumes

@@ -49,7 +49,7 @@ function isInLastRow(field: HTMLTextAreaElement): boolean {
  * Changing the field renames the note, and clearing it returns to the derived title. Where it stands in for the first line that the
  * note takes its title from, it edits that line.
  */
-export function TitleField({ session, note, isWritable, view, head }: TitleFieldProps) {
+export function TitleField({ session, note: listed, isWritable, view, head }: TitleFieldProps) {
   const bridge = useBridge()
   const notices = useNotices()
   const { request } = usePane()
@@ -61,7 +61,6 @@ export function TitleField({ session, note, isWritable, view, head }: TitleField
   const isReading = useIsReading()
   /** The Rename command works in the reading view too. */
   const [isRenaming, setRenaming] = useState(false)
-  const isEditable = isWritable && (!isReading || isRenaming)
   const [typed, setTyped] = useState<string | null>(null)
   const [isFocused, setFocused] = useState(false)
   const waiting = useStore(session.title)
@@ -71,11 +70,18 @@ export function TitleField({ session, note, isWritable, view, head }: TitleField
       ? (first.find(({ id }) => id === session.id)?.title ?? '')
       : null,
   )
+  const opened = useStore(session.summary)
+  const note = listed ?? (cached === null ? undefined : opened)
+  const [wasDraft] = useState(session.id === null)
+  // Typing would replace a title that is not shown yet.
+  const isKnown = wasDraft || cached === null || note !== undefined
+  const isEditable = isWritable && isKnown && (!isReading || isRenaming)
   const given = waiting ?? (note === undefined || note.titleDerived ? '' : note.title)
   const derived = note?.titleDerived === true ? note.title : ''
   const isDerived = given === ''
   const fileTitle = note?.hasFileName === true ? derived : ''
-  const early = cached !== null && cached !== derivedTitle(session.text) ? cached : ''
+  const early =
+    note === undefined && cached !== null && cached !== derivedTitle(session.text) ? cached : ''
   const own = given || fileTitle || early || null
   useLayoutEffect(() => showOwnTitle(view, own), [view, own])
   const shown = useStore(head.title)
