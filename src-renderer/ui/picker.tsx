@@ -2,8 +2,11 @@ import {
   type KeyboardEvent,
   type MouseEvent,
   type ReactNode,
+  useEffect,
+  useEffectEvent,
   useId,
   useMemo,
+  useRef,
   useState,
 } from 'react'
 import { flushSync } from 'react-dom'
@@ -27,10 +30,12 @@ interface PickerProps extends DialogProps {
   readonly placeholder: string
   readonly choices: (typed: string) => readonly PickerItem[]
   readonly nothing: (typed: string) => string
+  /** More choices are coming. If there is none yet, Enter waits for them. */
+  readonly isLoading?: boolean
 }
 
 /** A dialog with an input and a filtered list, used by the switcher, the palette and other pickers. */
-export function Picker({ title, placeholder, choices, nothing, onClose }: PickerProps) {
+export function Picker({ title, placeholder, choices, nothing, isLoading, onClose }: PickerProps) {
   const [typed, setTyped] = useState('')
   const [active, setActive] = useState<number | null>(null)
   const id = useId()
@@ -48,6 +53,16 @@ export function Picker({ title, placeholder, choices, nothing, onClose }: Picker
     flushSync(onClose)
     choice.run(event)
   }
+  const earlyEnter = useRef<KeyboardEvent | null>(null)
+  const chooseLate = useEffectEvent(() => {
+    const event = earlyEnter.current
+    earlyEnter.current = null
+    // An effect cannot close synchronously.
+    if (event !== null) queueMicrotask(() => choose(visible[at], event))
+  })
+  useEffect(() => {
+    if (!isLoading) chooseLate()
+  }, [isLoading])
   const keys = (event: KeyboardEvent): void => {
     if (event.nativeEvent.isComposing) return
     const step = { ArrowDown: 1, ArrowUp: -1, PageDown: 8, PageUp: -8 }[event.key]
@@ -56,6 +71,7 @@ export function Picker({ title, placeholder, choices, nothing, onClose }: Picker
       setActive(wrap(at < 0 && step < 0 ? step : at + step, visible.length))
     } else if (event.key === 'Enter') {
       event.preventDefault()
+      earlyEnter.current = isLoading && at < 0 ? event : null
       choose(visible[at], event)
     }
   }
@@ -76,6 +92,7 @@ export function Picker({ title, placeholder, choices, nothing, onClose }: Picker
         onChange={(event) => {
           setTyped(event.target.value)
           setActive(null)
+          earlyEnter.current = null
         }}
         onKeyDown={keys}
       />

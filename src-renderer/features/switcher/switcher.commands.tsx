@@ -100,6 +100,7 @@ function Switcher({ onClose }: DialogProps) {
       title={t('Go to note')}
       placeholder={t('Go to note…')}
       choices={choices}
+      isLoading={isLoading}
       nothing={() => (isLoading ? t('Loading notes…') : t('No notes yet'))}
       onClose={onClose}
     />
