@@ -1,5 +1,5 @@
 import { ChevronLeft, List, PanelLeftOpen } from 'lucide-react'
-import { type ReactNode, useEffect } from 'react'
+import { type ReactNode, useEffect, useLayoutEffect } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { type Commands, provideCommands, useCommands, withKeys } from '../commands/commands.ts'
 import { keysIn, listenForCommands } from '../commands/keys.ts'
@@ -34,7 +34,7 @@ interface AppProps {
 /** Provides the services, and the features' own state. */
 export function App({ services, features, commands }: AppProps) {
   const { bridge } = services
-  useEffect(() => listenForCommands(bridge, commands), [bridge, commands])
+  useLayoutEffect(() => listenForCommands(bridge, commands), [bridge, commands])
   const changes = useStore(changedShortcuts)
   const providers = [
     ...providersOf(services),

@@ -1,5 +1,6 @@
-import { expect } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { startGroup } from '../support/headless-device.ts'
+import { test as withDevice } from './support/open-note.ts'
 import { test } from './support/page-errors.ts'
 
 test('while the device starts the note can be read, and written in as soon as it has started', async ({
@@ -47,4 +48,77 @@ test('while the device starts the note can be read, and written in as soon as it
   } finally {
     await group.close()
   }
+})
+
+/** Holds back these calls, and the early ones. The result lets one of them through from then on. */
+async function holdBack(page: Page, ...calls: string[]): Promise<(call: string) => void> {
+  const held = new Map<string, (() => void)[]>(
+    [...calls, 'notes/first', 'notes/first-text'].map((call) => [call, []]),
+  )
+  await page.routeWebSocket(/./, (socket) => {
+    const server = socket.connectToServer()
+    socket.onMessage((message) => {
+      const queue = held.get(JSON.parse(String(message)).call)
+      if (queue === undefined) server.send(message)
+      else queue.push(() => server.send(message))
+    })
+  })
+  return (call) => {
+    for (const send of held.get(call) ?? []) send()
+    held.delete(call)
+  }
+}
+
+withDevice('keys typed while today’s note opens go into it', async ({ page, device }) => {
+  await device.add({ title: 'Daily', notebook: 'Templates', body: '## Log' })
+  const release = await holdBack(page, 'notes/summaries', 'daily/open', 'notes/open')
+  await page.goto(device.open)
+  await expect(page.getByText('Loading notes…')).toBeAttached()
+  await page.keyboard.press('ControlOrMeta+Shift+d')
+  await page.keyboard.type('Firsx')
+  await page.keyboard.press('Backspace')
+  release('daily/open')
+  await expect(page.locator('.editor[aria-busy=true]')).toBeAttached()
+  await page.keyboard.type('t words\nand')
+  release('notes/open')
+  await page.keyboard.type(' many more', { delay: 20 })
+  await expect(page.locator('.cm-content')).toBeFocused()
+  release('notes/summaries')
+  await expect(page.getByRole('option', { name: /First words/ })).toBeVisible()
+  await page.keyboard.type('.')
+  const id = /note=([^&]+)/.exec(page.url())?.[1] ?? ''
+  await expect.poll(() => device.text(id)).toBe('## Log\nFirst words\nand many more.')
+})
+
+withDevice('the title is shown and edited before the list has loaded', async ({ page, device }) => {
+  await device.add({ title: 'Old plan', body: 'Milk' })
+  await page.goto(device.open)
+  const title = page.getByLabel('Title', { exact: true })
+  await expect(title).toHaveValue('Old plan')
+  const release = await holdBack(page, 'notes/summaries')
+  await page.reload()
+  await expect(title).toHaveValue('Old plan')
+  await title.focus()
+  await page.keyboard.press('End')
+  await page.keyboard.type(' revised\n')
+  await expect(page.getByText('Renamed to “Old plan revised”.').first()).toBeAttached()
+  await expect(title).toHaveValue('Old plan revised')
+  await expect(page.getByText('Loading notes…')).toBeAttached()
+  release('notes/summaries')
+  await expect(page.getByRole('option', { name: /^Old plan revised/ })).toBeVisible()
+})
+
+withDevice('Enter in Go to note waits for the notes', async ({ page, device }) => {
+  await device.add({ title: 'Bread', body: 'Rye' })
+  await device.add({ title: 'Milk', body: 'Oat' })
+  const release = await holdBack(page, 'notes/summaries')
+  await page.goto(device.open)
+  await expect(page.getByText('Loading notes…')).toBeAttached()
+  await page.keyboard.press('ControlOrMeta+p')
+  await page.getByRole('combobox').fill('Bread')
+  await page.keyboard.press('Enter')
+  await expect(page.getByRole('dialog')).toContainText('Loading notes…')
+  release('notes/summaries')
+  await expect(page.locator('.cm-content')).toHaveText('Rye')
+  await expect(page.locator('.cm-content')).toBeFocused()
 })

@@ -6,31 +6,63 @@ import { fillTemplate } from '../../../src-shared/daily/templates.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { errorMessage, type WindowBridge } from '../../bridge/bridge.ts'
+import { whenOpened } from '../../session/when-opened.ts'
 import type { Notices } from '../../ui/announce.ts'
+import { when } from '../../ui/store.ts'
 import type { Services } from '../../workspace/services.ts'
 import { neighborDay } from './neighbor-day.ts'
 import { templateInsertion } from './template-insertion.ts'
+import { keepTyping, type TypedAhead, typedInto } from './typed-ahead.ts'
 
 export type DailyPorts = Pick<Services, 'bridge' | 'notices' | 'store' | 'router' | 'workspace'>
 
 /** The offset is cut down to the length of the text. */
 const atEnd = { offset: Number.MAX_SAFE_INTEGER, startsLine: true }
 
-export function openToday({ bridge, notices, router, workspace }: DailyPorts): Promise<void> {
-  return reporting(notices, async () => {
-    // Until the note is open, keys must not go into the previous one.
-    const { session, editor } = workspace.editors
-    const current = session.get()?.id
-    const left = editor.get()?.hasFocus === true ? editor.get() : null
-    left?.contentDOM.blur()
-    const opened = await bridge
-      .call('daily/open', localTimeOf(new Date()))
-      .finally(() => left?.focus())
-    if (!opened.ok) return notices.notify(errorText(opened.error))
-    const { id, state } = opened.value
-    router.openAt(id, id === current ? {} : { at: atEnd })
-    if (state === 'restored') notices.notify(t('Restored today’s note from Trash.'))
+/** Takes the keys while today's note opens. */
+let waiting: TypedAhead | null = null
+
+export async function openToday(ports: DailyPorts): Promise<void> {
+  if (waiting !== null) return waiting.focus()
+  const before = document.activeElement
+  const typed = keepTyping()
+  waiting = typed
+  await reporting(ports.notices, () => showToday(ports, typed))
+  waiting = null
+  // If the note could not be opened, a draft keeps the text.
+  const hasFocus = typed.hasFocus()
+  const text = typed.take()
+  if (text !== '') ports.router.newNote(text)
+  else if (hasFocus && before instanceof HTMLElement) before.focus()
+}
+
+async function showToday(
+  { bridge, notices, router, workspace }: DailyPorts,
+  typed: TypedAhead,
+): Promise<void> {
+  const { editors } = workspace
+  const current = editors.session.get()?.id
+  const opened = await bridge.call('daily/open', localTimeOf(new Date()))
+  if (!opened.ok) return notices.notify(errorText(opened.error))
+  const { id, state } = opened.value
+  router.openAt(id, { at: id === current ? undefined : atEnd, focus: false })
+  if (state === 'restored') notices.notify(t('Restored today’s note from Trash.'))
+  const session = editors.session.get()
+  if (session === null) return
+  const isLeft = (): boolean => editors.session.get() !== session
+  await new Promise<void>((resolve) => {
+    when(editors.session, isLeft, resolve)
+    void whenOpened(session).then(() => {
+      if (isLeft() || session.status.get().phase !== 'open') resolve()
+      else editors.whenVisible(workspace.get().active, () => resolve())
+    })
   })
+  const { phase, isEarly } = session.status.get()
+  if (!isLeft()) router.focusText()
+  if (phase !== 'open' || isEarly) return
+  const text = typed.take()
+  const isAtEnd = id !== current || isLeft()
+  if (text !== '') await workspace.sessions.change(session, (now) => typedInto(now, text, isAtEnd))
 }
 
 /** Counts from the open daily note, or else from today. It creates no note. */
