@@ -5,6 +5,7 @@ import { MemberAddresses } from '../../core/cluster/discovery/member-addresses.t
 import { isDifference } from '../../core/cluster/failure.ts'
 import { Group } from '../../core/cluster/group.ts'
 import { GroupChanges } from '../../core/cluster/group-changes.ts'
+import { MemberExchange } from '../../core/cluster/member-exchange.ts'
 import { OutdatedMembers } from '../../core/cluster/outdated-members.ts'
 import { DigestRecount } from '../../core/state/digest-recount.ts'
 import { StateComparison } from '../../core/state/state-comparison.ts'
@@ -71,6 +72,13 @@ export function createGroupParts(parts: EditingParts, listeners: GroupListeners)
     },
   })
   const commitExchange = new CommitExchange({ replica, peers })
+  const memberExchange = new MemberExchange({
+    peers,
+    addressBook: () => roster.addressBook(),
+    learn: (members) => {
+      if (!self.isClosed && roster.learn(members)) network.membersChanged()
+    },
+  })
   const memberAddresses = new MemberAddresses({
     ...{ selfId, network, peers, conditions, hints: files.hints },
     addressBook: () => roster.addressBook(),
@@ -111,6 +119,7 @@ export function createGroupParts(parts: EditingParts, listeners: GroupListeners)
     group,
     outdatedMembers,
     commitExchange,
+    memberExchange,
     memberAddresses,
     comparison,
     repair,

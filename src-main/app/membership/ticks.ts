@@ -32,6 +32,7 @@ export function createTicks(member: Parts): Ticks {
     const { replica, replication } = member
     member.contact.tick()
     member.commitExchange.tick(member.self.leaderId !== null, () => member.others())
+    member.memberExchange.tick(member.self.leaderId !== null)
     replica.setElectionTick(electionTick(member, pace))
     replica.tick()
     member.proposer.tick()

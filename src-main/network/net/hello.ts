@@ -97,7 +97,7 @@ export function decodeBye(bytes: Uint8Array): Bye | null {
 }
 
 /** Current members first, then removed ones, newest first, so that truncation drops the oldest tombstones. */
-function introduced(members: readonly MemberRecord[]): readonly MemberRecord[] {
+export function introduced(members: readonly MemberRecord[]): readonly MemberRecord[] {
   const living = members.filter((member) => member.removedAt === null)
   const removed = members
     .filter((member) => member.removedAt !== null)
