@@ -1,5 +1,5 @@
 /** The sentences and lines of a conflict, and which of them are versions of each other. */
-import { countsOf } from '../../../../src-shared/base/collections.ts'
+import { countsOf, firstWhere } from '../../../../src-shared/base/collections.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { cellsMax } from '../../../../src-shared/notes/editing/merging/matching.ts'
 import { type Segment, segmentsOf } from '../../../../src-shared/notes/editing/merging/segments.ts'
@@ -26,19 +26,10 @@ export function splitText(text: string): SplitText {
 }
 
 export function passagesIn({ text, passages }: SplitText, range: Span): readonly Passage[] {
-  const firstWith = (isReached: (each: Passage) => boolean): number => {
-    let [low, high] = [0, passages.length]
-    while (low < high) {
-      const middle = (low + high) >> 1
-      if (isReached(passages[middle] as Passage)) high = middle
-      else low = middle + 1
-    }
-    return low
-  }
   return passages
     .slice(
-      firstWith(({ to }) => to > range.from),
-      firstWith(({ from }) => from >= range.to),
+      firstWhere(passages, ({ to }) => to > range.from),
+      firstWhere(passages, ({ from }) => from >= range.to),
     )
     .map((each) => {
       const [from, to] = [Math.max(each.from, range.from), Math.min(each.to, range.to)]
