@@ -7,6 +7,8 @@ export const liveMs = 5_000
 export const sleptMs = 1_000
 /** For this long after contact returns, incoming changes count as backlog. */
 export const catchingUpMs = 1_000
+/** Without a leader for this long, a device is cut off from its group. An election takes less. */
+export const cutOffMs = 3_000
 /** How many arrivals are remembered; older ones count as not live. */
 export const arrivalsMax = 4_096
 
@@ -25,6 +27,7 @@ export class GroupContact {
   readonly #clock: Clock
   /** Start of the current unbroken contact; null: no contact. */
   #since: number | null = null
+  #lostAt: number
   #seenAt: number
   #gapMs = 0
   #arrivals: Arrival[] = []
@@ -32,10 +35,17 @@ export class GroupContact {
   constructor(clock: Clock) {
     this.#clock = clock
     this.#seenAt = clock.now()
+    this.#lostAt = clock.now()
+  }
+
+  /** Only a device that is cut off offers its pending edits to the devices that it meets. */
+  get isCutOff(): boolean {
+    return this.#since === null && this.#clock.now() - this.#lostAt >= cutOffMs
   }
 
   led(isLed: boolean): void {
     this.#refresh()
+    if (!isLed && this.#since !== null) this.#lostAt = this.#clock.now()
     if (!isLed) this.#since = null
     else this.#since ??= this.#clock.now()
   }
