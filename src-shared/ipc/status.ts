@@ -35,7 +35,7 @@ export const memberStatus = named('Member', () => ({
   /** The member announces itself on the network but cannot be reached, as behind a firewall. */
   isApart: boolean.optional(),
   addresses: strings,
-  /** When this device last heard from the member, ISO 8601 UTC; null if not since startup. */
+  /** When this device last heard from the member, ISO 8601 UTC; null if it never has. */
   lastSeen: stringOrNull,
   version: stringOrNull,
 }))

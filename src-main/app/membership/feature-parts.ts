@@ -1,3 +1,4 @@
+import { ConfirmedMemory } from '../../core/cluster/replication/confirmed-memory.ts'
 import { DerivedCache } from '../../core/derived/derived-cache.ts'
 import { DebouncedStatus } from '../../core/notes/reading/debounced-status.ts'
 import { NotesView } from '../../core/notes/reading/notes-view.ts'
@@ -65,7 +66,21 @@ export function createFeatureParts(parts: EditingParts) {
     derived,
     view,
     links,
+    confirmed: createConfirmedMemory(parts, attachments),
   }
+}
+
+function createConfirmedMemory(parts: EditingParts, { holders }: Attachments): ConfirmedMemory {
+  const { selfId, replication, files, machine, roster, network } = parts
+  return new ConfirmedMemory({
+    ...{ selfId, replication, holders, file: files.confirmedFile },
+    others: () => roster.memberIds().filter((id) => id !== selfId),
+    applied: () => machine.index,
+    lastIndex: () => files.storage.lastIndex(),
+    isFenced: (id) => files.peerRecords.get(id)?.isFenced === true,
+    isConnected: (id) => network.isOnline(id),
+    lastSeen: (id) => network.lastSeen(id),
+  })
 }
 
 function createAttachments(parts: EditingParts): Attachments {

@@ -61,6 +61,7 @@ export class Lifecycle {
     if (self.isSilent) return
     const fenced = await readFenced(options.disk)
     if (fenced !== null) return this.fence(fenced)
+    if (!self.isRemoved) parts.confirmed.start()
     parts.network.start()
     parts.ticker.start()
     parts.fetcher.begin()
@@ -98,6 +99,7 @@ export class Lifecycle {
     parts.links.index.close()
     parts.view.searchIndex.close()
     await this.#disconnect()
+    parts.confirmed.save()
     parts.fetcher.close()
     parts.attachments.close()
     await this.#savingFenced
@@ -152,8 +154,10 @@ export class Lifecycle {
 
   /** The group rejects this identity: go offline until the next start. */
   fence(as: FenceReason): void {
-    const { self, options } = this.#parts
+    const { self, options, replication, machine } = this.#parts
     self.health.stop(as === 'clone' ? clone : logTruncated)
+    replication.forgetRemembered()
+    options.events.notes(machine.state.notes.keys())
     self.leaderId = null
     this.#goOffline()
     options.events.status()
@@ -230,6 +234,7 @@ async function closeFiles(parts: FeatureParts): Promise<void> {
   await peerRecords.close()
   await hints.close()
   await hours.close()
+  await parts.files.confirmedFile.close()
   await Promise.all([parts.renames.settled(), parts.keptNotes.settled()])
   const history = closed('history', parts.history.close(storeCloseMs))
   await Promise.all([

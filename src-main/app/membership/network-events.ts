@@ -47,6 +47,8 @@ export function networkEvents(member: Parts, lifecycle: Lifecycle): NetworkEvent
     onHello: (from, hello) => {
       const { addresses, members } = hello
       member.roster.onHello(from, hello)
+      if (hello.lastIndex !== null && member.replication.disprove(from, hello.lastIndex))
+        member.options.events.notes(member.machine.state.notes.keys())
       member.conditions.check()
       member.memberAddresses.record(from, addresses)
       const others = members.filter(({ id }) => id !== from && id !== member.selfId)
@@ -59,6 +61,7 @@ export function networkEvents(member: Parts, lifecycle: Lifecycle): NetworkEvent
       if (online) member.attachments.onPeerConnected()
       if (online) member.commitExchange.onConnected(id)
       if (online) member.comparison.onConnected(id)
+      if (!online) member.confirmed.save()
       member.presence.onConnectionChange(id, online)
       member.conditions.check()
       member.options.events.status()

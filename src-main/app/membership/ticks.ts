@@ -46,6 +46,7 @@ export function createTicks(member: Parts): Ticks {
     // A learner never starts an election, so without this it would never forget a dead leader.
     if (!isLeader() && replication.isSilent(silenceTicks)) replica.forgetLeader()
     member.debounced.tick()
+    member.confirmed.tick()
     member.comparison.tick(member.ticker.slowdown)
     member.repair.tick()
   }

@@ -43,6 +43,7 @@ function memberLine(member: MemberStatus): string {
     ...(member.isLeader ? ['leader'] : []),
     ...(member.isSelf ? ['this device'] : []),
     ...(member.holds === null ? [] : [counted(member.holds, 'note')]),
+    ...(member.online || member.lastSeen === null ? [] : [`last seen ${member.lastSeen}`]),
   ]
   return `${printableField(member.name)} (${member.id}): ${metadata.join(', ')}`
 }

@@ -134,6 +134,10 @@ export class Attachments {
     }
   }
 
+  get holders(): Pick<Holders, 'reportOf' | 'remember'> {
+    return this.#holders
+  }
+
   /** Some device is known to lack the bytes of a file. */
   get isReplicating(): boolean {
     return this.#holders.isAnyLacking || this.naming.replacements.hasPending

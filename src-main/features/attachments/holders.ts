@@ -40,6 +40,8 @@ interface PeerReport {
   readonly isAll: boolean
 }
 
+type StoredReport = Omit<z.infer<typeof responseSchema>, 'isAll'>
+
 /** Tracks which device holds which contents, from each device's own report. Without a report, a device counts as holding none. */
 export class Holders {
   readonly #ports: HoldersPorts
@@ -64,6 +66,19 @@ export class Holders {
   /** Asks all peers anew: one that was away may have lost a content meanwhile. */
   doubt(): void {
     for (const id of this.#reported.keys()) this.#doubted.add(id)
+  }
+
+  /** The peer's last report, for storing; null if there is none, or it names more than `max` contents. */
+  reportOf(id: DeviceId, max: number): StoredReport | null {
+    const report = this.#reported.get(id)
+    if (report?.isAll !== true || report.lacks.size > max) return null
+    return { index: report.index, lacks: [...report.lacks] }
+  }
+
+  /** Takes a report from an earlier run. It counts until the peer can be asked again. */
+  remember(id: DeviceId, { index, lacks }: StoredReport): void {
+    this.#reported.set(id, { index, lacks: new Set(lacks), isAll: true })
+    this.#doubted.add(id)
   }
 
   /** Makes the peers ask anew, because this device has lost a content. */
@@ -118,7 +133,7 @@ export class Holders {
     return report !== undefined && report.index >= this.#newest && report.lacks.size === 0
   }
 
-  /** There are files, and a member has not reported on them since this device started. */
+  /** There are files, and a member has never reported on them. */
   get isAnyUnreported(): boolean {
     const { memberIds, selfId } = this.#ports
     return this.#newest > 0 && memberIds().some((id) => id !== selfId && !this.#reported.has(id))
@@ -160,7 +175,9 @@ export class Holders {
     const before = this.#reported.get(id)
     this.#doubted.delete(id)
     this.#reported.set(id, { index, lacks: new Set(lacks), isAll })
-    if (before?.lacks.size !== lacks.length || before.index < this.#newest) this.#ports.changed()
+    const isSame =
+      before?.lacks.size === lacks.length && lacks.every((hash) => before.lacks.has(hash))
+    if (!isSame || before.index < this.#newest) this.#ports.changed()
   }
 
   #lacking(): z.infer<typeof responseSchema> {

@@ -10,6 +10,7 @@ import { emptyConfState, MemoryStorage } from '../../consensus/raft/log/memory-s
 import type { Journal, Log, Recovered } from '../../consensus/replica/ports.ts'
 import { AddressHints } from '../../core/cluster/discovery/address-hints.ts'
 import { PeerRecords } from '../../core/cluster/peer-records.ts'
+import { ConfirmedFile } from '../../core/cluster/replication/confirmed-file.ts'
 import { hourMs, Uptime } from '../../core/cluster/uptime.ts'
 import { SnapshotUnreadable, type StateMachine } from '../../core/state/machine.ts'
 import { closedJournal, loadReadOnly } from '../../core/state/read-only-log.ts'
@@ -41,6 +42,7 @@ export interface Recovery {
   readonly peerRecords: PeerRecords
   readonly hints: AddressHints
   readonly hours: Uptime
+  readonly confirmedFile: ConfirmedFile
   /** Index and configuration of the restored state; 0 and empty if the whole log is to be replayed. */
   readonly applied: number
   readonly confState: ConfState
@@ -190,6 +192,7 @@ async function openFiles(
     peerRecords: peerRecords.value,
     hints: await AddressHints.open({ disk, clock, log }),
     hours: await Uptime.open({ disk, clock, log, hourMs: limits?.hourMs ?? hourMs }),
+    confirmedFile: await ConfirmedFile.open({ disk, clock, log }),
     applied,
     confState,
     isLogTruncated,

@@ -2,6 +2,7 @@ import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import type { Replica } from '../../consensus/replica/replica.ts'
 import type { LocalMember } from '../../core/cluster/local-member.ts'
 import type { OutdatedMembers } from '../../core/cluster/outdated-members.ts'
+import type { ConfirmedMemory } from '../../core/cluster/replication/confirmed-memory.ts'
 import type { NotesByIndex } from '../../core/cluster/replication/notes-by-index.ts'
 import type { ProgressReports } from '../../core/cluster/replication/progress-reports.ts'
 import type { ReplicationStatus } from '../../core/cluster/replication/replication-status.ts'
@@ -25,7 +26,8 @@ export interface StatusParts {
   readonly files: Pick<Recovery, 'storage' | 'store'>
   readonly machine: Pick<StateMachine, 'state' | 'index'>
   readonly replica: Pick<Replica, 'basicStatus' | 'confState'>
-  readonly network: Pick<PeerNetwork, 'addressesOf' | 'lastSeen'>
+  readonly network: Pick<PeerNetwork, 'addressesOf'>
+  readonly confirmed: Pick<ConfirmedMemory, 'lastSeen'>
   readonly roster: Roster
   readonly replication: Pick<ReplicationStatus, 'held'>
   readonly progress: Pick<ProgressReports, 'holdsAll' | 'heldOnlyHere'>

@@ -187,7 +187,7 @@ function memberStatuses(input: StatusInput): readonly MemberStatus[] {
       removed: removedAt !== null,
       ...(isUnreachable(id) ? { isApart: true } : {}),
       addresses: knownAddresses.length > 0 ? knownAddresses : roster.addressesOf(id),
-      lastSeen: network.lastSeen(id),
+      lastSeen: member.confirmed.lastSeen(id),
       ...(version === null ? {} : { version }),
     }
   })

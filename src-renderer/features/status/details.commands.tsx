@@ -119,7 +119,7 @@ function memberRows(member: MemberStatus): readonly Row[] {
     [t('Match index'), String(member.matchIndex ?? t('Unknown'))],
     [t('Notes synced'), String(member.holds ?? t('Unknown'))],
     [t('Addresses'), member.addresses.join(', ') || t('None')],
-    [t('Last seen'), member.lastSeen ?? t('Not since Quire started')],
+    [t('Last seen'), member.lastSeen ?? t('Unknown')],
     ...(member.removed ? [[t('Removed'), t('Yes')] as const] : []),
   ]
 }

@@ -11,6 +11,8 @@ export class ReplicationStatus {
   readonly #selfId: DeviceId
   /** The highest committed index that each member has acknowledged. Stays valid without a leader. */
   readonly #floor = new Map<DeviceId, number>()
+  /** The same from an earlier run. It counts until the member, or the leader, says what the member holds now. */
+  readonly #remembered = new Map<DeviceId, number>()
   readonly #lost = new Set<DeviceId>()
   #rows: ReadonlyMap<DeviceId, StatusRow> | null = null
   #term = 0
@@ -30,10 +32,16 @@ export class ReplicationStatus {
     this.#rows = new Map(table.rows.map((row) => [row.id, row]))
     let from = Number.POSITIVE_INFINITY
     let to = 0
-    for (const { id, match, isJoining } of table.rows) {
+    for (const { id, match, online, isJoining } of table.rows) {
       // Beyond the commit index a log may still be overwritten: holding that proves nothing.
       const held = Math.min(match, table.commit)
       const before = this.#floor.get(id) ?? 0
+      const remembered = this.#remembered.get(id)
+      if (remembered !== undefined && online && match > 0) {
+        this.#remembered.delete(id)
+        from = Math.min(from, before)
+        to = Math.max(to, remembered)
+      }
       if (held <= before || isJoining || this.#lost.has(id)) continue
       this.#floor.set(id, held)
       from = Math.min(from, before)
@@ -42,10 +50,30 @@ export class ReplicationStatus {
     return to === 0 ? null : { from, to }
   }
 
+  /** Takes what the member had confirmed in an earlier run. */
+  remember(id: DeviceId, index: number): void {
+    if (index > 0) this.#remembered.set(id, index)
+  }
+
+  /** The member says where its log ends. True if that disproves what was remembered of it. */
+  disprove(id: DeviceId, lastIndex: number): boolean {
+    return lastIndex < (this.#remembered.get(id) ?? 0) && this.#remembered.delete(id)
+  }
+
+  /** This device's files are an older copy, so what they remember may be out of date. */
+  forgetRemembered(): void {
+    this.#remembered.clear()
+  }
+
+  isLost(id: DeviceId): boolean {
+    return this.#lost.has(id)
+  }
+
   /** The member has lost log entries, so its acknowledgements no longer count. */
   lost(id: DeviceId): void {
     this.#lost.add(id)
     this.#floor.delete(id)
+    this.#remembered.delete(id)
   }
 
   /** Undoes `lost`: the original of a copy is back. */
@@ -83,7 +111,7 @@ export class ReplicationStatus {
   held(id: DeviceId): number | null {
     const row = this.row(id)
     if (row === null) return null
-    return row.match > 0 || row.online ? row.match : (this.#floor.get(id) ?? null)
+    return row.match > 0 || row.online ? row.match : this.confirmed(id) || null
   }
 
   /** The commit index in the leader's last report; 0: no report yet. */
@@ -104,7 +132,7 @@ export class ReplicationStatus {
 
   /** The highest committed index that the member is known to hold for good; 0: none. */
   confirmed(id: DeviceId): number {
-    return this.#floor.get(id) ?? 0
+    return Math.max(this.#floor.get(id) ?? 0, this.#remembered.get(id) ?? 0)
   }
 }
 
