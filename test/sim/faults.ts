@@ -3,6 +3,7 @@ import { dayHours } from '../../src-main/core/cluster/roles.ts'
 import { addFileAt, markFileAt } from './added-files.ts'
 import { changeBare, requestChange } from './churn.ts'
 import { copySomebody } from './copies.ts'
+import { regroup } from './meetings.ts'
 import type { Member } from './member.ts'
 import { pasteAt, purgeAt, readAt, tidyAt, writeAt } from './people.ts'
 import type { World } from './world.ts'
@@ -25,6 +26,7 @@ export function beginFaults(world: World): void {
   nowAndThen(world, profile.pauseEveryMs, () => pauseSomebody(world))
   nowAndThen(world, profile.starveEveryMs, () => starveSomebody(world))
   nowAndThen(world, profile.cutEveryMs, () => cutSomewhere(world))
+  nowAndThen(world, profile.meetingEveryMs, () => regroup(world))
   nowAndThen(world, profile.fullEveryMs, () => fillDisk(world))
   nowAndThen(world, profile.writeEveryMs, () => {
     writeAt(world, world.dice.pick(world.all), world.dice.pick([0, 300, 5_000]))

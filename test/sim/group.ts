@@ -15,6 +15,8 @@ export interface Totals {
   crashRestarts: number
   partitions: number
   exchanged: number
+  passedRuns: number
+  passedSnapshots: number
   acknowledged: number
   reads: number
   undecided: number
@@ -28,6 +30,8 @@ export function noTotals(): Totals {
     crashRestarts: 0,
     partitions: 0,
     exchanged: 0,
+    passedRuns: 0,
+    passedSnapshots: 0,
     acknowledged: 0,
     reads: 0,
     undecided: 0,
@@ -41,6 +45,8 @@ export function add(totals: Totals, report: Report): void {
   totals.crashRestarts += report.crashRestarts
   totals.partitions += report.partitions
   totals.exchanged += report.exchanged
+  totals.passedRuns += report.passedRuns ?? 0
+  totals.passedSnapshots += report.passedSnapshots ?? 0
   totals.acknowledged += report.acknowledged
   totals.reads += report.reads
   totals.undecided += report.undecided

@@ -29,7 +29,7 @@ import { Links } from './links.ts'
 import type { Member } from './member.ts'
 import type { Network } from './network.ts'
 import type { Profile } from './profile.ts'
-import { watchMachine, watchReadys } from './watched.ts'
+import { watchCatchUp, watchMachine, watchReadys } from './watched.ts'
 import { witnessed } from './witnessed-journal.ts'
 
 export interface ProcessOptions {
@@ -70,6 +70,7 @@ export interface Process
     | 'ticker'
     | 'contact'
     | 'renames'
+    | 'peers'
   > {
   readonly links: Links
   readonly writes: Writes
@@ -161,6 +162,7 @@ export async function startProcess(options: ProcessOptions): Promise<Outcome<nul
     applied(what, at)
   }
   if (profile.churn === 'bare') app.changes.settleRoles = () => undefined
+  watchCatchUp(app, member)
   poll = () => reportFailure(app, options)
   const { machine, replica, proposer, documents, texts, roster, group, attachments } = app
   member.process = {
@@ -169,6 +171,7 @@ export async function startProcess(options: ProcessOptions): Promise<Outcome<nul
     ticker: app.ticker,
     contact: app.contact,
     renames: app.renames,
+    peers: app.peers,
     links,
     writes: new Writes({
       offload: slowOffload(clock),

@@ -63,6 +63,10 @@ export interface Profile {
   readonly flapPercent: number
   /** Who leads crashes in the moment in which a cut heals. */
   readonly crashAtHealPercent: number
+  /** The devices regroup, so that two are by themselves. */
+  readonly meetingEveryMs: number
+  /** The member with this id neither gives nor takes committed entries, like an older release; 0: none. */
+  readonly olderMember: number
   // People
   readonly writeEveryMs: number
   /** Of those who write: how many replace something. */
@@ -146,9 +150,25 @@ export function drawProfile(dice: Dice): Profile {
     textsIdleMs: some(60, () => between(50, 1_000), 0),
     filesEveryMs: some(25, () => dice.pick([100, 400, 1_500]), 0),
     killPercent: some(40, () => between(30, 70), 0),
+    meetingEveryMs: 0,
+    olderMember: 0,
   }
   if (dice.chance(20)) return { ...profile, ...drawDays(dice) }
-  return dice.chance(15) ? withLulls(profile, dice) : profile
+  if (dice.chance(15)) return withLulls(profile, dice)
+  return dice.chance(30) ? { ...profile, ...drawMeetings(dice) } : profile
+}
+
+/** Four or five devices meet in pairs. The others must get on meanwhile, or there would be nothing to pass. */
+function drawMeetings(dice: Dice): Partial<Profile> {
+  return {
+    founders: dice.pick([4, 5]),
+    tickMs: 40,
+    delayMsMax: dice.pick([1, 5, 40]),
+    syncMsMax: dice.pick([1, 5, 30]),
+    writeEveryMs: dice.pick([60, 250]),
+    meetingEveryMs: 600 + dice.below(1_500),
+    olderMember: dice.chance(25) ? 1 + dice.below(4) : 0,
+  }
 }
 
 /** Everything happens so seldom that the group rests in between, and most troubles find it resting. */
@@ -210,6 +230,8 @@ export const quietProfile: Profile = {
   silentPercent: 0,
   flapPercent: 0,
   crashAtHealPercent: 0,
+  meetingEveryMs: 0,
+  olderMember: 0,
   writeEveryMs: 0,
   deletePercent: 0,
   pasteEveryMs: 0,

@@ -9,6 +9,7 @@ import { formatConfState } from './checkers/configurations.ts'
 import { filesDiffer } from './checkers/files.ts'
 import { Dice } from './editing/dice.ts'
 import { beginFaults } from './faults.ts'
+import { lastMeeting } from './meetings.ts'
 import type { Member } from './member.ts'
 import type { Process } from './process.ts'
 import { drawProfile, type Profile } from './profile.ts'
@@ -22,6 +23,9 @@ export interface Report {
   readonly partitions: number
   /** Members that took the place of another and voted instead. */
   readonly exchanged: number
+  /** Runs of entries, and snapshots, that passed between members without a leader. */
+  readonly passedRuns?: number
+  readonly passedSnapshots?: number
   readonly acknowledged: number
   readonly reads: number
   /** Notes whose history was too tangled to be judged. */
@@ -45,6 +49,7 @@ export async function runSeed(
   for (const member of world.all) if (member.isFounder) world.start(member)
   beginFaults(world)
   await world.run(profile.troubleMs)
+  if (profile.meetingEveryMs > 0 && profile.kind === 'recoverable') await lastMeeting(world)
   await rest(world)
   return {
     seed,
@@ -53,6 +58,8 @@ export async function runSeed(
     crashRestarts: world.crashes,
     partitions: world.partitions,
     exchanged: world.exchanged,
+    passedRuns: world.all.reduce((sum, { taken }) => sum + taken.runs, 0),
+    passedSnapshots: world.all.reduce((sum, { taken }) => sum + taken.snapshots, 0),
     acknowledged: world.history.acknowledged,
     reads: world.history.reads,
     undecided: world.undecided,

@@ -1,5 +1,8 @@
+import type { WholeMembership } from '../../src-main/app/membership/membership.ts'
 import type { RawNode } from '../../src-main/consensus/raft/raw-node.ts'
+import type { Committed, Taking } from '../../src-main/consensus/raft/take-committed.ts'
 import type { StateMachine } from '../../src-main/core/state/machine.ts'
+import { assert } from '../../src-shared/base/assert.ts'
 import { digestHex } from '../../src-shared/notes/replicated/digest.ts'
 import type { Member } from './member.ts'
 
@@ -36,4 +39,38 @@ export function watchMachine(machine: StateMachine, member: Member, founders: nu
     member.configured(metadata.index, metadata.confState, false)
     settled()
   }
+}
+
+/** Counts what passes between members, holds it to [G8], and takes an older release out of it. */
+export function watchCatchUp(app: WholeMembership, member: Member): void {
+  const { replica, peers, logFetcher, machine } = app
+  const checkMembers = ({ from, to }: Committed): void => {
+    const isRemoved = (id: bigint) => (machine.state.members.get(String(id))?.removedAt ?? 0) > 0
+    assert(![from, to].some(isRemoved), '[G8] nothing passes to or from a removed device')
+  }
+  const counted = (taking: Taking, committed: Committed): Taking => {
+    checkMembers(committed)
+    assert(taking !== 'forked', 'members of one group commit the same')
+    if (taking === 'taken') member.taken.runs++
+    if (taking === 'restored') member.taken.snapshots++
+    return taking
+  }
+  const appliedAfter = replica.appliedAfter.bind(replica)
+  const takeEntries = replica.takeEntries.bind(replica)
+  const takeSnapshot = replica.takeSnapshot.bind(replica)
+  const handle = peers.handle.bind(peers)
+  const tick = logFetcher.tick.bind(logFetcher)
+  const onReport = logFetcher.onReport.bind(logFetcher)
+  replica.appliedAfter = (after, to, bytesMax) => {
+    // Short runs, so that a fault can fall between two of them.
+    const committed = appliedAfter(after, to, after % 2 === 0 ? bytesMax : 500)
+    if (committed !== null) checkMembers(committed)
+    return committed
+  }
+  replica.takeEntries = (run) => counted(takeEntries(run), run)
+  replica.takeSnapshot = (offer, staged) => counted(takeSnapshot(offer, staged), offer)
+  peers.handle = (from, name, body) =>
+    handle(from, member.isOlderRelease && name.startsWith('log/') ? 'newer' : name, body)
+  logFetcher.tick = () => (member.isOlderRelease ? undefined : tick())
+  logFetcher.onReport = (from, index) => (member.isOlderRelease ? undefined : onReport(from, index))
 }

@@ -18,6 +18,7 @@ import { type CommittedLog, committedStays } from './checkers/committed.ts'
 import { configurationsAgree } from './checkers/configurations.ts'
 import { votersAreExchanged } from './checkers/exchanges.ts'
 import { filesStayBehind } from './checkers/files.ts'
+import { followersAreTrue } from './checkers/followers.ts'
 import { leadersHaveAll } from './checkers/leader-completeness.ts'
 import { logsMatch } from './checkers/log-matching.ts'
 import { takesEffectOnce } from './checkers/once.ts'
@@ -106,6 +107,7 @@ export class World {
       configurationsAgree(accuse),
       quorumsOverlap(accuse),
       votersLead(accuse),
+      followersAreTrue(accuse, () => this.members),
     ]
     if (profile.churn === 'asked') {
       this.#checkers.push(votersAreExchanged(accuse, () => void this.exchanged++))
@@ -129,6 +131,7 @@ export class World {
     const options = { sectorBytes, isFounder: id <= founders, checkers: this.#checkers }
     const member = new Member(id, options)
     member.seeds = Array.from({ length: founders }, (_, at) => founderRecord(at + 1))
+    member.isOlderRelease = id === this.profile.olderMember
     this.members.set(id, member)
     return member
   }

@@ -1,5 +1,6 @@
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { voterLimitOf } from '../../../src-shared/members/table.ts'
+import { createCatchUp } from '../../core/cluster/catch-up/catch-up.ts'
 import { CommitExchange } from '../../core/cluster/commit-exchange.ts'
 import { MemberAddresses } from '../../core/cluster/discovery/member-addresses.ts'
 import { isDifference } from '../../core/cluster/failure.ts'
@@ -71,7 +72,15 @@ export function createGroupParts(parts: EditingParts, listeners: GroupListeners)
       events.status()
     },
   })
-  const commitExchange = new CommitExchange({ replica, peers })
+  const { logServer, logFetcher } = createCatchUp({
+    ...{ ...parts, log, journal: files.journal },
+    broken: listeners.halt,
+  })
+  const commitExchange = new CommitExchange({
+    replica,
+    peers,
+    onReport: (from, { index }) => logFetcher.onReport(from, index),
+  })
   const memberExchange = new MemberExchange({
     peers,
     addressBook: () => roster.addressBook(),
@@ -119,6 +128,8 @@ export function createGroupParts(parts: EditingParts, listeners: GroupListeners)
     group,
     outdatedMembers,
     commitExchange,
+    logServer,
+    logFetcher,
     memberExchange,
     memberAddresses,
     comparison,

@@ -215,7 +215,8 @@ export class Lifecycle {
   }
 
   async #disconnect(): Promise<void> {
-    const { replica, machine, network } = this.#parts
+    const { replica, machine, network, logServer } = this.#parts
+    logServer.close()
     const stopping = replica.stop()
     machine.release()
     await stopping

@@ -59,6 +59,8 @@ export function networkEvents(member: Parts, lifecycle: Lifecycle): NetworkEvent
     onPresence: (id, online) => {
       member.ticker.wake()
       if (online) member.attachments.onPeerConnected()
+      if (online) member.fetcher.onPeerConnected()
+      if (online) member.logFetcher.onConnected(id)
       if (online) member.commitExchange.onConnected(id)
       if (online) member.comparison.onConnected(id)
       if (!online) member.confirmed.save()

@@ -1,6 +1,6 @@
 import { inflightsLimit } from './become.ts'
 import { confStateOf, isSameConfState, restore } from './confchange/restore.ts'
-import type { ConfState } from './entry.ts'
+import { isMemberOf } from './entry.ts'
 import type { StepError } from './errors.ts'
 import { isLocal, isResponse, isStorageThread, type Message } from './message.ts'
 import { isMember, type Raft } from './raft.ts'
@@ -54,13 +54,9 @@ function brokenRun({ index, logTerm, term, entries }: Message): string | null {
 function brokenSnapshot(raft: Raft, { snapshot }: Message): string | null {
   if (snapshot === null || snapshot.metadata.index <= raft.log.committed) return null
   const { confState } = snapshot.metadata
-  if (!namesUs(raft, confState)) return null
+  if (!isMemberOf(confState, raft.id)) return null
   const basis = { lastIndex: snapshot.metadata.index, limit: inflightsLimit(raft) }
   const restored = restore(basis, confState)
   const holds = restored.ok && isSameConfState(confState, confStateOf(restored.value.configuration))
   return holds ? null : 'a snapshot records a possible configuration'
-}
-
-function namesUs({ id }: Raft, { voters, learners, votersOutgoing }: ConfState): boolean {
-  return voters.includes(id) || learners.includes(id) || votersOutgoing.includes(id)
 }

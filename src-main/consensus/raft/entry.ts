@@ -78,3 +78,7 @@ export interface ConfChangeV2 {
   readonly changes: readonly ConfChangeSingle[]
   readonly context: Uint8Array | null
 }
+
+export function isMemberOf({ voters, learners, votersOutgoing }: ConfState, id: NodeId): boolean {
+  return voters.includes(id) || learners.includes(id) || votersOutgoing.includes(id)
+}

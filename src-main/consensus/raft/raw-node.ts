@@ -22,6 +22,7 @@ import { learnCommitted } from './receive.ts'
 import { newRaft } from './start.ts'
 import { type BasicStatus, basicStatusOf, type RaftStatus, statusOf } from './status.ts'
 import { step } from './step.ts'
+import { type Committed, type Taking, takeCommitted } from './take-committed.ts'
 import { tick } from './tick.ts'
 import { decodeConfChange, encodeConfChange, encodeConfChangeV2 } from './wire/conf-change.ts'
 
@@ -142,6 +143,12 @@ export class RawNode {
    */
   learnCommitted(term: number, index: number, reporterTerm: number): boolean {
     return learnCommitted(this.#raft, { term, index }, reporterTerm)
+  }
+
+  /** Takes entries or a snapshot that another member has applied. Ignored on a leader, and if malformed. */
+  takeCommitted(committed: Committed): Taking {
+    const isSound = objectionTo(this.#raft, committed) === null
+    return isSound ? takeCommitted(this.#raft, committed) : 'ignored'
   }
 
   /** Requests a ReadState with this context. The request may be lost, so the caller must retry. */

@@ -74,7 +74,7 @@ export function receiveSnapshot(raft: Raft, message: MessageOf<'MsgSnap'>): void
 }
 
 /** True if the snapshot took the place of our log; false if there was no need for it (paper §7). */
-function restore(raft: Raft, snapshot: Snapshot): boolean {
+export function restore(raft: Raft, snapshot: Snapshot): boolean {
   const { log, logger } = raft
   const self = hex(raft.id)
   const { index, term, confState } = snapshot.metadata

@@ -136,7 +136,7 @@ export class Applier {
     this.#host.advanced(index)
   }
 
-  /** Installs a received snapshot: first its file, then the new start of the log, then the hard state. */
+  /** Installs a received snapshot: first a new term [G2], then its file, then the new start of the log, then the hard state. */
   async install(append: Append): Promise<void> {
     const { snapshot } = append
     assert(snapshot !== null, 'only an append with a snapshot is installed')
@@ -155,6 +155,7 @@ export class Applier {
     const { journal, machine } = this.#ports
     const { metadata } = snapshot
     await this.#host.snapshots.settled()
+    await this.#host.writer.saveTerm(append)
     const staged = this.#host.staged.get(metadata.index)
     // No staged snapshot means a retry: the first attempt installed the file and then found the disk full.
     const reader =

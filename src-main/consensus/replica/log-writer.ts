@@ -117,6 +117,14 @@ export class LogWriter {
     for (const hardState of hardStates) this.#saved = hardState ?? this.#saved
   }
 
+  /** Saves a new term and its vote, but not the commit index. Only for a caller that occupies the worker. */
+  async saveTerm({ term, vote }: Append): Promise<void> {
+    if (term <= this.#saved.term) return
+    const hardState = { ...this.#saved, term, vote }
+    await this.#journal.save(hardState, [])
+    this.#saved = hardState
+  }
+
   /** An append without a hard state still carries the commit index that was left unwritten before it. */
   #hardStateFor(append: Append): HardState | null {
     const hardState = hardStateOf(append)

@@ -13,6 +13,7 @@ import {
 import { isLocal, isStorageThread, type Message } from '../raft/message.ts'
 import type { BasicStatus, RaftStatus, RawNode, StepError } from '../raft/raw-node.ts'
 import type { Ready } from '../raft/ready.ts'
+import type { Committed, Taking } from '../raft/take-committed.ts'
 import type { Log } from './ports.ts'
 
 /** Further queued ticks are dropped, so that a machine that slept does not run them all in a burst. */
@@ -118,6 +119,12 @@ export class Node {
       this.#raw.learnCommitted(term, index, reporterTerm)
       return ok(undefined)
     })
+  }
+
+  takeCommitted(committed: Committed): Taking {
+    if (this.#stopped) return 'ignored'
+    this.#scheduleTurn()
+    return this.#raw.takeCommitted(committed)
   }
 
   transferLeadership(transferee: NodeId): void {

@@ -16,9 +16,10 @@ import {
   nobody,
 } from '../raft/entry.ts'
 import type { MemoryStorage } from '../raft/log/memory-storage.ts'
-import { isPlainHeartbeat, type Message, newMessage } from '../raft/message.ts'
+import { isPlainHeartbeat, type Message, type MessageOf, newMessage } from '../raft/message.ts'
 import type { BasicStatus, RaftStatus } from '../raft/raw-node.ts'
 import type { Ready } from '../raft/ready.ts'
+import type { Committed, Taking } from '../raft/take-committed.ts'
 import { Applier } from './applier.ts'
 import { batched, Repetitions } from './batching.ts'
 import { LogWriter } from './log-writer.ts'
@@ -28,7 +29,7 @@ import type { StagedSnapshot } from './ports.ts'
 import { type ReadError, Reads } from './reads.ts'
 import { Snapshots } from './snapshots.ts'
 import { StagedSnapshots } from './staged-snapshots.ts'
-import { entriesAfter, logEndOf } from './stored-log.ts'
+import { appliedRun, entriesAfter, logEndOf } from './stored-log.ts'
 import { successor } from './successor.ts'
 
 export class Replica {
@@ -185,6 +186,27 @@ export class Replica {
   /** Tells raft that this entry is committed, as reported by any member or by a local file [R2]. */
   learnCommitted({ index, term, reporterTerm = term }: CommittedEntryId): void {
     this.#node.learnCommitted(term, index, reporterTerm)
+  }
+
+  /** What a member that has committed up to `after` can take next [R5]. Null if no more is applied here. */
+  appliedAfter(after: number, to: NodeId, bytesMax: number): Committed | null {
+    const status = this.#node.basicStatus()
+    if (status === null || after >= this.applied) return null
+    const envelope = { from: status.id, to, term: status.hardState.term }
+    return appliedRun(this.#storage, { after, applied: this.applied, bytesMax }, envelope)
+  }
+
+  /** Takes the entries of another member's `appliedAfter`. */
+  takeEntries(run: MessageOf<'MsgApp'>): Taking {
+    return this.#isHolding ? 'ignored' : this.#node.takeCommitted(run)
+  }
+
+  /** Takes the snapshot that another member's `appliedAfter` named. It is installed if raft accepts it, and discarded otherwise. */
+  takeSnapshot(offer: MessageOf<'MsgSnap'>, staged: StagedSnapshot): Taking {
+    const taking = this.#node.takeCommitted(offer)
+    if (taking === 'restored') this.#staged.add(staged)
+    else staged.discard().catch((error: unknown) => this.#halt(error))
+    return taking
   }
 
   proposeConfChange(change: ConfChangeV2): Promise<Outcome<void, NodeError>> {

@@ -1,5 +1,11 @@
 import { assert } from '../../../src-shared/base/assert.ts'
-import type { ConfState, Entry, NodeId, SnapshotMetadata } from '../raft/entry.ts'
+import {
+  type ConfState,
+  type Entry,
+  isMemberOf,
+  type NodeId,
+  type SnapshotMetadata,
+} from '../raft/entry.ts'
 import type { MemoryStorage } from '../raft/log/memory-storage.ts'
 import type { MessageOf } from '../raft/message.ts'
 import { isTransient } from './failure.ts'
@@ -140,7 +146,7 @@ export class Snapshots {
     // supersede the second, and so on forever.
     const isCurrent = (): boolean => this.#sending.get(to) === stream
     // A member rejects a snapshot whose configuration lacks it, so a new member needs a fresh one.
-    if (!includesMember(storage.snapshotMetadata().confState, to)) await fresh()
+    if (!isMemberOf(storage.snapshotMetadata().confState, to)) await fresh()
     const reader = await journal.openSnapshot()
     if (!isCurrent()) return await reader?.close()
     if (reader === null) return report(to, false)
@@ -168,8 +174,4 @@ export class Snapshots {
     }
     return first - 1
   }
-}
-
-function includesMember({ voters, learners, votersOutgoing }: ConfState, id: NodeId): boolean {
-  return voters.includes(id) || learners.includes(id) || votersOutgoing.includes(id)
 }

@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { ok } from '../../../src-shared/base/outcome.ts'
+import type { CommittedEntryId } from '../../consensus/replica/options.ts'
 import type { Replica } from '../../consensus/replica/replica.ts'
 import { logIndexMax, termLeapMax } from '../../network/net/limits.ts'
 import type { Peers } from '../../network/net/peer-requests.ts'
@@ -20,6 +21,8 @@ const schema = z.strictObject({
 export interface CommitExchangePorts {
   readonly replica: Pick<Replica, 'lastCommitted' | 'learnCommitted' | 'term'>
   readonly peers: Peers
+  /** A peer has applied the log up to this entry. */
+  onReport(from: DeviceId, committed: CommittedEntryId): void
 }
 
 /**
@@ -32,9 +35,11 @@ export class CommitExchange {
 
   constructor(ports: CommitExchangePorts) {
     this.#ports = ports
-    ports.peers.on(commitRequest, schema, (committed) => {
+    ports.peers.on(commitRequest, schema, (committed, from) => {
       const isPossible = (committed.reporterTerm ?? 0) <= ports.replica.term + termLeapMax
-      if (isPossible) ports.replica.learnCommitted(committed)
+      if (!isPossible) return ok(null)
+      ports.replica.learnCommitted(committed)
+      ports.onReport(from, committed)
       return ok(null)
     })
   }

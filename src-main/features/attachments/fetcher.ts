@@ -5,6 +5,7 @@ import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import { sleep } from '../../../src-shared/base/time-slices.ts'
 import { type FileRecord, fileBytesMax, isHash } from '../../../src-shared/files/file.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
+import { AnsweringPeers } from '../../core/cluster/answering-peers.ts'
 import { paceMs } from '../../network/net/limits.ts'
 import type { PeerError } from '../../network/net/member-messages.ts'
 import type { PeerNetwork } from '../../network/net/peer-network.ts'
@@ -56,6 +57,7 @@ const rangeSchema = requestSchema.extend({ to: z.int().min(0).max(fileBytesMax) 
 /** Fetches named contents that this device lacks, one at a time, from any online peer that has them. */
 export class Fetcher {
   readonly #ports: FetcherPorts
+  readonly #answering: AnsweringPeers
   #cancel: () => void = () => undefined
   #isScanning = false
   #isDue = false
@@ -68,6 +70,7 @@ export class Fetcher {
 
   constructor(ports: FetcherPorts) {
     this.#ports = ports
+    this.#answering = new AnsweringPeers(ports.peers, ports.clock)
     const { contents, peers, pipes } = ports
     peers.on(chunkRequest, requestSchema, async ({ hash, from }) =>
       ok(await contents.read(hash, from, from + chunkBytes)),
@@ -160,12 +163,12 @@ export class Fetcher {
   }
 
   async #fetch(hash: string, size: number): Promise<boolean> {
-    const { contents, peers, log, arrived } = this.#ports
+    const { contents, log, arrived } = this.#ports
     let arriving: Arriving | null = null
     try {
       arriving = await contents.arriving(hash, size)
       if (arriving === null) return false
-      for (const from of peers.online()) {
+      for await (const from of this.#answering.each()) {
         if (size - arriving.at >= pipedBytesMin) await this.#readPiped(from, hash, arriving, size)
         await this.#read(from, hash, arriving, size)
         if (!arriving.isWhole) continue
@@ -188,7 +191,7 @@ export class Fetcher {
 
   /** Reads as much as the peer provides, with pipelined requests over the regular link. */
   async #read(from: DeviceId, hash: string, arriving: Arriving, size: number): Promise<void> {
-    const { peers } = this.#ports
+    const peers = this.#answering
     const requestChunk = async (at: number): Promise<Uint8Array | null> => {
       const response = await peers.request(from, chunkRequest, { hash, from: at }, chunkTimeoutMs)
       return response.ok && response.value instanceof Uint8Array ? response.value : null
@@ -213,7 +216,7 @@ export class Fetcher {
    * fetches the rest.
    */
   async #readPiped(from: DeviceId, hash: string, arriving: Arriving, size: number): Promise<void> {
-    const { clock, peers, pipes } = this.#ports
+    const { clock, pipes } = this.#ports
     const pipe = await pipes.pipeFrom(from)
     if (pipe === null) return
     let [buffer, spare] = [new Uint8Array(rangeBytesMax), new Uint8Array(rangeBytesMax)]
@@ -228,7 +231,7 @@ export class Fetcher {
       const range = { hash, from: offset, to: offset + bytes.length }
       const requestedAt = clock.now()
       const coming = pipe.fill(bytes)
-      void peers
+      void this.#answering
         .request(from, rangeRequest, range, chunkTimeoutMs)
         .then((response) => response.ok || pipe.close())
       if (!(await coming)) return null

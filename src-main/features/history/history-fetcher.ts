@@ -3,6 +3,7 @@ import type { Clock } from '../../../src-shared/base/clock.ts'
 import { type DeviceId, isNoteId, type NoteId } from '../../../src-shared/base/ids.ts'
 import { ok } from '../../../src-shared/base/outcome.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
+import { AnsweringPeers } from '../../core/cluster/answering-peers.ts'
 import type { PeerReply, Peers } from '../../network/net/peer-requests.ts'
 import { fetchedBytesMax, type History } from './storage/history.ts'
 
@@ -34,12 +35,16 @@ const responseSchema = z.union([
 /** A snapshot carries no history, so this fetches it from other members, one note at a time, in the background. */
 export class HistoryFetcher {
   readonly #ports: HistoryFetcherPorts
+  readonly #answering: AnsweringPeers
   #cancel: () => void = () => undefined
   #isScanning = false
   #isClosed = false
+  /** The last scan found no peer that has what is missing. */
+  #isStalled = false
 
   constructor(ports: HistoryFetcherPorts) {
     this.#ports = ports
+    this.#answering = new AnsweringPeers(ports.peers, ports.clock)
     ports.peers.on(historyRequest, requestSchema, (request) => this.#respond(request))
   }
 
@@ -49,6 +54,10 @@ export class HistoryFetcher {
       .isFresh()
       .then((isFresh) => this.scheduleScan(isFresh ? snapshotScanMs : firstScanMs))
       .catch((error: unknown) => this.#failed(error))
+  }
+
+  onPeerConnected(): void {
+    if (this.#isStalled) this.scheduleScan(snapshotScanMs)
   }
 
   scheduleScan(ms: number): void {
@@ -63,7 +72,7 @@ export class HistoryFetcher {
 
   /** Fetches one note's history now. True: it is complete. */
   async fetch(id: NoteId): Promise<boolean> {
-    for (const from of this.#ports.peers.online()) {
+    for await (const from of this.#answering.each()) {
       const bytes = await this.#read(from, id)
       if (bytes !== null && (await this.#ports.history.adopt(id, bytes))) return true
     }
@@ -89,6 +98,7 @@ export class HistoryFetcher {
       let found = 0
       for (const id of lacking) if (!this.#isClosed && (await this.fetch(id))) found++
       const isAll = isAnyPeerOnline && lacking.length < notesPerScan && found === lacking.length
+      this.#isStalled = !isAll && found === 0
       if (!isAll) this.scheduleScan(found > 0 ? nextScanMs : idleScanMs)
     } catch (error) {
       this.#failed(error)
@@ -101,7 +111,7 @@ export class HistoryFetcher {
   async #read(from: DeviceId, id: NoteId): Promise<Uint8Array | null> {
     const chunks: Buffer[] = []
     for (let have = 0; ; ) {
-      const response = await this.#ports.peers.request(
+      const response = await this.#answering.request(
         from,
         historyRequest,
         { id, from: have },

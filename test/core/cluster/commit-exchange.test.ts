@@ -24,6 +24,7 @@ function agreement() {
       learnCommitted: (committed) => learned.push(committed),
     },
     peers,
+    onReport: () => undefined,
   })
   return { subject, peers, reported, learned }
 }

@@ -70,6 +70,27 @@ test('fetching is throttled to one chunk at a time during typing, and speeds up 
   fetcher.close()
 })
 
+test('a frozen peer does not hold up a file that another has', async () => {
+  const clock = new ManualClock()
+  const there = new Contents({ disk: new LyingDisk(), warn: () => undefined })
+  const added = await there.add('map', [Buffer.alloc(5_000, 'map')])
+  if (!added.ok) throw new Error(added.error.kind)
+  const { hash, size } = added.value
+  const peers = new Peers({
+    online: () => ['frozen', 'awake'],
+    request: async (to) =>
+      to === 'frozen' ? new Promise(() => undefined) : ok(await there.read(hash, 0, size)),
+  })
+  const contents = new Contents({ disk: new LyingDisk(), warn: () => undefined })
+  const pipes = { pipeFrom: async () => null, pipeTo: () => null }
+  const records = () => [{ hash, size, state: 'active' } as FileRecord]
+  const arriving = new Promise<string>((arrived) => {
+    new Fetcher({ contents, clock, log, peers, pipes, records, arrived }).start()
+  })
+  clock.advance(scanDebounceMs)
+  expect(await arriving).toBe(hash)
+})
+
 /**
  * A device that has the film and one that lacks it, with a pipe from the one to the other that carries so many bytes. `ranges`
  * are those asked for; what comes over the link is counted.

@@ -3,6 +3,7 @@ import {
   chunkBytesMax,
   firstScanMs,
   HistoryFetcher,
+  historyRequest,
   idleScanMs,
   snapshotScanMs,
 } from '../../../src-main/features/history/history-fetcher.ts'
@@ -31,7 +32,7 @@ function members(histories: Record<string, ReturnType<typeof openHistory>>) {
     const peers = new Peers({
       online: () => [...all.keys()].filter((other) => other !== id && !offline.has(other)),
       request: async (to, name, body) => {
-        requests.push(to)
+        if (name === historyRequest) requests.push(to)
         const response = await all.get(to)?.peers.handle(id, name, body)
         if (response === undefined) return fail({ kind: 'unreachable' })
         return response.ok ? response : fail({ kind: 'rejected', error: response.error })
@@ -92,6 +93,29 @@ test('nothing is requested while no peer is connected, and the fetch is retried 
   await settle()
   expect(requests).toEqual(['2'])
   expect(await joiner.history.lacking(1)).toEqual([])
+})
+
+test('a history that nobody had is fetched soon after a peer connects', async () => {
+  const { author, holder } = withHistory()
+  const joiner = openHistory(new LyingDisk(), [author.note])
+  const { member, offline } = members({ '2': holder, '3': joiner })
+  offline.add('2')
+  member('3').fetcher.scheduleScan(snapshotScanMs)
+  member('3').advance(snapshotScanMs)
+  await settle()
+  offline.delete('2')
+  member('3').fetcher.onPeerConnected()
+  member('3').advance(snapshotScanMs)
+  await settle()
+  expect(await joiner.history.lacking(1)).toEqual([])
+})
+
+test('a frozen peer does not hold up a history that another has', async () => {
+  const { author, holder } = withHistory()
+  const [frozen, joiner] = [1, 3].map(() => openHistory(new LyingDisk(), [author.note]))
+  const { member } = members({ '1': frozen, '2': holder, '3': joiner })
+  member('1').peers.handle = () => new Promise(() => undefined)
+  expect(await member('3').fetcher.fetch(noteId)).toBe(true)
 })
 
 test('a peer’s response is verified, and a malformed request is rejected', async () => {

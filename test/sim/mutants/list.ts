@@ -1,3 +1,4 @@
+import { catchingUpMutants } from './catching-up.ts'
 import { deletionsMutants } from './deletions.ts'
 import { filesMutants } from './files.ts'
 import { joiningMutants } from './joining.ts'
@@ -20,6 +21,7 @@ export const mutants: readonly Mutant[] = [
   ...filesMutants,
   ...deletionsMutants,
   ...memberMutants,
+  ...catchingUpMutants,
   ...votersMutants,
   ...joiningMutants,
   ...slowMutants,

@@ -137,6 +137,7 @@ test('5 (canonical/raft#281): a pre-vote granted by a member with a much older t
 
 test('6 (etcd 7b8cdf3): a freshly started member that knows no leader votes at once', async () => {
   const world = await openStory()
+  await world.run(1_000) // all logs are equal, so any member can win
   for (const member of world.all) world.crash(member, forGood)
   const [first, ...rest] = world.all
   if (first === undefined) throw new Error('there are three')
@@ -210,6 +211,7 @@ test('10 (etcd e9e525d): a leader counts itself only when its own disk has the e
 
 test('seed 806201085: a candidate whose term is not on its disk does not win by the votes of the others', async () => {
   const world = await openStory()
+  await world.run(1_000) // the candidate needs no write before it may campaign
   const old = await leaderOf(world)
   const [candidate] = others(world, old)
   if (candidate === undefined) throw new Error('there are three')

@@ -1,0 +1,61 @@
+import type { Clock } from '../../../../src-shared/base/clock.ts'
+import type { ConditionWaiter } from '../../../../src-shared/base/condition-waiter.ts'
+import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import type { Journal, Log } from '../../../consensus/replica/ports.ts'
+import type { Replica } from '../../../consensus/replica/replica.ts'
+import type { Peers } from '../../../network/net/peer-requests.ts'
+import type { StateMachine } from '../../state/machine.ts'
+import { isDifference } from '../failure.ts'
+import type { LocalMember } from '../local-member.ts'
+import type { Roster } from '../roster.ts'
+import { LogFetcher } from './log-fetcher.ts'
+import { LogServer } from './log-server.ts'
+
+export interface CatchUpPorts {
+  readonly selfId: DeviceId
+  readonly self: LocalMember
+  readonly machine: Pick<StateMachine, 'state' | 'isWaiting'>
+  readonly roster: Pick<Roster, 'otherRecords'>
+  readonly replica: Replica
+  readonly journal: Journal
+  readonly network: { isOnline(id: DeviceId): boolean }
+  readonly peers: Peers
+  readonly conditions: ConditionWaiter
+  readonly clock: Clock
+  readonly log: Log
+  broken(error: unknown): void
+}
+
+/** Both sides of passing committed entries between members, with the rules for who takes part. */
+export function createCatchUp(ports: CatchUpPorts): {
+  readonly logServer: LogServer
+  readonly logFetcher: LogFetcher
+} {
+  const { selfId, self, machine, roster, network, peers } = ports
+  const isInLog = (id: DeviceId): boolean => machine.state.members.get(id)?.removedAt === null
+  /** A new device gets its log from the leader, and one whose state is in doubt must not spread it. */
+  const takesPart = (): boolean =>
+    isInLog(selfId) && !self.isRemoved && !self.isClosed && !isDifference(self.failure)
+  /** Includes members that only a peer has named so far. The address book alone would include a removed outgoing voter [G8]. */
+  const partners = (): readonly DeviceId[] =>
+    roster
+      .otherRecords()
+      .map(({ id }) => id)
+      .filter((id) => isInLog(id) || !machine.state.members.has(id))
+  const isLed = (): boolean =>
+    self.leaderId !== null && (self.leaderId === selfId || network.isOnline(self.leaderId))
+  const logServer = new LogServer({
+    ...ports,
+    // A log that is ahead of a member's has that member's addition, unless it has forked.
+    mayGiveTo: (id) => takesPart() && isInLog(id) && partners().includes(id),
+  })
+  const logFetcher = new LogFetcher({
+    ...ports,
+    peers: {
+      online: () => partners().filter((id) => network.isOnline(id)),
+      request: peers.request,
+    },
+    isNeeded: () => !isLed() && takesPart() && !machine.isWaiting,
+  })
+  return { logServer, logFetcher }
+}

@@ -1,0 +1,109 @@
+import { z } from 'zod'
+import type { Clock } from '../../../../src-shared/base/clock.ts'
+import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import { fail, ok } from '../../../../src-shared/base/outcome.ts'
+import { encodeMessage } from '../../../consensus/raft/wire/message.ts'
+import type { Journal, Log, SnapshotReader } from '../../../consensus/replica/ports.ts'
+import type { Replica } from '../../../consensus/replica/replica.ts'
+import {
+  logIndexMax,
+  snapshotBytesMax,
+  snapshotChunkBytes,
+  snapshotIdleMs,
+} from '../../../network/net/limits.ts'
+import type { PeerError } from '../../../network/net/member-messages.ts'
+import type { PeerReply, Peers } from '../../../network/net/peer-requests.ts'
+import { appendBytesMax } from '../timing/raft-settings.ts'
+
+/** Request for what is applied after an index. The response is an encoded `Committed`, or null if there is nothing. */
+export const logRequest = 'log/read'
+/** Request for a chunk of the snapshot that `logRequest` named. A short chunk is the last. */
+export const snapshotRequest = 'log/snapshot'
+
+const indexSchema = z.int().min(0).max(logIndexMax)
+const logSchema = z.object({ after: indexSchema })
+const snapshotSchema = z.object({
+  index: indexSchema,
+  offset: z.int().min(0).max(snapshotBytesMax),
+})
+
+export interface LogServerPorts {
+  readonly replica: Pick<Replica, 'appliedAfter'>
+  readonly journal: Pick<Journal, 'openSnapshot'>
+  readonly peers: Peers
+  readonly clock: Clock
+  readonly log: Log
+  mayGiveTo(id: DeviceId): boolean
+}
+
+/** An open reader keeps its files, so a transfer outlasts newer snapshots. */
+interface Upload {
+  readonly index: number
+  readonly reader: Promise<SnapshotReader | null>
+  stopClock(): void
+}
+
+/** Gives applied entries, or the snapshot that has replaced them, to members that have no leader to get them from. */
+export class LogServer {
+  readonly #ports: LogServerPorts
+  readonly #uploads = new Map<DeviceId, Upload>()
+
+  constructor(ports: LogServerPorts) {
+    this.#ports = ports
+    const { peers, replica, mayGiveTo } = ports
+    peers.on(logRequest, logSchema, ({ after }, from) => {
+      if (!mayGiveTo(from)) return fail(notGiven)
+      const committed = replica.appliedAfter(after, BigInt(from), appendBytesMax)
+      if (committed?.type !== 'MsgSnap') this.#end(from)
+      return ok(committed && encodeMessage(committed))
+    })
+    peers.on(snapshotRequest, snapshotSchema, ({ index, offset }, from) =>
+      mayGiveTo(from) ? this.#chunk(from, index, offset) : fail(notGiven),
+    )
+  }
+
+  close(): void {
+    for (const id of [...this.#uploads.keys()]) this.#end(id)
+  }
+
+  async #chunk(to: DeviceId, index: number, offset: number): Promise<PeerReply> {
+    const upload = this.#uploadTo(to, index)
+    try {
+      const reader = await upload.reader
+      if (reader?.metadata.index === index && this.#uploads.get(to) === upload) {
+        const length = Math.min(snapshotChunkBytes, reader.size - offset)
+        return ok(length > 0 ? await reader.chunk(offset, length) : new Uint8Array(0))
+      }
+    } catch (error) {
+      this.#ports.log.warn(`app: cannot read snapshot ${index} for ${to}: ${String(error)}`)
+    }
+    if (this.#uploads.get(to) === upload) this.#end(to)
+    return fail(notGiven)
+  }
+
+  #uploadTo(id: DeviceId, index: number): Upload {
+    const { journal, clock } = this.#ports
+    if (this.#uploads.get(id)?.index !== index) this.#end(id)
+    const upload = this.#uploads.get(id) ?? {
+      index,
+      reader: journal.openSnapshot(),
+      stopClock: () => undefined,
+    }
+    upload.stopClock()
+    upload.stopClock = clock.after(snapshotIdleMs, () => this.#end(id))
+    this.#uploads.set(id, upload)
+    return upload
+  }
+
+  #end(id: DeviceId): void {
+    const upload = this.#uploads.get(id)
+    if (upload === undefined) return
+    this.#uploads.delete(id)
+    upload.stopClock()
+    upload.reader
+      .then((reader) => reader?.close())
+      .catch((error: unknown) => this.#ports.log.warn(`app: closing a snapshot: ${String(error)}`))
+  }
+}
+
+const notGiven: PeerError = { kind: 'not-given', message: 'This device cannot send its log now.' }
