@@ -1,6 +1,7 @@
 import type { CommandTable } from '../commands/commands.ts'
 import { usesVimKeys } from '../editor/view-settings.ts'
 import { writingTools } from '../editor/writing-tools.ts'
+import { activityFeature } from '../features/activity/feature.ts'
 import { attachmentsFeature } from '../features/attachments/feature.tsx'
 import { backupFeature } from '../features/backup/feature.ts'
 import { dailyFeature } from '../features/daily/feature.tsx'
@@ -42,6 +43,7 @@ export function createFeatures(services: Services): readonly Feature[] {
     dailyFeature(services),
     importFeature(services, attach),
     devicesFeature(services),
+    activityFeature,
     backupFeature,
     ...Object.values(commandFiles).map((commands) => ({ commands: commands(services) })),
   ]

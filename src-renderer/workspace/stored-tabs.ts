@@ -137,7 +137,7 @@ function parseTab(value: unknown): Tab {
 
 function parsePage(value: unknown): Page {
   const { kind, id, around, place } = fieldsOf(value)
-  if (kind === 'tasks' || kind === 'files') return { kind }
+  if (kind === 'tasks' || kind === 'files' || kind === 'activity') return { kind }
   if (kind === 'graph') return { kind, around: isId(around) ? around : null }
   if (kind !== 'note' || !isId(id)) return emptyPage
   const { anchor, head, top } = fieldsOf(place)

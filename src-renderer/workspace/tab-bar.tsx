@@ -131,6 +131,8 @@ export function pageTitle(page: Page, { byId, first, phase }: NotesStoreState): 
       return t('Tasks')
     case 'files':
       return t('Attachments')
+    case 'activity':
+      return t('Activity')
     case 'draft':
       return t('New note')
     case 'empty':

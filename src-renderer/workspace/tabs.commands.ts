@@ -34,6 +34,7 @@ export function commands({ workspace, layout, router }: Services): CommandTable 
     },
     'go.tasks': inMain(() => workspace.open({ kind: 'tasks' })),
     'files.list': inMain(() => workspace.open({ kind: 'files' })),
+    'go.activity': inMain(() => workspace.open({ kind: 'activity' })),
     'go.graph': inMain(() => workspace.open({ kind: 'graph', around: null })),
     'go.neighbours': inMain(() =>
       workspace.open({ kind: 'graph', around: router.current()?.id ?? null }, { where: 'beside' }),

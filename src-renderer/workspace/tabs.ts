@@ -8,6 +8,7 @@ export type Page =
   | { readonly kind: 'draft'; readonly draft: number }
   | { readonly kind: 'tasks' }
   | { readonly kind: 'files' }
+  | { readonly kind: 'activity' }
   /** `around`: the note whose neighbours are shown; null: all notes. */
   | { readonly kind: 'graph'; readonly around: NoteId | null }
   | { readonly kind: 'empty' }

@@ -103,6 +103,8 @@ export interface Events {
   /** Files arrived, were removed or were named. A window that shows files must fetch them again. */
   files: null
   links: LinksChanged
+  /** The activity log has changed. */
+  activity: null
 }
 
 export type EventName = keyof Events
@@ -118,4 +120,5 @@ export const eventNames = {
   presence: true,
   files: true,
   links: true,
+  activity: true,
 } as const satisfies Record<EventName, true>

@@ -7,6 +7,7 @@ import {
 import { keyLiesOpen } from '../../src-main/entry/shell/key-ring.ts'
 import { textField } from '../../src-shared/i18n/fields.ts'
 import { value } from '../app/support/devices.ts'
+import { activityStates } from './activity-states.ts'
 import { deviceStates } from './device-states.ts'
 import { historyQuestionStates } from './history-question-states.ts'
 import { listStates } from './list-states.ts'
@@ -262,6 +263,7 @@ export const states: readonly State[] = [
     isEmpty: true,
   },
   ...deviceStates,
+  ...activityStates,
   ...historyQuestionStates,
   ...writingStates,
   ...settingsStates,

@@ -7,6 +7,7 @@ import type { WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import { DiscoveryState } from '../../core/cluster/discovery/discovery-state.ts'
+import { Activity } from '../../features/activity/activity.ts'
 import { FileApi } from '../../features/attachments/file-api.ts'
 import { Contents } from '../../features/attachments/storage/contents.ts'
 import { BackupApi } from '../../features/backup/backup-api.ts'
@@ -75,6 +76,7 @@ export class Device {
   readonly windows: WindowsApi
   readonly pairing: PairingApi
   readonly group: GroupApi
+  readonly activity: Activity
   readonly #settings: StoredSettings
   readonly #notices: Notices
   #isClosed = false
@@ -89,6 +91,11 @@ export class Device {
       status: () => this.#status(),
       presence: () => this.windows.presence(),
       summary: (id) => this.#memberships.current.view.displaySummary(id),
+    })
+    this.activity = new Activity({
+      ...{ disk, clock, log },
+      mirror: () => this.mirror.status,
+      changed: () => this.#events.emit({ name: 'activity', event: null }),
     })
     this.#contents = new Contents({ disk, warn: (line) => log.warn(line) })
     this.#memberships = this.#makeMemberships()
@@ -106,9 +113,17 @@ export class Device {
     })
     const { install } = ports.settings
     const changed = () => this.#events.status()
-    this.backup = new BackupApi(member, { ...ports, install, name, changed })
+    this.backup = new BackupApi(member, {
+      ...{ ...ports, install, name, changed },
+      ended: (error) => this.activity.backupEnded(error),
+      restored: (notes) => this.activity.record({ kind: 'notes-restored', notes }),
+    })
     this.mirror = new MirrorApi({
-      ...{ clock, dataDir, disk, install, changed },
+      ...{ clock, dataDir, disk, install },
+      changed: () => {
+        changed()
+        this.activity.check()
+      },
       parts: member,
       subscribe: (mirror) =>
         this.subscribe(
@@ -168,6 +183,8 @@ export class Device {
     if (!opened.ok) return opened
     this.#memberships.begin()
     this.#events.begin()
+    this.activity.follow(this.#memberships.current)
+    if (this.#memberships.current.files.loss !== null) this.activity.record({ kind: 'edits-lost' })
     this.#startLinks(this.#memberships.current)
     this.#settings.save({})
     await this.pairing.start()
@@ -223,6 +240,7 @@ export class Device {
     await Promise.all([this.backup.backups.close(), this.mirror.close()])
     await this.#discovery.close()
     await this.#memberships.close()
+    await this.activity.close()
     await this.pairing.closePort()
     this.#events.close()
     await this.#settings.settled()
@@ -292,11 +310,14 @@ export class Device {
         status: () => this.#onStatusChanged(),
         stepped: (event, windows) => this.#events.emit({ name: 'note', event, windows }),
         applied: (id, rev) => this.#events.emit({ name: 'applied', event: { id, rev } }),
+        entry: (applied, index) => this.activity.applied(applied, index),
+        snapshot: () => this.activity.restored(),
+        arrivedDirectly: (from, notes) => this.activity.arrivedDirectly(from, notes),
         presence: () => this.#events.presence(),
         files: () => this.#events.files(),
         removed: (removal) =>
           this.#settings.save({ removals: [...this.#settings.current.removals, removal] }),
-        replaced: (before, now) => this.#replaced(before, now),
+        replaced: (before, now, isErased) => this.#replaced(before, now, isErased),
       },
     })
   }
@@ -316,6 +337,7 @@ export class Device {
 
   #onStatusChanged(): void {
     this.#events.status()
+    this.activity.check()
     this.pairing.refresh()
     if (this.#memberships.current.roster.memberIds().length > 1) this.#memberships.dismissUpgrade()
     const memberName = this.#memberships.current.machine.state.members.get(this.id)?.name
@@ -327,7 +349,10 @@ export class Device {
     links.start((event) => this.#events.emit({ name: 'links', event }))
   }
 
-  #replaced(before: Membership, now: Membership): void {
+  #replaced(before: Membership, now: Membership, isErased: boolean): void {
+    if (isErased) this.activity.erase()
+    else this.activity.record({ kind: now.isAlone() ? 'recovered' : 'joined' })
+    this.activity.follow(now)
     this.#startLinks(now)
     this.#ports.log.info(`app: this device is ${now.selfId} now`)
     this.#events.emit({ name: 'device', event: { id: now.selfId } })

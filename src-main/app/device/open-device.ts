@@ -189,6 +189,8 @@ export async function openLocked(parts: {
   })
   if (isRestart && !isKeyLost) options.early?.(device)
   const opened = await device.open(identity.value, isKeyLost)
+  if (opened.ok && typeof options.restoreFrom === 'string')
+    device.activity.record({ kind: 'restored' })
   return opened.ok ? ok(device) : opened
 }
 

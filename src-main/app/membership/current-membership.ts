@@ -37,10 +37,10 @@ export interface MembershipsPorts
   name(): string
   /** The ids under which this device was removed from a group. */
   removals(): readonly StoredRemoval[]
-  readonly events: Omit<MemberEvents, 'removed'> & {
+  readonly events: Required<Omit<MemberEvents, 'removed'>> & {
     removed(removal: StoredRemoval): void
     /** Another membership has taken over. */
-    replaced(before: Membership, now: Membership): void
+    replaced(before: Membership, now: Membership, isErased: boolean): void
   }
 }
 
@@ -205,7 +205,7 @@ export class CurrentMembership {
     await opened.value.lifecycle.start()
     await Promise.all(handed.map(({ noteId }) => opened.value.texts.load(noteId)))
     this.#switching = null
-    events.replaced(before, opened.value)
+    events.replaced(before, opened.value, how.isErasing === true)
     opened.value.documents.takeOver(handed)
     return backup
   }
@@ -238,6 +238,9 @@ export class CurrentMembership {
         status: () => isCurrent() && events.status(),
         stepped: (steps, windows) => isCurrent() && events.stepped(steps, windows),
         applied: (id, rev) => isCurrent() && events.applied(id, rev),
+        entry: (applied, index) => isCurrent() && events.entry(applied, index),
+        snapshot: () => isCurrent() && events.snapshot(),
+        arrivedDirectly: (from, notes) => isCurrent() && events.arrivedDirectly(from, notes),
         presence: () => isCurrent() && events.presence(),
         files: () => isCurrent() && events.files(),
         removed: ({ index, by }) =>

@@ -36,6 +36,7 @@ export function machineEvents(
     },
     restored: (metadata) => {
       const notes = loadedNotes(machine)
+      events.snapshot?.()
       member.saver.erase()
       views.reset()
       member.history.replaced(notes)
@@ -62,6 +63,7 @@ function emitApplied(applied: Applied, at: LogPosition, member: Parts, views: No
   const { outbox, store } = member.files
   const { attachments, documents, history } = member
   outbox.applied({ index: at.index, term: at.term, reporterTerm: member.replica.term })
+  events.entry?.(applied, at.index)
   if (applied.kind === 'rename') member.renames.lateTexts.check()
   documents.log.applied(applied)
   if (applied.kind === 'device') events.status()

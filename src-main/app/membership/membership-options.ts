@@ -1,9 +1,10 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
 import type { Offload } from '../../../src-shared/base/offload.ts'
 import type { Random } from '../../../src-shared/base/random.ts'
 import type { StepBatch, WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { MemberRecord } from '../../../src-shared/members/member.ts'
+import type { Applied } from '../../../src-shared/notes/replicated/apply-entry.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import type { SnapshotLimits } from '../../consensus/replica/snapshots.ts'
 import type { Removal } from '../../core/cluster/conf-state.ts'
@@ -71,6 +72,12 @@ export interface MemberEvents {
   status(): void
   stepped(steps: StepBatch, windows: readonly WindowId[]): void
   applied(id: NoteId, rev: number): void
+  /** Any entry was applied. The pending edits are not merged with it yet. */
+  entry?(applied: Applied, index: number): void
+  /** The same for a snapshot. */
+  snapshot?(): void
+  /** Pending edits of these notes came straight from another device, without the group. */
+  arrivedDirectly?(from: DeviceId, notes: Iterable<NoteId>): void
   /** Another device's open notes or cursors changed. */
   presence(): void
   /** The names of attachments changed, or which devices hold them. */

@@ -1,4 +1,5 @@
 import type { Command } from './command.ts'
+import { activity } from './commands/activity.ts'
 import { backup } from './commands/backup.ts'
 import { device, status } from './commands/device.ts'
 import { doctor } from './commands/doctor.ts'
@@ -30,6 +31,7 @@ export const commands: readonly Command[] = [
   backup,
   restore,
   status,
+  activity,
   device,
   doctor,
   service,

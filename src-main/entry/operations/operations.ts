@@ -1,4 +1,5 @@
 /** All tables, and the types that the window and the HTTP client take from them. */
+import { activityOperations } from './tables/activity.ts'
 import { backupOperations } from './tables/backups.ts'
 import { dailyOperations } from './tables/daily.ts'
 import { deviceOperations } from './tables/devices.ts'
@@ -25,6 +26,7 @@ export const operations = [
   ...importOperations,
   ...backupOperations,
   ...statusOperations,
+  ...activityOperations,
   ...pairingOperations,
   ...deviceOperations,
 ] as const

@@ -1,4 +1,3 @@
-import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { BackupContents, Restored } from '../../../src-shared/ipc/backups.ts'
@@ -30,15 +29,19 @@ export interface Opening {
   readonly partial?: boolean | undefined
 }
 
+export interface BackupApiPorts extends Omit<BackupsPorts, 'source'> {
+  restored?(notes: readonly NoteId[]): void
+}
+
 /** The API for backups, and for restoring notes from one into the running group. */
 export class BackupApi {
   readonly #parts: () => Promise<BackupParts>
-  readonly #clock: Clock
+  readonly #ports: BackupApiPorts
   readonly backups: Backups
 
-  constructor(parts: () => Promise<BackupParts>, ports: Omit<BackupsPorts, 'source'>) {
+  constructor(parts: () => Promise<BackupParts>, ports: BackupApiPorts) {
     this.#parts = parts
-    this.#clock = ports.clock
+    this.#ports = ports
     const source = async () => sourceOf(await parts())
     this.backups = new Backups({ ...ports, source })
   }
@@ -62,10 +65,11 @@ export class BackupApi {
   ): Promise<Outcome<Restored, Refusal>> {
     return this.#open(path, opening, async (backup) => {
       const result = await restoreNotes(backup, this.#parts, ids, opening.partial === true)
+      this.#ports.restored?.(result.restored.map(({ id }) => id))
       const writes = (await this.#parts()).writes()
-      const end = this.#clock.now() + wait.ms
+      const end = this.#ports.clock.now() + wait.ms
       for (const { id } of result.restored) {
-        const ms = end - this.#clock.now()
+        const ms = end - this.#ports.clock.now()
         // An empty edit changes nothing, and waits for the note's pending ones.
         if (ms > 0) await writes.edit(id, {}, { ms })
       }

@@ -58,6 +58,8 @@ export interface BackupsPorts {
   source(): Promise<BackupSource>
   /** The status has changed. */
   changed(): void
+  /** A backup was made (null), or has failed. */
+  ended?(error: Text | null): void
 }
 
 /** Its calls reject with `BackupError`. */
@@ -228,12 +230,15 @@ export class Backups {
         const plainBackups = info.isEncrypted ? await this.#plainBackupsIn([folder]) : 0
         const verifiedAt = info.createdAt
         await this.#save({ folders, verifiedAt, plainBackups, error: null, ...scheduled })
+        this.#ports.ended?.(null)
         return info
       } catch (cause) {
         const error = explained(cause, folder)
         this.#ports.log.error(`backup: ${String(cause)}`)
         this.#error = causeOf(error)
-        if (!this.#closing.signal.aborted) await this.#save({ error: error.message })
+        if (this.#closing.signal.aborted) throw error
+        this.#ports.ended?.(this.#error)
+        await this.#save({ error: error.message })
         throw error
       } finally {
         this.#running--

@@ -15,6 +15,7 @@ import { type OutboxError, openOutbox } from '../../storage/outbox/outbox.ts'
 import { listLogs } from '../../storage/outbox/outbox-files.ts'
 import { commandCount } from '../../storage/outbox/update.ts'
 import { scan } from '../../storage/store/scan.ts'
+import { activityDir, activityFile, readActivity } from '../activity/activity-file.ts'
 import { NewerHistory, readHistory } from '../history/storage/history-file.ts'
 import { readOldOutbox } from '../upgrade/old-outbox.ts'
 import { readSettings, type SettingsError, settingsFile } from './device-settings.ts'
@@ -44,6 +45,7 @@ export async function checkUp(disk: Disk): Promise<Examination> {
     ...journal.findings,
     ...(await guarded('identity', () => membershipFindings(disk))),
     ...(await guarded(settingsFile, () => settingsFindings(disk))),
+    ...(await guarded(activityFile, () => activityFindings(disk))),
     ...(await guarded('.', () => topFindings(disk))),
   ]
   return examination(findings, journal.summary)
@@ -186,7 +188,19 @@ async function settingsFindings(disk: Disk): Promise<JournalFinding[]> {
   return read.ok ? [] : [unopened(read.error, advice)]
 }
 
+/** Never damage: no note depends on this file. */
+async function activityFindings(disk: Disk): Promise<JournalFinding[]> {
+  const { isNewer, isDamaged } = await readActivity(disk)
+  if (isNewer) return [note(activityFile, activityNewer)]
+  return isDamaged ? [note(activityFile, activityDamaged)] : []
+}
+
+const activityNewer = 'A newer version of Quire wrote it. This one does not add to it.'
+const activityDamaged =
+  'Some of its lines cannot be read, and are missing from Activity. The notes are not affected.'
+
 const known = [
+  `${activityDir}/`,
   ...membershipDirs.map((dir) => `${dir}/`),
   ...['logs/', 'files/', 'old/', `${joiningDir}/`, `${inboxDir}/`, `${mirrorDir}/`, 'set-aside/'],
   ...[settingsFile, backupSettingsFile, `${backupKeysDir}/`, 'lock', 'lock.guard'],

@@ -10,6 +10,7 @@ import {
 } from '../../storage/disk/durable.ts'
 import { quarantineDir } from '../../storage/journal/repair.ts'
 import { withRoom } from '../../storage/journal/reserve.ts'
+import { activityDir } from '../activity/activity-file.ts'
 import { staleFilesIn } from './stale-files.ts'
 
 export const mirrorDir = 'mirror'
@@ -57,8 +58,8 @@ interface Intent {
 /** Texts that were left for this device while it did not run, one file for each. */
 export const inboxDir = 'inbox'
 
-/** Other directories that may hold user text or keys. Listed explicitly, because Quire must not delete files that it did not write. */
-const wipedDirs = [oldDir, quarantineDir, inboxDir, mirrorDir, backupKeysDir] as const
+/** Other directories that may hold user text, keys or traces of notes. Listed explicitly, because Quire must not delete files that it did not write. */
+const wipedDirs = [oldDir, quarantineDir, inboxDir, mirrorDir, backupKeysDir, activityDir] as const
 
 /** Call before opening anything else. Completes an interrupted switch, or discards a join that has no invitation. */
 export async function settleLayout(disk: HostDisk): Promise<void> {

@@ -2,6 +2,8 @@ import { fieldText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { MemberStatus, Status } from '../../../src-shared/ipc/status.ts'
 import { useStatus } from '../../bridge/status.ts'
+import { useCommands } from '../../commands/commands.ts'
+import { Button } from '../../ui/button.tsx'
 import type { PageProps } from '../../workspace/feature.tsx'
 import { AddDevice } from './add-device.tsx'
 import { Advanced } from './advanced.tsx'
@@ -17,6 +19,7 @@ import './devices.css'
 /** Lists the members, and lets the user add a device or join another group. */
 export function DevicesScreen({ before }: Pick<PageProps, 'before'>) {
   const status = useStatus()
+  const commands = useCommands()
   useNearby() // from the start, so that the list is there when it is needed
   const members = status?.members.filter((member) => !member.removed) ?? []
   const blocked = changesDisabledReason(status)
@@ -28,6 +31,9 @@ export function DevicesScreen({ before }: Pick<PageProps, 'before'>) {
       <header className="pane-bar devices-bar">
         {before}
         <h2 className="list-title">{t('Devices')}</h2>
+        <Button variant="quiet" onClick={() => commands.run('go.activity')}>
+          {t('Activity')}
+        </Button>
       </header>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard. */}
       <section className="devices" tabIndex={0} aria-label={t('Devices')}>

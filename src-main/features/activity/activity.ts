@@ -1,0 +1,218 @@
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import { Coalesced } from '../../../src-shared/base/coalesce.ts'
+import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
+import type { Text } from '../../../src-shared/i18n/fields.ts'
+import { type ActivityPage, activityEventsMax } from '../../../src-shared/ipc/activity.ts'
+import type { MirrorStatus } from '../../../src-shared/ipc/backups.ts'
+import type { MemberTable } from '../../../src-shared/members/member.ts'
+import type { Applied } from '../../../src-shared/notes/replicated/apply-entry.ts'
+import type { Log } from '../../consensus/replica/ports.ts'
+import type { Disk } from '../../storage/disk/disk.ts'
+import { ActivityFile } from './activity-file.ts'
+import { type ArrivalParts, Arrivals } from './arrivals.ts'
+import { EventList, type Occurrence, type StoredEvent } from './event-list.ts'
+import {
+  changesBetween,
+  reasonOf,
+  type Situation,
+  type SituationParts,
+  situationOf,
+  startingSituation,
+} from './situation.ts'
+
+/** The least time between two updates of the events. */
+export const updateGapMs = 500
+/** The least time between two writes, and so what a crash can cost. */
+export const saveGapMs = 5_000
+
+export interface ActivityPorts {
+  readonly disk: Disk
+  readonly clock: Clock
+  readonly log: Pick<Log, 'warn'>
+  mirror(): MirrorStatus | null
+  /** The events have changed. */
+  changed(): void
+}
+
+type Parts = ArrivalParts & SituationParts
+
+/** The activity log of a device. It outlives a membership. No call throws, and none but `list` and `close` waits for the disk. */
+export class Activity {
+  readonly #ports: ActivityPorts
+  readonly #file: ActivityFile
+  readonly #updates: Coalesced
+  readonly #saves: Coalesced
+  #followed: { readonly parts: Parts; readonly arrivals: Arrivals; situation: Situation } | null =
+    null
+  /** The member table as last observed. */
+  #members: MemberTable | null = null
+  #waiting: Occurrence[] = []
+  /** Null until there is something to add or to show. */
+  #list: EventList | null = null
+  /** For each membership, the log index up to which earlier runs have reported. */
+  readonly #reported = new Map<DeviceId, number>()
+  readonly #unsaved = new Set<number>()
+  #turn: Promise<unknown> = Promise.resolve()
+  #isFailing = false
+
+  constructor(ports: ActivityPorts) {
+    this.#ports = ports
+    this.#file = new ActivityFile(ports.disk)
+    this.#updates = new Coalesced(ports.clock, updateGapMs, () => {
+      void this.#inTurn(() => this.#update())
+    })
+    this.#saves = new Coalesced(ports.clock, saveGapMs, () => {
+      void this.#inTurn(() => this.#save())
+    })
+  }
+
+  /** Follows this membership from now on. Call when it has replayed its log. */
+  follow(parts: Parts): void {
+    if (parts === this.#followed?.parts) return
+    this.#waiting.push(...this.#takeArrivals())
+    this.#followed = { parts, arrivals: new Arrivals(parts), situation: startingSituation(parts) }
+    this.check()
+  }
+
+  /** Members, links or failures may have changed. */
+  check(): void {
+    if (this.#followed === null) return
+    // At once, or a device that is added and removed between two updates would leave no trace.
+    if (this.#followed.parts.machine.state.members !== this.#members) this.#observe()
+    this.#updates.request()
+  }
+
+  applied(applied: Applied, index: number): void {
+    const arrivals = this.#arrivals
+    arrivals?.applied(applied, index)
+    if (arrivals?.isEmpty === false) this.check()
+  }
+
+  /** A snapshot has replaced the state. */
+  restored(): void {
+    this.#arrivals?.restored()
+    this.check()
+  }
+
+  /** Pending edits of these notes came straight from `device`, without the group. */
+  arrivedDirectly(device: DeviceId, notes: Iterable<NoteId>): void {
+    this.record({ kind: 'arrived-directly', device, notes: [...notes] })
+  }
+
+  /** Null: it succeeded. */
+  backupEnded(error: Text | null): void {
+    this.record(
+      error === null ? { kind: 'backup' } : { kind: 'backup-failed', reason: reasonOf(error) },
+    )
+  }
+
+  record(occurrence: Occurrence): void {
+    this.#waiting.push(occurrence)
+    this.check()
+  }
+
+  /** Includes everything up to this call. */
+  list(limit = activityEventsMax): Promise<ActivityPage> {
+    return this.#inTurn(async () => {
+      await this.#update()
+      const { all } = await this.#loaded()
+      return { events: all.slice(-limit).reverse().map(withoutPlace), total: all.length }
+    })
+  }
+
+  /** Forgets everything so far. */
+  erase(): void {
+    this.#followed = null
+    this.#waiting = []
+    void this.#inTurn(async () => {
+      this.#list = new EventList()
+      this.#unsaved.clear()
+      await this.#file.remove().catch((error: unknown) => this.#warn(error))
+      this.#ports.changed()
+    })
+  }
+
+  async close(): Promise<void> {
+    this.#updates.close()
+    this.#saves.close()
+    await this.#inTurn(() => this.#update().then(() => this.#save()))
+  }
+
+  /** Null while the followed membership is closed: its successor is replaying its own log then. */
+  get #arrivals(): Arrivals | null {
+    return this.#followed?.parts.self.isClosed === false ? this.#followed.arrivals : null
+  }
+
+  #observe(): void {
+    const followed = this.#followed
+    if (followed === null || followed.parts.self.isClosed) return
+    const situation = situationOf(followed.parts, this.#ports.mirror())
+    this.#waiting.push(...changesBetween(followed.situation, situation))
+    followed.situation = situation
+    this.#members = followed.parts.machine.state.members
+  }
+
+  async #update(): Promise<void> {
+    this.#observe()
+    if (this.#waiting.length === 0 && this.#followed?.arrivals.isEmpty !== false) return
+    const list = await this.#loaded()
+    // A device comes before its notes arrive, and goes afterwards.
+    const occurrences = this.#waiting.splice(0)
+    const end = occurrences.findLastIndex(({ kind }) => kind !== 'offline' && kind !== 'removed')
+    occurrences.splice(end + 1, 0, ...this.#takeArrivals())
+    const at = this.#ports.clock.wall()
+    const changed = occurrences.flatMap((occurrence) => list.add(occurrence, at) ?? [])
+    if (changed.length === 0) return
+    for (const { id } of changed) this.#unsaved.add(id)
+    this.#saves.request()
+    this.#ports.changed()
+  }
+
+  #takeArrivals(): Occurrence[] {
+    const followed = this.#followed
+    return followed?.arrivals.take(this.#reported.get(followed.parts.selfId) ?? 0) ?? []
+  }
+
+  async #loaded(): Promise<EventList> {
+    if (this.#list !== null) return this.#list
+    const stored = await this.#file.read().catch((error: unknown) => {
+      this.#warn(error)
+      return []
+    })
+    for (const { member, index = 0 } of stored)
+      if (member !== undefined && index > (this.#reported.get(member) ?? 0))
+        this.#reported.set(member, index)
+    this.#list = new EventList(stored)
+    return this.#list
+  }
+
+  /** After a failure the events stay in memory, and the next change or the close tries again. */
+  async #save(): Promise<void> {
+    const all = this.#list?.all ?? []
+    const changed = all.filter(({ id }) => this.#unsaved.has(id))
+    if (changed.length === 0) return
+    this.#unsaved.clear()
+    try {
+      await this.#file.save(changed, all)
+      this.#isFailing = false
+    } catch (error) {
+      for (const { id } of changed) this.#unsaved.add(id)
+      this.#warn(error)
+    }
+  }
+
+  #warn(error: unknown): void {
+    if (!this.#isFailing) this.#ports.log.warn(`activity: ${String(error)}`)
+    this.#isFailing = true
+  }
+
+  #inTurn<T>(work: () => Promise<T>): Promise<T> {
+    const mine = this.#turn.then(work)
+    this.#turn = mine.catch((error: unknown) => this.#warn(error))
+    return mine
+  }
+}
+
+function withoutPlace({ member: _member, index: _index, ...event }: StoredEvent) {
+  return event
+}

@@ -1,0 +1,126 @@
+/** Collects what other devices did, as the log is applied. This is on the write path: it only fills maps. */
+
+import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteKind } from '../../../src-shared/ipc/activity.ts'
+import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
+import type { HeldNote } from '../../../src-shared/notes/evicted-text.ts'
+import type { Applied } from '../../../src-shared/notes/replicated/apply-entry.ts'
+import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
+import type { NotesState } from '../../../src-shared/notes/replicated/state.ts'
+import type { Occurrence } from './event-list.ts'
+
+export interface ArrivalParts {
+  readonly selfId: DeviceId
+  readonly machine: { readonly index: number; readonly state: NotesState }
+  readonly documents: { get(id: NoteId): { readonly pending: PendingNote } | undefined }
+}
+
+interface Batch {
+  readonly kind: NoteKind | 'attachments'
+  readonly device: DeviceId | null
+  /** The last log index for each note, or for each attachment. */
+  readonly indexes: Map<string, number>
+}
+
+const kindsOfCommands: Partial<Record<NoteCommand['kind'], NoteKind>> = {
+  'note.trash': 'trashed',
+  'note.purge': 'deleted',
+  'note.forget': 'versions-deleted',
+}
+
+/** Begins at the present index, so that the entries which a start has replayed are not reported. */
+export class Arrivals {
+  readonly #parts: ArrivalParts
+  readonly #batches = new Map<string, Batch>()
+  #index: number
+
+  constructor(parts: ArrivalParts) {
+    this.#parts = parts
+    this.#index = parts.machine.index
+  }
+
+  get isEmpty(): boolean {
+    return this.#batches.size === 0
+  }
+
+  /** Call before the pending edits are merged with the entry. */
+  applied(applied: Applied, index: number): void {
+    this.#index = index
+    const { selfId } = this.#parts
+    if (applied.kind === 'files' && applied.result.kind === 'applied') {
+      const { command, result } = applied
+      if (command.client === selfId || command.kind === 'files.mark') return
+      const count = command.kind === 'files.add' ? result.changed.length : 1
+      for (let n = 0; n < count; n++)
+        this.#add('attachments', command.client, `${index} ${n}`, index)
+    }
+    if (applied.kind !== 'note' || applied.result.kind !== 'applied') return
+    const { command, note } = applied
+    const { client, noteId } = command
+    if (note !== null && note.index !== index) return // it changed nothing
+    if (client !== selfId) {
+      this.#add(kindsOfCommands[command.kind] ?? 'arrived', client, noteId, index)
+      if (note !== null && isTextEdit(command) && this.#hasTextToMerge(note))
+        this.#add('merged', client, noteId, index)
+    }
+    if (note?.conflicts.at(-1)?.index === index) this.#add('conflict', null, noteId, index)
+  }
+
+  /** A snapshot has replaced the state. Its notes still tell who changed them since. Call before the pending edits are merged. */
+  restored(): void {
+    const { selfId, machine } = this.#parts
+    const since = this.#index
+    this.#index = machine.index
+    for (const note of machine.state.notes.values()) {
+      if (note.index <= since) continue
+      for (const [client, { index }] of Object.entries(note.seqs)) {
+        if (client === selfId || index <= since) continue
+        this.#add('arrived', client, note.id, index)
+        if (this.#hasTextToMerge(note)) this.#add('merged', client, note.id, index)
+      }
+      const conflictIndex = note.conflicts.at(-1)?.index ?? 0
+      if (conflictIndex > since) this.#add('conflict', null, note.id, conflictIndex)
+    }
+    for (const { id, index, client } of machine.state.purged.values())
+      if (index > since && client !== selfId) this.#add('deleted', client, id, index)
+  }
+
+  /** Empties the collection. Entries up to `reportedIndex` are left out: after a crash, they may be applied a second time. */
+  take(reportedIndex: number): Occurrence[] {
+    const place = { member: this.#parts.selfId, index: this.#index }
+    const batches = [...this.#batches.values()]
+    this.#batches.clear()
+    return batches.flatMap(({ kind, device, indexes }): Occurrence[] => {
+      const ids = [...indexes].filter(([, index]) => index > reportedIndex).map(([id]) => id)
+      if (ids.length === 0) return []
+      return [
+        {
+          kind,
+          device,
+          place,
+          ...(kind === 'attachments' ? { count: ids.length } : { notes: ids }),
+        },
+      ]
+    })
+  }
+
+  #hasTextToMerge({ id, rev, seqs }: HeldNote): boolean {
+    const { documents, selfId } = this.#parts
+    const pending = documents.get(id)?.pending
+    if (pending === undefined || rev <= pending.base) return false
+    // A document still lists the commands that were applied earlier in this batch.
+    const appliedSeq = seqs[selfId]?.seq ?? 0
+    return pending.commands.some((command) => isTextEdit(command) && command.seq > appliedSeq)
+  }
+
+  #add(kind: Batch['kind'], device: DeviceId | null, id: string, index: number): void {
+    const key = `${kind} ${device}`
+    const batch = this.#batches.get(key) ?? { kind, device, indexes: new Map() }
+    this.#batches.set(key, batch)
+    batch.indexes.set(id, index)
+  }
+}
+
+function isTextEdit({ kind }: NoteCommand): boolean {
+  return kind === 'note.change' || kind === 'note.create'
+}

@@ -1,0 +1,96 @@
+/** The states that the log follows, and the events between two of them. Failures are reduced to their kinds here. */
+
+import type { Text } from '../../../src-shared/i18n/fields.ts'
+import type { ActivityReason } from '../../../src-shared/ipc/activity.ts'
+import type { MirrorStatus } from '../../../src-shared/ipc/backups.ts'
+import type { LocalMember } from '../../core/cluster/local-member.ts'
+import type { MemberView } from '../../core/cluster/status-sentence.ts'
+import type { AppliedState } from '../../storage/store/applied-state.ts'
+import type { Occurrence } from './event-list.ts'
+
+type Member = Pick<MemberView, 'id' | 'role' | 'isSelf' | 'online'>
+
+export interface SituationParts {
+  readonly self: Pick<LocalMember, 'failure' | 'isRemoved' | 'isClosed'>
+  readonly machine: { readonly state: Pick<AppliedState, 'members' | 'confState'> }
+  readonly roster: { members(): readonly Member[] }
+  readonly files: { readonly store: { lastFailure(): unknown } }
+}
+
+export interface Situation {
+  readonly members: readonly Member[]
+  readonly trouble: ActivityReason | null
+  /** Null: there is no mirror. */
+  readonly mirror: { readonly failure: ActivityReason | null; readonly skips: boolean } | null
+}
+
+/** In a group up to this size every device votes, as soon as it has caught up. */
+const allVoteMax = 3
+
+const reasonsByCode: Readonly<Record<string, ActivityReason>> = {
+  'backup.unavailable': 'unavailable',
+  'backup.no-space': 'full',
+  'backup.key-unavailable': 'key',
+  'mirror.unavailable': 'unavailable',
+  'mirror.disk-full': 'full',
+  'mirror.git-busy': 'git',
+  'mirror.runaway': 'unconfirmed',
+}
+
+export function reasonOf(error: Text): ActivityReason {
+  return (typeof error === 'string' ? undefined : reasonsByCode[error.code]) ?? 'other'
+}
+
+export function situationOf(parts: SituationParts, mirror: MirrorStatus | null): Situation {
+  const { self, machine, roster, files } = parts
+  // The state's configuration changes together with its member table; raft's may lag behind.
+  const voters = machine.state.confState?.voters.map(String) ?? []
+  const members = roster
+    .members()
+    .map((each): Member => ({ ...each, role: voters.includes(each.id) ? 'voter' : 'learner' }))
+  return {
+    // A removed device may never get the entry that says so.
+    members: members.filter(({ isSelf }) => !(isSelf && self.isRemoved)),
+    trouble: self.failure?.kind ?? (files.store.lastFailure() === null ? null : 'note-files'),
+    mirror: mirror && {
+      failure: mirror.error === null ? null : reasonOf(mirror.errorI18n ?? mirror.error),
+      skips: mirror.skipped.length > 0,
+    },
+  }
+}
+
+/** Where a run begins: the members are known, and links and failures are news. */
+export function startingSituation(parts: SituationParts): Situation {
+  const members = situationOf(parts, null).members.map((each) => ({ ...each, online: null }))
+  return { members, trouble: null, mirror: null }
+}
+
+export function changesBetween(before: Situation, now: Situation): Occurrence[] {
+  const changes = memberChanges(before.members, now.members)
+  if (now.trouble !== before.trouble)
+    changes.push({ kind: now.trouble === null ? 'trouble-ended' : 'trouble', reason: now.trouble })
+  if (now.mirror === null) return changes
+  const { failure, skips } = now.mirror
+  if (failure !== (before.mirror?.failure ?? null))
+    changes.push({ kind: failure === null ? 'mirror-resumed' : 'mirror-failed', reason: failure })
+  if (skips && before.mirror?.skips !== true) changes.push({ kind: 'mirror-skipped' })
+  return changes
+}
+
+function memberChanges(before: readonly Member[], now: readonly Member[]): Occurrence[] {
+  const changes: Occurrence[] = []
+  const hasRoles = Math.max(before.length, now.length) > allVoteMax
+  // A removed device loses its links, which says nothing about the others.
+  const isMember = now.some(({ isSelf }) => isSelf)
+  for (const { id: device, role, online, isSelf } of now) {
+    const old = before.find(({ id }) => id === device)
+    if (old === undefined && !isSelf) changes.push({ kind: 'added', device })
+    if (hasRoles && role !== (old?.role ?? 'learner'))
+      changes.push({ kind: role === 'voter' ? 'voter' : 'non-voter', device })
+    if (isMember && !isSelf && (online === true) !== (old?.online === true))
+      changes.push({ kind: online === true ? 'online' : 'offline', device })
+  }
+  for (const { id: device } of before)
+    if (!now.some(({ id }) => id === device)) changes.push({ kind: 'removed', device })
+  return changes
+}

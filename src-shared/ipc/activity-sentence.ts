@@ -1,0 +1,153 @@
+/** Words an event of the activity log. Names and titles are looked up now, because the log holds only ids. */
+
+import type { DeviceId, NoteId } from '../base/ids.ts'
+import { quoted, type Text } from '../i18n/fields.ts'
+import { type Message, message } from '../i18n/message.ts'
+import { type ActivityEvent, type ActivityReason, isNoteKind } from './activity.ts'
+
+export interface ActivityNames {
+  /** Null: it belonged to an earlier group. */
+  device(id: DeviceId): string | null
+  /** Null: the note was deleted permanently. */
+  title(id: NoteId): string | null
+}
+
+export function activitySentence(event: ActivityEvent, names: ActivityNames): Message {
+  const { kind, count } = event
+  const name = event.device === null ? null : names.device(event.device)
+  const device = name ?? message('activity.former-device', 'Unknown device')
+  const what = sentenceOf(event, device, notesOf(event, names))
+  if (count === 1 || isNoteKind(kind) || kind === 'attachments') return what
+  return message('activity.repeated', '{what} ({count, number} times)', { what, count })
+}
+
+function notesOf({ count, notes: [first] }: ActivityEvent, names: ActivityNames): Message {
+  const title = count === 1 && first !== undefined ? names.title(first) : null
+  return title
+    ? quoted(title)
+    : message('activity.notes', '{count, plural, one {# note} other {# notes}}', { count })
+}
+
+function sentenceOf({ kind, count, reason }: ActivityEvent, device: Text, notes: Text): Message {
+  switch (kind) {
+    case 'arrived':
+      return message('activity.arrived', '{notes} arrived from {device}', { notes, device })
+    case 'arrived-directly':
+      return message('activity.direct', 'Edits to {notes} arrived directly from {device}', {
+        notes,
+        device,
+      })
+    case 'merged':
+      return message('activity.merged', 'Merged your edits with {device}’s in {notes}', {
+        notes,
+        device,
+      })
+    case 'conflict':
+      return message('activity.conflict', 'Kept both versions of conflicting edits in {notes}', {
+        notes,
+      })
+    case 'trashed':
+      return message('activity.trashed', '{device} moved {notes} to Trash', { notes, device })
+    case 'deleted':
+      return message('activity.deleted', '{device} permanently deleted {notes}', { notes, device })
+    case 'versions-deleted':
+      return message('activity.versions-deleted', '{device} deleted older versions of {notes}', {
+        notes,
+        device,
+      })
+    case 'notes-restored':
+      return message('activity.notes-restored', 'Restored {notes} from a backup', { notes })
+    case 'attachments':
+      return message(
+        'activity.attachments',
+        '{device} added or replaced {count, plural, one {# attachment} other {# attachments}}',
+        { count, device },
+      )
+    case 'online':
+      return message('activity.online', '{device} came online', { device })
+    case 'offline':
+      return message('activity.offline', '{device} went offline', { device })
+    case 'added':
+      return message('activity.added', '{device} was added to the group', { device })
+    case 'removed':
+      return message('activity.removed', '{device} was removed from the group', { device })
+    case 'voter':
+      return message('activity.voter', '{device} became a voting device', { device })
+    case 'non-voter':
+      return message('activity.non-voter', '{device} became a non-voting device', { device })
+    case 'joined':
+      return message('activity.joined', 'This device joined a group')
+    case 'recovered':
+      return message('activity.recovered', 'This device started a new group with its own copy')
+    case 'restored':
+      return message('activity.restored', 'This device was restored from a backup')
+    case 'backup':
+      return message('activity.backup', 'Made and verified a backup')
+    case 'backup-failed':
+      return withReason(message('activity.backup-failed', 'A backup failed'), reason)
+    case 'trouble':
+      return withReason(troubleOf(reason), reason)
+    case 'trouble-ended':
+      return message('activity.trouble-ended', 'This device works normally again')
+    case 'edits-lost':
+      return message('activity.edits-lost', 'Some unsynced edits couldn’t be read at the start')
+    case 'mirror-failed':
+      return withReason(message('activity.mirror-failed', 'The mirror paused'), reason)
+    case 'mirror-skipped':
+      return message('activity.mirror-skipped', 'The mirror skipped some files')
+    case 'mirror-resumed':
+      return message('activity.mirror-resumed', 'The mirror resumed')
+  }
+}
+
+function troubleOf(reason: ActivityReason | null): Message {
+  switch (reason) {
+    case 'note-files':
+      return message('activity.note-files', 'The note files on this device couldn’t be updated')
+    case 'outdated':
+    case 'clone':
+    case 'forgetful':
+      return message('activity.not-syncing', 'This device stopped syncing')
+    default:
+      return message('activity.not-saving', 'This device stopped saving')
+  }
+}
+
+function withReason(what: Message, reason: ActivityReason | null): Message {
+  const why = explain(reason)
+  return why === null ? what : message('activity.because', '{what}: {why}', { what, why })
+}
+
+function explain(reason: ActivityReason | null): Message | null {
+  switch (reason) {
+    case 'full':
+      return message('activity.why-full', 'the disk was full')
+    case 'read-only':
+      return message('activity.why-read-only', 'the disk was read-only')
+    case 'busy':
+      return message('activity.why-busy', 'another program was using one of its files')
+    case 'halted':
+      return message('activity.why-halted', 'an error required a restart')
+    case 'outdated':
+      return message('activity.why-outdated', 'it needed a newer version of Quire')
+    case 'clone':
+      return message('activity.why-clone', 'its data was an older copy, or also in use elsewhere')
+    case 'forgetful':
+      return message('activity.why-forgetful', 'some of its sync data was missing')
+    case 'differs':
+    case 'disputed':
+      return message('activity.why-differs', 'its notes didn’t match another device’s')
+    case 'unavailable':
+      return message('activity.why-unavailable', 'its folder wasn’t available')
+    case 'key':
+      return message('activity.why-key', 'the encryption key was missing or locked')
+    case 'git':
+      return message('activity.why-git', 'Git was not on a branch')
+    case 'unconfirmed':
+      return message('activity.why-unconfirmed', 'many changed files needed your confirmation')
+    case 'note-files':
+    case 'other':
+    case null:
+      return null
+  }
+}
