@@ -19,6 +19,7 @@ async function fillLog(device: TestDevice): Promise<void> {
     await activity.list()
   }
   const ids: string[] = []
+  device.wallTime = minutesAgo(1_600)
   activity.erase()
   activity.follow(await device.api.member())
   await at(1_500, () => activity.record({ kind: 'backup-failed', reason: 'unavailable' }))

@@ -44,7 +44,7 @@ export function reasonOf(error: Text): ActivityReason {
 export function situationOf(parts: SituationParts, mirror: MirrorStatus | null): Situation {
   const { self, machine, roster, files } = parts
   // The state's configuration changes together with its member table; raft's may lag behind.
-  const voters = machine.state.confState?.voters.map(String) ?? []
+  const voters = machine.state.confState.voters.map(String)
   const members = roster
     .members()
     .map((each): Member => ({ ...each, role: voters.includes(each.id) ? 'voter' : 'learner' }))

@@ -27,7 +27,10 @@ const stored = (dir: string) => readFile(join(dir, 'activity/events.log'), 'utf8
 
 async function pair() {
   const [deskDir, lapDir] = [await house.newDir(), await house.newDir()]
-  const [desktop, laptop] = [await house.start('Desktop', deskDir), await house.start('Laptop', lapDir)]
+  const [desktop, laptop] = [
+    await house.start('Desktop', deskDir),
+    await house.start('Laptop', lapDir),
+  ]
   await house.pair(desktop, laptop)
   await house.settled([desktop, laptop])
   return { desktop, laptop, deskDir, lapDir }
@@ -76,7 +79,10 @@ test('arrivals are listed with their present titles, and a restart repeats nothi
 
   await appendFile(join(deskDir, 'activity/events.log'), '0badf00d {"version":1,"id"')
   const checked = await cli('doctor')
-  expect([checked.code, checked.text]).toEqual([0, expect.stringContaining('missing from Activity')])
+  expect([checked.code, checked.text]).toEqual([
+    0,
+    expect.stringContaining('missing from Activity'),
+  ])
   expect(await eventsOn(await house.start('Desktop', deskDir))).toEqual(events)
 })
 

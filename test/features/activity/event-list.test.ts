@@ -112,7 +112,9 @@ test('every kind has a sentence of its own, also without names, with every reaso
   const event = { id: 1, since: time(0), at: time(0), device: '7', count: 1, notes: [noteId(1)] }
   const names = { device: () => null, title: () => null }
   for (const reason of [null, ...activityReasons]) {
-    const all = activityKinds.map((kind) => activitySentence({ ...event, kind, reason }, names).text)
+    const all = activityKinds.map(
+      (kind) => activitySentence({ ...event, kind, reason }, names).text,
+    )
     expect(new Set(all).size).toBe(activityKinds.length)
     expect(all.join()).not.toMatch(/[{}]|null|undefined/)
   }

@@ -19,7 +19,8 @@ function start(disk: LyingDisk, index = 0) {
   const warnings: string[] = []
   const log = { warn: (line: string) => warnings.push(line) }
   const activity = new Activity({ disk, clock, log, mirror: () => null, changed: () => undefined })
-  const machine = { index, state: { notes: new Map(), purged: new Map() } }
+  const group = { members: new Map(), confState: { voters: [] } }
+  const machine = { index, state: { notes: new Map(), purged: new Map(), ...group } }
   activity.follow({
     ...{ selfId: '1', machine, documents: new Map(), roster: { members: () => [] } },
     self: { failure: null, isRemoved: false, isClosed: false },
@@ -145,9 +146,12 @@ test('a changed byte or a torn end loses only the line that it is in', async () 
     const torn = await diskWith(bytes.subarray(0, at))
     const file = new ActivityFile(torn)
     const kept = await file.read()
-    expect(kept).toEqual([1, 2, 3].filter((id) => isLineEnd ? id <= line : id < line).map(event))
+    expect(kept).toEqual([1, 2, 3].filter((id) => (isLineEnd ? id <= line : id < line)).map(event))
     await file.save([event(4)], [...kept, event(4)])
-    expect(await readActivity(torn)).toMatchObject({ events: [...kept, event(4)], isDamaged: false })
+    expect(await readActivity(torn)).toMatchObject({
+      events: [...kept, event(4)],
+      isDamaged: false,
+    })
   }
 })
 
@@ -165,7 +169,9 @@ test('the file is rewritten when it would exceed its lines, and the longest line
 
 test('of an oversized file the end is read', async () => {
   const line = async (id: number) => bytesOf((await fileWith([event(id)])).disk)
-  const disk = await diskWith(Buffer.concat([await line(1), Buffer.alloc(fileBytesMax), await line(2)]))
+  const disk = await diskWith(
+    Buffer.concat([await line(1), Buffer.alloc(fileBytesMax), await line(2)]),
+  )
   expect(await idsOn(disk)).toEqual([2])
 })
 
