@@ -1,6 +1,12 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import { every } from './intervals.ts'
 
+/**
+ * Node reads no socket or file while any timer is due, so loops that pause between their time slices could keep each other's timers
+ * due for seconds. A timer of up to this many ms therefore calls back only after that reading.
+ */
+export const pauseMsMax = 16
+
 /** The real clock. Other modules get their timers only through it. */
 export const systemClock: Clock = {
   now: () => performance.now(),
@@ -8,8 +14,15 @@ export const systemClock: Clock = {
   wall: () => new Date().toISOString(),
 
   after(ms, call) {
-    const timer = setTimeout(call, ms)
-    return () => clearTimeout(timer)
+    let immediate: NodeJS.Immediate | undefined
+    const afterReading = (): void => {
+      immediate = setImmediate(call)
+    }
+    const timer = setTimeout(ms > pauseMsMax ? call : afterReading, ms)
+    return () => {
+      clearTimeout(timer)
+      clearImmediate(immediate)
+    }
   },
 
   every,
