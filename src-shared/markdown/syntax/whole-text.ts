@@ -50,24 +50,38 @@ export function parseWhole(
   }
   const parse = start(fragments.filter(isCurrent))
   const text: WholeText = { read, isDefined: (label) => isDefined(labelKey(label)) }
-  return {
-    advance: () => {
-      const outer = current
-      current = text
-      try {
-        const tree = parse.advance()
-        if (tree !== null && labels !== undefined) labelsOfTree.set(tree, labels)
-        return tree
-      } finally {
-        current = outer
-      }
-    },
-    stopAt: (position) => parse.stopAt(position),
-    get parsedPos() {
-      return parse.parsedPos
-    },
-    get stoppedAt() {
-      return parse.stoppedAt
-    },
+  return new WrappedParse(parse, () => {
+    const outer = current
+    current = text
+    try {
+      const tree = parse.advance()
+      if (tree !== null && labels !== undefined) labelsOfTree.set(tree, labels)
+      return tree
+    } finally {
+      current = outer
+    }
+  })
+}
+
+/** A class, because V8 keeps the getters of an object literal, and through them the whole tree, until its next full collection. */
+class WrappedParse implements PartialParse {
+  readonly #parse: PartialParse
+  readonly advance: () => Tree | null
+
+  constructor(parse: PartialParse, advance: () => Tree | null) {
+    this.#parse = parse
+    this.advance = advance
+  }
+
+  stopAt(position: number): void {
+    this.#parse.stopAt(position)
+  }
+
+  get parsedPos(): number {
+    return this.#parse.parsedPos
+  }
+
+  get stoppedAt(): number | null {
+    return this.#parse.stoppedAt
   }
 }
