@@ -148,10 +148,11 @@ export class HistoryFiles {
     }
   }
 
-  /** Makes all that was written durable. */
-  async sync(): Promise<void> {
+  /** Makes all that was written durable, unless `isHurried` ends it early. */
+  async sync(isHurried = (): boolean => false): Promise<void> {
     this.#isDirDirty = true
     for (const name of [...this.#dirty]) {
+      if (isHurried()) return
       await ifThere(syncOrFail(this.#disk, name))
       this.#dirty.delete(name)
     }

@@ -181,6 +181,7 @@ export class HistoryWriter {
       for (const note of [...this.#forgetting.values()]) if (!this.#isHurried) await this.#cut(note)
       if (!this.#isHurried) await this.#sync()
       this.#isDiskUnwritable = false
+      if (this.#isFarBehind && this.#waiting.size === 0) this.#syncSoon()
       this.#isFarBehind = this.#waiting.size > backlogNotesMax
     } catch (error) {
       this.#isDiskUnwritable = isTransient(error)
@@ -248,12 +249,18 @@ export class HistoryWriter {
     if (this.#forgetting.get(id) === note) this.#forgetting.delete(id)
   }
 
+  /** The state is stored only after the sync, and without it the start after an import is slow. */
+  #syncSoon(): void {
+    this.#syncedAt = Number.NEGATIVE_INFINITY
+    this.#arm(flushMs)
+  }
+
   async #sync(): Promise<void> {
     if (!this.#files.hasDirty) return
     const { clock } = this.#options
     const wait = this.#syncedAt + (this.#options.syncMs ?? syncMs) - clock.now()
     if (wait > 0) return this.#arm(wait)
-    await this.#files.sync()
+    await this.#files.sync(() => this.#isHurried)
     await this.#mark()
     this.#syncedAt = clock.now()
   }

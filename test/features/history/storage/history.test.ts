@@ -430,6 +430,32 @@ test('a backlog lasts until its last note is written', async () => {
   expect([[...seen], history.hasBacklog]).toEqual([[true], false])
 })
 
+test.each([
+  [backlogNotesMax, false],
+  [backlogNotesMax + 1, true],
+])('only a backlog is synced early: %i notes', async (count, isDurable) => {
+  const { history, clock } = openHistory(new LyingDisk())
+  createAll(history, Array(count).fill(''), 1)
+  await history.flush()
+  clock.advance(flushMs)
+  await history.flush()
+  expect(history.isDurable).toBe(isDurable)
+})
+
+test('a close does not wait for the sync of a backlog', async () => {
+  const disk = new LyingDisk()
+  const { history, clock } = openHistory(disk)
+  createAll(history, Array(backlogNotesMax + 1).fill(''), 1)
+  await history.flush()
+  let syncs = 0
+  disk.fault = ({ verb }) => {
+    if (verb === 'sync' && ++syncs === 3) clock.advance(100)
+    return null
+  }
+  await history.close(100)
+  expect([syncs, history.isDurable]).toEqual([3, false])
+})
+
 test('a waiting flush does not mark versions as written when the disk failed', async () => {
   const disk = new LyingDisk()
   const { history, clock } = openHistory(disk)
