@@ -62,10 +62,25 @@ const container = document.getElementById('page')
 if (container !== null) {
   await facesLoaded()
   createRoot(container).render(<App {...{ services, features, commands }} />)
+  await listAnswered()
   // Safari has no idle callback.
   if (typeof requestIdleCallback === 'function')
     requestIdleCallback(loadDeferred, { timeout: deferredMsMax })
   else setTimeout(loadDeferred, deferredMsMax)
+}
+
+/** Until then the window is idle only because it waits for the device, which needs the processor more. */
+function listAnswered(): Promise<void> {
+  return new Promise((resolve) => {
+    const check = (): void => {
+      const { phase, first } = services.store.get()
+      if (phase === 'loading' && first.length === 0) return
+      unsubscribe()
+      resolve()
+    }
+    const unsubscribe = services.store.subscribe(check)
+    check()
+  })
 }
 
 /** Loads the text and UI fonts before the first render, because the editor caches its text measurements. */
