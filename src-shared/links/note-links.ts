@@ -55,8 +55,11 @@ export interface TextInfo {
   readonly hasOpenTasks: boolean
 }
 
-export function textInfoOf(text: string, parse: Parse = parseOnce()): TextInfo {
-  const links = linksOf(text, parse)
+export function textInfoOf(
+  text: string,
+  parse: Parse = parseOnce(),
+  links = linksOf(text, parse),
+): TextInfo {
   const names = links.flatMap((link) => linkNameOf(link) ?? []).filter(({ name }) => name !== '')
   const matter = frontMatterOf(text)
   return detached({

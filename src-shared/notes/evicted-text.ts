@@ -4,7 +4,8 @@
  */
 import { assert } from '../base/assert.ts'
 import { fromUtf8, toUtf8 } from '../base/utf8.ts'
-import { linksIn, pathIn } from '../files/links.ts'
+import { fileLinkOf, pathIn } from '../files/links.ts'
+import { linksOf } from '../markdown/links.ts'
 import type { FieldMap } from './replicated/field-map.ts'
 import type { Note } from './replicated/note.ts'
 import { propertyTagsOf } from './tags-property.ts'
@@ -58,20 +59,41 @@ const known = new WeakMap<Note, EvictedText>()
 
 function evictedText(note: Note): EvictedText {
   const { body } = note
-  const { title, preview } = headOf(note)
   return {
     length: body.length,
-    head: { title: copyString(title), preview: copyString(preview) },
+    head: headOfHeld(note),
     propertyTags: shared.list(propertyTagsOf(body).map(copyString)),
-    fileLinks: shared.list(/(?:\.|%2e)[a-z\d]/i.test(body) ? fileLinksIn(body) : none),
+    fileLinks: shared.list(namesEnding(body) ? (parsedLinks.get(note) ?? fileLinksIn(body)) : none),
   }
 }
 
+function namesEnding(text: string): boolean {
+  return /(?:\.|%2e)[a-z\d]/i.test(text)
+}
+
+const heads = new WeakMap<Note, Head>()
+
+/** Worked out once for the list, the search index and the stored state. */
+export function headOfHeld(note: HeldNote): Head {
+  if (!isLoaded(note)) return note.body.head
+  const found = known.get(note)?.head ?? heads.get(note)
+  if (found !== undefined) return found
+  const { title, preview } = headOf(note)
+  const head = { title: copyString(title), preview: copyString(preview) }
+  heads.set(note, head)
+  return head
+}
+
+const parsedLinks = new WeakMap<Note, readonly string[]>()
+
+/** Takes the `fileLinksIn` of the note's text from one who has parsed it anyway, so that `asEvicted` need not. */
+export function rememberFileLinks(note: Note, fileLinks: readonly string[]): void {
+  parsedLinks.set(note, shared.list(fileLinks))
+}
+
 /** The links of a text that are neither addresses nor anchors. */
-export function fileLinksIn(text: string): readonly string[] {
-  return linksIn(text)
-    .filter((link) => pathIn(link) !== null)
-    .map(copyString)
+export function fileLinksIn(text: string, links = linksOf(text)): readonly string[] {
+  return [...new Set(links.map(fileLinkOf))].filter((link) => pathIn(link) !== null).map(copyString)
 }
 
 const none: readonly never[] = []

@@ -6,7 +6,9 @@ import {
   textInfoOf,
 } from '../../../src-shared/links/note-links.ts'
 import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
+import { linksOf } from '../../../src-shared/markdown/links.ts'
 import { parseOnce } from '../../../src-shared/markdown/parse.ts'
+import { fileLinksIn } from '../../../src-shared/notes/evicted-text.ts'
 import { signatureOf } from '../../../src-shared/notes/signature.ts'
 import { TextMemo } from '../../../src-shared/notes/text-memo.ts'
 import { openTasksOf, type TextTask } from './note-tasks.ts'
@@ -43,10 +45,17 @@ export interface DerivedText {
   readonly signed: SignedText | null
 }
 
+export interface ParsedText extends DerivedText {
+  /** For the note's `EvictedText`. The cache does not keep them. */
+  readonly fileLinks: readonly string[]
+}
+
 /** The result keeps no part of the text in memory. */
-export function deriveText(text: string): DerivedText {
+export function deriveText(text: string): ParsedText {
   const parse = parseOnce()
-  const info = textInfoOf(text, parse)
+  const links = linksOf(text, parse)
+  const info = textInfoOf(text, parse, links)
+  const fileLinks = fileLinksIn(text, links)
   const isSigned = text.length <= signedLengthMax
   const facts = {
     ...info,
@@ -56,7 +65,7 @@ export function deriveText(text: string): DerivedText {
       tasks: !info.hasOpenTasks ? [] : isSigned ? openTasksOf(text, parse) : null,
     }),
   }
-  if (!isSigned) return { facts, signed: null }
+  if (!isSigned) return { facts, signed: null, fileLinks }
   const memo = new TextMemo()
   const plain = memo.plainText(text, parse)
   const signed = {
@@ -64,5 +73,5 @@ export function deriveText(text: string): DerivedText {
     markup: memo.markup(text),
     hasOpenTask: info.hasOpenTasks && memo.hasOpenTask(text, parse),
   }
-  return { facts, signed }
+  return { facts, signed, fileLinks }
 }

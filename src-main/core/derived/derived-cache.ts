@@ -192,11 +192,11 @@ export class DerivedCache {
     return running.then((derived) => this.#keep(source, derived))
   }
 
-  #keep({ id, key, text }: KeyedText, { facts, signed }: DerivedText): TextFacts {
-    if (this.texts.keyOf(id) !== key) return facts
-    const isFull = this.#fresh.add({ id, key, text }, { facts, signed })
+  #keep({ id, key, text }: KeyedText, derived: DerivedText): TextFacts {
+    if (this.texts.keyOf(id) !== key) return derived.facts
+    const isFull = this.#fresh.add({ id, key, text }, derived)
     if (isFull && !this.#isClosed) void this.#store()
-    return facts
+    return derived.facts
   }
 
   #eraseSoon(): void {

@@ -1,8 +1,12 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { type HeldNote, isLoaded } from '../../../src-shared/notes/evicted-text.ts'
+import {
+  type HeldNote,
+  headOfHeld,
+  isLoaded,
+  rememberFileLinks,
+} from '../../../src-shared/notes/evicted-text.ts'
 import { fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
-import { headOf } from '../../../src-shared/notes/title.ts'
-import type { DerivedText } from './derive-text.ts'
+import type { DerivedText, ParsedText } from './derive-text.ts'
 import type { KeyedText, NoteTextsPorts } from './note-texts.ts'
 import { type DerivedNote, segmentNotesMax } from './segment.ts'
 import { segmentBytesMax } from './segment-set.ts'
@@ -44,7 +48,11 @@ export class FreshTexts {
   }
 
   /** True each time that enough for a segment has been added. */
-  add({ id, key, text }: KeyedText, { facts, signed }: DerivedText): boolean {
+  add({ id, key, text }: KeyedText, derived: DerivedText | ParsedText): boolean {
+    const { facts, signed } = derived
+    const note = this.#ports.notes().get(id)
+    if ('fileLinks' in derived && note?.chain === key && isLoaded(note))
+      rememberFileLinks(note, derived.fileLinks)
     const fresh = {
       key,
       facts,
@@ -93,6 +101,6 @@ function bytesOf({ facts, signed }: DerivedText): number {
 function derivedNote(note: HeldNote, { facts, signed }: DerivedText): DerivedNote {
   const { id, chain, tags } = note
   const { notebook } = fieldsWithDefaults(note.fields)
-  const title = () => (isLoaded(note) ? headOf(note) : note.body.head).title
+  const title = () => headOfHeld(note).title
   return { id, chain, tags, facts, signed, notebook, title }
 }

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto'
 import { expect, test } from 'vitest'
 import { deriveText, rulesVersion } from '../../../src-main/core/derived/derive-text.ts'
 import { encodeSegment, formatVersion } from '../../../src-main/core/derived/segment-codec.ts'
+import { linksIn, pathIn } from '../../../src-shared/files/links.ts'
 import { dialect } from '../../../src-shared/markdown/dialect.ts'
 import { parseMarkdown } from '../../../src-shared/markdown/parse.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
@@ -22,7 +23,10 @@ const fingerprintOf = (data: string | Uint8Array) =>
 // If a fingerprint differs, stored results are outdated. Raise the version, and only then write down the new fingerprint.
 
 test('`rulesVersion` changes whenever sample texts give other results', () => {
-  const results = samples.map((text) => [deriveText(text), derivedTitle(text)])
+  const results = samples.map((text) => {
+    const { fileLinks: _, ...stored } = deriveText(text)
+    return [stored, derivedTitle(text)]
+  })
   // A new construct has new nodes, even if no sample uses it.
   const nodes = JSON.stringify([dialect], ['defineNodes', 'parseInline', 'parseBlock', 'name'])
   const trees = samples.map((text) => String(parseMarkdown(text)))
@@ -30,6 +34,10 @@ test('`rulesVersion` changes whenever sample texts give other results', () => {
     1,
     '186f2c034b516c2d',
   ])
+})
+
+test.each(samples)('the one parse gives the links to files too: %#', (text) => {
+  expect(deriveText(text).fileLinks).toEqual(linksIn(text).filter((link) => pathIn(link) !== null))
 })
 
 test('`formatVersion` changes whenever a file is written differently', async () => {

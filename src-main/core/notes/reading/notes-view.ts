@@ -11,7 +11,12 @@ import type {
   SearchResult,
 } from '../../../../src-shared/ipc/contract.ts'
 import { type Document, draftOfDocument } from '../../../../src-shared/notes/editing/document.ts'
-import { copyString, type HeldNote, isLoaded } from '../../../../src-shared/notes/evicted-text.ts'
+import {
+  copyString,
+  type HeldNote,
+  headOfHeld,
+  isLoaded,
+} from '../../../../src-shared/notes/evicted-text.ts'
 import { fieldsWithDefaults } from '../../../../src-shared/notes/fields.ts'
 import { type Age, byAge, topOf } from '../../../../src-shared/notes/list-order.ts'
 import { queryLengthMax, readQuery } from '../../../../src-shared/notes/query.ts'
@@ -19,7 +24,7 @@ import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
 import { loadedNote, type NotesState } from '../../../../src-shared/notes/replicated/state.ts'
 import { hasTag, isInNotebook, tagsOf, tagUnion } from '../../../../src-shared/notes/scope.ts'
 import { propertyTagsOf } from '../../../../src-shared/notes/tags-property.ts'
-import { type Head, headOf } from '../../../../src-shared/notes/title.ts'
+import { headOf } from '../../../../src-shared/notes/title.ts'
 import {
   durabilityOf,
   type ReplicationStatus,
@@ -68,8 +73,6 @@ export type NoteMetadata = Pick<
 
 export class NotesView {
   readonly #ports: NotesViewPorts
-  /** Cache of titles and previews. */
-  readonly #heads = new WeakMap<Note, Head>()
   readonly #propertyTags = new WeakMap<Note, readonly string[]>()
   readonly #byAge = new AgeOrder()
   readonly searchIndex: SearchIndex
@@ -85,7 +88,7 @@ export class NotesView {
       title: (id) => {
         const note = ports.documents.pending(id) === null ? ports.state().notes.get(id) : undefined
         return (
-          (note === undefined ? this.summary(id, { members: [], applied: 0 }) : this.#head(note))
+          (note === undefined ? this.summary(id, { members: [], applied: 0 }) : headOfHeld(note))
             ?.title ?? ''
         )
       },
@@ -159,7 +162,7 @@ export class NotesView {
     const slice = timeSlices(clock, sliceMs, () => sleep(clock))
     for (const id of [...state().notes.keys()]) {
       const note = state().notes.get(id)
-      if (note !== undefined) this.#head(note)
+      if (note !== undefined) headOfHeld(note)
       await slice()
     }
   }
@@ -244,7 +247,7 @@ export class NotesView {
 
   #noteSummary(note: HeldNote, group: NotesGroup): NoteSummary {
     const { id, rev, index, title, tags, trashed, fields, createdAt, updatedAt } = note
-    const head = this.#head(note)
+    const head = headOfHeld(note)
     const durability = this.#durability(id, { index, pending: 0 }, group)
     const filing = { tags: this.#tags(id, tags), trashed, ...fieldsWithDefaults(fields) }
     const metadata = { id, rev, index, ...filing, createdAt, updatedAt, durability }
@@ -269,15 +272,6 @@ export class NotesView {
     const tags = this.#propertyTags.get(note) ?? propertyTagsOf(note.body).map(copyString)
     this.#propertyTags.set(note, tags)
     return tagUnion(own, tags)
-  }
-
-  #head(note: HeldNote): Head {
-    if (!isLoaded(note)) return note.body.head
-    const known = this.#heads.get(note)
-    if (known !== undefined) return known
-    const head = headOf(note)
-    this.#heads.set(note, head)
-    return head
   }
 
   #draftSummary(document: Document, group: NotesGroup): NoteSummary | null {
