@@ -1,5 +1,5 @@
 import { performance } from 'node:perf_hooks'
-import { setFlagsFromString } from 'node:v8'
+import { getHeapStatistics, setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import type { Clock } from '../../../src-shared/base/clock.ts'
 
@@ -18,6 +18,10 @@ export const manyChangesMin = 2_000
 export const restingPausesMin = 4
 export const restingActiveMsMax = 500
 
+/** V8 lets its heap grow fourfold between collections. Until the rest, a heap above this size grows by `busyGrowthPercent`. */
+export const largeHeapBytes = 200 * 1024 * 1024
+export const busyGrowthPercent = 75
+
 /** Plans the collections. Returns the function to call whenever a note changes. */
 export function keepMemorySmall(
   clock: Clock,
@@ -26,15 +30,16 @@ export function keepMemorySmall(
 ): () => void {
   let changedAt = Number.NEGATIVE_INFINITY
   let isDue = false
+  let isWaitingForRest = false
   const attempt = (): void => {
-    isDue = clock.now() - changedAt < pauseMs
+    isDue = !isWaitingForRest && clock.now() - changedAt < pauseMs
     if (isDue) clock.after(pauseMs, attempt)
-    else collect()
+    else if (!isWaitingForRest) collect()
   }
   for (const ms of settledMs) clock.after(ms, () => isDue || attempt())
-  let isWaitingForRest = false
   const collectAtRest = (pauses: number, activeBefore: number): void => {
     isWaitingForRest = pauses < restingPausesMin
+    limitGrowth(isWaitingForRest)
     if (!isWaitingForRest) return void (isDue || attempt())
     clock.after(pauseMs, () => {
       const active = activeMs()
@@ -48,6 +53,16 @@ export function keepMemorySmall(
     changedAt = now
     if (changes === manyChangesMin && !isWaitingForRest) collectAtRest(0, activeMs())
   }
+}
+
+/** 0 leaves it to V8. */
+export function growthPercent(isBusy: boolean, heapBytes: number): number {
+  return isBusy && heapBytes > largeHeapBytes ? busyGrowthPercent : 0
+}
+
+function limitGrowth(isBusy: boolean): void {
+  const percent = growthPercent(isBusy, getHeapStatistics().used_heap_size)
+  setFlagsFromString(`--heap-growing-percent=${percent}`)
 }
 
 /**

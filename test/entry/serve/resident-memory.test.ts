@@ -1,6 +1,9 @@
 import { expect, test, vi } from 'vitest'
 import {
+  busyGrowthPercent,
+  growthPercent,
   keepMemorySmall,
+  largeHeapBytes,
   manyChangesMin,
   pauseMs,
   restingActiveMsMax,
@@ -18,6 +21,24 @@ test('no collection is forced while somebody types, and one in the first pause',
   expect(collect).toHaveBeenCalledTimes(0)
   clock.advance(10 * pauseMs)
   expect(collect).toHaveBeenCalledTimes(1)
+})
+
+test('the collections of a start wait for the rest after many changes too', () => {
+  const [clock, collect] = [new ManualClock(), vi.fn()]
+  let isBusy = true
+  const changed = keepMemorySmall(clock, collect, () => (isBusy ? clock.now() : 0))
+  for (let change = 0; change < manyChangesMin; change++) changed()
+  clock.advance(20 * pauseMs)
+  expect(collect).toHaveBeenCalledTimes(0)
+  isBusy = false
+  clock.advance(20 * pauseMs)
+  expect(collect).toHaveBeenCalledTimes(1)
+})
+
+test('only a large heap is held back, and only until the rest', () => {
+  expect(growthPercent(true, largeHeapBytes)).toBe(0)
+  expect(growthPercent(true, largeHeapBytes + 1)).toBe(busyGrowthPercent)
+  expect(growthPercent(false, largeHeapBytes + 1)).toBe(0)
 })
 
 test.each([
