@@ -1,9 +1,13 @@
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
 import type { WindowId } from '../../../src-shared/ipc/contract.ts'
+import { isTombstoned } from '../../../src-shared/members/table.ts'
 import { isDifference } from '../../core/cluster/failure.ts'
+import { Carrier } from '../../core/notes/carrying/carrier.ts'
+import { waitOf } from '../../core/notes/carrying/holders.ts'
 import { Documents } from '../../core/notes/editing/documents.ts'
 import { KeptNotes } from '../../core/notes/editing/kept-notes.ts'
 import { longMerges } from '../../core/notes/editing/long-merges.ts'
+import type { DocumentsPorts } from '../../core/notes/editing/open-notes.ts'
 import { PresenceExchange } from '../../core/notes/editing/presence.ts'
 import { ProposalGate } from '../../core/notes/editing/proposal-gate.ts'
 import { Proposer } from '../../core/notes/editing/proposer.ts'
@@ -24,6 +28,7 @@ export interface EditingListeners
   /** A note's pending edits have changed. */
   edited(id: NoteId): void
   halt(error: unknown): void
+  readonly history: DocumentsPorts['history']
 }
 
 /** How long one attempt to catch up waits for a majority, in ticks. */
@@ -31,7 +36,7 @@ const catchUpTicks = 30
 
 export function createEditingParts(
   parts: ReplicationParts,
-  { edited, halt, ...hooks }: EditingListeners,
+  { edited, halt, history, ...hooks }: EditingListeners,
 ) {
   const { options, files, machine, self, selfId, replica, peers, conditions } = parts
   const { identity, disk, clock, random, log, offload, events } = options
@@ -39,8 +44,11 @@ export function createEditingParts(
   const writeBlocker = () => self.writeBlocker()
   const isClosed = () => self.isClosed
   const catchUp = async () => (await replica.read(catchUpTicks)).ok
+  const isRemoved = (id: DeviceId) => isTombstoned(machine.state.members, id)
+  const failed = (error: unknown) => log.warn(`app: carrying edits: ${String(error)}`)
   const proposer: Proposer = new Proposer({
-    ...{ outbox: files.outbox, clock, offload, failed: halt },
+    ...{ outbox: files.outbox, clock, offload, isRemoved, failed: halt },
+    waitFor: (carried) => waitOf(selfId, peers.online(), carried),
     propose: (entry) => replica.propose(entry),
     gate: new ProposalGate({ state, catchUp, isRenaming: () => renames.isRenaming }),
     blocked: (reason) => {
@@ -52,6 +60,8 @@ export function createEditingParts(
   const documents: Documents = new Documents(
     {
       ...{ client: selfId, state, proposer, contact: parts.contact, clock, random },
+      ...{ offload, history, failed },
+      load: (id) => texts.load(id),
       longMerges: longMerges(offload),
       stepped: events.stepped,
       changed: (id) => {
@@ -64,6 +74,13 @@ export function createEditingParts(
     },
     Math.max(options.versionFloor, identity.bootCounter * 2 ** 32),
   )
+  const carrier = new Carrier({
+    ...{ clock, peers, isRemoved, failed, notes: documents.carried },
+    pending: () => proposer.pending,
+    isCutOff: () => parts.contact.isCutOff,
+    mayWrite: () => writeBlocker() === null && !machine.isWaiting,
+    arrived: (from, ids) => events.arrivedDirectly?.(from, ids),
+  })
   const presence: PresenceExchange = new PresenceExchange({
     ...{ clock, peers, isOn: options.isPresenceOn },
     document: (id) => documents.get(id),
@@ -114,6 +131,7 @@ export function createEditingParts(
     ...parts,
     proposer,
     documents,
+    carrier,
     presence,
     texts,
     saver,

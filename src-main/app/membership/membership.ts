@@ -92,6 +92,7 @@ function assemble(options: MemberOptions, { machine, files, raw }: MemberParts):
     edited: (id) => views.changed(id, 'pending'),
     amend: (before, after, at) => withFormerName(features.links, before, after, at),
     revisionOf: (id, text) => features.historyView.revisionOf(id, text),
+    history: (id) => features.historyView.commands(id),
     watchCreation: () => features.links.watchCreation(),
   })
   const group = createGroupParts(editing, {

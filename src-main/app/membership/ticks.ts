@@ -37,6 +37,7 @@ export function createTicks(member: Parts): Ticks {
     replica.setElectionTick(electionTick(member, pace))
     replica.tick()
     member.proposer.tick()
+    member.carrier.tick()
     member.renames.tick()
     member.attachments.tick()
     formatNotice.tick()

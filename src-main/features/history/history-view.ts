@@ -12,6 +12,7 @@ import type {
 } from '../../../src-shared/ipc/history.ts'
 import type { Document } from '../../../src-shared/notes/editing/document.ts'
 import type { MetadataEdit } from '../../../src-shared/notes/editing/metadata-edits.ts'
+import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import {
   isNeededByReview,
   oldestRetainedRev,
@@ -124,6 +125,12 @@ export class HistoryView {
     const noteHistory = await history.read(note)
     if (noteHistory.isComplete || !(await fetcher.fetch(id))) return noteHistory
     return history.read((await this.#ports.note(id)) ?? note)
+  }
+
+  /** The commands that changed the note, as far as they can be had. Never rejects. */
+  async commands(id: NoteId): Promise<readonly NoteCommand[]> {
+    await this.whole(id).catch(() => null) // what this device has will do
+    return this.#ports.history.commands(id).catch(() => [])
   }
 
   /** The note with its pending edits, as of now; null if there is none. */

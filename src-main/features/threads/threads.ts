@@ -3,6 +3,7 @@ import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { Offload } from '../../../src-shared/base/offload.ts'
 import { sleep } from '../../../src-shared/base/time-slices.ts'
 import { advance } from '../../../src-shared/notes/editing/advance.ts'
+import { receive } from '../../../src-shared/notes/editing/parcels/carrying.ts'
 import { rebased, rebasedFile } from '../../../src-shared/notes/editing/rebase.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import { remerged } from '../history/remerge.ts'
@@ -14,7 +15,7 @@ export const offloadLengthMin = 512 * 1024
 /** A thread waits this long for more work before it ends, in ms: one long edit is several jobs in a row. */
 const lingerMs = 2_000
 
-const merging: readonly unknown[] = [advance, rebased, rebasedFile, remerged]
+const merging: readonly unknown[] = [advance, receive, rebased, rebasedFile, remerged]
 
 type ThreadLog = Pick<Log, 'debug' | 'warn'>
 

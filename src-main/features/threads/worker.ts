@@ -5,6 +5,7 @@ import { writeJson } from '../../../src-shared/base/json.ts'
 import { mentionsIn } from '../../../src-shared/links/mentions.ts'
 import { linksOf } from '../../../src-shared/markdown/links.ts'
 import { advance } from '../../../src-shared/notes/editing/advance.ts'
+import { receive } from '../../../src-shared/notes/editing/parcels/carrying.ts'
 import { rebased, rebasedFile } from '../../../src-shared/notes/editing/rebase.ts'
 import { assemble } from '../../../src-shared/notes/replicated/apply-entry.ts'
 import { encodeCommand } from '../../../src-shared/notes/replicated/command-codec.ts'
@@ -26,6 +27,7 @@ export const purpose = 'quire: long texts'
 /** The functions that a thread can run. A job names one by its position. */
 export const works: readonly ((...args: never) => unknown)[] = [
   advance,
+  receive,
   assemble,
   decodedMarkdown,
   deriveText,

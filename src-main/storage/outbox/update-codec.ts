@@ -6,7 +6,9 @@
  *   2  release 64d3656: `changes` in an update
  *   3  the conditions of a command: `seen`, `chain`, `replaces` and `renameId`. A purge without `seen` counts as having seen no
  *      change of another device (withdrawal.ts).
+ *   4  `carried`: the note's parcels.
  */
+import type { Parcel } from '../../../src-shared/notes/editing/parcels/parcel.ts'
 import { withLoadedNames, withStoredNames } from '../../../src-shared/notes/stored-names.ts'
 import type { OutboxChange } from './update.ts'
 
@@ -16,13 +18,18 @@ type StoredUpdate = Omit<OutboxChange, 'committed' | 'retained'> & {
 }
 
 export function toStoredUpdate(update: OutboxChange): object {
-  const { after, committed, retained, commands, ...rest } = update
+  const { after, committed, retained, commands, carried, ...rest } = update
+  const parcels = carried?.parcels.map((each) => ({
+    ...each,
+    command: withStoredNames(each.command),
+  }))
   return {
     after,
     agreed: committed,
     ...rest,
     kept: retained,
     commands: commands.map(withStoredNames),
+    carried: carried && { ...carried, parcels },
   }
 }
 
@@ -34,5 +41,12 @@ export function decodeUpdates(payload: Uint8Array): readonly OutboxChange[] {
     committed: agreed,
     retained: kept,
     commands: commands.map(withLoadedNames),
+    ...(rest.carried && {
+      carried: { ...rest.carried, parcels: rest.carried.parcels.map(loaded) },
+    }),
   }))
+}
+
+function loaded(parcel: Parcel): Parcel {
+  return { ...parcel, command: withLoadedNames(parcel.command) }
 }

@@ -1,5 +1,6 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { commonEnd, commonStart } from '../../../src-shared/notes/editing/common-ends.ts'
+import type { Carried, Parcel } from '../../../src-shared/notes/editing/parcels/parcel.ts'
 import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
 import { spliceAll } from '../../../src-shared/notes/editing/text.ts'
 import type { LogPosition } from '../../../src-shared/notes/replicated/chain.ts'
@@ -27,6 +28,14 @@ export interface OutboxChange {
   /** The range of old commands that stay. `commands` follow them. */
   readonly retained: readonly [from: number, count: number]
   readonly commands: readonly NoteCommand[]
+  /** Absent: the note has no parcels. */
+  readonly carried?: CarriedChange
+}
+
+/** `parcels` follow the old ones that stay. */
+interface CarriedChange extends Omit<Carried, 'start'> {
+  readonly start: Splice
+  readonly retained: OutboxChange['retained']
 }
 
 /** Position and count are in UTF-16 units. */
@@ -44,34 +53,56 @@ export function noneOf(noteId: NoteId): PendingNote {
  */
 export function updateFrom(
   before: PendingNote,
-  { noteId, base, baseText, commands, sentCount }: PendingNote,
+  { noteId, base, baseText, commands, sentCount, carried }: PendingNote,
   changes: readonly Changes[] | null = null,
 ): Omit<OutboxChange, 'after' | 'committed'> {
-  const from = Math.max(0, before.commands.indexOf(commands[0] as NoteCommand))
-  const changed = commands.findIndex((command, at) => command !== before.commands[from + at])
-  const count = changed < 0 ? commands.length : changed
+  const retained = retainedOf(before.commands, commands)
   const text = changes === null ? spliceBetween(before.baseText, baseText) : unchanged
-  const queue = { sentCount, retained: [from, count], commands: commands.slice(count) } as const
-  return { noteId, base, text, ...(changes?.length ? { changes } : {}), ...queue }
+  const queue = { sentCount, retained, commands: commands.slice(retained[1]) }
+  const update = { noteId, base, text, ...(changes?.length ? { changes } : {}), ...queue }
+  return carried === undefined ? update : { ...update, carried: carriedChange(before, carried) }
+}
+
+function retainedOf<T>(before: readonly T[], after: readonly T[]): OutboxChange['retained'] {
+  if (before === after) return [0, after.length]
+  const from = Math.max(0, before.indexOf(after[0] as T))
+  const changed = after.findIndex((each, at) => each !== before[from + at])
+  return [from, changed < 0 ? after.length : changed]
+}
+
+function carriedChange({ carried: before }: PendingNote, after: Carried): CarriedChange {
+  const retained = retainedOf(before?.parcels ?? [], after.parcels)
+  const start = spliceBetween(before?.start ?? '', after.start)
+  return { ...after, start, retained, parcels: after.parcels.slice(retained[1]) }
+}
+
+function carriedAfter(before: Carried | undefined, change: CarriedChange): Carried {
+  const { retained, start, parcels, ...rest } = change
+  const older = before?.parcels.slice(retained[0], retained[0] + retained[1]) ?? []
+  return { ...rest, start: spliced(before?.start ?? '', start), parcels: [...older, ...parcels] }
+}
+
+function spliced(text: string, [at, deleted, inserted]: Splice): string {
+  return text.slice(0, at) + inserted + text.slice(at + deleted)
 }
 
 /** The state after consecutive updates. */
 export function updated(before: PendingNote, updates: readonly OutboxChange[]): PendingNote {
-  let pending = before
+  let { carried, ...pending } = before
   let { baseText } = before
   let waiting: Changes[] = []
-  for (const { base, sentCount, retained, commands, text, changes = [] } of updates) {
-    const [at, deleted, inserted] = text
-    if (deleted > 0 || inserted !== '') {
-      const whole = spliceAll(baseText, waiting)
-      baseText = whole.slice(0, at) + inserted + whole.slice(at + deleted)
+  for (const update of updates) {
+    const { base, sentCount, retained, commands, text, changes = [] } = update
+    carried = update.carried && carriedAfter(carried, update.carried)
+    if (text[1] > 0 || text[2] !== '') {
+      baseText = spliced(spliceAll(baseText, waiting), text)
       waiting = []
     }
     waiting.push(...changes)
     const older = pending.commands.slice(retained[0], retained[0] + retained[1])
     pending = { ...pending, base, sentCount, commands: [...older, ...commands] }
   }
-  return { ...pending, baseText: spliceAll(baseText, waiting) }
+  return { ...pending, baseText: spliceAll(baseText, waiting), ...(carried && { carried }) }
 }
 
 /** Replaces the text between the common prefix and the common suffix. */
@@ -87,13 +118,30 @@ export function commandCount(pending: readonly PendingNote[]): number {
 }
 
 /** Roughly the length of its JSON. */
-export function pendingLength({ baseText, commands }: PendingNote): number {
-  return commands.reduce((sum, each) => sum + commandLength(each), baseText.length)
+export function pendingLength({ baseText, commands, carried }: PendingNote): number {
+  const sealed = carried === undefined ? 0 : carried.start.length + parcelsLength(carried.parcels)
+  return commands.reduce((sum, each) => sum + commandLength(each), baseText.length + sealed)
+}
+
+/** Every keystroke asks for it, and a note may have thousands of parcels. */
+const parcelsLengths = new WeakMap<readonly Parcel[], number>()
+
+function parcelsLength(parcels: readonly Parcel[]): number {
+  const length =
+    parcelsLengths.get(parcels) ??
+    parcels.reduce(
+      (sum, { command, from = [] }) => sum + commandLength(command) + weightOf(from),
+      0,
+    )
+  parcelsLengths.set(parcels, length)
+  return length
 }
 
 /** Roughly the length of its JSON. */
-export function updateLength({ text, changes = [], commands }: OutboxChange): number {
-  const committed = changes.reduce((sum, each) => sum + weightOf(each), text[2].length)
+export function updateLength({ text, changes = [], commands, carried }: OutboxChange): number {
+  const sealed =
+    carried === undefined ? 0 : carried.start[2].length + parcelsLength(carried.parcels)
+  const committed = changes.reduce((sum, each) => sum + weightOf(each), text[2].length + sealed)
   return commands.reduce((sum, each) => sum + commandLength(each), committed)
 }
 

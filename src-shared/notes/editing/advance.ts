@@ -17,6 +17,9 @@ import {
   rebaseOnRemote,
   trimConflictRecord,
 } from './merge-offline.ts'
+import { follow, withoutApplied } from './parcels/carrying.ts'
+import type { Stamp } from './parcels/parcel.ts'
+import { mergedLength } from './parcels/replay.ts'
 import { mapOver, pendingTextLength, textAfter, withCommands } from './queue.ts'
 import { rewritesIn } from './rewrites/records.ts'
 import { isBareTemplate } from './template-creation.ts'
@@ -26,18 +29,20 @@ import { union } from './union.ts'
 /**
  * The document at the note's newest revision. `received` holds the changes applied since the last call. If they and `note.recent` do
  * not cover all revisions in between, a bounded diff is used. Commands with seqs up to `offlineUpTo` were made offline; only their
- * conflicts with remote changes get a conflict record.
+ * conflicts with remote changes get a conflict record. `stamps` name applied commands of any kind, for a note with parcels.
  */
 export function advance(
   document: Document,
   note: Note,
   received: readonly AppliedChange[] = [],
   offlineUpTo: number = noneOffline,
+  stamps: readonly Stamp[] = [],
 ): Document {
   const { pending } = document
   // A member that replays its log passes through revisions older than the text on screen.
   // Until it catches up, title and tags come from the old revision.
   if (note.rev < pending.base) return document.note === null ? { ...document, note } : document
+  if (pending.carried !== undefined) return follow(document, note, [...stamps, ...received])
   const walk = newWalk(document, note, offlineUpTo)
   const isCreated = pending.commands[0]?.kind === 'note.create'
   settleCreation(walk)
@@ -74,6 +79,10 @@ export function mergesLong(
   received: readonly AppliedChange[],
   offlineUpTo: number,
 ): boolean {
+  if (pending.carried !== undefined) {
+    const { list } = withoutApplied(pending.carried, note, received)
+    return note.rev >= pending.base && mergedLength(note.body, list) >= longTextLength
+  }
   if (Math.max(pending.baseText.length, note.body.length) < longTextLength) return false
   const upTo = Math.max(before, offlineUpTo)
   const isOffline = pending.commands.some(({ kind, seq }) => kind === 'note.change' && seq <= upTo)

@@ -22,6 +22,7 @@ import type { Note } from '../replicated/note.ts'
 import { type Changes, weightOf } from '../replicated/splice.ts'
 import { draftOf, type NoteDraft } from './draft.ts'
 import type { EarlierMerge } from './merge-offline.ts'
+import type { Replay } from './parcels/parcel.ts'
 import type { BaseChange, PendingNote } from './pending.ts'
 import { nextSeq } from './queue.ts'
 import { type Rewrite, rewritesIn } from './rewrites/records.ts'
@@ -49,6 +50,8 @@ export interface Document {
   readonly proposedSeq: number
   /** One of our commands was confirmed since the document was opened, so our seqs are known to be right. */
   readonly isSettled: boolean
+  /** Only while the note has parcels. */
+  readonly replay?: Replay
 }
 
 /** One step of the screen's text. */

@@ -179,9 +179,9 @@ function mergedSpell(
  * Two merges may order the same lines differently. The later command would then delete a line and insert it elsewhere, and so
  * undo another device's deletion of it. Returns `merged`, in the order of `earlier` if adding the part to that gives the same lines.
  */
-function inOrderOf(
+export function inOrderOf(
   earlier: string,
-  { before, after, theirs }: Part & { readonly theirs: string },
+  { before, after, theirs }: Pick<Part, 'before' | 'after'> & { readonly theirs: string },
   merged: string,
 ): string {
   if (!movesLines(earlier, merged)) return merged
@@ -199,7 +199,7 @@ function movesLines(before: string, after: string): boolean {
   return shared(before, after) !== shared(after, before)
 }
 
-function retain(length: number): Changes {
+export function retain(length: number): Changes {
   return length === 0 ? [] : [length]
 }
 
@@ -251,7 +251,7 @@ function conflictRecordOf(part: Part | undefined, over: RemoteChange['over']): M
 }
 
 /** A diff. Above `splitSectionsMax` sections it becomes one replacement from the first difference to the last. */
-function between(before: string, after: string): Changes {
+export function between(before: string, after: string): Changes {
   const changes = diff(before, after)
   if (changes.length <= splitSectionsMax) return changes
   const [start, end] = [changes[0], changes.at(-1)].map((section) =>

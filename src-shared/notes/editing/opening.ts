@@ -9,6 +9,7 @@ import type { Note } from '../replicated/note.ts'
 import { advance, noneOffline } from './advance.ts'
 import { pendingCreation } from './creation.ts'
 import { type Document, type EditError, reject } from './document.ts'
+import { withProposal } from './parcels/carrying.ts'
 import type { PendingNote } from './pending.ts'
 import { textOf } from './queue.ts'
 
@@ -50,7 +51,7 @@ export function openDocument(opening: Opening): Document {
   }
   // Commands found in the outbox count as offline edits.
   const offlineUpTo = opening.pending === null ? noneOffline : Number.POSITIVE_INFINITY
-  return note === null ? document : advance(document, note, [], offlineUpTo)
+  return note === null ? withProposal(document) : advance(document, note, [], offlineUpTo)
 }
 
 export type Creation = Omit<CreateNote, 'kind' | 'noteId' | 'client' | 'seq'>

@@ -1,6 +1,7 @@
 import type { NoteId } from '../../base/ids.ts'
 import type { NoteCommand } from '../replicated/command.ts'
 import type { Changes } from '../replicated/splice.ts'
+import type { Carried } from './parcels/parcel.ts'
 
 /**
  * This device's unconfirmed commands for one note. The screen shows `baseText` with `commands` applied. The outbox replaces the
@@ -15,6 +16,8 @@ export interface PendingNote {
   readonly commands: readonly NoteCommand[]
   /** This many leading commands may have been sent. They are only mapped, never composed or renumbered. */
   readonly sentCount: number
+  /** Sealed commands, of any device. Absent: there are none. */
+  readonly carried?: Carried
 }
 
 /** How a pending note's base text came about: the committed `changes`, applied in order to the earlier base text `from`. */

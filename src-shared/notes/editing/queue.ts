@@ -121,9 +121,12 @@ export function withCommands(
   )
   let seq = firstSeq ?? 1
   let base = pending.base
-  const numbered = remaining.map((command) => {
+  const shownCount = pending.carried?.shownCount ?? 0
+  const numbered = remaining.map((command, at) => {
     const before = base
     if (raisesRev(command)) base++
+    // Commands that show parcels all have the last seq that this device has used.
+    if (at < shownCount) seq = command.seq
     return renumbered(command, seq++, before)
   })
   return {
@@ -131,6 +134,16 @@ export function withCommands(
     commands: numbered,
     sentCount: Math.min(pending.sentCount, remaining.length),
   }
+}
+
+/** This device's commands that are no parcels. */
+export function unsealedOf({ commands, carried }: PendingNote): readonly NoteCommand[] {
+  return carried === undefined ? commands : commands.slice(carried.shownCount)
+}
+
+/** How many commands the group has yet to apply. */
+export function pendingCount({ commands, carried }: PendingNote): number {
+  return commands.length + (carried === undefined ? 0 : carried.parcels.length - carried.shownCount)
 }
 
 export function raisesRev(command: NoteCommand): boolean {
@@ -153,8 +166,9 @@ export function withoutSides(rev: number): MergedFrom {
 }
 
 /** The note's revision after all pending commands are applied. */
-export function revAfter({ base, commands }: PendingNote): number {
-  return base + commands.filter(raisesRev).length
+export function revAfter(pending: PendingNote): number {
+  const sealed = pending.carried?.parcels.map(({ command }) => command) ?? []
+  return pending.base + [...sealed, ...unsealedOf(pending)].filter(raisesRev).length
 }
 
 /** The text with all pending commands applied. */

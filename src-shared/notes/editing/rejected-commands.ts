@@ -1,4 +1,5 @@
 /** Handles pending edits that can no longer be applied. Their text is never dropped: it becomes a new note. */
+import type { NoteId } from '../../base/ids.ts'
 import { toUtf8 } from '../../base/utf8.ts'
 import { reviewedAlready } from '../replicated/apply.ts'
 import type { NoteCommand, Result } from '../replicated/command.ts'
@@ -50,7 +51,7 @@ function same(document: Document): CommandOutcome {
   return { document, rescued: null, rejection: null }
 }
 
-function isSameForm(local: NoteCommand, other: NoteCommand): boolean {
+export function isSameForm(local: NoteCommand, other: NoteCommand): boolean {
   if (local.kind !== other.kind || local.seq !== other.seq || local.at !== other.at) return false
   if (local.kind !== 'note.change' || other.kind !== 'note.change') return true
   return local.base === other.base && areEqual(local.changes, other.changes)
@@ -101,11 +102,12 @@ export function bury(document: Document): PendingNote | null {
   return rescuedFrom(document)
 }
 
-function rescuedFrom(document: Document): PendingNote {
+/** `id`: of the new note; by default it follows from the first pending edit. */
+export function rescuedFrom(document: Document, id?: NoteId): PendingNote {
   const { client, noteId: from, pending, text } = document
   const edit = pending.commands.find((c) => c.kind === 'note.change' || c.kind === 'note.create')
   const { seq, at } = edit ?? { seq: 0, at: '' }
-  const noteId = sha256Hex(toUtf8(`rescued ${from} ${client} ${seq} ${at}`)).slice(0, 32)
+  const noteId = id ?? sha256Hex(toUtf8(`rescued ${from} ${client} ${seq} ${at}`)).slice(0, 32)
   const draft = draftOfDocument(document)
   const isFromFile = edit?.kind === 'note.create' && draft !== null && draft.origin !== null
   return pendingCreation({

@@ -1,6 +1,9 @@
 /** Decides which commands may be sent, and when they are proposed again. */
+import type { DeviceId } from '../../base/ids.ts'
 import type { NoteCommand } from '../replicated/command.ts'
 import { type Document, inFlightMax } from './document.ts'
+import { keyOf, staysHome } from './parcels/parcel.ts'
+import { inSlot } from './parcels/proposal.ts'
 import type { PendingNote } from './pending.ts'
 
 /** The versions of a note that is migrated to a group make a queue longer than this. It is sent in larger batches. */
@@ -12,8 +15,13 @@ function inFlightOf({ pending }: Document): number {
 }
 
 /** Marks the commands that may be sent now. The caller writes `pending` to the outbox and proposes once it is durable [D1]. */
-export function markSent(document: Document, inFlight: number = inFlightOf(document)): Document {
+export function markSent(
+  document: Document,
+  inFlight: number = inFlightOf(document),
+  isLed = true,
+): Document {
   const { pending, isSettled } = document
+  if (pending.carried !== undefined) return document
   // After opening, the first command is sent alone: our seqs are certain only once the group has applied one of them.
   // (Power may fail before a confirmation reaches our disk.)
   const together = isSettled ? inFlight : 1
@@ -21,9 +29,16 @@ export function markSent(document: Document, inFlight: number = inFlightOf(docum
   // A late duplicate of the next change could then apply to a revision that it was not made for.
   const choice = pending.commands.findIndex((c) => c.kind === 'note.change' && c.resolves)
   const ready = choice < 0 ? pending.commands.length : choice + 1
-  const may = Math.min(ready, together)
+  // Marked as sent, a command that stays home would keep the note from being carried.
+  const home = isLed ? -1 : pending.commands.findIndex(staysHome)
+  const may = Math.min(home < 0 ? ready : home, ready, together)
   if (may <= pending.sentCount) return document
   return { ...document, pending: { ...pending, sentCount: may } }
+}
+
+export interface Proposals {
+  readonly document: Document
+  readonly commands: readonly NoteCommand[]
 }
 
 /**
@@ -33,8 +48,12 @@ export function markSent(document: Document, inFlight: number = inFlightOf(docum
 export function proposals(
   document: Document,
   durable: PendingNote,
-): { readonly document: Document; readonly commands: readonly NoteCommand[] } {
+  isRemoved: (client: DeviceId) => boolean = () => false,
+): Proposals {
   const { pending, proposedSeq } = document
+  if (pending.carried !== undefined) return firstParcel(document, durable, isRemoved)
+  // The outbox may still show parcels that were applied since.
+  if (durable.carried !== undefined) return { document, commands: [] }
   const held = new Map(durable.commands.slice(0, durable.sentCount).map((c) => [c.seq, c]))
   const sent = pending.commands.slice(0, pending.sentCount)
   const end = sent.findIndex((command) => !isHeld(command, held.get(command.seq)))
@@ -43,6 +62,20 @@ export function proposals(
   const last = commands.at(-1)
   if (last === undefined) return { document, commands }
   return { document: { ...document, proposedSeq: last.seq }, commands }
+}
+
+function firstParcel(
+  document: Document,
+  durable: PendingNote,
+  isRemoved: (client: DeviceId) => boolean,
+): Proposals {
+  const next = document.proposedSeq === 0 ? document.replay?.next : null
+  const key = next && keyOf(next.parcel.command)
+  if (!next || !durable.carried?.parcels.some(({ command }) => keyOf(command) === key)) {
+    return { document, commands: [] }
+  }
+  const command = inSlot(next, document.note, isRemoved(next.parcel.command.client))
+  return { document: { ...document, proposedSeq: command.seq }, commands: [command] }
 }
 
 /**

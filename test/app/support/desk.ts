@@ -96,6 +96,8 @@ export class Desk {
         catchUp: async () => true,
         isRenaming: () => false,
       }),
+      isRemoved: () => false,
+      waitFor: () => 0,
       blocked: (reason) => this.blocked.push(reason),
       failed: (error) => this.failures.push(error),
       idle: (open) => this.documents.release(open),
@@ -111,6 +113,10 @@ export class Desk {
         get longMerges() {
           return desk.longMerges
         },
+        offload,
+        load: () => null,
+        history: async () => [],
+        failed: (error) => this.failures.push(error),
         stepped: (steps) => this.steps.push(steps),
         changed: () => undefined,
         gaveUp: (_id, reason) => this.gaveUp.push(reason),

@@ -52,8 +52,8 @@ const outbox: readonly Mutant[] = [
   {
     name: 'a command leaves before the outbox holds it',
     file: 'src-main/core/notes/editing/proposer.ts',
-    from: 'const { document, commands } = proposals(open.document, open.durable)',
-    to: 'const { document, commands } = proposals(open.document, open.document.pending)',
+    from: 'const { document, commands } = proposals(open.document, open.durable, isRemoved)',
+    to: 'const { document, commands } = proposals(open.document, open.document.pending, isRemoved)',
     also: [
       {
         file: 'src-main/core/notes/editing/proposer.ts',

@@ -19,17 +19,22 @@ function fixture(version: number): Buffer {
   return Buffer.from(readFileSync(path, 'utf8'), 'base64')
 }
 
-/** Two notes in full, then a delta that retains a command. */
+/** Two notes in full, then a delta that retains a command. From version 4 on, then two deltas with parcels. */
 function states(version: number): PendingNote[] {
   const seen = version === 2 ? {} : { seen: 8, chain: 'c' }
   const rename = version === 2 ? {} : { replaces: 'old', renameId: 'r' }
   const edit = typed(b, 1, 1, [1_100, [0, 'x']])
   const long = pendingNote(b, { baseText: 'a'.repeat(1_100), commands: [edit] })
-  return [
-    pendingNote(a, { commands: [{ ...purge, ...seen }] }),
-    long,
-    { ...long, commands: [edit, { ...move, ...rename }] },
-  ]
+  const moved = { ...long, commands: [edit, { ...move, ...rename }] }
+  const first = { command: edit, clock: 1, rev: 1 }
+  const command = { ...edit, client: '8' }
+  const second = { command, clock: 1, isDisplaced: true, from: [1_100, [1]] } as const
+  const carried = { start: long.baseText, parcels: [first], shownCount: 1, holders: ['8'] }
+  const sealed = [carried, { ...carried, parcels: [first, second], holders: [] }].map((each) => {
+    return { ...moved, sentCount: 1, carried: each }
+  })
+  const purged = pendingNote(a, { commands: [{ ...purge, ...seen }] })
+  return [purged, long, moved, ...(version < 4 ? [] : sealed)]
 }
 
 async function diskWith(bytes: Uint8Array): Promise<WatchedDisk> {
@@ -39,20 +44,20 @@ async function diskWith(bytes: Uint8Array): Promise<WatchedDisk> {
   return disk
 }
 
-test('a log with conditional commands is written as exactly the bytes of version 3', async () => {
+test('a log with conditional commands and parcels is written as exactly the bytes of version 4', async () => {
   const disk = new WatchedDisk()
   const { outbox } = await opened(disk)
   outbox.applied(committed)
-  for (const state of states(3)) await outbox.put(state)
-  expect(Buffer.from(disk.get(file)).toString('latin1')).toBe(fixture(3).toString('latin1'))
+  for (const state of states(4)) await outbox.put(state)
+  expect(Buffer.from(disk.get(file)).toString('latin1')).toBe(fixture(4).toString('latin1'))
 })
 
-test.each([2, 3])(
-  'a log of version %i opens unchanged, and the first write makes it version 3',
+test.each([2, 3, 4])(
+  'a log of version %i opens unchanged, and the first write makes it version 4',
   async (version) => {
     const disk = await diskWith(fixture(version))
     expect(decodeHeader(disk.get(file))?.version).toBe(version)
-    const [purged, , moved] = states(version)
+    const [purged, moved] = [states(version)[0], states(version).at(-1)]
     const first = await opened(disk)
     expect([first.pending, first.committed, first.notices]).toEqual([
       [purged, moved],
@@ -62,7 +67,7 @@ test.each([2, 3])(
     expect(Buffer.from(disk.get(file))).toEqual(fixture(version))
     const added = pendingNote(noteId(3))
     await first.outbox.put(added)
-    expect(disk.fileNames().map((name) => decodeHeader(disk.get(name))?.version)).toEqual([3])
+    expect(disk.fileNames().map((name) => decodeHeader(disk.get(name))?.version)).toEqual([4])
     const second = await reopened(first.outbox, disk)
     expect([second.pending, second.committed]).toEqual([[purged, moved, added], committed])
   },

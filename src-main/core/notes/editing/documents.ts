@@ -27,6 +27,7 @@ import {
   push,
 } from '../../../../src-shared/notes/editing/window-steps.ts'
 import { tagsMax } from '../../../../src-shared/notes/replicated/limits.ts'
+import { CarriedNotes } from '../carrying/carried-notes.ts'
 import { LogFollower } from './log-follower.ts'
 import { lastSeqOf, type OpenNote } from './open-note.ts'
 import { type DocumentsPorts, OpenNotes } from './open-notes.ts'
@@ -49,11 +50,13 @@ export class Documents {
   readonly #ports: DocumentsPorts
   readonly #notes: OpenNotes
   readonly log: LogFollower
+  readonly carried: CarriedNotes
 
   constructor(ports: DocumentsPorts, versionFloor: number) {
     this.#ports = ports
     this.#notes = new OpenNotes(ports, versionFloor)
-    this.log = new LogFollower(ports, this.#notes)
+    this.carried = new CarriedNotes(ports, this.#notes)
+    this.log = new LogFollower(ports, this.#notes, this.carried)
   }
 
   get versionFloor(): number {
@@ -62,7 +65,8 @@ export class Documents {
 
   /** Reopens the notes that the outbox held at startup. */
   resume(pending: readonly PendingNote[]): void {
-    for (const each of pending) {
+    for (const each of pending.filter(({ carried }) => carried)) this.log.resume(each)
+    for (const each of pending.filter(({ carried }) => !carried)) {
       const { noteId } = each
       // An older app did not record what it had seen, and knew of no rename.
       const seen = withSeen(each, this.#notes.committedNote(noteId), 0)

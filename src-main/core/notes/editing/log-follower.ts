@@ -1,23 +1,36 @@
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { advance, mergesLong, noneOffline } from '../../../../src-shared/notes/editing/advance.ts'
 import type { Document } from '../../../../src-shared/notes/editing/document.ts'
+import { needsHistory } from '../../../../src-shared/notes/editing/parcels/carrying.ts'
+import type { PendingNote } from '../../../../src-shared/notes/editing/pending.ts'
 import { handleResult } from '../../../../src-shared/notes/editing/rejected-commands.ts'
 import { resend } from '../../../../src-shared/notes/editing/sending.ts'
 import type { Applied } from '../../../../src-shared/notes/replicated/apply-entry.ts'
-import type { AppliedChange } from '../../../../src-shared/notes/replicated/note.ts'
+import type { AppliedChange, Purged } from '../../../../src-shared/notes/replicated/note.ts'
 import { changedSinceSeen } from '../../../../src-shared/notes/replicated/purging.ts'
+import type { CarriedNotes } from '../carrying/carried-notes.ts'
 import type { LongMerges, Merging } from './long-merges.ts'
-import { type OpenNote, renumberWaiters, settleAppliedWaiters, settleWaiters } from './open-note.ts'
+import {
+  noneApplied,
+  type OpenNote,
+  renumberWaiters,
+  settleAppliedWaiters,
+  settleWaiters,
+} from './open-note.ts'
 import type { DocumentsPorts, OpenNotes } from './open-notes.ts'
+
+type AppliedToNote = Extract<Applied, { kind: 'note' }>
 
 /** Brings the open notes up to date with what the group has applied, and merges their pending edits with it. */
 export class LogFollower {
   readonly #ports: DocumentsPorts
   readonly #notes: OpenNotes
+  readonly #carried: CarriedNotes
   /** Changes applied in the current batch of entries. */
   #appliedInBatch = new Map<NoteId, AppliedChange[]>()
 
-  constructor(ports: DocumentsPorts, notes: OpenNotes) {
+  constructor(ports: DocumentsPorts, notes: OpenNotes, carried: CarriedNotes) {
+    this.#carried = carried
     this.#ports = ports
     this.#notes = notes
   }
@@ -33,7 +46,10 @@ export class LogFollower {
         return
       case 'torn': {
         const open = this.#notes.byId.get(applied.noteId)
-        if (open === undefined || applied.client !== this.#ports.client) return
+        if (open === undefined) return
+        // Another holder may be sending a long command of the same author.
+        if (open.document.pending.carried !== undefined) return this.#ports.proposer.giveWay(open)
+        if (applied.client !== this.#ports.client) return
         this.#notes.moved(open, resend(open.document))
         return
       }
@@ -63,18 +79,29 @@ export class LogFollower {
     }
   }
 
+  /** Reopens a note with parcels from the outbox. Catching up may need its history. */
+  resume(pending: PendingNote): void {
+    const open = this.#notes.add(this.#notes.documentOf(pending.noteId, pending, null), pending)
+    this.#ports.proposer.moved(open)
+    this.#catchUp(open, [])
+  }
+
   /** The highest seq of the commands that were made out of contact with the group. */
   #offlineUpTo({ made }: OpenNote): number {
     return made.findLast(({ at }) => this.#ports.contact.madeOffline(at))?.seq ?? noneOffline
   }
 
-  #appliedTo({ command, result, change }: Extract<Applied, { kind: 'note' }>): void {
+  #appliedTo(applied: AppliedToNote): void {
+    const { command, result, change } = applied
     const received = this.#appliedInBatch.get(command.noteId) ?? []
     if (change !== null) received.push(change)
     this.#appliedInBatch.set(command.noteId, received)
     const open = this.#notes.byId.get(command.noteId)
-    if (open === undefined || command.client !== this.#ports.client) return
-    if (result.kind === 'removed') return settleWaiters(open, { kind: 'removed' })
+    if (open === undefined) return
+    const isOurs = command.client === this.#ports.client
+    if (isOurs && result.kind === 'removed') return settleWaiters(open, { kind: 'removed' })
+    if (open.document.pending.carried !== undefined) return this.#appliedToCarried(open, applied)
+    if (!isOurs) return
     if (result.kind !== 'gap' && result.kind !== 'invalid') return
     if (result.kind === 'invalid' && result.reason === changedSinceSeen) return // see withoutOutdated
     const response = handleResult(open.document, command, result)
@@ -85,28 +112,72 @@ export class LogFollower {
     this.#ports.gaveUp(command.noteId, response.rejection)
   }
 
+  #appliedToCarried(open: OpenNote, { command, result, note, byRename }: AppliedToNote): void {
+    const { client, seq, at } = command
+    if (result.kind === 'applied' && !byRename) open.applied.stamps.push({ client, seq, at })
+    open.applied.note = note ?? open.applied.note
+    if (result.kind !== 'invalid') return
+    this.#carried.refused(open, command, result.reason).catch(this.#ports.failed)
+  }
+
   #catchUp(open: OpenNote, received: readonly AppliedChange[]): void {
-    const { noteId } = open.document
-    const note = this.#notes.committedNote(noteId)
+    const { document } = open
+    const note = this.#notes.committedNote(document.noteId)
     if (note !== null && open.late !== null) open.late = [...open.late, ...received]
     else if (note !== null) {
-      if (note !== open.document.note) {
-        const { document } = open
-        const merging = { document, note, received, offlineUpTo: this.#offlineUpTo(open) }
+      if (note !== document.note) {
+        const { stamps, hasHistory } = open.applied
+        if (!hasHistory && needsHistory(document.pending, note, stamps)) {
+          this.#readHistory(open).catch(this.#ports.failed)
+          return
+        }
+        const merging = { document, note, received, offlineUpTo: this.#offlineUpTo(open), stamps }
         const { longMerges } = this.#ports
         if (longMerges !== null && mergesLong(document, note, received, merging.offlineUpTo)) {
           void this.#mergeLong(open, merging, longMerges)
           return
         }
-        this.#advanced(open, advance(document, note, received, merging.offlineUpTo))
+        this.#advanced(open, advance(document, note, received, merging.offlineUpTo, stamps))
       }
       settleAppliedWaiters(open)
       this.#notes.release(open)
-    } else if (this.#ports.state().purged.has(noteId)) this.#notes.bury(open)
+    } else {
+      const purged = this.#ports.state().purged.get(document.noteId)
+      if (purged === undefined) return
+      if (document.pending.carried === undefined) this.#notes.bury(open)
+      else this.#buryCarried(open, purged).catch(this.#ports.failed)
+    }
+  }
+
+  /** After a snapshot, a parcel's seq may be taken without a sign of the command that took it. */
+  async #readHistory(open: OpenNote): Promise<void> {
+    open.late = []
+    const history = await this.#ports.history(open.document.noteId)
+    const { late, applied } = open
+    open.late = null
+    const stamps = [
+      ...history.map(({ client, seq, at }) => ({ client, seq, at })),
+      ...applied.stamps,
+    ]
+    open.applied = { ...applied, stamps, hasHistory: true }
+    if (this.#notes.byId.get(open.document.noteId) === open) this.#catchUp(open, late)
+  }
+
+  /** The parcels stay until their text is durable in another note. Typing meanwhile is rescued too. */
+  async #buryCarried(open: OpenNote, purged: Purged): Promise<void> {
+    for (let text: string | null = null; text !== open.document.text; ) {
+      text = open.document.text
+      await this.#carried.rescuePurged(open, purged)
+    }
+    if (open.document.pending.commands.length > 0) this.#notes.bury(open, true)
   }
 
   #advanced(open: OpenNote, document: Document): void {
     const { pending } = open.document
+    const isLevel = document.note?.rev === document.pending.base
+    // A thread's merge may lag behind the commands that were collected.
+    const isNewest = document.note === this.#notes.committedNote(document.noteId)
+    if (pending.carried !== undefined && isLevel && isNewest) open.applied = noneApplied()
     this.#notes.setDocument(open, document)
     renumberWaiters(open, pending)
     this.#notes.moved(open, this.#notes.withoutOutdated(open))

@@ -1,7 +1,8 @@
 import type { WindowId } from '../../../../src-shared/ipc/contract.ts'
 import type { Document } from '../../../../src-shared/notes/editing/document.ts'
+import type { Stamp } from '../../../../src-shared/notes/editing/parcels/parcel.ts'
 import type { PendingNote } from '../../../../src-shared/notes/editing/pending.ts'
-import type { AppliedChange } from '../../../../src-shared/notes/replicated/note.ts'
+import type { AppliedChange, Note } from '../../../../src-shared/notes/replicated/note.ts'
 
 /** A caller that waits for its pending commands to be applied. */
 export interface Waiter {
@@ -36,6 +37,10 @@ export interface OpenNote {
   made: readonly Made[]
   /** Changes applied during a long merge; null: no such merge is running. */
   late: readonly AppliedChange[] | null
+  /** While the note has parcels: the commands applied since its document caught up, and the note after them. */
+  applied: { stamps: Stamp[]; note: Note | null; hasHistory: boolean }
+  /** When another device last made progress with the note's parcels, or a leader came. Monotonic. */
+  yieldedAt: number
   /** Set while keystrokes are being batched; cancels the batch's timer without saving. */
   stopBurst: (() => void) | null
 }
@@ -62,6 +67,7 @@ export function renumberWaiters({ document, waiters }: OpenNote, before: Pending
 /** Monotonic time of the oldest pending command, if any. */
 export function waitingSince({ document, made }: OpenNote): number | null {
   if (document.pending.commands.length === 0) return null
+  if (document.pending.carried !== undefined) return Number.NEGATIVE_INFINITY
   return made[0]?.at ?? Number.NEGATIVE_INFINITY
 }
 
@@ -83,8 +89,14 @@ export function newlyOpen(document: Document, durable: PendingNote | null): Open
     proposedAt: 0,
     made: [],
     late: null,
+    applied: noneApplied(),
+    yieldedAt: Number.NEGATIVE_INFINITY,
     stopBurst: null,
   }
+}
+
+export function noneApplied(): OpenNote['applied'] {
+  return { stamps: [], note: null, hasHistory: false }
 }
 
 /** Records the time of newly queued commands. */
@@ -98,6 +110,11 @@ export function noteWhenMade(open: OpenNote, now: number): void {
 
 export function lastSeqOf({ pending }: Document): number {
   return pending.commands.at(-1)?.seq ?? 0
+}
+
+/** The seq that a write waits for. With parcels, seqs may still change, so it waits until nothing is pending. */
+export function awaitedSeqOf(document: Document): number {
+  return document.pending.carried === undefined ? lastSeqOf(document) : Number.POSITIVE_INFINITY
 }
 
 /** Settles the waiters whose commands are applied. */

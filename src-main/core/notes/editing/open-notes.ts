@@ -1,9 +1,11 @@
 import type { Clock } from '../../../../src-shared/base/clock.ts'
 import type { DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
+import type { Offload } from '../../../../src-shared/base/offload.ts'
 import type { Random } from '../../../../src-shared/base/random.ts'
 import type { StepBatch, WindowId } from '../../../../src-shared/ipc/contract.ts'
 import type { Document } from '../../../../src-shared/notes/editing/document.ts'
 import { openDocument } from '../../../../src-shared/notes/editing/opening.ts'
+import type { Stamp } from '../../../../src-shared/notes/editing/parcels/parcel.ts'
 import type { PendingNote } from '../../../../src-shared/notes/editing/pending.ts'
 import { withSeen } from '../../../../src-shared/notes/editing/preconditions.ts'
 import { bury } from '../../../../src-shared/notes/editing/rejected-commands.ts'
@@ -13,7 +15,14 @@ import { changedSinceSeen } from '../../../../src-shared/notes/replicated/purgin
 import { loadedNote, type NotesState } from '../../../../src-shared/notes/replicated/state.ts'
 import type { GroupContact } from './group-contact.ts'
 import type { LongMerges } from './long-merges.ts'
-import { isIdle, newlyOpen, noteWhenMade, type OpenNote, settleWaiters } from './open-note.ts'
+import {
+  awaitedSeqOf,
+  isIdle,
+  newlyOpen,
+  noteWhenMade,
+  type OpenNote,
+  settleWaiters,
+} from './open-note.ts'
 import type { Proposer } from './proposer.ts'
 
 export interface DocumentsPorts {
@@ -26,6 +35,13 @@ export interface DocumentsPorts {
   readonly random: Random
   /** Null: long merges run on the main thread. */
   readonly longMerges: LongMerges | null
+  readonly offload: Offload
+  /** Loads the note's text; null: already loaded. */
+  load(id: NoteId): Promise<void> | null
+  /** The commands in the note's history, as far as this device has it or can fetch it. */
+  history(id: NoteId): Promise<readonly Stamp[]>
+  /** Work in the background has failed. */
+  failed(error: unknown): void
   /** Steps of a note's text, for the windows that have it open. */
   stepped(batch: StepBatch, windows: readonly WindowId[]): void
   /** What the list shows of the note may have changed. */
@@ -88,7 +104,9 @@ export class OpenNotes {
     const before = open.document
     open.document = this.#withSeen(document)
     noteWhenMade(open, this.#ports.clock.now())
-    const { noteId, version } = document
+    const { noteId, version, pending } = document
+    if (pending.carried !== undefined)
+      for (const each of open.waiters) each.seq = awaitedSeqOf(document)
     if (version > before.version && open.windows.size > 0) {
       const steps = document.steps.slice(before.version - version)
       this.#ports.stepped({ id: noteId, version: before.version, steps }, [...open.windows])
@@ -126,9 +144,12 @@ export class OpenNotes {
   }
 
   /** A document of the note as it is applied here, with these commands on top. */
-  documentOf(noteId: NoteId, pending: PendingNote | null): Document {
+  documentOf(
+    noteId: NoteId,
+    pending: PendingNote | null,
+    note = this.committedNote(noteId),
+  ): Document {
     const { client } = this.#ports
-    const note = this.committedNote(noteId)
     return openDocument({ noteId, client, note, pending, version: this.nextVersion() })
   }
 
@@ -138,10 +159,10 @@ export class OpenNotes {
   }
 
   /** Handles a purged note. If another device purged it, the text of pending edits becomes a new note. */
-  bury(open: OpenNote): void {
+  bury(open: OpenNote, isRescued = false): void {
     const { document } = open
     const purged = this.#ports.state().purged.get(document.noteId)
-    const rescued = bury(document)
+    const rescued = isRescued ? null : bury(document)
     if (rescued !== null) {
       this.rescue(rescued)
       this.#ports.gaveUp(document.noteId, 'the note was permanently deleted on another device')
@@ -151,7 +172,8 @@ export class OpenNotes {
     const index = purged?.index ?? 0
     settleWaiters(open, isOurs ? { kind: 'applied', rev, index } : { kind: 'gone' })
     open.windows.clear()
-    this.moved(open, { ...document, note: null, pending: { ...document.pending, commands: [] } })
+    const { carried: _dropped, ...pending } = document.pending
+    this.moved(open, { ...document, note: null, pending: { ...pending, commands: [] } })
   }
 
   /** Null: the rescued note exists already. */

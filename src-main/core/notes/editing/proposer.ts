@@ -1,8 +1,10 @@
 import type { Clock } from '../../../../src-shared/base/clock.ts'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
 import type { Offload } from '../../../../src-shared/base/offload.ts'
 import type { Outcome } from '../../../../src-shared/base/outcome.ts'
+import type { Carried } from '../../../../src-shared/notes/editing/parcels/parcel.ts'
 import type { PendingNote } from '../../../../src-shared/notes/editing/pending.ts'
+import { pendingCount } from '../../../../src-shared/notes/editing/queue.ts'
 import { markSent, proposals, resend } from '../../../../src-shared/notes/editing/sending.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import type { TransientFailure } from '../../../storage/disk/disk.ts'
@@ -10,6 +12,7 @@ import { isTransient } from '../../../storage/disk/durable.ts'
 import type { Outbox } from '../../../storage/outbox/outbox.ts'
 import { CommandEncoder } from './command-encoder.ts'
 import { DiskRetry } from './disk-retry.ts'
+import { Flights } from './flights.ts'
 import { isIdle, type OpenNote } from './open-note.ts'
 import type { ProposalGate } from './proposal-gate.ts'
 
@@ -20,6 +23,9 @@ export interface ProposerPorts {
   /** Hands an entry to the leader, or refuses when there is none. */
   propose(entry: Uint8Array): Outcome<void, unknown>
   readonly gate: Pick<ProposalGate, 'admits' | 'seenOf'>
+  isRemoved(id: DeviceId): boolean
+  /** How long to leave these parcels to the other holders, in ms. */
+  waitFor(carried: Carried): number
   /** Reports why the disk refuses edits; null: it accepts them again. */
   blocked(failure: TransientFailure | null): void
   /** The disk failed for good. */
@@ -28,9 +34,6 @@ export interface ProposerPorts {
   idle(open: OpenNote): void
 }
 
-/** Limits of notes and bytes in flight, so that the link to the leader drops nothing. */
-export const flyingNotesMax = 256
-export const flyingBytesMax = 4 * 1024 * 1024
 /** An unanswered proposal is resent after this long. That is safe: a command is applied only once. */
 export const resendMs = 2_000
 /** Resending makes a slow link slower, so the timeout grows with the bytes in flight, up to a maximum. */
@@ -52,9 +55,7 @@ export class Proposer {
   readonly #ports: ProposerPorts
   /** Notes with commands pending. */
   readonly #pending = new Map<NoteId, OpenNote>()
-  /** Bytes in flight, by note. */
-  readonly #flying = new Map<NoteId, number>()
-  #flyingBytes = 0
+  readonly #flying = new Flights()
   /** Notes held back by the in-flight limits, in order. */
   readonly #waiting = new Set<NoteId>()
   readonly #encoder: CommandEncoder
@@ -76,7 +77,7 @@ export class Proposer {
     let commands = 0
     let oldest: string | null = null
     for (const { document } of this.#pending.values()) {
-      commands += document.pending.commands.length
+      commands += pendingCount(document.pending)
       const at = document.pending.commands[0]?.at ?? null
       if (at !== null && (oldest === null || at < oldest)) oldest = at
     }
@@ -109,7 +110,7 @@ export class Proposer {
   save(open: OpenNote): Promise<void> {
     open.stopBurst?.()
     open.stopBurst = null
-    open.document = markSent(open.document)
+    open.document = markSent(open.document, undefined, this.#isLed)
     if (open.document.pending !== open.handed) open.savedAt = this.#ports.clock.now()
     return this.persist(open)
   }
@@ -142,7 +143,8 @@ export class Proposer {
 
   /** Called when commands may have left the note's queue, or were rebased. */
   moved(open: OpenNote): void {
-    if (open.document.proposedSeq === 0) this.#land(open.document.noteId)
+    if (!this.#flying.has(open.document.noteId)) open.yieldedAt = this.#ports.clock.now()
+    if (open.document.proposedSeq === 0) this.#flying.land(open.document.noteId)
     this.save(open).catch(() => undefined) // #put has reported the error
     this.#propose(open)
   }
@@ -151,8 +153,18 @@ export class Proposer {
   led(isLed: boolean): void {
     this.#isLed = isLed
     if (!isLed) return
-    for (const open of this.#pending.values()) this.#again(open)
+    for (const open of this.#pending.values()) {
+      open.yieldedAt = this.#ports.clock.now()
+      this.save(open).catch(() => undefined) // #put has reported the error
+      this.#again(open)
+    }
     this.#proposeWaiting()
+  }
+
+  /** Proposes the note's first parcel again, after the other holders have had their time. */
+  giveWay(open: OpenNote): void {
+    open.yieldedAt = this.#ports.clock.now()
+    this.#again(open)
   }
 
   /** Tries the commands that the gate has held back, without waiting for the next tick. */
@@ -170,7 +182,7 @@ export class Proposer {
     if (now - this.#putAt >= typingPauseMs) this.#ports.outbox.settle()
     if (this.#diskRetry.isDue()) this.#saveAll()
     if (!this.#isLed) return
-    const needed = Math.max(resendMs, this.#flyingBytes / resendBytesPerMs)
+    const needed = Math.max(resendMs, this.#flying.bytes / resendBytesPerMs)
     const patience = Math.min(resendMsMax, needed)
     for (const open of this.#pending.values()) {
       const waitMs = open.proposedAt <= this.#lostAt ? resendMs : patience
@@ -220,14 +232,14 @@ export class Proposer {
   }
 
   #again(open: OpenNote): void {
-    this.#land(open.document.noteId)
+    this.#flying.land(open.document.noteId)
     open.document = resend(open.document)
     this.#propose(open)
   }
 
   #proposeWaiting(): void {
     for (const id of this.#waiting) {
-      if (!this.#hasRoom()) return
+      if (!this.#flying.hasRoom) return
       this.#waiting.delete(id)
       const open = this.#pending.get(id)
       if (open !== undefined) this.#propose(open)
@@ -236,18 +248,20 @@ export class Proposer {
 
   #propose(open: OpenNote): void {
     if (!this.#isLed || this.#isStopped || open.durable === null) return
-    const { noteId } = open.document
-    if (!this.#flying.has(noteId) && !this.#hasRoom()) {
+    const { noteId, pending } = open.document
+    const { clock, waitFor, isRemoved } = this.#ports
+    if (pending.carried && clock.now() < open.yieldedAt + waitFor(pending.carried)) return
+    if (!this.#flying.has(noteId) && !this.#flying.hasRoom) {
       this.#waiting.add(noteId)
       return
     }
-    const { document, commands } = proposals(open.document, open.durable)
+    const { document, commands } = proposals(open.document, open.durable, isRemoved)
     const retry = () => this.#propose(open)
     if (commands.length === 0) return
     if (!commands.every((each) => this.#encoder.isReady(each, retry))) return
     if (!this.#ports.gate.admits(open.document, commands, retry)) {
       // It keeps its place, so that it need not catch up a second time to get one.
-      this.#flying.set(noteId, this.#flying.get(noteId) ?? 0)
+      this.#flying.add(noteId, 0)
       return
     }
     open.document = document
@@ -257,8 +271,7 @@ export class Proposer {
       open.document = resend(open.document) // the next tick tries again
       return
     }
-    this.#flying.set(noteId, (this.#flying.get(noteId) ?? 0) + bytes)
-    this.#flyingBytes += bytes
+    this.#flying.add(noteId, bytes)
   }
 
   /** Returns the bytes proposed; null: a proposal was refused. */
@@ -275,20 +288,10 @@ export class Proposer {
     return bytes
   }
 
-  #hasRoom(): boolean {
-    return this.#flying.size < flyingNotesMax && this.#flyingBytes < flyingBytesMax
-  }
-
-  /** Stops counting the note as in flight. */
-  #land(noteId: NoteId): void {
-    this.#flyingBytes -= this.#flying.get(noteId) ?? 0
-    this.#flying.delete(noteId)
-  }
-
   #landed(noteId: NoteId): void {
     this.#pending.delete(noteId)
     this.#waiting.delete(noteId)
-    this.#land(noteId)
+    this.#flying.land(noteId)
     this.#proposeWaiting()
   }
 }

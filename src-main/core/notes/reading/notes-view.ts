@@ -11,6 +11,7 @@ import type {
   SearchResult,
 } from '../../../../src-shared/ipc/contract.ts'
 import { type Document, draftOfDocument } from '../../../../src-shared/notes/editing/document.ts'
+import { pendingCount } from '../../../../src-shared/notes/editing/queue.ts'
 import {
   copyString,
   type HeldNote,
@@ -33,6 +34,7 @@ import type { DerivedCache } from '../../derived/derived-cache.ts'
 import type { ApiError } from '../../requests/errors.ts'
 import { type SearchRequest, search } from '../../search/search.ts'
 import { SearchIndex } from '../../search/search-index.ts'
+import { carriersOf } from '../carrying/holders.ts'
 import type { Documents } from '../editing/documents.ts'
 import { AgeOrder } from './age-order.ts'
 import type { DebouncedStatus } from './debounced-status.ts'
@@ -280,12 +282,14 @@ export class NotesView {
     const { noteId: id, note, pending: queue, text } = document
     const head = headOf({ title: draft.title, body: text, origin: draft.origin })
     const { title, tags, trashed, fields, createdAt, updatedAt } = draft
-    const pending = queue.commands.length
+    const pending = pendingCount(queue)
     const index = note?.index ?? 0
     const { documents } = this.#ports
     const isUnsaved = documents.isUnsaved(id)
     const isYoung = group.debounced !== undefined && !documents.isWaiting(id, group.debounced)
     const waiting = isYoung && note !== null ? 0 : pending
+    const durability = this.#durability(id, { index, pending: waiting, isUnsaved }, group)
+    const carriedBy = carriersOf(queue, group.members)
     return {
       id,
       ...head,
@@ -300,7 +304,7 @@ export class NotesView {
       updatedAt,
       pending,
       reviews: note?.conflicts.length ?? 0,
-      durability: this.#durability(id, { index, pending: waiting, isUnsaved }, group),
+      durability: carriedBy.length === 0 || isUnsaved ? durability : { ...durability, carriedBy },
     }
   }
 

@@ -10,7 +10,7 @@ import { DiskFailed } from '../../../storage/disk/disk.ts'
 import { type ApiError, noSuchNote } from '../../requests/errors.ts'
 import type { Wait } from '../../requests/wait.ts'
 import type { Documents } from '../editing/documents.ts'
-import { type Fate, lastSeqOf, type OpenNote, type Waiter } from '../editing/open-note.ts'
+import { awaitedSeqOf, type Fate, type OpenNote, type Waiter } from '../editing/open-note.ts'
 import { type IsLive, planChanges, planText } from './based-edit.ts'
 import { type ImportedFile, planFile } from './imported-file.ts'
 import { doesNotFit, keepingDate, withMetadataEdits } from './metadata-edit.ts'
@@ -225,7 +225,7 @@ export class Writes {
     let fate: Fate | null = null
     let onSettled = (): void => undefined
     const waiter: Waiter = {
-      seq: lastSeqOf(document),
+      seq: awaitedSeqOf(document),
       settle: (result) => {
         fate = result
         onSettled()

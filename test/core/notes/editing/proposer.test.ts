@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { diskRetryMs } from '../../../../src-main/core/notes/editing/disk-retry.ts'
 import { burstMs } from '../../../../src-main/core/notes/editing/documents.ts'
+import { flyingNotesMax } from '../../../../src-main/core/notes/editing/flights.ts'
 import {
-  flyingNotesMax,
   resendBytesPerMs,
   resendMs,
   resendMsMax,

@@ -1,0 +1,142 @@
+import type { DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
+import { longTextLength } from '../../../../src-shared/notes/editing/advance.ts'
+import type { Document } from '../../../../src-shared/notes/editing/document.ts'
+import {
+  canCarry,
+  heldBy,
+  receive,
+  seal,
+} from '../../../../src-shared/notes/editing/parcels/carrying.ts'
+import { keyOf, type Parcel } from '../../../../src-shared/notes/editing/parcels/parcel.ts'
+import { withoutEffect } from '../../../../src-shared/notes/editing/parcels/proposal.ts'
+import {
+  outlivesPurge,
+  rescueIdOf,
+  withRescued,
+} from '../../../../src-shared/notes/editing/parcels/rescue.ts'
+import { isSameForm, rescuedFrom } from '../../../../src-shared/notes/editing/rejected-commands.ts'
+import { reviewedAlready } from '../../../../src-shared/notes/replicated/apply.ts'
+import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
+import type { Purged } from '../../../../src-shared/notes/replicated/note.ts'
+import type { OpenNote } from '../editing/open-note.ts'
+import type { DocumentsPorts, OpenNotes } from '../editing/open-notes.ts'
+import { appliedIndexOf, fromShipment, type Shipment } from './parcel-codec.ts'
+
+/** What a device says of a note that it holds parcels of. */
+export interface Offer {
+  readonly id: NoteId
+  readonly index: number
+  readonly keys: readonly string[]
+}
+
+/** Changes the documents for the exchange of parcels, and rescues the text of parcels that the group cannot take. */
+export class CarriedNotes {
+  readonly #ports: DocumentsPorts
+  readonly #notes: OpenNotes
+
+  constructor(ports: DocumentsPorts, notes: OpenNotes) {
+    this.#ports = ports
+    this.#notes = notes
+  }
+
+  /** Resolves when the parcels are durable, or the disk has refused them. */
+  seal(open: OpenNote): Promise<void> {
+    if (open.late === null) this.#notes.moved(open, seal(open.document))
+    return open.saving.catch(() => undefined) // the proposer has reported the error
+  }
+
+  /** The note's parcels, as long as the outbox holds all of them [D1]. */
+  durableParcels({ document, durable }: OpenNote): readonly Parcel[] | null {
+    const parcels = document.pending.carried?.parcels
+    return parcels === durable?.carried?.parcels && canCarry(document) ? (parcels ?? null) : null
+  }
+
+  heldBy(open: OpenNote, peer: DeviceId): void {
+    const document = heldBy(open.document, peer)
+    if (document === open.document) return
+    this.#notes.setDocument(open, document)
+    this.#ports.proposer.persist(open).catch(() => undefined) // the proposer has reported the error
+  }
+
+  /** The offered parcels that are not durable here. Null: none can be taken now. */
+  wanted({ id, index, keys }: Offer): readonly string[] | null {
+    const { notes, purged } = this.#ports.state()
+    const open = this.#notes.byId.get(id)
+    if (purged.has(id) || appliedIndexOf(notes.get(id) ?? null) !== index) return null
+    if (open !== undefined && !canCarry(open.document)) return null
+    const held = new Set(open?.durable?.carried?.parcels.map(({ command }) => keyOf(command)))
+    return keys.filter((key) => !held.has(key))
+  }
+
+  /** Resolves to true when the parcels are durable. */
+  async receive(shipment: Shipment): Promise<boolean> {
+    const { id } = shipment
+    await this.#ports.load(id)
+    if (this.#ports.state().purged.has(id)) return false
+    const open = this.#notes.find(id) ?? this.#notes.add(this.#notes.documentOf(id, null), null)
+    try {
+      return await this.#receive(open, shipment)
+    } finally {
+      this.#notes.release(open)
+    }
+  }
+
+  /** The group has found `command` invalid. If it stands for the first parcel, a command without effect takes its place. */
+  async refused(open: OpenNote, command: NoteCommand, reason: string): Promise<void> {
+    const { noteId, note, replay } = open.document
+    // A second creation and a late choice show in the note, and the next proposal allows for them.
+    if (!replay?.next || note === null || command.kind === 'note.create') return
+    const { next } = replay
+    const { client, seq } = next.command
+    if (reason === reviewedAlready || !isSameForm(next.command, { ...command, client, seq })) return
+    if (command.kind === 'note.change') await this.#rescue(open.document)
+    this.#ports.gaveUp(noteId, reason)
+    const now = open.document.replay
+    if (now?.next !== next) return
+    const empty = { ...next, command: withoutEffect(note, next.command), run: null }
+    this.#notes.moved(open, { ...open.document, replay: { ...now, next: empty }, proposedSeq: 0 })
+  }
+
+  /** Resolves when the text that the purged note lacked is durable in another note. */
+  async rescuePurged(open: OpenNote, purged: Purged): Promise<void> {
+    const { document, applied } = open
+    if (!outlivesPurge(document, purged, applied.note ?? document.note, applied.stamps)) return
+    await this.#rescue(document)
+    this.#ports.gaveUp(document.noteId, 'the note was permanently deleted on another device')
+  }
+
+  async #receive(open: OpenNote, shipment: Shipment): Promise<boolean> {
+    const { document } = open
+    const isLevel = appliedIndexOf(document.note) === shipment.index
+    if (open.late !== null || !isLevel || !canCarry(document)) return false
+    const arriving = fromShipment(shipment, document)
+    if (arriving === null) return false
+    const isLong = document.text.length >= longTextLength && arriving.start !== document.text
+    const received = isLong
+      ? await this.#ports.offload.run(receive, document, arriving)
+      : receive(document, arriving)
+    if (open.document !== document || this.#notes.byId.get(shipment.id) !== open) return false
+    const { note, pending } = document
+    const { baseText } = pending
+    this.#notes.moved(open, { ...received, note, pending: { ...received.pending, baseText } })
+    await open.saving
+    return !this.#ports.proposer.isStopped
+  }
+
+  async #rescue(document: Document): Promise<void> {
+    const { state, proposer, clock, load } = this.#ports
+    let id = rescueIdOf(document.noteId)
+    for (; ; id = rescueIdOf(id)) {
+      await load(id)
+      if (!state().purged.has(id)) break
+    }
+    const known = this.#notes.find(id)
+    if (known !== null) {
+      this.#notes.moved(known, withRescued(known.document, document.text, clock.wall()))
+    }
+    const open = known ?? this.#notes.rescue(rescuedFrom(document, id))
+    if (open === null) return
+    await proposer.whenDurable(open)
+    this.#notes.release(open)
+  }
+}

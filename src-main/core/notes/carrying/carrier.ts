@@ -1,0 +1,127 @@
+/** Passes pending edits between two devices that meet without a majority. The rules are in README.md. */
+import { z } from 'zod'
+import type { Clock } from '../../../../src-shared/base/clock.ts'
+import { type DeviceId, isNoteId, type NoteId } from '../../../../src-shared/base/ids.ts'
+import { fail, ok } from '../../../../src-shared/base/outcome.ts'
+import type { PeerReply, Peers } from '../../../network/net/peer-requests.ts'
+import type { CarriedNotes } from './carried-notes.ts'
+import { type Shipment, shipmentSchema } from './parcel-codec.ts'
+import {
+  offerKeysMax,
+  offerRequest,
+  ParcelSender,
+  partLengthMax,
+  putRequest,
+  type SenderPorts,
+  shipmentsLengthMax,
+} from './parcel-sender.ts'
+import { SealTimes } from './seal-times.ts'
+
+export interface CarrierPorts extends Omit<SenderPorts, 'sealDue'> {
+  readonly clock: Clock
+  readonly peers: Peers
+  readonly notes: CarriedNotes
+  /** False while this device refuses writes. */
+  mayWrite(): boolean
+  isRemoved(id: DeviceId): boolean
+  /** Parcels of these notes are durable here now. */
+  arrived(from: DeviceId, ids: readonly NoteId[]): void
+  failed(error: unknown): void
+}
+
+const offerSchema = z
+  .array(
+    z.object({ id: z.string().refine(isNoteId), index: z.int().min(0), keys: z.array(z.string()) }),
+  )
+  .refine((offers) => offers.reduce((sum, { keys }) => sum + keys.length, 0) <= offerKeysMax)
+
+const putSchema = z.object({
+  /** Of this part in the JSON of all shipments, in UTF-16 units. */
+  offset: z.int().min(0).max(shipmentsLengthMax),
+  text: z.string().max(partLengthMax),
+  isLast: z.boolean(),
+})
+
+const notNow = fail({ kind: 'not-now', message: 'This device takes no edits now.' })
+const malformed = fail({ kind: 'malformed', message: 'The parcels are malformed.' })
+
+export class Carrier {
+  readonly #ports: CarrierPorts
+  readonly #senders = new Map<DeviceId, ParcelSender>()
+  /** What has arrived of each peer's shipments. */
+  readonly #arriving = new Map<DeviceId, string>()
+  readonly #sealTimes = new SealTimes()
+
+  constructor(ports: CarrierPorts) {
+    this.#ports = ports
+    ports.peers.on(offerRequest, offerSchema, (offers, from) =>
+      this.#meets(from) ? ok(offers.map((offer) => ports.notes.wanted(offer))) : notNow,
+    )
+    ports.peers.on(putRequest, putSchema, (part, from) =>
+      this.#meets(from) ? this.#take(part, from) : notNow,
+    )
+  }
+
+  /** A new connection may be a new start of the peer, with another release or an older folder. */
+  onConnectionChange(id: DeviceId): void {
+    this.#senders.delete(id)
+    this.#arriving.delete(id)
+  }
+
+  tick(): void {
+    const { peers, clock, pending, failed } = this.#ports
+    if (!this.#ports.isCutOff()) return
+    const online = peers.online().filter((id) => this.#meets(id))
+    if (online.length === 0) return
+    this.#sealTimes.watch(pending(), clock.now())
+    for (const id of online) this.#senderTo(id).tick()?.catch(failed)
+  }
+
+  /** [G8] */
+  #meets(id: DeviceId): boolean {
+    return this.#ports.mayWrite() && !this.#ports.isRemoved(id)
+  }
+
+  #senderTo(id: DeviceId): ParcelSender {
+    const { clock, isCutOff } = this.#ports
+    const sender: ParcelSender =
+      this.#senders.get(id) ??
+      new ParcelSender(id, {
+        ...this.#ports,
+        isCutOff: () => isCutOff() && this.#meets(id) && this.#senders.get(id) === sender,
+        sealDue: (open) => this.#sealTimes.isDue(open, clock.now()),
+      })
+    this.#senders.set(id, sender)
+    return sender
+  }
+
+  async #take(part: z.infer<typeof putSchema>, from: DeviceId): Promise<PeerReply> {
+    const before = part.offset === 0 ? '' : this.#arriving.get(from)
+    this.#arriving.delete(from)
+    if (before?.length !== part.offset) return notNow
+    if (!part.isLast) {
+      this.#arriving.set(from, before + part.text)
+      return ok([])
+    }
+    const shipments = shipmentsIn(before + part.text)
+    if (shipments === null) return malformed
+    const receiving = shipments.map((each) => this.#ports.notes.receive(each).catch(this.#refusal))
+    const taken = await Promise.all(receiving)
+    const ids = shipments.flatMap(({ id }, at) => (taken[at] ? [id] : []))
+    if (ids.length > 0) this.#ports.arrived(from, ids)
+    return ok(taken)
+  }
+
+  readonly #refusal = (error: unknown): false => {
+    this.#ports.failed(error)
+    return false
+  }
+}
+
+function shipmentsIn(json: string): readonly Shipment[] | null {
+  try {
+    return z.array(shipmentSchema).parse(JSON.parse(json))
+  } catch {
+    return null
+  }
+}

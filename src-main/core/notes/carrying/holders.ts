@@ -1,0 +1,22 @@
+import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import type { Carried } from '../../../../src-shared/notes/editing/parcels/parcel.ts'
+import type { PendingNote } from '../../../../src-shared/notes/editing/pending.ts'
+import { unsealedOf } from '../../../../src-shared/notes/editing/queue.ts'
+
+export const holderWaitMs = 1_000
+
+/**
+ * Holders take turns by id. Two that propose at once are safe, but fill the log with repeats and tear each other's long commands,
+ * which share one series per author.
+ */
+export function waitOf(selfId: DeviceId, online: readonly DeviceId[], carried: Carried): number {
+  const holds = (id: DeviceId) =>
+    carried.holders.includes(id) || carried.parcels[0]?.command.client === id
+  return holderWaitMs * online.filter((id) => Number(id) < Number(selfId) && holds(id)).length
+}
+
+/** The other members that hold every pending edit of the note [G9]. */
+export function carriersOf(pending: PendingNote, members: readonly DeviceId[]): DeviceId[] {
+  if (pending.carried === undefined || unsealedOf(pending).length > 0) return []
+  return pending.carried.holders.filter((id) => members.includes(id))
+}

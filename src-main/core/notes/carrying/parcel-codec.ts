@@ -1,0 +1,125 @@
+/** The parcels of one note as they travel between devices. A changed form needs new request names (carrier.ts). */
+import { z } from 'zod'
+import { isNoteId } from '../../../../src-shared/base/ids.ts'
+import { diff } from '../../../../src-shared/notes/editing/diff.ts'
+import type { Document } from '../../../../src-shared/notes/editing/document.ts'
+import {
+  byOrder,
+  type Carried,
+  keyOf,
+  type Parcel,
+  type ParcelList,
+  staysHome,
+} from '../../../../src-shared/notes/editing/parcels/parcel.ts'
+import {
+  filtered,
+  textAfterParcels,
+} from '../../../../src-shared/notes/editing/parcels/parcel-list.ts'
+import { raisesRev } from '../../../../src-shared/notes/editing/queue.ts'
+import { validateCommand } from '../../../../src-shared/notes/replicated/command-check.ts'
+import {
+  commandFromTuple,
+  commandToTuple,
+  isNoteCommand,
+} from '../../../../src-shared/notes/replicated/command-tuple.ts'
+import { touchedAt } from '../../../../src-shared/notes/replicated/purging.ts'
+import {
+  type Changes,
+  misfit,
+  readChanges,
+  splice,
+} from '../../../../src-shared/notes/replicated/splice.ts'
+
+const count = z.int().min(0)
+
+export const shipmentSchema = z.object({
+  id: z.string().refine(isNoteId),
+  index: count,
+  /** The first text: the one after this parcel, or these changes of the committed one. */
+  start: z.union([z.string(), z.array(z.unknown())]),
+  parcels: z.array(
+    z.object({
+      command: z.unknown(),
+      seen: count.optional(),
+      clock: count,
+      rev: count.optional(),
+      isDisplaced: z.literal(true).optional(),
+      from: z.unknown().optional(),
+    }),
+  ),
+})
+
+export type Shipment = z.infer<typeof shipmentSchema>
+
+/** Two devices with the same index have applied the same commands to the note. */
+export function appliedIndexOf(note: Parameters<typeof touchedAt>[0] | null): number {
+  return note === null ? 0 : touchedAt(note)
+}
+
+/** The receiver must hold every parcel before the last wanted one that it does not want [G5]. */
+export function toShipment(
+  { noteId: id, note, pending }: Document,
+  carried: Carried,
+  wanted: ReadonlySet<string>,
+): Shipment {
+  const isWanted = ({ command }: Parcel) => wanted.has(keyOf(command))
+  const list = filtered(carried, isWanted)
+  const earlier = carried.parcels.slice(0, carried.parcels.findIndex(isWanted))
+  const last = earlier.findLast(({ command }) => raisesRev(command))
+  const start = last ? keyOf(last.command) : [...diff(pending.baseText, list.start)]
+  const parcels = list.parcels.map(({ command, ...rest }) => {
+    return { ...rest, command: commandToTuple(command), seen: command.seen }
+  })
+  return { id, index: appliedIndexOf(note), start, parcels }
+}
+
+/** Null: it is malformed, or needs a parcel that the document lacks. */
+export function fromShipment(shipment: Shipment, document: Document): ParcelList | null {
+  const start = startOf(shipment, document)
+  if (start === null) return null
+  const parcels: Parcel[] = []
+  let text: string | null = start
+  for (const { command: tuple, seen, clock, rev, isDisplaced, from: lead } of shipment.parcels) {
+    const plain = commandFromTuple(tuple)
+    if (plain === null || !isNoteCommand(plain) || plain.noteId !== shipment.id) return null
+    // A conflict record is fitted to the note when the parcel is proposed.
+    const checked = plain.kind === 'note.change' ? { ...plain, base: Infinity } : plain
+    if (staysHome(plain) || validateCommand(checked) !== null) return null
+    const from = lead === undefined ? undefined : readChanges(lead)
+    if (from === null || (from !== undefined && plain.kind !== 'note.change')) return null
+    if (plain.kind === 'note.create') text = plain.body
+    if (plain.kind === 'note.change') text = fitting(fitting(text, from), plain.changes)
+    const command = seen === undefined ? plain : { ...plain, seen }
+    const marks = {
+      ...(rev && { rev }),
+      ...(isDisplaced && { isDisplaced }),
+      ...(from && { from }),
+    }
+    const parcel = { command, clock, ...marks }
+    const last = parcels.at(-1)
+    if (text === null || (last !== undefined && byOrder(last, parcel) >= 0)) return null
+    parcels.push(parcel)
+  }
+  return hasNoGap(parcels, document) ? { start, parcels } : null
+}
+
+function startOf({ start }: Shipment, { pending }: Document): string | null {
+  const { carried, baseText } = pending
+  if (typeof start !== 'string') {
+    const changes = readChanges(start)
+    return changes === null ? null : fitting(baseText, changes)
+  }
+  const at = carried?.parcels.findIndex(({ command }) => keyOf(command) === start) ?? -1
+  return carried === undefined || at < 0 ? null : textAfterParcels(carried, at + 1)
+}
+
+function fitting(text: string | null, changes: Changes | undefined): string | null {
+  if (text === null || changes === undefined) return text
+  return misfit(changes, text) === null ? splice(text, changes) : null
+}
+
+/** A note's first parcel must create it. */
+function hasNoGap(arriving: readonly Parcel[], { note, pending }: Document): boolean {
+  const [first] = [...(pending.carried?.parcels.slice(0, 1) ?? []), ...arriving].sort(byOrder)
+  return note !== null || first?.command.kind === 'note.create'
+}

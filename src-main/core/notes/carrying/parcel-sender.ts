@@ -1,0 +1,154 @@
+import { z } from 'zod'
+import type { Clock } from '../../../../src-shared/base/clock.ts'
+import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import { keyOf, type Parcel } from '../../../../src-shared/notes/editing/parcels/parcel.ts'
+import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
+import { mergedBodyBytesMax } from '../../../../src-shared/notes/replicated/limits.ts'
+import type { Peers } from '../../../network/net/peer-requests.ts'
+import { commandLength } from '../../../storage/outbox/update.ts'
+import type { OpenNote } from '../editing/open-note.ts'
+import type { CarriedNotes } from './carried-notes.ts'
+import { appliedIndexOf, toShipment } from './parcel-codec.ts'
+
+/** Names parcels; the answer says which of them the peer wants. */
+export const offerRequest = 'parcels/offer'
+/** Brings them, in parts; the answer to the last one says which notes' parcels are durable. */
+export const putRequest = 'parcels/put'
+
+/** One offer names at most this many parcels, and stops at about this much of their text, in UTF-16 units. */
+export const offerKeysMax = 1_000
+export const offerLengthMax = 1024 * 1024
+/** Fits a frame, also if every unit must be escaped. */
+export const partLengthMax = 128 * 1024
+/** One parcel may bring a whole note as its base, and another as its change. */
+export const shipmentsLengthMax = 4 * mergedBodyBytesMax
+export const requestTimeoutMs = 20_000
+/** The pause after a round in which the peer did not take everything. */
+export const retryMs = 500
+
+export interface SenderPorts {
+  readonly clock: Clock
+  readonly peers: Pick<Peers, 'request'>
+  readonly notes: CarriedNotes
+  /** Notes with something pending here. */
+  pending(): Iterable<OpenNote>
+  isCutOff(): boolean
+  sealDue(open: OpenNote): boolean
+}
+
+const wantedSchema = z.array(z.array(z.string()).nullable())
+const takenSchema = z.array(z.boolean())
+
+/** A note in an offer, as it was then. */
+interface Offered extends Pick<OpenNote, 'document'> {
+  readonly open: OpenNote
+  readonly parcels: readonly Parcel[]
+}
+
+/** Sends one peer the parcels that it lacks, one request at a time. It lasts as long as the connection. */
+export class ParcelSender {
+  readonly #peer: DeviceId
+  readonly #ports: SenderPorts
+  readonly #confirmed = new WeakSet<NoteCommand>()
+  readonly #whollyConfirmed = new WeakSet<readonly Parcel[]>()
+  /** Nothing is sealed for a peer until it has answered an offer: an older release takes no parcels. */
+  #hasAnswered = false
+  #nextRoundAt = 0
+
+  constructor(peer: DeviceId, ports: SenderPorts) {
+    this.#peer = peer
+    this.#ports = ports
+  }
+
+  /** Null: there is nothing to do now. */
+  tick(): Promise<void> | null {
+    const { clock, pending, sealDue } = this.#ports
+    if (clock.now() < this.#nextRoundAt) return null
+    const due = [...pending()].filter((open) => this.#lacks(open) || sealDue(open))
+    if (due.length === 0) return null
+    this.#nextRoundAt = Number.POSITIVE_INFINITY
+    return this.#round(due).finally(() => {
+      this.#nextRoundAt = clock.now() + (due.some((open) => this.#lacks(open)) ? retryMs : 0)
+      if (!this.#hasAnswered) this.#nextRoundAt = clock.now() + 10 * retryMs
+    })
+  }
+
+  #lacks({ document }: OpenNote): boolean {
+    const parcels = document.pending.carried?.parcels
+    return parcels !== undefined && !this.#whollyConfirmed.has(parcels)
+  }
+
+  async #round(due: readonly OpenNote[]): Promise<void> {
+    const { notes, sealDue, isCutOff } = this.#ports
+    this.#hasAnswered ||= (await this.#request(offerRequest, [], wantedSchema)) !== null
+    if (!this.#hasAnswered || !isCutOff()) return
+    await Promise.all(due.filter(sealDue).map((open) => notes.seal(open)))
+    const waiting = due.toReversed()
+    while (waiting.length > 0 && isCutOff()) {
+      const offered = this.#nextOffer(waiting)
+      const taken = offered.length === 0 ? [] : await this.#deliver(offered)
+      if (taken === null) return
+      for (const { open, parcels } of taken) {
+        for (const { command } of parcels) this.#confirmed.add(command)
+        waiting.push(open)
+      }
+    }
+  }
+
+  /** Takes notes from the end of `waiting`, as many as one offer holds. */
+  #nextOffer(waiting: OpenNote[]): readonly Offered[] {
+    const offered: Offered[] = []
+    let [count, length] = [0, 0]
+    while (count < offerKeysMax && length < offerLengthMax) {
+      const open = waiting.pop()
+      if (open === undefined) break
+      const held = this.#ports.notes.durableParcels(open)
+      if (held === null) continue
+      const parcels: Parcel[] = []
+      for (const parcel of held) {
+        if (this.#confirmed.has(parcel.command)) continue
+        parcels.push(parcel)
+        length += commandLength(parcel.command)
+        if (++count >= offerKeysMax || length >= offerLengthMax) break
+      }
+      if (parcels.length > 0) offered.push({ open, document: open.document, parcels })
+      else {
+        this.#whollyConfirmed.add(held)
+        this.#ports.notes.heldBy(open, this.#peer)
+      }
+    }
+    return offered
+  }
+
+  /** The notes whose offered parcels the peer holds durably now. Null: it gave no answer. */
+  async #deliver(offered: readonly Offered[]): Promise<readonly Offered[] | null> {
+    const offers = offered.map(({ document: { noteId: id, note }, parcels }) => {
+      return { id, index: appliedIndexOf(note), keys: parcels.map(({ command }) => keyOf(command)) }
+    })
+    const answers = await this.#request(offerRequest, offers, wantedSchema)
+    if (answers === null) return null
+    const held = offered.filter((_, at) => answers[at]?.length === 0)
+    const sent = offered.flatMap((each, at) => {
+      const [{ carried }, wanted] = [each.document.pending, new Set(answers[at])]
+      if (carried === undefined || wanted.size === 0) return []
+      return [{ each, shipment: toShipment(each.document, carried, wanted) }]
+    })
+    const taken = sent.length === 0 ? [] : await this.#put(sent.map(({ shipment }) => shipment))
+    return taken && [...held, ...sent.filter((_, at) => taken[at]).map(({ each }) => each)]
+  }
+
+  async #put(shipments: readonly unknown[]): Promise<readonly boolean[] | null> {
+    const json = JSON.stringify(shipments)
+    for (let offset = 0; ; offset += partLengthMax) {
+      const isLast = offset + partLengthMax >= json.length
+      const part = { offset, text: json.slice(offset, offset + partLengthMax), isLast }
+      const taken = await this.#request(putRequest, part, takenSchema)
+      if (taken === null || isLast) return taken
+    }
+  }
+
+  async #request<T>(name: string, body: unknown, schema: z.ZodType<T>): Promise<T | null> {
+    const reply = await this.#ports.peers.request(this.#peer, name, body, requestTimeoutMs)
+    return (reply.ok && schema.safeParse(reply.value).data) || null
+  }
+}

@@ -1,0 +1,39 @@
+import { hasSealable } from '../../../../src-shared/notes/editing/parcels/carrying.ts'
+import { unsealedOf } from '../../../../src-shared/notes/editing/queue.ts'
+import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
+import type { OpenNote } from '../editing/open-note.ts'
+
+/** Edits are sealed at a pause in typing, so that a parcel seldom ends within a word. */
+export const sealPauseMs = 700
+/** Without a pause, they are sealed after this long. */
+export const sealWaitMsMax = 5_000
+
+interface Typing {
+  readonly last: NoteCommand
+  readonly changedAt: number
+  readonly since: number
+}
+
+/** Tells when a note's unsealed commands should become parcels. */
+export class SealTimes {
+  readonly #typing = new WeakMap<OpenNote, Typing>()
+
+  /** Call at every tick. */
+  watch(notes: Iterable<OpenNote>, now: number): void {
+    for (const open of notes) {
+      const last = unsealedOf(open.document.pending).at(-1)
+      const known = this.#typing.get(open)
+      if (last === undefined) this.#typing.delete(open)
+      else if (known?.last !== last) {
+        this.#typing.set(open, { last, changedAt: now, since: known?.since ?? now })
+      }
+    }
+  }
+
+  isDue(open: OpenNote, now: number): boolean {
+    const typing = this.#typing.get(open)
+    if (typing === undefined || open.late !== null) return false
+    const isPaused = now - typing.changedAt >= sealPauseMs
+    return (isPaused || now - typing.since >= sealWaitMsMax) && hasSealable(open.document)
+  }
+}

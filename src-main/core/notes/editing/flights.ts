@@ -1,0 +1,33 @@
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
+
+/** Limits of notes and bytes in flight, so that the link to the leader drops nothing. */
+export const flyingNotesMax = 256
+export const flyingBytesMax = 4 * 1024 * 1024
+
+/** Counts the proposed bytes that are not applied yet, by note. */
+export class Flights {
+  readonly #byNote = new Map<NoteId, number>()
+  #bytes = 0
+
+  get bytes(): number {
+    return this.#bytes
+  }
+
+  get hasRoom(): boolean {
+    return this.#byNote.size < flyingNotesMax && this.#bytes < flyingBytesMax
+  }
+
+  has(noteId: NoteId): boolean {
+    return this.#byNote.has(noteId)
+  }
+
+  add(noteId: NoteId, bytes: number): void {
+    this.#byNote.set(noteId, (this.#byNote.get(noteId) ?? 0) + bytes)
+    this.#bytes += bytes
+  }
+
+  land(noteId: NoteId): void {
+    this.#bytes -= this.#byNote.get(noteId) ?? 0
+    this.#byNote.delete(noteId)
+  }
+}

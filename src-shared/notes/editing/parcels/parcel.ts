@@ -1,0 +1,91 @@
+/** A parcel is a pending command that was sealed, so that other devices can hold it, show it and propose it. See README.md. */
+import type { DeviceId } from '../../../base/ids.ts'
+import type { NoteCommand } from '../../replicated/command.ts'
+import type { Changes } from '../../replicated/splice.ts'
+
+export interface Parcel {
+  /** Never changes [G4]. A text change fits the text that it was typed on; its `base` means nothing. */
+  readonly command: NoteCommand
+  /** Orders it behind every parcel that its author held. */
+  readonly clock: number
+  /** The committed revision that it was typed on; absent if that text had other pending edits. */
+  readonly rev?: number
+  /** Another command took its seq, as after a data folder was restored. */
+  readonly isDisplaced?: true
+  /** Leads from the text that the list has reached to the text that this one was typed on. Absent: they are equal. */
+  readonly from?: Changes
+}
+
+/** In the order of `byOrder`. Only the first text is stored whole. */
+export interface ParcelList {
+  readonly start: string
+  readonly parcels: readonly Parcel[]
+}
+
+/** The parcels of a pending note. There is at least one. */
+export interface Carried extends ParcelList {
+  /** This many leading commands of the queue only show the parcels' effect. They are never sent. */
+  readonly shownCount: number
+  /** The other devices that have confirmed all of these parcels. */
+  readonly holders: readonly DeviceId[]
+}
+
+/** Identifies a command, also if its seq was used twice. */
+export type Stamp = Pick<NoteCommand, 'client' | 'seq' | 'at'>
+
+export function keyOf({ client, seq, at }: Stamp): string {
+  return `${client}/${seq}/${at}`
+}
+
+export function byOrder(one: Parcel, other: Parcel): number {
+  const [first, second] = [one.command, other.command]
+  return (
+    one.clock - other.clock ||
+    Number(first.client) - Number(second.client) ||
+    first.seq - second.seq ||
+    Number(first.at > second.at) - Number(first.at < second.at)
+  )
+}
+
+/** A command that may have to be withdrawn is never sealed. */
+export function staysHome({ kind, replaces }: NoteCommand): boolean {
+  return kind === 'note.purge' || kind === 'note.forget' || replaces !== undefined
+}
+
+/** A merge of the parcels before `at` with the committed text, from which a replay can go on. */
+export interface Checkpoint {
+  readonly at: number
+  readonly parcel: Parcel
+  /** The text that `parcel` was typed on. */
+  readonly before: string
+  readonly text: string
+}
+
+/** The inputs of the merge of a run, whose parcels are being committed one by one. */
+export interface RunMerge {
+  readonly base: string
+  readonly baseRev: number | null
+  readonly theirs: string
+  readonly theirsRev: number
+  /** The run's own text and the merged one, after the parcels so far. */
+  readonly mine: string
+  readonly merged: string
+  /** The revision whose conflict record stands for the run until its end; null: none was needed. */
+  readonly reportedRev: number | null
+}
+
+/** The first parcel as a command for the committed note. */
+export interface Proposal {
+  readonly parcel: Parcel
+  readonly command: NoteCommand
+  /** Holds once the command is applied. */
+  readonly run: RunMerge | null
+}
+
+/** What a document has worked out from its parcels. It is never stored. */
+export interface Replay {
+  readonly next: Proposal | null
+  /** Of the parcels that were applied last. */
+  readonly run: RunMerge | null
+  readonly checkpoints: readonly Checkpoint[]
+}

@@ -1,0 +1,157 @@
+/** Turns the first parcel into a command for the committed note. Only that one is ever in flight [G6]. */
+import type { ChangeNote, CreateNote, MergedFrom, NoteCommand } from '../../replicated/command.ts'
+import type { Note } from '../../replicated/note.ts'
+import { type Changes, invert, isIdle, splice } from '../../replicated/splice.ts'
+import { diff } from '../diff.ts'
+import { emptyCommand } from '../empty-command.ts'
+import { between, inOrderOf, retain, trimConflictRecord } from '../merge-offline.ts'
+import { merge } from '../merging/merge.ts'
+import { withoutSides } from '../queue.ts'
+import { isRemoval, removalFrom } from '../removal.ts'
+import { followingRewrites } from '../rewrites/follow.ts'
+import { keyOf, type Parcel, type ParcelList, type Proposal, type RunMerge } from './parcel.ts'
+import { type Unpacked, unpacked } from './parcel-list.ts'
+import { createdAgain, rewritesAmong, runEnd } from './replay.ts'
+import { aliasOf, slotOf } from './slots.ts'
+
+/** Null: the note's creation has yet to arrive. `run`: of the parcels that were applied last. */
+export function proposalFor(
+  note: Note | null,
+  list: ParcelList,
+  run: RunMerge | null,
+): Proposal | null {
+  const first = unpacked(list).next().value as Unpacked
+  const { parcel } = first
+  const { command } = parcel
+  if (note === null) return command.kind === 'note.create' ? { parcel, command, run } : null
+  if (command.kind === 'note.create') return { parcel, command: lateCreation(note, command), run }
+  if (isReviewed(note, command)) return { parcel, command: withoutEffect(note, command), run }
+  if (command.kind !== 'note.change') return { parcel, command, run }
+  return mergedChange(note, list, first, run)
+}
+
+/** The command as it enters the log. */
+export function inSlot(
+  { parcel, command }: Proposal,
+  note: Note | null,
+  isRemoved: boolean,
+): NoteCommand {
+  const isExtra = command.client !== parcel.command.client
+  const slot = isExtra ? command : slotOf(parcel, note, isRemoved)
+  return slot.client === command.client ? command : { ...command, ...slot }
+}
+
+/**
+ * Takes the parcel's seq and changes nothing. A text change still makes a revision: its successor may lie in a sleeping leader's
+ * log, and would otherwise meet another text at its base.
+ */
+export function withoutEffect(note: Note, command: NoteCommand): NoteCommand {
+  if (command.kind !== 'note.change') return emptyCommand(command)
+  return changeOf(note, command, retain(note.body.length))
+}
+
+function changeOf(note: Note, command: NoteCommand, changes: Changes): ChangeNote {
+  const { noteId, client, seq, at } = command
+  return { kind: 'note.change', noteId, client, seq, at, base: note.rev, changes }
+}
+
+/** Another device's choice came first. That is final, so all holders agree. */
+function isReviewed({ conflicts }: Note, command: NoteCommand): boolean {
+  const choice = command.kind === 'note.change' ? command.resolves : command
+  if (choice === undefined || !('as' in choice)) return false
+  return conflicts.every(({ index }) => index !== choice.receipt)
+}
+
+/** A creation has one seq, which its text takes. What else it would have set goes first, each under an alias of its own. */
+function lateCreation(note: Note, create: CreateNote): NoteCommand {
+  const { noteId, at, title } = create
+  const header = (what: string) => {
+    return { noteId, client: aliasOf(`${keyOf(create)} ${what}`), seq: 1, at }
+  }
+  const add = create.tags.filter((tag) => !note.tags.includes(tag))
+  const extras: (NoteCommand | false)[] = [
+    add.length > 0 && { kind: 'note.tags', ...header('tags'), add, remove: [] },
+    title !== null &&
+      note.title === null && { kind: 'note.title', ...header('title'), title, before: null },
+    note.trashed && create.origin !== null && { kind: 'note.restore', ...header('restore') },
+  ]
+  const extra = extras.find((each) => each !== false && !(each.client in note.seqs))
+  if (extra) return extra
+  const changes = between(note.body, createdAgain(note.body, note.origin, create))
+  const change = changeOf(note, create, changes)
+  if (isIdle(changes) || note.body === '') return change
+  const whole: Changes = [[0, ...create.body.split('\n')]]
+  const receipt = trimConflictRecord({ base: 0, changes: whole, over: [1, note.rev] })
+  return { ...change, receipt }
+}
+
+/**
+ * Each parcel of a run is merged from the run's base, and the command is the difference to the merge before. So the run ends as
+ * one offline edit would, and yet every command holds its own share, in case another holder has to go on.
+ */
+function mergedChange(
+  note: Note,
+  list: ParcelList,
+  { parcel, before, after }: Unpacked,
+  earlier: RunMerge | null,
+): Proposal {
+  const sealed = parcel.command as ChangeNote
+  const { resolves, receipt } = sealed
+  const own = {
+    ...(resolves && { resolves }),
+    ...(receipt && { receipt: ownRecord(note, receipt) }),
+  }
+  const goesOn = earlier !== null && earlier.mine === before && earlier.merged === note.body
+  if (!goesOn && before === note.body) {
+    return { parcel, command: { ...changeOf(note, sealed, sealed.changes), ...own }, run: null }
+  }
+  const run = goesOn ? earlier : newRun(note, parcel, before)
+  const { base, theirs } = run
+  const merged = merge(...followingRewrites([base, theirs, after], rewritesAmong(note, list)))
+  const text = goesOn ? inOrderOf(note.body, { before, after, theirs }, merged.text) : merged.text
+  const change = { ...changeOf(note, sealed, between(note.body, text)), ...own }
+  const rest = list.parcels.slice(1, runEnd(list.parcels, 0))
+  const isLast = rest.every(({ command }) => command.kind !== 'note.change')
+  // The first conflict is reported at once, in case this device stops. The run's last command replaces that record.
+  const open = note.conflicts.find(({ kind, rev }) => kind === 'text' && rev === run.reportedRev)
+  const replaces = open !== undefined && isLast && resolves === undefined
+  const reports = merged.conflicts.length > 0 && (open === undefined || replaces)
+  const command: ChangeNote = {
+    ...change,
+    ...(reports && { receipt: recordOf(note, run, after) }),
+    ...(replaces && { resolves: { receipt: open.index, as: 'done' } }),
+  }
+  const reportedRev = reports ? note.rev + 1 : run.reportedRev
+  return { parcel, command, run: { ...run, mine: after, merged: text, reportedRev } }
+}
+
+function newRun(note: Note, parcel: Parcel, base: string): RunMerge {
+  const { rev = recentRevOf(note, base) } = parcel
+  const baseRev = rev !== null && rev < note.rev ? rev : null
+  const texts = { base, theirs: note.body, mine: base, merged: note.body }
+  return { ...texts, baseRev, theirsRev: note.rev, reportedRev: null }
+}
+
+/** A text that had pending edits when it was typed on may have been committed since. */
+function recentRevOf({ body, recent }: Note, wanted: string): number | null {
+  let text = body
+  for (const { rev, changes, removed } of recent.toReversed()) {
+    text = splice(text, invert(changes, removed))
+    if (text === wanted) return rev - 1
+  }
+  return null
+}
+
+function recordOf(note: Note, { base, baseRev, theirsRev }: RunMerge, mine: string): MergedFrom {
+  if (baseRev === null) return withoutSides(note.rev)
+  const over = [baseRev + 1, theirsRev] as const
+  return trimConflictRecord({ base: baseRev, changes: diff(base, mine), over })
+}
+
+/** A record from before the seal may name revisions that pending changes were to get. */
+function ownRecord({ rev }: Note, receipt: MergedFrom): MergedFrom {
+  if (isRemoval(receipt)) return removalFrom(rev)
+  const [first, last] = receipt.over
+  const holds = receipt.changes !== null && receipt.base < first && first <= last && last <= rev
+  return holds ? receipt : withoutSides(rev)
+}
