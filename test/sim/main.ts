@@ -1,11 +1,12 @@
 /** `npm run sim -- [NAME] [--option value …]`: the simulations by name; without one, whole groups. */
+import { carrying } from './carrying.ts'
 import { editing } from './editing.ts'
 import { group } from './group.ts'
 import { mutants } from './mutants.ts'
 
 const simulations: Readonly<
   Record<string, (options: ReadonlyMap<string, string>) => number | Promise<number>>
-> = { editing, group, joining: (options) => group(options, 'joining'), mutants }
+> = { carrying, editing, group, joining: (options) => group(options, 'joining'), mutants }
 
 function optionsOf(args: readonly string[]): ReadonlyMap<string, string> {
   const options = new Map<string, string>()

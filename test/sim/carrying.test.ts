@@ -1,0 +1,13 @@
+import { expect, test } from 'vitest'
+import { runCarrying } from './carrying.ts'
+
+// `npm run sim -- carrying --runs N` runs as many as there is time for.
+test('20 worlds of devices that meet in pairs: every word that was promised stands once', async () => {
+  const { counts, failed } = await runCarrying(20)
+  expect(failed).toEqual([])
+  // The worlds are not kinder than meant.
+  expect(counts.carried).toBeGreaterThan(1_000)
+  for (const name of ['crashes', 'destroyed', 'removed', 'restored', 'snapshots', 'aliased']) {
+    expect(counts[name], name).toBeGreaterThan(0)
+  }
+}, 240_000)

@@ -1,0 +1,60 @@
+import {
+  type Applied,
+  applyEntry,
+  applyMembers,
+} from '../../../src-shared/notes/replicated/apply-entry.ts'
+import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
+import { type NotesState, newState } from '../../../src-shared/notes/replicated/state.ts'
+
+type Entry = Uint8Array | { readonly added: string[]; readonly removed: string[] }
+
+/** The committed log. Raft is not simulated here: whatever is appended is committed. */
+export class GroupLog {
+  readonly #entries: Entry[] = []
+  readonly state: NotesState = newState()
+  readonly commands: { readonly index: number; readonly command: NoteCommand }[] = []
+  /** Notes that have or had a conflict to review. */
+  readonly conflicted = new Set<string>()
+  /** Text changes that were applied although one with their time had been. */
+  readonly repeated: NoteCommand[] = []
+  readonly #times = new Set<string>()
+
+  get length(): number {
+    return this.#entries.length
+  }
+
+  append(entry: Entry): void {
+    const index = this.#entries.push(entry)
+    const applied = this.applyTo(this.state, index)
+    if (applied.kind === 'newer' || applied.kind === 'malformed') throw new Error(applied.kind)
+    if (applied.kind !== 'note' || applied.result.kind !== 'applied') return
+    const { command, note } = applied
+    this.commands.push({ index, command })
+    if (note?.conflicts.some(({ kind }) => kind === 'text')) this.conflicted.add(note.id)
+    if (command.kind !== 'note.change') return
+    const time = `${command.noteId} ${command.at}`
+    if (this.#times.has(time)) this.repeated.push(command)
+    this.#times.add(time)
+  }
+
+  applyTo(state: NotesState, index: number): Applied {
+    const entry = this.#entries[index - 1] as Entry
+    if (entry instanceof Uint8Array) return applyEntry(state, entry, { index, term: 1 })
+    const [id = ''] = [...entry.added, ...entry.removed]
+    const context = { id, name: null, addresses: null, pin: null, by: id, reads: 2 }
+    applyMembers(state, { ...entry, kept: [] }, context, index)
+    return { kind: 'empty' }
+  }
+
+  stateAt(index: number): NotesState {
+    const state = newState()
+    for (let at = 1; at <= index; at++) this.applyTo(state, at)
+    return state
+  }
+
+  historyOf(noteId: string, upTo: number): NoteCommand[] {
+    return this.commands
+      .filter(({ index, command }) => index <= upTo && command.noteId === noteId)
+      .map(({ command }) => command)
+  }
+}
