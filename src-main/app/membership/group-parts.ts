@@ -37,6 +37,7 @@ export function createGroupParts(parts: EditingParts, listeners: GroupListeners)
     leaderId: () => self.leaderId,
     members: () => roster.members(),
     record: (id: DeviceId) => machine.state.members.get(id),
+    choose: (id: DeviceId) => parts.chosenVoters.choose(id),
   }
   const changes = new GroupChanges({
     ...shared,

@@ -236,6 +236,7 @@ async function closeFiles(parts: FeatureParts): Promise<void> {
   await hints.close()
   await hours.close()
   await parts.files.confirmedFile.close()
+  await parts.chosenVoters.close()
   await Promise.all([parts.renames.settled(), parts.keptNotes.settled()])
   const history = closed('history', parts.history.close(storeCloseMs))
   await Promise.all([

@@ -1,5 +1,6 @@
 import type { RawNode } from '../../consensus/raft/raw-node.ts'
 import { Replica } from '../../consensus/replica/replica.ts'
+import { ChosenVoters } from '../../core/cluster/chosen-voters.ts'
 import { isAloneIn, othersIn } from '../../core/cluster/conf-state.ts'
 import { ProgressReports } from '../../core/cluster/replication/progress-reports.ts'
 import { Roster } from '../../core/cluster/roster.ts'
@@ -48,6 +49,7 @@ export function createReplicationParts(core: Core, raw: RawNode, listeners: Repl
     row: (id) => replication.row(id),
     holdsAll: (id) => progress.holdsAll(id),
     hints: (id) => (id === selfId ? addresses() : hints.of(id)),
+    chosenAt: (id) => chosenVoters.chosenAt(id),
     hours,
   })
   const progress: ProgressReports = new ProgressReports({
@@ -77,6 +79,12 @@ export function createReplicationParts(core: Core, raw: RawNode, listeners: Repl
     online: () => roster.memberIds().filter((id) => id !== selfId && network.isOnline(id)),
     request: (to, name, body, ms) => network.request(to, name, body, ms),
   })
+  const chosenVoters: ChosenVoters = new ChosenVoters({
+    ...{ disk: options.disk, clock, log, peers, stored: files.chosenVoters },
+    applied: () => machine.index,
+    votes: (id) => machine.state.confState.voters.includes(BigInt(id)),
+    changed: () => events.status(),
+  })
   const replica: Replica = new Replica({
     raw,
     storage,
@@ -93,7 +101,7 @@ export function createReplicationParts(core: Core, raw: RawNode, listeners: Repl
     snapshotLimits: options.limits?.snapshots,
   })
   return {
-    ...{ ...core, ticker, roster, progress, network, peers, replica },
+    ...{ ...core, ticker, roster, progress, network, peers, chosenVoters, replica },
     /** All other voters and learners. */
     others: () => othersIn(replica.confState, selfId),
     /** Whether this member is the only voter. */

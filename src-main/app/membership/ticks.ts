@@ -42,6 +42,7 @@ export function createTicks(member: Parts): Ticks {
     member.attachments.tick()
     formatNotice.tick()
     countHours(member)
+    member.chosenVoters.tick()
     report()
     if (isLeader()) member.changes.settleRoles()
     if (replication.tick(silenceTicks)) events.status()

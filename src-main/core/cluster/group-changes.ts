@@ -37,6 +37,8 @@ export interface GroupAccess {
   readonly peers: Peers
   /** Notified when the leader, the configuration or the member table changes. */
   readonly conditions: ConditionWaiter
+  /** Records that the user wants this voter to vote. */
+  choose(id: DeviceId): void
 }
 
 export interface GroupChangesPorts extends GroupAccess {
@@ -145,6 +147,7 @@ export class GroupChanges {
 
   #changeRole(change: RoleChange, by: DeviceId): Promise<PeerReply> {
     const { id, kind } = change
+    if (kind === 'hand-over') return this.#handOver()
     if (kind === 'exchange') return this.#exchange({ id, next: change.by, by })
     const isPromoted = kind === 'promote'
     const type = isPromoted ? 'ConfChangeAddNode' : 'ConfChangeAddLearnerNode'
@@ -201,11 +204,31 @@ export class GroupChanges {
   #letVote(id: DeviceId, by: DeviceId): Promise<PeerReply> {
     return this.#oneAtATime(async () => {
       const confirmed = await this.#confirm()
-      if (!confirmed.ok || this.#votes(id)) return confirmed
-      const change = await this.#whenReady(id, (roles) => changeToVote(roles, id))
-      if (change !== null) return this.#changeRole(change, by)
-      return failWith('not-now', this.#promotionBlocker(id))
+      const result = !confirmed.ok || this.#votes(id) ? confirmed : await this.#promote(id, by)
+      if (result.ok) this.#ports.choose(id)
+      return result
     })
+  }
+
+  async #promote(id: DeviceId, by: DeviceId): Promise<PeerReply> {
+    const change = await this.#whenReady(id, (roles) => changeToVote(roles, id))
+    if (change !== null) return this.#changeRole(change, by)
+    return failWith('not-now', this.#choiceBlocker(id) ?? this.#promotionBlocker(id))
+  }
+
+  /** Names the offline voter that only the user's earlier choice keeps from being replaced by `id`. */
+  #choiceBlocker(id: DeviceId): Message | null {
+    const roles = this.#ports.roles()
+    if (roles === null) return null
+    const members = roles.members.map((member) => ({ ...member, chosenAt: undefined }))
+    const change = changeToVote({ ...roles, members }, id)
+    const name = this.#ports.members().find((member) => member.id === change?.id)?.name
+    if (name === undefined) return null
+    return message(
+      'group.chosen-offline',
+      '{name} is offline and would lose the vote that you gave it. Try again when it is back.',
+      { name },
+    )
   }
 
   /**
@@ -285,7 +308,7 @@ export class GroupChanges {
     )
   }
 
-  /** A leader that is to be removed transfers leadership first, to avoid an election timeout. The new leader removes it. */
+  /** A leader that is to lose its vote transfers leadership first, to avoid an election timeout. The new leader makes the change. */
   async #handOver(): Promise<PeerReply> {
     const roles = this.#ports.roles()
     const best = roles?.members

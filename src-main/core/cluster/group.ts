@@ -103,13 +103,17 @@ export class Group {
     )
   }
 
-  /** Promotes a learner. If the voter limit is reached, it replaces the voter with the least uptime. */
+  /** Makes the member a voter that stays one. At the voter limit, it replaces a voter that the user did not choose. */
   async letVote(id: DeviceId): ChangeResult {
     const votes = () =>
       this.#ports.members().some((member) => member.id === id && member.role === 'voter')
     if (!this.#isMember(id)) return fail(unknownDevice)
-    if (votes()) return ok(null)
-    return this.#whenApplied(await this.#requestFromLeader('group/vote', { id }), votes)
+    const result = votes()
+      ? ok(null)
+      : await this.#whenApplied(await this.#requestFromLeader('group/vote', { id }), votes)
+    // The leader records it too, unless it runs an earlier release.
+    if (result.ok) this.#ports.choose(id)
+    return result
   }
 
   rename(id: DeviceId, name: string): ChangeResult {

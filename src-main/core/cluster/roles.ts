@@ -21,6 +21,8 @@ export interface RoleView {
   readonly hours: number
   /** Whole hours since any member heard from this one. */
   readonly away: number
+  /** Set if the user made it a voter; a later choice has a higher number. */
+  readonly chosenAt?: number | undefined
 }
 
 export interface GroupRoles {
@@ -37,6 +39,8 @@ export type RoleChange =
   | { readonly kind: 'promote' | 'demote'; readonly id: DeviceId }
   /** The learner `by` and the voter `id` swap roles in one configuration change. */
   | { readonly kind: 'exchange'; readonly id: DeviceId; readonly by: DeviceId }
+  /** The leader `id` is the voter that has to give way, so another voter must lead first. */
+  | { readonly kind: 'hand-over'; readonly id: DeviceId }
 
 /** A voter may be swapped out after this many hours away. Also the minimum time between automatic swaps. */
 export const dayHours = 24
@@ -62,7 +66,10 @@ export function nextRoleChange(group: GroupRoles): RoleChange | null {
   return exchange(group, voters)
 }
 
-/** The change that makes this learner a voter at the user's request; null if it cannot vote now. */
+/**
+ * The change that makes this learner a voter at the user's request; null if it cannot vote now. An earlier choice gives way only if
+ * all voters are chosen and it is the oldest, or if its device has been offline for a day and no other can give way.
+ */
 export function changeToVote(group: GroupRoles, id: DeviceId): RoleChange | null {
   const voters = votersOf(group)
   const copy = group.members.find((member) => member.id === id && member.role === 'learner')
@@ -70,10 +77,23 @@ export function changeToVote(group: GroupRoles, id: DeviceId): RoleChange | null
   if (voters.length < targetVoterCount(group.members.length, group.voterLimit ?? undefined)) {
     return mayVote(copy, voters, group.commit) ? { kind: 'promote', id } : null
   }
-  const going = firstToGo(group, voters).find(
+  const going = [...dispensable(group, voters), ...voters.filter(isLongOffline)].find(
     (voter) => replacementFor(group, voter.id, id) !== null,
   )
-  return going === undefined ? null : { kind: 'exchange', id: going.id, by: id }
+  if (going === undefined) return null
+  if (going.id === group.leaderId) return { kind: 'hand-over', id: going.id }
+  return { kind: 'exchange', id: going.id, by: id }
+}
+
+/** The voters that may lose their vote, in that order: those that the user did not choose, or else the oldest choice. */
+function dispensable(group: GroupRoles, voters: readonly RoleView[]): readonly RoleView[] {
+  const all = [...firstToGo(group, voters), ...voters.filter(({ id }) => id === group.leaderId)]
+  const oldest = Math.min(...all.map(({ chosenAt = 0 }) => chosenAt))
+  return all.filter(({ chosenAt = 0 }) => chosenAt === oldest)
+}
+
+function isLongOffline({ active, away }: RoleView): boolean {
+  return !active && away >= dayHours
 }
 
 function votersOf({ members }: GroupRoles): readonly RoleView[] {
@@ -133,11 +153,11 @@ function replacementFor(
   return ready[0]?.id ?? null
 }
 
-/** Swaps a voter that has been away for a day with the learner that has the most uptime. At most once a day. */
+/** Swaps a voter that has been away for a day with the learner that has the most uptime, unless the user chose it. At most once a day. */
 function exchange(group: GroupRoles, voters: readonly RoleView[]): RoleChange | null {
   if (!group.isSettled) return null
   const longOffline = firstToGo(group, voters).find(
-    ({ active, away }) => !active && away >= dayHours,
+    (voter) => voter.chosenAt === undefined && isLongOffline(voter),
   )
   const by = longOffline === undefined ? null : replacementFor(group, longOffline.id, null)
   return longOffline === undefined || by === null
@@ -147,11 +167,11 @@ function exchange(group: GroupRoles, voters: readonly RoleView[]): RoleChange | 
 
 /** Demotes one surplus voter, if an active majority remains. */
 function demotion(group: GroupRoles, voters: readonly RoleView[]): RoleChange | null {
-  const [worst] = firstToGo(group, voters)
+  const [worst] = dispensable(group, voters)
   if (worst === undefined) return null
   const left = voters.filter((voter) => voter !== worst)
   if (left.filter((voter) => voter.active).length < majority(left.length)) return null
-  return { kind: 'demote', id: worst.id }
+  return { kind: worst.id === group.leaderId ? 'hand-over' : 'demote', id: worst.id }
 }
 
 /**

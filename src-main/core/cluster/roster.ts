@@ -35,6 +35,8 @@ export interface RosterPorts {
   holdsAll(id: DeviceId): boolean
   /** Addresses learned since the member joined, newest first. */
   hints(id: DeviceId): readonly string[]
+  /** Set for a voter that the user chose. */
+  chosenAt(id: DeviceId): number | undefined
   readonly hours: Pick<Uptime, 'local' | 'of' | 'away' | 'isSettled'>
 }
 
@@ -158,7 +160,8 @@ export class Roster {
       const addedAt = table.get(id)?.addedAt ?? Number.POSITIVE_INFINITY
       const role: 'learner' | 'voter' = isLearner ? 'learner' : 'voter'
       const info = { id, role, match, active: isSelf || isHere, addedAt, joined: this.joined(id) }
-      return { ...info, hours: this.hoursOf(id)?.on ?? 0, away: isSelf ? 0 : hours.away(id) }
+      const uptime = { hours: this.hoursOf(id)?.on ?? 0, away: isSelf ? 0 : hours.away(id) }
+      return { ...info, ...uptime, chosenAt: this.#ports.chosenAt(id) }
     })
     const { isSettled } = hours
     const voterLimit = voterLimitOf(table)?.maxVoters ?? null

@@ -10,6 +10,8 @@ import { isAlwaysOn } from './uptime.ts'
 type Voter = Pick<MemberView, 'name' | 'role'> & {
   /** Null: no uptime reported yet. */
   readonly hours: HoursOn | null
+  /** The user made it a voter. */
+  readonly isChosen?: boolean
 }
 
 /** Tells the user which devices vote and why. */
@@ -27,6 +29,20 @@ function votingSentence(members: readonly Voter[]): Message {
       needed: majority(voters.length),
     })
   }
+  const chosen = voters.filter(({ isChosen }) => isChosen)
+  const automatic = voters.filter(({ isChosen }) => !isChosen)
+  if (chosen.length === 0) return uptimeSentence(automatic, copies)
+  return sentences(
+    message(
+      'voting.chosen',
+      '{names} {count, plural, one {votes because you chose it} other {vote because you chose them}}.',
+      named(chosen),
+    ),
+    automatic.length === 0 ? null : uptimeSentence(automatic, copies),
+  )
+}
+
+function uptimeSentence(voters: readonly Voter[], copies: readonly Voter[]): Message {
   const always = voters.filter(({ hours }) => hours !== null && isAlwaysOn(hours))
   const others = voters.filter((voter) => !always.includes(voter))
   const max = Math.max(dayHours, ...copies.map(hoursOf))

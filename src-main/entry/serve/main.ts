@@ -81,9 +81,10 @@ async function serveDevice(device: Device, { options, assets, onReady }: ServeMa
   device.subscribe(() => apiFile.changed(), ['device'])
   const shutDown = async (): Promise<void> => {
     await server.close()
-    const { outbox, members } = await device.status()
+    const status = await device.status()
+    const { outbox, members } = status
     const warning = quitWarning(outbox.pending, members.filter(({ removed }) => !removed).length)
-    if (warning !== null) process.stderr.write(`${warning} ${leavingDetail}\n`)
+    if (warning !== null) process.stderr.write(`${warning} ${leavingDetail(status).text}\n`)
     await device.close()
     await removeApiFile(dataDir)
     process.exit(0)

@@ -14,7 +14,11 @@ export interface ClosingState {
   readonly hasKeys: boolean
   /** Edits that no other device of the group has yet. */
   readonly unsent: number
+  /** Says which devices they wait for. */
+  readonly unsentDetail: string
 }
+
+export type Unsent = Pick<ClosingState, 'unsent' | 'unsentDetail'>
 
 /** Whether to ask the user, once, if Quire should keep running. Asked only if it has work to do in the background. */
 export function shouldAskToKeepRunning({ keepsRunning, others, hasKeys }: ClosingState): boolean {
@@ -23,10 +27,10 @@ export function shouldAskToKeepRunning({ keepsRunning, others, hasKeys }: Closin
 
 /** What closing the last window does, or the question to ask the user while the window is still open. */
 export function closingOf(state: ClosingState): Closing | Question<Closing> {
-  const { keepsRunning, hasTray, others, unsent } = state
+  const { keepsRunning, hasTray, others, unsent, unsentDetail } = state
   const away = hasTray ? 'hide' : 'minimise'
   if (keepsRunning === 'yes') return away
-  if (!shouldAskToKeepRunning(state)) return unsent === 0 ? 'quit' : quitQuestion(unsent)
+  if (!shouldAskToKeepRunning(state)) return unsent === 0 ? 'quit' : quitQuestion(state)
   const reason =
     others > 0
       ? t('Your devices sync only while Quire is running. You can change this in Settings.')
@@ -35,7 +39,7 @@ export function closingOf(state: ClosingState): Closing | Question<Closing> {
         )
   return {
     message: unsent === 0 ? t('Keep Quire running when its window is closed?') : unsentText(unsent),
-    detail: unsent === 0 ? reason : `${unsentDetail()}\n\n${reason}`,
+    detail: unsent === 0 ? reason : `${unsentDetail}\n\n${reason}`,
     choices: [
       [t('Quit'), 'quit'],
       [t('Cancel'), 'stay'],
@@ -47,10 +51,10 @@ export function closingOf(state: ClosingState): Closing | Question<Closing> {
 }
 
 /** Asked before quitting if some edits are only on this device. */
-export function quitQuestion(unsent: number): Question<'quit' | 'stay'> {
+export function quitQuestion({ unsent, unsentDetail }: Unsent): Question<'quit' | 'stay'> {
   return {
     message: unsentText(unsent),
-    detail: unsentDetail(),
+    detail: unsentDetail,
     choices: [
       [t('Quit'), 'quit'],
       [t('Cancel'), 'stay'],
@@ -64,11 +68,5 @@ function unsentText(count: number): string {
   return t(
     '{count, plural, one {# edit is only on this device} other {# edits are only on this device}}',
     { count },
-  )
-}
-
-function unsentDetail(): string {
-  return t(
-    'Your edits are saved here. They will sync the next time Quire connects to another device.',
   )
 }

@@ -1,11 +1,13 @@
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { app, type BrowserWindow, globalShortcut, powerMonitor } from 'electron'
+import { translateText } from '../../../src-shared/i18n/fields.ts'
 import type { Device } from '../../app/device/open-device.ts'
+import { leavingDetail } from '../../core/cluster/status-sentence.ts'
 import { importInbox } from '../serve/inbox.ts'
 import { publishChannel } from '../serve/private-channel.ts'
 import type { StartRequest } from './arguments.ts'
-import { closingOf, quitQuestion, shouldAskToKeepRunning } from './closing.ts'
+import { closingOf, quitQuestion, shouldAskToKeepRunning, type Unsent } from './closing.ts'
 import type { SettingsFile } from './desktop-settings.ts'
 import { Flushing, lossQuestion } from './flushing.ts'
 import { sendEvent, serveIpc, servePreferences, windowName } from './ipc.ts'
@@ -131,9 +133,11 @@ export class DesktopApp {
   async #leave({ isConfirmed }: { readonly isConfirmed: boolean }): Promise<void> {
     if (this.#isLeaving || this.#ending !== null) return
     this.#isLeaving = true
-    const unsent = isConfirmed ? 0 : (await this.#groupState()).unsent
+    const state = isConfirmed ? null : await this.#groupState()
     const choice =
-      unsent === 0 ? 'quit' : await showQuestion(quitQuestion(unsent), this.#windows.front)
+      state === null || state.unsent === 0
+        ? 'quit'
+        : await showQuestion(quitQuestion(state), this.#windows.front)
     if (choice === 'quit' && (await this.#flushEdits(this.#windows.all))) await this.#end()
     this.#isLeaving = false
   }
@@ -180,10 +184,12 @@ export class DesktopApp {
     await device.close().catch((error: Error) => device.log.error(`shell: ${error.message}`))
   }
 
-  async #groupState(): Promise<{ readonly others: number; readonly unsent: number }> {
-    const { outbox, members } = await this.#ports.device.status()
+  async #groupState(): Promise<Unsent & { readonly others: number }> {
+    const status = await this.#ports.device.status()
+    const { outbox, members } = status
     const count = members.filter(({ removed }) => !removed).length
-    return { others: count - 1, unsent: count > 1 ? outbox.pending : 0 }
+    const unsentDetail = translateText(leavingDetail(status))
+    return { others: count - 1, unsent: count > 1 ? outbox.pending : 0, unsentDetail }
   }
 
   async #mayCloseLast(window: BrowserWindow): Promise<boolean> {

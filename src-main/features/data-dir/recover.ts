@@ -8,6 +8,7 @@ import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { ConfState, Entry } from '../../consensus/raft/entry.ts'
 import { emptyConfState, MemoryStorage } from '../../consensus/raft/log/memory-storage.ts'
 import type { Journal, Log, Recovered } from '../../consensus/replica/ports.ts'
+import { type Choices, readChosenVoters } from '../../core/cluster/chosen-voters.ts'
 import { AddressHints } from '../../core/cluster/discovery/address-hints.ts'
 import { PeerRecords } from '../../core/cluster/peer-records.ts'
 import { ConfirmedFile } from '../../core/cluster/replication/confirmed-file.ts'
@@ -43,6 +44,7 @@ export interface Recovery {
   readonly hints: AddressHints
   readonly hours: Uptime
   readonly confirmedFile: ConfirmedFile
+  readonly chosenVoters: Choices
   /** Index and configuration of the restored state; 0 and empty if the whole log is to be replayed. */
   readonly applied: number
   readonly confState: ConfState
@@ -193,6 +195,7 @@ async function openFiles(
     hints: await AddressHints.open({ disk, clock, log }),
     hours: await Uptime.open({ disk, clock, log, hourMs: limits?.hourMs ?? hourMs }),
     confirmedFile: await ConfirmedFile.open({ disk, clock, log }),
+    chosenVoters: await readChosenVoters(disk),
     applied,
     confState,
     isLogTruncated,

@@ -1,5 +1,6 @@
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import type { Replica } from '../../consensus/replica/replica.ts'
+import type { ChosenVoters } from '../../core/cluster/chosen-voters.ts'
 import type { LocalMember } from '../../core/cluster/local-member.ts'
 import type { OutdatedMembers } from '../../core/cluster/outdated-members.ts'
 import type { ConfirmedMemory } from '../../core/cluster/replication/confirmed-memory.ts'
@@ -29,6 +30,7 @@ export interface StatusParts {
   readonly network: Pick<PeerNetwork, 'addressesOf'>
   readonly confirmed: Pick<ConfirmedMemory, 'lastSeen'>
   readonly roster: Roster
+  readonly chosenVoters: Pick<ChosenVoters, 'chosenAt'>
   readonly replication: Pick<ReplicationStatus, 'held'>
   readonly progress: Pick<ProgressReports, 'holdsAll' | 'heldOnlyHere'>
   readonly byIndex: Pick<NotesByIndex, 'total' | 'heldAt'>

@@ -103,8 +103,12 @@ function statusOf(input: StatusInput): Status {
   }
 }
 
-function votingStatus({ roster, machine }: StatusParts): Status['voting'] {
-  const members = roster.members().map((each) => ({ ...each, hours: roster.hoursOf(each.id) }))
+function votingStatus({ roster, machine, chosenVoters }: StatusParts): Status['voting'] {
+  const members = roster.members().map((each) => ({
+    ...each,
+    hours: roster.hoursOf(each.id),
+    isChosen: chosenVoters.chosenAt(each.id) !== undefined,
+  }))
   return votingOf(members, voterLimitOf(machine.state.members)?.maxVoters ?? null)
 }
 

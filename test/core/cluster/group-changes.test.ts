@@ -42,6 +42,7 @@ const settled = { leaderId: '1', commit: 5, voterLimit: null, isSettled: true } 
 class Leader {
   members: MemberView[] = [member('1'), member('2'), member('3')]
   readonly tombstones = new Set<string>()
+  readonly chosen: string[] = []
   readonly proposed: ConfChangeV2[] = []
   leaderId: string | null = '1'
   hasMajority = true
@@ -60,6 +61,7 @@ class Leader {
     members: () => this.members,
     record: (id) => (this.tombstones.has(id) ? ({ id, removedAt: 9 } as MemberEntry) : undefined),
     roles: () => this.roles,
+    choose: (id) => void this.chosen.push(id),
     read: async () => {
       if (this.hasMajority) this.applies()
       return this.hasMajority ? ok(null) : fail(null)
@@ -323,4 +325,31 @@ test('a chosen successor is not rejected in the moment after a quorum check', as
   leader.roles = withLearner(true)
   leader.clock.advance(readinessCheckMs)
   expect(await removing).toEqual(ok(null))
+})
+
+test('a choice is recorded once it is made, and is refused if it would undo that of an offline voter', async () => {
+  const leader = new Leader()
+  leader.members = [...leader.members, member('4', { role: 'learner' })]
+  const rolesWith = (active: boolean): GroupRoles => ({
+    ...settled,
+    members: [
+      { id: '1', ...view },
+      { id: '2', ...view, chosenAt: 3, active },
+      { id: '3', ...view },
+      { id: '4', ...view, role: 'learner' },
+    ],
+  })
+  leader.roles = rolesWith(false)
+  const refused = leader.peers.handle('3', 'group/vote', { id: '4' })
+  for (let check = 0; check < 5; check++) {
+    await turns()
+    leader.clock.advance(readinessCheckMs)
+  }
+  expect(await refused).toMatchObject({
+    error: { message: expect.stringContaining('Device 2 is offline and would lose the vote') },
+  })
+  expect(leader.chosen).toEqual([])
+  leader.roles = rolesWith(true)
+  expect(await leader.peers.handle('3', 'group/vote', { id: '4' })).toEqual(ok(null))
+  expect(leader.chosen).toEqual(['4'])
 })

@@ -183,3 +183,55 @@ test('no replacement is made for a learner, with enough voters left, by an offli
   const oneHere = group(voter('1'), voter('2', { active: false }), voter('3'), copy('4'))
   expect(stepsIn(oneHere, '3')).toBeNull()
 })
+
+const chosen = (id: string, chosenAt: number, more: Partial<RoleView> = {}): RoleView =>
+  voter(id, { chosenAt, ...more })
+const awayFor = (away: number) => ({ active: false, away })
+
+test.each<[string, RoleView[], object | null]>([
+  [
+    'a voter that was not chosen, whatever its uptime',
+    [voter('1'), chosen('2', 5), voter('3', { hours: 99 })],
+    { kind: 'exchange', id: '3' },
+  ],
+  [
+    'the leader, if only it was not chosen',
+    [voter('1'), chosen('2', 5), chosen('3', 6)],
+    { kind: 'hand-over', id: '1' },
+  ],
+  [
+    'the oldest choice, if all were chosen',
+    [chosen('1', 7), chosen('2', 6), chosen('3', 5)],
+    { kind: 'exchange', id: '3' },
+  ],
+  [
+    'the leader, if it is the oldest choice',
+    [chosen('1', 4), chosen('2', 6), chosen('3', 5)],
+    { kind: 'hand-over', id: '1' },
+  ],
+  [
+    'nobody, while a chosen voter is offline',
+    [voter('1'), chosen('2', 5, awayFor(dayHours - 1)), voter('3')],
+    null,
+  ],
+  [
+    'a chosen voter that has been offline for a day',
+    [voter('1'), chosen('2', 5, awayFor(dayHours)), voter('3')],
+    { kind: 'exchange', id: '2' },
+  ],
+])('[E17] a new choice takes the vote of %s', (_, voters, expected) => {
+  const change = changeToVote(group(...voters, copy('4')), '4')
+  expect(change && { kind: change.kind, id: change.id }).toEqual(expected)
+})
+
+test('[E17] a chosen voter is not swapped for being offline', () => {
+  const members = [voter('1'), chosen('2', 5, awayFor(9 * dayHours)), voter('3'), copy('4')]
+  expect(nextRoleChange({ ...group(...members), isSettled: true })).toBeNull()
+})
+
+test('[E17] a lower voter limit keeps the chosen voters, even at the cost of the leader', () => {
+  const kept = [chosen('2', 5), chosen('3', 6), chosen('4', 7)]
+  const next = (...members: RoleView[]) => nextRoleChange({ ...group(...members), voterLimit: 3 })
+  expect(next(voter('1'), ...kept, voter('5', { hours: 99 }))).toEqual({ kind: 'demote', id: '5' })
+  expect(next(voter('1'), ...kept, copy('5'))).toEqual({ kind: 'hand-over', id: '1' })
+})

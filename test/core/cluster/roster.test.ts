@@ -32,6 +32,7 @@ function roster(table: readonly MemberEntry[], more: Partial<RosterPorts> = {}):
     row: () => null,
     holdsAll: () => false,
     hints: () => [],
+    chosenAt: () => undefined,
     hours: {
       local: { on: 1, of: 1 },
       of: () => null,

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { removalBlocker, removalConsequences } from '../../../src-main/core/cluster/removal.ts'
 import {
   type GroupView,
+  leavingDetail,
   type MemberView,
   recoverAfterHours,
   sentence as sentenceOf,
@@ -215,3 +216,32 @@ test('names data that no other device holds', () => {
   expect(lines).toContain('2 notes')
   expect(lines).toContain('“d.png”, “e.png” and 2 more, so they would be lost')
 })
+
+test.each([
+  ['voter', 'Desktop', 'connects to Desktop.'],
+  ['voter', 'NAS Desktop', 'connects to one of Desktop and NAS.'],
+  ['learner', 'NAS Desktop Pi', 'connects to 2 of Desktop, NAS and Pi.'],
+  ['learner', 'NAS Desktop', 'connects to Desktop and NAS.'],
+  ['voter', '', 'the next time Quire runs.'],
+  ['removed', 'Desktop', 'add this device to its group again.'],
+] as const)(
+  'on quitting, a %s beside the voters "%s" is told whom it needs',
+  (role, voters, end) => {
+    const other = { role: 'voter', isSelf: false, removed: false } as const
+    const { text } = leavingDetail({
+      device: { role },
+      members: [
+        {
+          name: 'Laptop',
+          role: role === 'learner' ? role : 'voter',
+          isSelf: true,
+          removed: role === 'removed',
+        },
+        { ...other, name: 'Tablet', role: 'learner' },
+        { ...other, name: 'Old', removed: true },
+        ...(voters.match(/\w+/g) ?? []).map((name) => ({ ...other, name })),
+      ],
+    })
+    expect(text.slice(-end.length)).toBe(end)
+  },
+)

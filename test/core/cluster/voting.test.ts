@@ -44,3 +44,11 @@ test('there is no explanation up to three devices, and five voters get one of th
     sentence: 'All 5 devices vote, so 3 of them must be online.',
   })
 })
+
+test('a chosen voter is said to vote by choice, whatever its uptime', () => {
+  const [nas, old] = [device('NAS', 'voter', 168), device('Old', 'learner', 20)]
+  const chosen = (name: string) => ({ ...device(name, 'voter', 168), isChosen: true })
+  expect(sentenceOf(nas, chosen('Air'), chosen('ThinkPad'), old)).toBe(
+    'Air and ThinkPad vote because you chose them. NAS votes because it is always online.',
+  )
+})

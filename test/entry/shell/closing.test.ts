@@ -7,6 +7,7 @@ const usual: ClosingState = {
   hasKeys: false,
   others: 1,
   unsent: 0,
+  unsentDetail: 'They wait for Desktop.',
 }
 const unsent = 1
 

@@ -149,11 +149,11 @@ test('the shell speaks the chosen language, else the first of the system’s tha
 test('every text of the dialogs comes from the catalogue', () => {
   setLanguage('en-XA', {})
   onTestFinished(() => setLanguage('en', {}))
-  const closing = { keepsRunning: 'ask', hasKeys: true }
+  const closing = { keepsRunning: 'ask', hasKeys: true, unsentDetail: '⟦whom⟧' }
   const questions = [
     closingOf({ ...closing, hasTray: true, others: 1, unsent: 2 }),
     closingOf({ ...closing, hasTray: false, others: 0, unsent: 0 }),
-    quitQuestion(1),
+    quitQuestion({ ...closing, unsent: 1 }),
     lossQuestion({ notes: 2, why: '⟦why⟧' }),
     failureQuestion(new Error('⟦why⟧'), true),
     failureQuestion(new Error('⟦why⟧'), false),

@@ -132,3 +132,28 @@ test('a learner is promoted on request, and five vote when the limit is five', a
   await confsUntil(world, leader, () => votersOf(leader).length === 5)
   await endWell(world)
 })
+
+test('[E17] chosen voters stay: through later choices, a restart of all, and days offline', async () => {
+  const { world, leader } = await threeOf(6)
+  const picked = copiesOf(world, leader)
+  const ids = picked.map(({ id }) => id).sort()
+  for (const [at, { id }] of picked.entries()) {
+    await awaitRequest(world, world.process(id).group.letVote(String(id)))
+    const voters = votersOf(await leaderOf(world))
+    expect(voters).toEqual(expect.arrayContaining(picked.slice(0, at + 1).map((each) => each.id)))
+    await world.run(1_000)
+    const all = [...world.running]
+    for (const member of all) world.crash(member, forGood)
+    for (const member of all) world.start(member)
+    await leaderOf(world)
+    await world.run(3_000)
+  }
+  const now = await leaderOf(world)
+  const [away] = othersVoting(world, now)
+  if (!away) throw new Error('three vote')
+  world.crash(away, forGood)
+  await world.run(2 * dayMs)
+  expect(votersOf(await leaderOf(world))).toEqual(ids)
+  world.start(away)
+  await endWell(world)
+})

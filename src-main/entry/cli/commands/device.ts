@@ -155,7 +155,7 @@ export const device: Command = {
     }),
     verb(
       'vote <device>',
-      'make a device a voter, in place of the one that is online least',
+      'make a device a voter, in place of one that you did not choose',
       postDevice('POST /v1/voters'),
       { example: 'NAS' },
     ),
