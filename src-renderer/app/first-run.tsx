@@ -1,5 +1,6 @@
 import { MonitorSmartphone, Upload } from 'lucide-react'
 import { t } from '../../src-shared/i18n/translate.ts'
+import { listedMembers, useStatusStore } from '../bridge/status.ts'
 import { useCommands } from '../commands/commands.ts'
 import { useNoteStore } from '../notes/notes-store.ts'
 import { Button } from '../ui/button.tsx'
@@ -11,6 +12,7 @@ export function FirstRun() {
   const { run } = useCommands()
   const store = useNoteStore()
   const isEmpty = useSelected(store, ({ phase, byId }) => phase !== 'loading' && byId.size === 0)
+  const isAlone = useSelected(useStatusStore(), (status) => listedMembers(status).length <= 1)
   if (!isEmpty) return null
   return (
     <div className="first-run">
@@ -18,8 +20,9 @@ export function FirstRun() {
       <Button variant="quiet" onClick={() => run('files.import')}>
         <Upload size={15} aria-hidden /> {t('Import notes')}
       </Button>
-      <Button variant="quiet" onClick={() => run('devices.add')}>
-        <MonitorSmartphone size={15} aria-hidden /> {t('Add a device')}
+      <Button variant="quiet" onClick={() => run(isAlone ? 'devices.open' : 'devices.add')}>
+        <MonitorSmartphone size={15} aria-hidden />{' '}
+        {isAlone ? t('Join your other devices') : t('Add a device')}
       </Button>
     </div>
   )

@@ -1,6 +1,6 @@
 import { replaceEqualDeep } from '@tanstack/react-query'
 import { t } from '../../src-shared/i18n/translate.ts'
-import type { Status } from '../../src-shared/ipc/status.ts'
+import type { MemberStatus, Status } from '../../src-shared/ipc/status.ts'
 import { createService } from '../ui/service.ts'
 import { createMapOf, createStore, type Readable, useSelected, useStore } from '../ui/store.ts'
 import { throttled } from '../ui/throttle.ts'
@@ -47,6 +47,17 @@ export const [useStatusStore, provideStatus] = createService<StatusStore>()
 
 export function useStatus(): Status | null {
   return useStore(useStatusStore())
+}
+
+/** This device is being added to a group. */
+export function isJoining(status: Status | null): boolean {
+  return status?.members.some((member) => member.isSelf && member.isJoining) ?? false
+}
+
+/** The present members. A device that is joining does not know yet how the others are, so it lists only itself. */
+export function listedMembers(status: Status | null): readonly MemberStatus[] {
+  const members = status?.members.filter(({ removed }) => !removed) ?? []
+  return isJoining(status) ? members.filter(({ isSelf }) => isSelf) : members
 }
 
 /** Why no note can be edited; null if they can. */

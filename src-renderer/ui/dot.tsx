@@ -2,6 +2,7 @@ import './dot.css'
 
 interface DotProps {
   readonly isCatchingUp: boolean
+  readonly isJoining?: boolean | undefined
   readonly online: boolean | null
   readonly isSelf: boolean
 }
@@ -11,8 +12,8 @@ export function Dot(device: DotProps) {
   return <span className={`dot ${kindOf(device)}`} aria-hidden="true" />
 }
 
-function kindOf({ isCatchingUp, online, isSelf }: DotProps): string {
-  if (isCatchingUp && online !== false) return 'is-syncing'
+function kindOf({ isCatchingUp, isJoining, online, isSelf }: DotProps): string {
+  if (isJoining || (isCatchingUp && online !== false)) return 'is-syncing'
   if (isSelf || online === true) return 'is-online'
   return online === null ? 'is-unknown' : 'is-offline'
 }

@@ -6,6 +6,7 @@ interface Member {
   readonly isSelf: boolean
   readonly online: boolean | null
   readonly isApart?: boolean
+  readonly isJoining?: boolean
   readonly role: string
   readonly holds: number | null
   readonly lastSeen: string | null
@@ -14,6 +15,7 @@ interface Member {
 /** A device's state in a few words. One that does not answer is offline: nothing tells whether it sleeps, is off or is lost. */
 export function memberState(member: Member, total: number, now: number): string {
   const { holds, lastSeen } = member
+  if (member.isJoining) return t('Joining…')
   if (!member.isSelf && member.online !== true) {
     if (member.isApart) return t('Blocked by a firewall')
     return lastSeen === null

@@ -34,6 +34,8 @@ export const memberStatus = named('Member', () => ({
   removed: boolean,
   /** The member announces itself on the network but cannot be reached, as behind a firewall. */
   isApart: boolean.optional(),
+  /** The member is being added; meanwhile it may be offline for a moment. */
+  isJoining: boolean.optional(),
   addresses: strings,
   /** When this device last heard from the member, ISO 8601 UTC; null if it never has. */
   lastSeen: stringOrNull,

@@ -41,6 +41,7 @@ export const deviceStates: readonly State[] = [
   { name: 'devices-four', status: groups.fourDevices, set: fill, go: devices },
   { name: 'devices-five', status: groups.fiveDevices, set: fill, go: devices },
   { name: 'devices-no-majority', set: loseMajority, go: devices },
+  { name: 'devices-new', isAlone: true, go: devices },
   {
     name: 'devices-code-shown',
     isAlone: true,

@@ -168,7 +168,10 @@ export class Device {
       guessedAt: (isGuessedAt) => {
         if (settings.current.isGuessedAt !== isGuessedAt) settings.save({ isGuessedAt })
       },
-      emit: (event) => this.#events.emit({ name: 'pairing', event }),
+      emit: (event) => {
+        this.#events.emit({ name: 'pairing', event })
+        this.#events.status()
+      },
     })
     const port = () => this.pairing.port
     this.group = new GroupApi({ clock, dataDir, memberships, discovery, name, port })
@@ -331,6 +334,7 @@ export class Device {
       parent: this.#memberships.parent,
       ...this.#notices.visible(),
       isUnreachable: this.#discovery.isUnreachable,
+      isJoining: this.pairing.isJoining,
     })
     return { ...status, backup: this.backup.backups.status, mirror: this.mirror.status }
   }

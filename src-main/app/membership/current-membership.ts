@@ -198,6 +198,7 @@ export class CurrentMembership {
     assert(identity.ok && identity.value !== null, 'the new membership brought its identity')
     const opened = await this.openOn(disk, identity.value, { kind: 'found' }, versionFloor)
     assert(opened.ok, 'what was just closed opens again')
+    if (joining === this.entering?.member) opened.value.arrivals.switched()
     this.#member = opened.value
     this.entering = null
     this.#upgrade = null

@@ -1,5 +1,6 @@
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { voterLimitOf } from '../../../src-shared/members/table.ts'
+import { Arrivals } from '../../core/cluster/arrivals.ts'
 import { createCatchUp } from '../../core/cluster/catch-up/catch-up.ts'
 import { CommitExchange } from '../../core/cluster/commit-exchange.ts'
 import { MemberAddresses } from '../../core/cluster/discovery/member-addresses.ts'
@@ -82,6 +83,13 @@ export function createGroupParts(parts: EditingParts, listeners: GroupListeners)
     peers,
     onReport: (from, { index }) => logFetcher.onReport(from, index),
   })
+  const arrivals = new Arrivals({
+    ...{ selfId, clock },
+    unfinished: () => roster.unfinished(),
+    isOnline: (id) => roster.isOnline(id) === true,
+    hasReport: () => replication.commit > 0,
+    changed: () => events.status(),
+  })
   const memberExchange = new MemberExchange({
     peers,
     addressBook: () => roster.addressBook(),
@@ -128,6 +136,7 @@ export function createGroupParts(parts: EditingParts, listeners: GroupListeners)
     changes,
     group,
     outdatedMembers,
+    arrivals,
     commitExchange,
     logServer,
     logFetcher,

@@ -32,7 +32,7 @@ export interface Membership
     Omit<EditingParts, keyof ReplicationParts>,
     Pick<FeatureParts, 'view' | 'links' | 'attachments' | 'historyView' | 'fetcher'>,
     Pick<FeatureParts, 'deletedSearches' | 'derived'>,
-    Pick<GroupParts, 'group' | 'memberAddresses' | 'outdatedMembers'> {
+    Pick<GroupParts, 'group' | 'memberAddresses' | 'outdatedMembers' | 'arrivals'> {
   readonly lifecycle: Lifecycle
   readonly reports: Reports
 }

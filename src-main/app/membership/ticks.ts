@@ -50,6 +50,7 @@ export function createTicks(member: Parts): Ticks {
     if (!isLeader() && replication.isSilent(silenceTicks)) replica.forgetLeader()
     member.debounced.tick()
     member.confirmed.tick()
+    member.arrivals.tick()
     member.comparison.tick(member.ticker.slowdown)
     member.repair.tick()
   }

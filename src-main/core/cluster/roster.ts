@@ -76,6 +76,17 @@ export class Roster {
     return this.#joining.has(id) ? 'announced' : 'complete'
   }
 
+  /** The other members that have not finished joining, as the log, their hellos or the leader say. */
+  unfinished(): readonly DeviceId[] {
+    const { selfId, confState, row, isLinked } = this.#ports
+    // The last hello of a member without a link may be older than the leader's report.
+    const isJoining = (id: DeviceId): boolean =>
+      row(id)?.isJoining === true || (this.isJoining(id) && (isLinked(id) || row(id) === null))
+    return confState()
+      .learners.map(String)
+      .filter((id) => id !== selfId && (this.joined(id) === 'silent' || isJoining(id)))
+  }
+
   /** Merges a peer's member table. True if the address book changed. */
   learn(members: readonly MemberRecord[]): boolean {
     const before = this.addressBook()

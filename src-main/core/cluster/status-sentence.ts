@@ -15,6 +15,8 @@ export interface MemberView {
   readonly isFenced?: boolean
   /** Discovery sees the member, but no link can be established. */
   readonly isUnreachable?: boolean
+  /** The member is being added, and may be without links for a moment. */
+  readonly isJoining?: boolean
   /** Whole hours without contact. */
   readonly awayHours?: number
 }
@@ -43,16 +45,27 @@ export const recoverAfterHours = 24
 /** The one sentence of the sidebar. */
 export function sentence(group: GroupView): Text {
   if (group.failure !== null) return group.failure
+  const joining = group.members.filter(({ isJoining }) => isJoining)
+  if (joining.some(({ isSelf }) => isSelf)) return message('status.joining', 'Joining…')
   if (group.removed !== null) return removedSentence(group.removed, group.pending)
   if (group.members.length <= 1) return savedHere
   if (group.leaderId === null) return leaderlessSentence(group)
-  const away = group.members.filter((member) => !member.isSelf && member.online === false)
+  const away = group.members.filter(
+    (member) => !member.isSelf && member.online === false && !member.isJoining,
+  )
   const offline = away.filter(({ isUnreachable }) => !isUnreachable)
   return sentences(
     safetySentence(group),
     group.isFileReplicating
       ? (group.fileBlocker ?? message('status.files-syncing', 'Attachments are still syncing.'))
       : null,
+    joining.length === 0
+      ? null
+      : message(
+          'status.others-joining',
+          '{names} {count, plural, one {is} other {are}} joining…',
+          named(joining),
+        ),
     offline.length === 0
       ? null
       : message(
@@ -112,7 +125,9 @@ function safetySentence(group: GroupView): Message {
         })
       : message('status.safe', 'All notes are safe ({holding} of {total}).', { holding, total })
   }
-  const behind = members.filter((member) => member.holdsAll === false && member.online !== false)
+  const behind = members.filter(
+    (member) => member.holdsAll === false && member.online !== false && !member.isJoining,
+  )
   if (behind.length === 0) return savedHere
   return message(
     'status.catching-up',

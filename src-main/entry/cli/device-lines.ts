@@ -43,12 +43,15 @@ function memberLine(member: MemberStatus): string {
     ...(member.isLeader ? ['leader'] : []),
     ...(member.isSelf ? ['this device'] : []),
     ...(member.holds === null ? [] : [counted(member.holds, 'note')]),
-    ...(member.online || member.lastSeen === null ? [] : [`last seen ${member.lastSeen}`]),
+    ...(member.online || member.isJoining || member.lastSeen === null
+      ? []
+      : [`last seen ${member.lastSeen}`]),
   ]
   return `${printableField(member.name)} (${member.id}): ${metadata.join(', ')}`
 }
 
-function connectionText({ online, isApart }: MemberStatus): string {
+function connectionText({ online, isApart, isJoining }: MemberStatus): string {
+  if (isJoining) return 'joining'
   if (isApart) return 'online but blocked by a firewall'
   return online === null ? 'status unknown' : online ? 'online' : 'offline'
 }

@@ -156,6 +156,11 @@ export class PairingApi {
     return this.#ports.discovery.joinableDevices()
   }
 
+  /** This device is being added to a group. */
+  get isJoining(): boolean {
+    return this.#joiner.state.state === 'joining'
+  }
+
   async state(): Promise<PairingState> {
     return this.#hosting.state.state === 'closed' ? this.#joiner.state : this.#hosting.state
   }

@@ -1,5 +1,6 @@
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import type { Replica } from '../../consensus/replica/replica.ts'
+import type { Arrivals } from '../../core/cluster/arrivals.ts'
 import type { ChosenVoters } from '../../core/cluster/chosen-voters.ts'
 import type { LocalMember } from '../../core/cluster/local-member.ts'
 import type { OutdatedMembers } from '../../core/cluster/outdated-members.ts'
@@ -30,6 +31,7 @@ export interface StatusParts {
   readonly network: Pick<PeerNetwork, 'addressesOf'>
   readonly confirmed: Pick<ConfirmedMemory, 'lastSeen'>
   readonly roster: Roster
+  readonly arrivals: Pick<Arrivals, 'joining'>
   readonly chosenVoters: Pick<ChosenVoters, 'chosenAt'>
   readonly replication: Pick<ReplicationStatus, 'held'>
   readonly progress: Pick<ProgressReports, 'holdsAll' | 'heldOnlyHere'>

@@ -32,6 +32,8 @@ export interface StatusInput {
   readonly caution: Text | null
   readonly loss: Text | null
   readonly upgrade?: UpgradeNotice | null
+  /** This device is being added to another group. */
+  readonly isJoining?: boolean
   /** Whether the member is running but unreachable. */
   isUnreachable(id: DeviceId): boolean
 }
@@ -112,7 +114,11 @@ function votingStatus({ roster, machine, chosenVoters }: StatusParts): Status['v
   return votingOf(members, voterLimitOf(machine.state.members)?.maxVoters ?? null)
 }
 
-type GroupInput = Pick<StatusInput, 'member' | 'isUnreachable'>
+type GroupInput = Pick<StatusInput, 'member' | 'isUnreachable' | 'isJoining'>
+
+function joiningOf({ member, isJoining }: GroupInput): readonly DeviceId[] {
+  return [...member.arrivals.joining, ...(isJoining ? [member.selfId] : [])]
+}
 
 function displayStatusOf(input: GroupInput): DisplayStatus {
   const { member } = input
@@ -130,7 +136,9 @@ function displayStatusOf(input: GroupInput): DisplayStatus {
   }
 }
 
-function groupView({ member, isUnreachable }: GroupInput, pending: number): GroupView {
+function groupView(input: GroupInput, pending: number): GroupView {
+  const { member, isUnreachable } = input
+  const joining = joiningOf(input)
   const by = member.self.removal?.by ?? null
   const byName = by === null ? null : (member.machine.state.members.get(by)?.name ?? null)
   return {
@@ -138,6 +146,7 @@ function groupView({ member, isUnreachable }: GroupInput, pending: number): Grou
       ...each,
       isFenced: member.outdatedMembers.has(each.id),
       isUnreachable: isUnreachable(each.id),
+      isJoining: joining.includes(each.id),
       awayHours: member.roster.awayHours(each.id),
     })),
     leaderId: member.self.leaderId,
@@ -172,6 +181,7 @@ function memberStatuses(input: StatusInput): readonly MemberStatus[] {
   const { member, isUnreachable } = input
   const { roster, replication, network, selfId } = member
   const { leaderId } = member.self
+  const joining = joiningOf(input)
   const learners = new Set(member.replica.confState.learners.map(String))
   return sortedMembers(member.machine.state.members).map((record) => {
     const { id, name, removedAt } = record
@@ -190,6 +200,7 @@ function memberStatuses(input: StatusInput): readonly MemberStatus[] {
       isSelf,
       removed: removedAt !== null,
       ...(isUnreachable(id) ? { isApart: true } : {}),
+      ...(joining.includes(id) ? { isJoining: true } : {}),
       addresses: knownAddresses.length > 0 ? knownAddresses : roster.addressesOf(id),
       lastSeen: member.confirmed.lastSeen(id),
       ...(version === null ? {} : { version }),

@@ -12,8 +12,14 @@ import { Problem } from './parts.tsx'
 /** "192.168.1.20:4711", "[fe80::1]:4711", "desk.local:4711". */
 const addressPattern = /^(\[[0-9a-fA-F:.]+(%[\w.-]+)?\]|[\w.-]+):\d{1,5}$/
 
+interface AddDeviceProps {
+  readonly blocked: string | null
+  /** This device is alone and has no notes. */
+  readonly isNew: boolean
+}
+
 /** The user picks the new device or types its address, then enters the code that it shows. */
-export function AddDevice({ blocked }: { readonly blocked: string | null }) {
+export function AddDevice({ blocked, isNew }: AddDeviceProps) {
   return (
     <section className="devices-section">
       <h3>{t('Add a device')}</h3>
@@ -24,7 +30,7 @@ export function AddDevice({ blocked }: { readonly blocked: string | null }) {
         )}
       </p>
       <PickDevice blocked={blocked} purpose="add" />
-      <HostCode blocked={blocked} />
+      <HostCode blocked={blocked} isOffered={!isNew} />
     </section>
   )
 }

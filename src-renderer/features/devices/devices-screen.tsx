@@ -1,7 +1,8 @@
+import { useState } from 'react'
 import { fieldText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { MemberStatus, Status } from '../../../src-shared/ipc/status.ts'
-import { useStatus } from '../../bridge/status.ts'
+import { isJoining, listedMembers, useStatus } from '../../bridge/status.ts'
 import { useCommands } from '../../commands/commands.ts'
 import { Button } from '../../ui/button.tsx'
 import type { PageProps } from '../../workspace/feature.tsx'
@@ -26,6 +27,11 @@ export function DevicesScreen({ before }: Pick<PageProps, 'before'>) {
   const isRemoved = status?.device.role === 'removed'
   // A stranded device offers its code under Advanced, because joining takes it out of its group.
   const isStranded = members.length > 1 && status?.cluster.leaderId === null
+  const isNew = members.length === 1 && status?.notes.total === 0
+  // The order stays while the screen is open, so that the progress and the result appear where the code was.
+  const [leadsWithJoin, setLeadsWithJoin] = useState<boolean | null>(null)
+  if (leadsWithJoin === null && status !== null) setLeadsWithJoin(isNew)
+  const join = <JoinerCode reason={members.length > 1 ? null : isNew ? 'new' : 'alone'} />
   return (
     <>
       <header className="pane-bar devices-bar">
@@ -42,8 +48,11 @@ export function DevicesScreen({ before }: Pick<PageProps, 'before'>) {
             <RemovedPart sentence={fieldText(status, 'sentence')} />
           ) : (
             <>
-              <p className="devices-lead">{introText(status, members)}</p>
-              {blocked === null || status === null ? null : (
+              {leadsWithJoin && (!isStranded || isJoining(status)) ? join : null}
+              {leadsWithJoin && members.length === 1 ? null : (
+                <p className="devices-lead">{introText(status, members)}</p>
+              )}
+              {blocked === null || status === null || isJoining(status) ? null : (
                 <p className="devices-blocked" role="status">
                   {t('You can’t add, rename or remove devices right now. {reason}', {
                     reason: blocked,
@@ -51,7 +60,7 @@ export function DevicesScreen({ before }: Pick<PageProps, 'before'>) {
                 </p>
               )}
               <ul className="member-cards">
-                {members.map((member) => (
+                {listedMembers(status).map((member) => (
                   <MemberCard key={member.id} member={member} />
                 ))}
               </ul>
@@ -62,8 +71,8 @@ export function DevicesScreen({ before }: Pick<PageProps, 'before'>) {
                   blocked={blocked}
                 />
               ) : null}
-              <AddDevice blocked={blocked} />
-              {isStranded ? null : <JoinerCode reason={members.length <= 1 ? 'alone' : null} />}
+              <AddDevice blocked={blocked} isNew={isNew} />
+              {leadsWithJoin || isStranded ? null : join}
               <RemovedDevices status={status} />
               <Checkup />
               <Advanced />

@@ -9,6 +9,7 @@ import {
   type WindowBridge,
   whenConnected,
 } from '../../bridge/bridge.ts'
+import { isJoining } from '../../bridge/status.ts'
 import { useCall } from '../../bridge/use-call.ts'
 import { createService } from '../../ui/service.ts'
 import { createStore, type Readable } from '../../ui/store.ts'
@@ -48,6 +49,7 @@ export function useNearby(): readonly Nearby[] {
 /** Why the group cannot be changed now, shown on disabled actions; null if it can. */
 export function changesDisabledReason(status: Status | null): string | null {
   if (status === null) return t('Checking your devices…')
+  if (isJoining(status)) return t('Joining…')
   if (status.device.role === 'removed') return t('This device was removed from its group.')
   if (status.cluster.leaderId === null) {
     return t('Not enough devices are online.')

@@ -7,8 +7,14 @@ import { usePairing } from './devices-store.ts'
 import { PairingCode, PairingEnded } from './pairing-code.tsx'
 import { Problem } from './parts.tsx'
 
+interface HostCodeProps {
+  readonly blocked: string | null
+  /** False on a new device, whose one button for a code is that for joining. */
+  readonly isOffered: boolean
+}
+
 /** Pairing with a new device that cannot be reached: this device shows the code, the user types it there and confirms here. */
-export function HostCode({ blocked }: { readonly blocked: string | null }) {
+export function HostCode({ blocked, isOffered }: HostCodeProps) {
   const store = usePairing()
   const pairing = useStore(store)
   const [problem, setProblem] = useState<string | null>(null)
@@ -33,6 +39,7 @@ export function HostCode({ blocked }: { readonly blocked: string | null }) {
       </div>
     )
   }
+  if (!isOffered) return null
   return (
     <>
       {pairing?.isHost ? <PairingEnded pairing={pairing} /> : null}

@@ -16,6 +16,12 @@ import { Problem, SyncProgress } from './parts.tsx'
 export type JoinReason = keyof typeof invitations
 
 const invitations = {
+  new: {
+    title: t('Join your other devices'),
+    label: t(
+      'Already use Quire on another device? Show a code here and enter it there, under Devices. Your notes then sync over your own network.',
+    ),
+  },
   alone: {
     title: t('Join your other devices'),
     label: t(
@@ -78,8 +84,10 @@ export function JoinerCode({ reason }: { readonly reason: JoinReason | null }) {
           {pairing === null || pairing.state === 'joined' ? null : (
             <PairingEnded pairing={pairing} />
           )}
-          <Button onClick={() => void open()}>{t('Show a code')}</Button>
-          {reason === 'alone' ? null : <JoinByCode />}
+          <Button variant={reason === 'new' ? 'main' : 'plain'} onClick={() => void open()}>
+            {t('Show a code')}
+          </Button>
+          {reason === 'new' || reason === 'alone' ? null : <JoinByCode />}
         </>
       )}
       <Problem text={problem} />

@@ -23,6 +23,7 @@ export function MemberCard({ member }: { readonly member: MemberStatus }) {
   const [problem, setProblem] = useState<string | null>(null)
   const blocked = changesDisabledReason(status)
   const isBehind = isCatchingUp(member, notes)
+  const isNonVoting = member.role === 'learner' && !isBehind && !member.isJoining
   const isAlone = status?.members.every(({ isSelf, removed }) => isSelf || removed)
   const promote = async (call: 'devices/lead' | 'devices/vote'): Promise<void> =>
     setProblem(await errorMessageOf(bridge.call(call, { id: member.id })))
@@ -33,7 +34,12 @@ export function MemberCard({ member }: { readonly member: MemberStatus }) {
   }
   return (
     <li className="member-card">
-      <Dot isCatchingUp={isBehind} online={member.online} isSelf={member.isSelf} />
+      <Dot
+        isCatchingUp={isBehind}
+        isJoining={member.isJoining}
+        online={member.online}
+        isSelf={member.isSelf}
+      />
       <div className="member-card-body">
         {state === 'renaming' ? (
           <InlineForm
@@ -50,7 +56,7 @@ export function MemberCard({ member }: { readonly member: MemberStatus }) {
             {member.name}
             {member.isSelf ? <span> {t('this device')}</span> : null}
             {member.isLeader && !isAlone ? <span className="is-leader">{t('Leader')}</span> : null}
-            {member.role === 'learner' && !isBehind ? (
+            {isNonVoting ? (
               <span className="copy" title={learnerExplanation}>
                 {t('Non-voting')}
               </span>
@@ -81,7 +87,7 @@ export function MemberCard({ member }: { readonly member: MemberStatus }) {
             <Crown size={16} aria-hidden />
           </IconButton>
         )}
-        {member.role === 'learner' && !isBehind ? (
+        {isNonVoting ? (
           <IconButton
             label={t('Make {name} a voting device', { name: member.name })}
             blocked={blocked ?? (isOffline(member) ? t('This device is offline.') : null)}

@@ -4,7 +4,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import { isCatchingUp } from '../../../src-shared/ipc/join-progress.ts'
 import type { MemberStatus, Status } from '../../../src-shared/ipc/status.ts'
 import { useBridge } from '../../bridge/bridge.ts'
-import { useStatus } from '../../bridge/status.ts'
+import { listedMembers, useStatus } from '../../bridge/status.ts'
 import { useCommands } from '../../commands/commands.ts'
 import { useUnconfirmed } from '../../session/unconfirmed.ts'
 import { classes } from '../../ui/button.tsx'
@@ -79,7 +79,7 @@ export function GroupPanel() {
 const checking: Summary = { state: 'syncing', sentence: t('Checking your devices…') }
 
 function linesOf(status: Status): readonly MemberLineProps[] {
-  const members = status.members.filter((member) => !member.removed)
+  const members = listedMembers(status)
   return members.map((member) => ({
     member: displayed(member, status, members.length),
     total: status.notes.total,
@@ -112,8 +112,8 @@ function LeaderLine({ lines, isLost, isRemoved }: LeaderLineProps) {
 }
 
 function MemberDot({ member, total }: Omit<MemberLineProps, 'unsent'>) {
-  const { online, isSelf } = member
-  return <Dot isCatchingUp={isCatchingUp(member, total)} {...{ online, isSelf }} />
+  const { online, isSelf, isJoining } = member
+  return <Dot isCatchingUp={isCatchingUp(member, total)} {...{ online, isSelf, isJoining }} />
 }
 
 function displayed(

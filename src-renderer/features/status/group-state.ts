@@ -14,6 +14,7 @@ export function groupStateOf(status: Status): GroupState {
   const { trouble, device, cluster, steady, replacements } = status
   const members = status.members.filter(({ removed }) => !removed)
   if (trouble !== null || device.role === 'removed' || replacements !== undefined) return 'trouble'
+  if (members.some(({ isSelf, isJoining }) => isSelf && isJoining)) return 'syncing'
   if (members.length <= 1) return 'well'
   if (cluster.leaderId === null || members.some(isAway)) return 'trouble'
   // Only the sentence tells whether attachments are under way.
@@ -29,8 +30,8 @@ export function sentenceOf({ steady }: Status): string {
     : fieldText(steady, 'sentence')
 }
 
-export function isAway({ isSelf, online, isApart }: MemberStatus): boolean {
-  return !isSelf && (online === false || isApart === true)
+export function isAway({ isSelf, online, isApart, isJoining }: MemberStatus): boolean {
+  return !isSelf && !isJoining && (online === false || isApart === true)
 }
 
 /**
@@ -48,3 +49,26 @@ export function roomFor(next: Summary, kept: Summary): Summary {
 }
 
 export const noRoom: Summary = { state: 'well', sentence: '' }
+
+/** What the sentence says of who is there. */
+export interface Presence {
+  readonly hasLeader: boolean
+  readonly offline: readonly string[]
+  readonly joining: readonly string[]
+}
+
+export function presenceOf({ members, cluster }: Status): Presence {
+  const present = members.filter(({ removed }) => !removed)
+  return {
+    hasLeader: cluster.leaderId !== null,
+    offline: present.filter(({ online }) => online !== true).map(({ id }) => id),
+    joining: present.filter(({ isJoining }) => isJoining).map(({ id }) => id),
+  }
+}
+
+/** A device has begun or finished joining, or is back. Without a leader, the sentence waits for the election that follows. */
+export function isContradicted(shown: Presence | null, now: Presence | null): boolean {
+  if (shown === null || now === null) return false
+  if (shown.joining.join() !== now.joining.join()) return true
+  return now.hasLeader && shown.offline.some((id) => !now.offline.includes(id))
+}

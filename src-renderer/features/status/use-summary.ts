@@ -1,12 +1,19 @@
-import { useEffect, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'
 import { useSettled } from '../../ui/use-settled.ts'
-import { type GroupState, groupStateOf, type Summary, sentenceOf } from './group-state.ts'
+import {
+  type GroupState,
+  groupStateOf,
+  isContradicted,
+  presenceOf,
+  type Summary,
+  sentenceOf,
+} from './group-state.ts'
 
 /**
  * The device's status sentence and its state; null until known. It follows the badge's rule, so that the two agree: less safety is shown
- * at once, anything else after it has settled.
+ * at once, anything else after it has settled. Nor does it wait when the devices' lines below it would contradict it.
  */
 export function useSummary(status: Status | null, isLost: boolean): Summary | null {
   const sentence = isLost
@@ -15,7 +22,15 @@ export function useSummary(status: Status | null, isLost: boolean): Summary | nu
   const safety = status === null || isLost ? null : safetyOf(status)
   const [displayedSafety, setDisplayedSafety] = useState(safety)
   const isWorse = safety !== null && displayedSafety !== null && safety < displayedSafety
-  const visible = useSettled(sentence, isWorse)
+  const presence = status === null || isLost ? null : presenceOf(status)
+  const displayedPresence = useRef(presence)
+  const visible = useSettled(
+    sentence,
+    isWorse || isContradicted(displayedPresence.current, presence),
+  )
+  useEffect(() => {
+    if (visible === sentence) displayedPresence.current = presence
+  })
   useEffect(() => {
     if (visible === sentence && safety !== null) setDisplayedSafety(safety)
   }, [visible, sentence, safety])

@@ -245,3 +245,25 @@ test.each([
     expect(text.slice(-end.length)).toBe(end)
   },
 )
+
+test('a device that is joining is not called offline or behind, on either side', () => {
+  const group = { leaderId: '1', pending: 0, failure: null, removed: null }
+  const other = {
+    ...self,
+    id: '2',
+    name: 'Air',
+    role: 'learner',
+    isSelf: false,
+    holdsAll: false,
+  } as const
+  for (const online of [true, false]) {
+    expect(sentence({ ...group, members: [self, { ...other, online, isJoining: true }] })).toBe(
+      'All notes are saved on this device. Air is joining…',
+    )
+  }
+  const joining = { ...self, isJoining: true }
+  expect(sentence({ ...group, members: [joining] })).toBe('Joining…')
+  expect(
+    sentence({ ...group, leaderId: null, members: [joining, { ...other, online: null }] }),
+  ).toBe('Joining…')
+})

@@ -3,7 +3,9 @@ import { sentence } from '../../../src-main/core/cluster/status-sentence.ts'
 import {
   type GroupState,
   groupStateOf,
+  isContradicted,
   noRoom,
+  presenceOf,
   roomFor,
   sentenceOf,
 } from '../../../src-renderer/features/status/group-state.ts'
@@ -55,4 +57,23 @@ test('syncing keeps the room, and trouble gives none back until it is over', () 
     expect(kept.sentence).toBe(room)
     expect(roomFor({ state, sentence }, kept), 'settled').toBe(kept)
   }
+})
+
+test('the sentence waits, unless a device joins, has joined, or is back in a group that has a leader', () => {
+  const presence = (change: object, leaderId: string | null = '1') => {
+    const status = groups.allHere as Status
+    const members = status.members.map((each) => (each.isSelf ? each : { ...each, ...change }))
+    return { ...status, members, cluster: { ...status.cluster, leaderId } }
+  }
+  const [here, offline] = [presence({}), presence({ online: false })]
+  const joining = presence({ online: false, isJoining: true })
+  const isUrgent = (shown: Status, now: Status) =>
+    isContradicted(presenceOf(shown), presenceOf(now))
+  expect([isUrgent(here, joining), isUrgent(joining, here), isUrgent(offline, here)]).toEqual([
+    true,
+    true,
+    true,
+  ])
+  expect([isUrgent(here, offline), isUrgent(offline, presence({}, null))]).toEqual([false, false])
+  expect(groupStateOf(joining)).not.toBe('trouble')
 })
