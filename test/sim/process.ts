@@ -51,6 +51,8 @@ export interface ProcessOptions {
   halted(error: unknown): void
   /** A member said that this one is removed, or that another uses its identity: it says nothing more. */
   silenced(reason: ByeReason): void
+  /** Whether that member's log is durable up to this index. */
+  isHeld(id: number, index: number): boolean
   applied(id: number, applied: Applied, index: number): void
   /** Names of pictures and attachments, or who has which, have changed. */
   files(contents: Contents): void
@@ -71,6 +73,7 @@ export interface Process
     | 'contact'
     | 'renames'
     | 'peers'
+    | 'replication'
   > {
   readonly links: Links
   readonly writes: Writes
@@ -162,7 +165,7 @@ export async function startProcess(options: ProcessOptions): Promise<Outcome<nul
     applied(what, at)
   }
   if (profile.churn === 'bare') app.changes.settleRoles = () => undefined
-  watchCatchUp(app, member)
+  watchCatchUp(app, member, options.isHeld)
   poll = () => reportFailure(app, options)
   const { machine, replica, proposer, documents, texts, roster, group, attachments } = app
   member.process = {
@@ -172,6 +175,7 @@ export async function startProcess(options: ProcessOptions): Promise<Outcome<nul
     contact: app.contact,
     renames: app.renames,
     peers: app.peers,
+    replication: app.replication,
     links,
     writes: new Writes({
       offload: slowOffload(clock),

@@ -42,7 +42,11 @@ export function watchMachine(machine: StateMachine, member: Member, founders: nu
 }
 
 /** Counts what passes between members, holds it to [G8], and takes an older release out of it. */
-export function watchCatchUp(app: WholeMembership, member: Member): void {
+export function watchCatchUp(
+  app: WholeMembership,
+  member: Member,
+  isHeld: (id: number, index: number) => boolean,
+): void {
   const { replica, peers, logFetcher, machine } = app
   const checkMembers = ({ from, to }: Committed): void => {
     const isRemoved = (id: bigint) => (machine.state.members.get(String(id))?.removedAt ?? 0) > 0
@@ -69,6 +73,14 @@ export function watchCatchUp(app: WholeMembership, member: Member): void {
   }
   replica.takeEntries = (run) => counted(takeEntries(run), run)
   replica.takeSnapshot = (offer, staged) => counted(takeSnapshot(offer, staged), offer)
+  const confirm = app.replication.confirm.bind(app.replication)
+  app.replication.confirm = (id, index) => {
+    assert(
+      isHeld(Number(id), index),
+      '[E4] a member that is counted as a holder has the entry on disk',
+    )
+    return confirm(id, index)
+  }
   peers.handle = (from, name, body) =>
     handle(from, member.isOlderRelease && name.startsWith('log/') ? 'newer' : name, body)
   logFetcher.tick = () => (member.isOlderRelease ? undefined : tick())

@@ -236,6 +236,10 @@ export class World {
         if (this.#copied.has(session)) this.accuse('a copy is not heard', `${member.id} hears one`)
       },
       silenced: (reason: ByeReason) => this.#silenced(member, incarnation, reason),
+      isHeld: (id: number, index: number) => {
+        const { durable, isRotten } = this.member(id)
+        return isRotten || durable.log.last >= index
+      },
       applied: member.isCopy ? () => undefined : this.#once,
       files: (contents: Contents) => void seeFiles(this, member, contents),
     }

@@ -166,12 +166,11 @@ export async function startGroup(
   }
   await Promise.all(devices.map((one) => one.start()))
   for (const joiner of devices.slice(1)) await pair(device(0), joiner)
-  await until(`${names.length} voters`, async () => {
+  const voterCount = Math.min(names.length, 3)
+  await until(`${voterCount} voters`, async () => {
     const { body } = await device(0).call<StatusBody>('GET', '/v1/status')
     const voters = body.members.filter((member) => member.role === 'voter' && !member.removed)
-    return (
-      voters.length === (names.length <= 3 ? names.length : names.length - (1 - (names.length % 2)))
-    )
+    return voters.length === voterCount
   })
   const close = async (): Promise<void> => {
     await Promise.all(devices.map((one) => one.end('SIGKILL')))

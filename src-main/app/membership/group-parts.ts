@@ -76,12 +76,17 @@ export function createGroupParts(parts: EditingParts, listeners: GroupListeners)
   })
   const { logServer, logFetcher } = createCatchUp({
     ...{ ...parts, log, journal: files.journal },
+    taken: (from, index) => parts.progress.confirm(from, index),
     broken: listeners.halt,
   })
   const commitExchange = new CommitExchange({
     replica,
     peers,
-    onReport: (from, { index }) => logFetcher.onReport(from, index),
+    onReport: (from, committed) => {
+      // The index alone could be that of a forked log.
+      if (replica.hasCommitted(committed)) parts.progress.confirm(from, committed.index)
+      logFetcher.onReport(from, committed.index)
+    },
   })
   const arrivals = new Arrivals({
     ...{ selfId, clock },

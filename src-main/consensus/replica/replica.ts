@@ -168,6 +168,13 @@ export class Replica {
     return { index: this.applied, term: term.value, reporterTerm: this.#term }
   }
 
+  /** Whether this entry is committed here. False also if a snapshot has replaced it. */
+  hasCommitted({ index, term }: CommittedEntryId): boolean {
+    const stored = this.#storage.term(index)
+    const commit = this.#node.basicStatus()?.hardState.commit ?? 0
+    return index <= commit && stored.ok && stored.value === term
+  }
+
   /** The current term, durable or not. No applied entry was committed in a later one. */
   get term(): number {
     return this.#term

@@ -27,11 +27,13 @@ export interface CommitExchangePorts {
 
 /**
  * Members exchange their commit index when they connect [R2]. Normally the leader spreads it, but after a removal the remaining
- * members may be unable to elect a leader until they learn that the removal is committed.
+ * members may be unable to elect a leader until they learn that the removal is committed. A member without a leader also reports
+ * each advance, so that its peers know what it holds, and can fetch it.
  */
 export class CommitExchange {
   readonly #ports: CommitExchangePorts
   #ticksAlone = 0
+  #indexAtTick: number | undefined
 
   constructor(ports: CommitExchangePorts) {
     this.#ports = ports
@@ -54,7 +56,10 @@ export class CommitExchange {
   /** Call once per tick. */
   tick(isLed: boolean, others: () => readonly DeviceId[]): void {
     this.#ticksAlone = isLed ? 0 : this.#ticksAlone + 1
-    if (isLed || this.#ticksAlone % commitRepeatTicks !== 0) return
+    const before = this.#indexAtTick
+    this.#indexAtTick = this.#ports.replica.lastCommitted()?.index
+    const isNews = before !== undefined && before !== this.#indexAtTick
+    if (isLed || (!isNews && this.#ticksAlone % commitRepeatTicks !== 0)) return
     for (const id of others()) this.onConnected(id)
   }
 }

@@ -130,6 +130,26 @@ test.each(paths)(
   },
 )
 
+test.each(paths)(
+  'after passing %s each counts the other as a holder, and nobody else',
+  async (_, over) => {
+    const { world, taker, third, giver } = await apart(over)
+    const index = appliedAt(giver)
+    const holds = (judge: Member, { id }: Member): boolean =>
+      judge.process.replication.confirmed(String(id)) >= index
+    expect([holds(giver, taker), holds(taker, giver)]).toEqual([false, false])
+    meet(world, [taker, giver])
+    expect(await world.until(() => holds(giver, taker), 2_000)).toBe(true)
+    expect(taker.durable.log.last).toBeGreaterThanOrEqual(index)
+    expect([holds(taker, giver), holds(taker, third), holds(giver, third)]).toEqual([
+      true,
+      false,
+      false,
+    ])
+    await endWell(world)
+  },
+)
+
 test('learners give and take, and a change of members passes like any entry', async () => {
   const world = await openStory({ founders: 5 })
   const leader = await leaderOf(world)

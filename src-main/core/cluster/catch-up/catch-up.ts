@@ -23,6 +23,7 @@ export interface CatchUpPorts {
   readonly conditions: ConditionWaiter
   readonly clock: Clock
   readonly log: Log
+  taken(from: DeviceId, index: number): void
   broken(error: unknown): void
 }
 

@@ -36,6 +36,8 @@ export interface LogFetcherPorts {
   readonly log: Log
   /** No leader is in reach, and this member is fit to take entries. */
   isNeeded(): boolean
+  /** The peer has given the log up to `index`, so it holds that much. */
+  taken(from: DeviceId, index: number): void
   broken(error: unknown): void
 }
 
@@ -137,6 +139,8 @@ export class LogFetcher {
         : await this.#fetchSnapshot(from, committed)
     if (taking === 'forked') return this.#backOff(from, 'its log contradicts this one')
     if (taking === 'failed') return this.#backOff(from, 'its snapshot was not stored')
+    const last = committed.snapshot?.metadata.index ?? committed.index + committed.entries.length
+    if (taking !== 'ignored') this.#ports.taken(from, last)
     return this.#commit > after
   }
 

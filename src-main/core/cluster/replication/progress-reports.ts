@@ -86,6 +86,15 @@ export class ProgressReports {
     if (moved !== null || !wasKnown) status()
   }
 
+  /** Takes a member's own word that it has applied the log up to `index`. Without a leader there is no other. */
+  confirm(id: DeviceId, index: number): void {
+    const { replication, byIndex, isJoining, notes, status } = this.#ports
+    const before = replication.confirmed(id)
+    if (isJoining(id) || !replication.confirm(id, index) || index <= before) return
+    notes(byIndex.between(before, index))
+    status()
+  }
+
   /** Whether the member is known to hold every change to a note, or every one up to `upTo`. */
   holdsAll(id: DeviceId, upTo = Number.POSITIVE_INFINITY): boolean {
     const { replication, byIndex, applied } = this.#ports

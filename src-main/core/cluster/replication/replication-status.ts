@@ -50,6 +50,13 @@ export class ReplicationStatus {
     return to === 0 ? null : { from, to }
   }
 
+  /** The member itself says that it has applied the log up to `index`. False if that is no news, or does not count. */
+  confirm(id: DeviceId, index: number): boolean {
+    if (index <= (this.#floor.get(id) ?? 0) || this.#lost.has(id)) return false
+    this.#floor.set(id, index)
+    return true
+  }
+
   /** Takes what the member had confirmed in an earlier run. */
   remember(id: DeviceId, index: number): void {
     if (index > 0) this.#remembered.set(id, index)
