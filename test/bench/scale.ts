@@ -11,7 +11,7 @@ import { rounded, statsOf } from './editing/stats.ts'
 import { rowsOf, tableOf } from './speed/scale-table.ts'
 import { builds, forEachOf, inTurns, type Named, noteCounts } from './speed/turns.ts'
 import { meter, peakMiB, quiet, residentMiB } from './speed/usage.ts'
-import { importVault, vaultFiles, vaultZip } from './speed/vault.ts'
+import { importVault, stateStored, vaultFiles, vaultZip } from './speed/vault.ts'
 
 const noteLength = 2_000
 const settlingMs = 30_000
@@ -66,6 +66,7 @@ async function imported(device: HeadlessDevice, zip: Buffer, notes: number) {
     commonMs: (await searched(device, commonWord)).medianMs,
     absentMs: (await searched(device, absentWord)).medianMs,
   }
+  await stateStored(device)
   await quiet([device.pid], restMs)
   return { ...early, backgroundSeconds: used().seconds - seconds - restMs / 1_000 }
 }

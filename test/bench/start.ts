@@ -12,7 +12,7 @@ import { HeadlessDevice } from '../support/headless-device.ts'
 import { type BareBrowser, bareBrowser, type Tab } from './speed/bare-browser.ts'
 import { builds, forEachOf, inTurns, noteCounts } from './speed/turns.ts'
 import { quiet } from './speed/usage.ts'
-import { importVault, vaultFiles, vaultZip } from './speed/vault.ts'
+import { importVault, stateStored, vaultFiles, vaultZip } from './speed/vault.ts'
 
 const noteLength = 500
 
@@ -42,10 +42,12 @@ async function startsWith(notes: number, browser: BareBrowser): Promise<object> 
       try {
         await importVault(device, zip, notes)
         await quiet([device.pid])
+        await stateStored(device)
+        await quiet([device.pid])
       } finally {
         await device.end('SIGTERM')
       }
-      // An orderly end leaves the list that the next starts open with.
+      // In the third release, an orderly end leaves the list that the next starts open with.
       await start(device, browser, 'SIGTERM')
       return device
     })

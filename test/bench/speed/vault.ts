@@ -1,5 +1,5 @@
 /** Notes (by default ten thousand, 23 MB) cut from text that people wrote: the Markdown that came with the dependencies. */
-import { readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { rawZip } from '../../features/export/raw-zip.ts'
 import { type HeadlessDevice, until } from '../../support/headless-device.ts'
@@ -39,6 +39,15 @@ export async function importVault(
     headers: { authorization: `Bearer ${token}`, 'content-type': 'application/zip' },
   })
   if (body.imported !== notes) throw new Error(`${body.imported} notes were imported`)
+}
+
+/**
+ * Resolves when a build with a search cache has stored its state. That follows the sync of the history, which takes so
+ * little processor time that the device seems at rest.
+ */
+export async function stateStored({ dataDir }: HeadlessDevice): Promise<void> {
+  const has = (name: string) => existsSync(join(dataDir, 'notes', name))
+  await until('the state to be stored', () => !has('derived') || has('state.db'))
 }
 
 /** Resolves when each note has its own file and that of its history. */
