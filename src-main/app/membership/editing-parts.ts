@@ -32,7 +32,7 @@ export interface EditingListeners
 }
 
 /** How long one attempt to catch up waits for a majority, in ticks. */
-const catchUpTicks = 30
+export const catchUpTicks = 30
 
 export function createEditingParts(
   parts: ReplicationParts,

@@ -8,7 +8,7 @@ import { DeletedSearches } from '../../features/history/deleted/searches.ts'
 import { HistoryFetcher } from '../../features/history/history-fetcher.ts'
 import { HistoryView } from '../../features/history/history-view.ts'
 import { createLinks, type Links } from '../../features/links/links.ts'
-import type { EditingParts } from './editing-parts.ts'
+import { catchUpTicks, type EditingParts } from './editing-parts.ts'
 
 /** What is built on the notes: the list and search, versions, attachments and links. */
 export type FeatureParts = Readonly<ReturnType<typeof createFeatureParts>>
@@ -100,6 +100,8 @@ function createAttachments(parts: EditingParts): Attachments {
     logged: () => parts.files.storage.lastIndex(),
     memberIds: () => parts.roster.memberIds(),
     isLed: () => self.mayPropose && !self.isRemoved,
+    isCutOff: () => parts.contact.isCutOff,
+    catchUp: async () => (await replica.read(catchUpTicks)).ok,
     propose: (entry) => replica.propose(entry),
     changed: () => {
       events.files()

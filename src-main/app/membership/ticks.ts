@@ -68,8 +68,9 @@ export function createTicks(member: Parts): Ticks {
 
 function hasNothingWaiting({ self, proposer, attachments, renames }: Parts): boolean {
   const { leaderId, failure } = self
-  const pending = proposer.sizes.commands + attachments.naming.pending.length
-  const { replacements } = attachments.naming
+  const pending = proposer.sizes.commands + attachments.naming.unshared.length
+  const { replacements, carried } = attachments.naming
+  if (carried.size > 0) return false
   if (replacements.hasPending && replacements.blocker === null) return false
   return leaderId !== null && failure === null && pending === 0 && !renames.isRenaming
 }

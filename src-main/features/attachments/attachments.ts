@@ -19,6 +19,8 @@ import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import type { NotesState } from '../../../src-shared/notes/replicated/state.ts'
 import { type ApiError, failWith, notNow, type Result } from '../../core/requests/errors.ts'
 import type { Peers } from '../../network/net/peer-requests.ts'
+import { aliasOf } from './carried/addition.ts'
+import { Exchange, type ExchangePorts } from './carried/exchange.ts'
 import { addError, notCommitted } from './errors.ts'
 import type { FilesOut } from './exported-files.ts'
 import { Fetcher, type FetcherPorts } from './fetcher.ts'
@@ -29,7 +31,10 @@ import { NoteLinks } from './note-links.ts'
 import { Purges, type PurgesPorts } from './purges.ts'
 import type { ByteSource, Content } from './storage/contents.ts'
 
-export interface AttachmentsPorts extends Omit<NamingPorts, 'state'>, Omit<PurgesPorts, 'state'> {
+export interface AttachmentsPorts
+  extends Omit<NamingPorts, 'state'>,
+    Omit<PurgesPorts, 'state'>,
+    Pick<ExchangePorts, 'isCutOff'> {
   state(): Pick<NotesState, 'files' | 'members' | 'notes' | 'purged'>
   /** Why writes are rejected now; null: they are allowed. */
   writeBlocker(): ApiError | null
@@ -48,6 +53,7 @@ export class Attachments {
   readonly #fetcher: Fetcher
   readonly #holders: Holders
   readonly #purges: Purges
+  readonly #exchange: Exchange
   #here: ReadonlySet<string> | null = null
   #names: FileNames | null = null
   #ticks = 0
@@ -65,7 +71,13 @@ export class Attachments {
       () => this.names,
       () => state().notes.values(),
     )
-    this.#fetcher = new Fetcher({ ...ports, records, arrived: () => ports.changed() })
+    const wanted = () => [...records(), ...this.naming.carried.records]
+    this.#fetcher = new Fetcher({ ...ports, records: wanted, arrived: () => ports.changed() })
+    this.#exchange = new Exchange(ports, {
+      naming: this.naming,
+      isHere: (hash) => this.#here?.has(hash) ?? false,
+      taken: () => this.#fetcher.scheduleScan(),
+    })
     this.#holders = new Holders({ ...ports, records, here })
     this.#purges = new Purges(ports, {
       naming: this.naming,
@@ -107,6 +119,7 @@ export class Attachments {
     this.#purges.tick()
     this.naming.tick()
     this.#holders.tick()
+    this.#exchange.tick()
     this.#ticks++
     if (this.#ticks % linksTicks === 0) this.#scanLinks()
     if (this.#ticks % verifiedTicks === 0) this.#ports.contents.verifyAgain()
@@ -164,6 +177,7 @@ export class Attachments {
   /** Call after a file command has been applied. */
   applied(result: FileResult): void {
     if (result.kind !== 'applied' || result.changed.length === 0) return
+    this.naming.carried.judge()
     for (const { state, hash } of result.changed) if (state === 'purged') this.#purges.add(hash)
     this.#purges.rescue(result.changed)
     for (const file of result.changed)
@@ -184,6 +198,7 @@ export class Attachments {
 
   /** Call after the whole state was replaced, before the documents catch up with it. */
   rescueAll(): void {
+    this.naming.carried.judge()
     this.#purges.rescue([...this.#ports.state().files.values()])
   }
 
@@ -199,7 +214,7 @@ export class Attachments {
     this.#ports.changed()
   }
 
-  /** All files that this device shows: the group's, and its own whose names or new contents are still pending. */
+  /** All files that this device shows: the group's, and those whose names or new contents are still pending. */
   *records(): Iterable<FileRecord> {
     const { replacements } = this.naming
     for (const record of this.#named()) {
@@ -233,7 +248,9 @@ export class Attachments {
 
   info(record: FileRecord): FileInfo {
     const members = this.#ports.memberIds()
-    const holders = members.filter((id) => this.#holders.has(id, record))
+    const holders = members.filter(
+      (id) => this.#holders.has(id, record) || this.#exchange.has(id, record),
+    )
     const { hash, size, type, state } = record
     const deviceName = (id: DeviceId) => this.#ports.state().members.get(id)?.name ?? ''
     return {
@@ -244,8 +261,14 @@ export class Attachments {
       holders: holders.length,
       members: members.length,
       on: holders.map(deviceName),
-      ...(holders.length === 0 ? { addedOn: deviceName(record.client) } : {}),
+      ...(holders.length === 0 ? { addedOn: deviceName(this.#authorOf(record)) } : {}),
     }
+  }
+
+  #authorOf({ client }: FileRecord): DeviceId {
+    const { members } = this.#ports.state()
+    if (members.has(client)) return client
+    return [...members.keys()].find((id) => aliasOf(id) === client) ?? client
   }
 
   /** Resolves a note's links, in order. Missing contents move to the front of the fetch queue. */

@@ -6,6 +6,11 @@ import type { NotesState } from '../../../src-shared/notes/replicated/state.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 
+/** Retry interval for an uncommitted name. Retrying is safe because the command is idempotent. */
+export const proposeAgainMs = 2_000
+/** This many names of maximum length fit into one log entry. */
+export const namesPerCommand = 16
+
 /** What committing names and replacements needs of the membership. */
 export interface NamingPorts {
   /** The membership's directory, because names belong to one group. */
@@ -21,6 +26,8 @@ export interface NamingPorts {
   savedCommit(): number
   /** Whether a proposal from this device could be committed now. */
   isLed(): boolean
+  /** Resolves to true once this device has applied all that the group had committed; false if it could not find out. */
+  catchUp(): Promise<boolean>
   /** The directory may belong to another membership by now. */
   isClosed(): boolean
   propose(entry: Uint8Array): Outcome<void, unknown>

@@ -1,5 +1,6 @@
+/** Over 300 lines: choosing, storing, sharing and settling a name all work on one list of pending commands. */
 import { marked, numbered } from '../../../src-shared/files/choosing.ts'
-import type { AddFiles, FileCommand } from '../../../src-shared/files/command.ts'
+import type { AddFiles } from '../../../src-shared/files/command.ts'
 import {
   addressOf,
   type FileRecord,
@@ -17,25 +18,24 @@ import {
   syncFound,
 } from '../../storage/disk/durable.ts'
 import { BroughtTrash } from './brought-trash.ts'
-import type { NamingPorts } from './naming-ports.ts'
+import { type Addition, idOf } from './carried/addition.ts'
+import { CarriedNames } from './carried/carried-names.ts'
+import { markFile } from './marking.ts'
+import { type NamingPorts, namesPerCommand, proposeAgainMs } from './naming-ports.ts'
 import { Replacements } from './replacements.ts'
 
-/** Retry interval for an uncommitted name. Retrying is safe because the command is idempotent. */
-export const proposeAgainMs = 2_000
 /** How long to wait for a name to commit before falling back to a name with a hash suffix, which cannot collide. */
 export const commitWaitMs = 1_500
 /** Attempts at a free name: another device may take a name between the check and the commit. */
 const namesTried = 5
-/** This many names of maximum length fit into one log entry. */
-export const namesPerCommand = 16
-const marksTried = 3
-const markMs = 5_000
 
 interface Pending {
   readonly file: string
   readonly command: AddFiles
   readonly records: readonly FileRecord[]
   proposedAt: number
+  /** It is moving to `carried`. */
+  isShared?: boolean
 }
 
 /**
@@ -46,6 +46,7 @@ interface Pending {
 export class Naming {
   readonly replacements: Replacements
   readonly broughtTrash: BroughtTrash
+  readonly carried: CarriedNames
   readonly #ports: NamingPorts
   readonly #pending = new Map<string, Pending>()
   /** Commands that are over, while the files that lost their name get another. */
@@ -60,6 +61,7 @@ export class Naming {
     const queuePorts = { ...ports, retryMs: proposeAgainMs, isUnnamed }
     this.replacements = new Replacements(queuePorts)
     this.broughtTrash = new BroughtTrash(queuePorts)
+    this.carried = new CarriedNames(ports)
   }
 
   /** Loads the commands that an earlier run left uncommitted. */
@@ -69,6 +71,7 @@ export class Naming {
     const names = await disk.names(namesDir)
     await this.replacements.open(names)
     await this.broughtTrash.open()
+    await this.carried.open()
     for (const name of names) {
       if (!/^\d+$/.test(name)) continue
       this.#next = Math.max(this.#next, Number(name) + 1)
@@ -79,28 +82,40 @@ export class Naming {
       if (command?.kind === 'files.add') this.#save(file, command)
       else log.error(`files: ${file} cannot be read; the attachment names in it are lost`)
     }
+    for (const { file, command } of this.#pending.values()) {
+      if (this.#additionsOf(command).every((each) => this.carried.has(idOf(each))))
+        this.#handOver(file) // `share` was interrupted
+    }
   }
 
   get hasPending(): boolean {
-    return this.#pending.size > 0 || this.replacements.hasPending
+    return this.#pending.size + this.carried.size > 0 || this.replacements.hasPending
   }
 
   /** Files that have no name in the group yet. */
   get pending(): readonly NamedFile[] {
+    return this.carried.besides(this.unshared)
+  }
+
+  /** Those of them that no other device may hold. */
+  get unshared(): readonly NamedFile[] {
     return [...this.#pending.values()].flatMap(({ command }) => command.files)
   }
 
   /** Whether a name for this content is still to come. */
   needs(hash: string): boolean {
-    const open = [...this.#pending.values(), ...this.#settling]
+    const open = [...this.#pending.values(), ...this.#settling, this.carried]
     return open.some(({ records }) => records.some((record) => record.hash === hash))
   }
 
-  /** The pending names as this device shows them. No other device holds them: they lie beyond every log index. */
+  /** The pending names as this device shows them. They lie beyond every log index, so no report of a peer covers them. */
   get records(): readonly FileRecord[] {
-    return [...this.#pending.values()]
+    const own = [...this.#pending.values()]
       .filter(({ command }) => !this.#isOver(command))
-      .flatMap(({ records }) => records.filter((file) => this.#recordOf(file) === undefined))
+      .flatMap(({ records }) => records)
+    const keys = new Set(this.carried.size === 0 ? [] : own.map(fileKey))
+    const carried = this.carried.shown.filter((file) => !keys.has(fileKey(file)))
+    return [...own, ...carried].filter((file) => this.#recordOf(file) === undefined)
   }
 
   /** The name's status: assigned to this content, free, assigned to it but trashed, or taken by different content. */
@@ -143,32 +158,29 @@ export class Naming {
     }
   }
 
-  /** Trashes, restores or purges a file. False if the change did not commit, or the name now belongs to different content. */
-  async mark(
-    file: Pick<NamedFile, 'source' | 'path' | 'hash'>,
-    as: FileRecord['state'],
-  ): Promise<boolean> {
-    const { conditions, clock, selfId } = this.#ports
-    const record = () => {
-      const found = this.#ports.state().files.get(fileKey(file))
-      return found?.hash === file.hash ? found : undefined
+  /** See `markFile`. */
+  mark(file: Parameters<typeof markFile>[1], as: FileRecord['state']): Promise<boolean> {
+    return markFile(this.#ports, file, as)
+  }
+
+  /** Moves this device's pending additions to `carried`, so that it settles them as every other holder does. */
+  async share(): Promise<void> {
+    const open = [...this.#pending.values()].filter(({ command }) => !this.#isOver(command))
+    if (open.length === 0) return
+    for (const pending of open) pending.isShared = true
+    try {
+      await this.carried.add(open.flatMap(({ command }) => this.#additionsOf(command)))
+      for (const pending of open) this.#handOver(pending.file)
+    } finally {
+      for (const pending of open) pending.isShared = false
     }
-    for (let tries = 0; tries < marksTried; tries++) {
-      const before = record()
-      if (before === undefined || before.state === as || before.state === 'purged') break
-      if (!(await conditions.until(() => this.#ports.isLed(), markMs))) break
-      const { source, path, changedAt: base } = before
-      const header = { client: selfId, at: clock.wall(), source, path, base, as }
-      this.#propose({ kind: 'files.mark', ...header })
-      await conditions.until(() => record()?.changedAt !== base, markMs)
-    }
-    return record()?.state === as
   }
 
   /** Call once per tick. */
   tick(): void {
     this.replacements.tick()
     this.broughtTrash.tick()
+    this.carried.tick()
     const now = this.#ports.clock.now()
     for (const [file, index] of this.#spent) {
       if (index > this.#ports.savedCommit()) continue
@@ -176,12 +188,23 @@ export class Naming {
       removeForGood(this.#ports.disk, file).catch((error) => this.#logFailure(file, error))
     }
     for (const pending of this.#pending.values()) {
+      if (pending.isShared) continue
       if (this.#isOver(pending.command)) void this.#settle(pending)
       else if (now - pending.proposedAt >= proposeAgainMs && this.#ports.isLed()) {
         pending.proposedAt = now
         this.#propose(pending.command)
       }
     }
+  }
+
+  #additionsOf({ client, at, files }: AddFiles): readonly Addition[] {
+    return files.map((file) => ({ client, at, base: this.#ports.applied(), file }))
+  }
+
+  #handOver(file: string): void {
+    this.#pending.delete(file)
+    this.#spent.set(file, 0)
+    this.#ports.changed()
   }
 
   #free(requested: NamedFile, like: (name: string) => string): NamedFile {
@@ -225,7 +248,7 @@ export class Naming {
     return pending
   }
 
-  #propose(command: FileCommand): void {
+  #propose(command: AddFiles): void {
     const entries = encodeCommand(command)
     if (entries.ok) this.#ports.propose(entries.value[0]) // rejected or lost: it is proposed again
   }

@@ -8,7 +8,8 @@ import { hasText } from '../../../src-shared/notes/editing/queue.ts'
 import type { NotesState } from '../../../src-shared/notes/replicated/state.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import { homeOfNote } from '../../core/notes/note-home.ts'
-import { type Naming, proposeAgainMs } from './naming.ts'
+import type { Naming } from './naming.ts'
+import { proposeAgainMs } from './naming-ports.ts'
 import type { Contents } from './storage/contents.ts'
 
 export interface PurgesPorts {

@@ -16,6 +16,7 @@ import { listLogs } from '../../storage/outbox/outbox-files.ts'
 import { commandCount } from '../../storage/outbox/update.ts'
 import { scan } from '../../storage/store/scan.ts'
 import { activityDir, activityFile, readActivity } from '../activity/activity-file.ts'
+import { batchFile, readBatches } from '../attachments/carried/stored-additions.ts'
 import { NewerHistory, readHistory } from '../history/storage/history-file.ts'
 import { readOldOutbox } from '../upgrade/old-outbox.ts'
 import { readSettings, type SettingsError, settingsFile } from './device-settings.ts'
@@ -57,6 +58,7 @@ async function membershipFindings(disk: Disk): Promise<JournalFinding[]> {
   return [
     ...(await guarded('identity', () => identityFindings(disk))),
     ...(await guarded('outbox', () => outboxFindings(disk))),
+    ...(await guarded('names', () => carriedFindings(disk))),
     ...(await guarded('notes', () => notesFindings(disk))),
     ...(await guarded('history', () => historyFindings(disk))),
   ]
@@ -147,6 +149,24 @@ function unsyncedFindings(pending: readonly PendingNote[]): JournalFinding[] {
   const what = `${edits} ${edits === 1 ? 'edit' : 'edits'} in ${notes} ${notes === 1 ? 'note' : 'notes'}`
   return edits === 0 ? [] : [note('outbox', `Not synced yet: ${what}.`)]
 }
+
+async function carriedFindings(disk: Disk): Promise<JournalFinding[]> {
+  const findings: JournalFinding[] = []
+  let count = 0
+  for (const { number, additions } of await readBatches(disk)) {
+    const file = batchFile(number)
+    if (additions.ok) count += additions.value.length
+    else if (additions.error === 'newer')
+      findings.push(damaged(file, 'It was written by a newer version of Quire.', updateAdvice))
+    else
+      findings.push(damaged(file, 'Some pending attachment names cannot be read.', carriedAdvice))
+  }
+  const what = `${count} ${count === 1 ? 'attachment' : 'attachments'}`
+  return count === 0 ? findings : [...findings, note('names', `Not synced yet: ${what}.`)]
+}
+
+const carriedAdvice =
+  'Delete the file. A device that got these attachments brings them to the group; attach any that stay missing again.'
 
 /** Damage to note files is repairable, because they can be rebuilt from the log and its snapshots. */
 async function notesFindings(disk: Disk): Promise<JournalFinding[]> {

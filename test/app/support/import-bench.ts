@@ -56,6 +56,7 @@ export class ImportBench {
       logged: () => machine.index,
       memberIds: () => ['7'],
       isLed: () => true,
+      isCutOff: () => false,
       propose: (entry) => ok(void desk.sent.push(entry)),
       changed: () => undefined,
       isBeside: false,

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { Naming, proposeAgainMs } from '../../../src-main/features/attachments/naming.ts'
+import { Naming } from '../../../src-main/features/attachments/naming.ts'
+import { proposeAgainMs } from '../../../src-main/features/attachments/naming-ports.ts'
 import { applyEntry } from '../../../src-shared/notes/replicated/apply-entry.ts'
 import { newState, putFile } from '../../../src-shared/notes/replicated/state.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'

@@ -4,7 +4,7 @@ import { addressOf, type FileRecord, fileKey } from '../../../../src-shared/file
 import { FileNames, linksIn } from '../../../../src-shared/files/links.ts'
 import { draftOfDocument } from '../../../../src-shared/notes/editing/document.ts'
 import { homeOfNote } from '../../../core/notes/note-home.ts'
-import { namesPerCommand } from '../../attachments/naming.ts'
+import { namesPerCommand } from '../../attachments/naming-ports.ts'
 import { type ImportParts, textOf } from './existing-notes.ts'
 
 /** Removes the names that no link needs, and returns them. Without the group it removes none. */

@@ -18,6 +18,7 @@ import type { StateMachine } from '../../../core/state/machine.ts'
 import type { TextEviction } from '../../../core/state/text-eviction.ts'
 import type { Identity } from '../../../network/identity/identity.ts'
 import type { Attachments } from '../../attachments/attachments.ts'
+import type { Addition } from '../../attachments/carried/addition.ts'
 import type { HistoryFrame } from '../../history/storage/frames.ts'
 import type { History } from '../../history/storage/history.ts'
 import { LogTail } from '../../history/storage/log-tail.ts'
@@ -44,8 +45,10 @@ export interface LastState {
   readonly state: NotesState
   /** Pending edits on top of `state`; only notes that have some. */
   readonly pending: ReadonlyMap<NoteId, PendingNote>
-  /** Files that had no name in the group yet. */
+  /** Files that had no name in the group yet, and that no other device knew of. */
   readonly pendingFiles: readonly NamedFile[]
+  /** Those that other devices may hold too. */
+  readonly carriedFiles: readonly Addition[]
   /** New contents that the group had not committed. */
   readonly replacements: readonly Replacement[]
   /** The last index known to be committed. */
@@ -81,7 +84,8 @@ export async function lastStateOf(member: OldGroup, isToLogEnd: boolean): Promis
     selfId,
     state,
     pending: pendingOn(state, member),
-    pendingFiles: attachments.naming.pending,
+    pendingFiles: attachments.naming.unshared,
+    carriedFiles: attachments.naming.carried.additions,
     replacements: attachments.naming.replacements.pending,
     committedIndex,
     logEnd,

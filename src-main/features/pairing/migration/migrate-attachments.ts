@@ -17,7 +17,7 @@ export type Relink = (text: string, origin: Origin | null) => string
 
 type FilesTo = Pick<NewGroup, 'identity' | 'machine' | 'attachments'>
 type FilesFrom = Pick<LastState, 'clusterId' | 'state' | 'pendingFiles'> &
-  Partial<Pick<LastState, 'replacements'>>
+  Partial<Pick<LastState, 'replacements' | 'carriedFiles'>>
 
 /** Both groups have the same log up to `index`; `notes` were written here after it. */
 interface Since {
@@ -31,8 +31,9 @@ interface Since {
  * Names the old membership's files in the new group; the bytes are already on this device. On a name collision our file gets the
  * next free name, and the returned function updates the links.
  */
-export async function migrateFiles(from: FilesFrom, to: FilesTo, since: Since): Promise<Relink> {
+export async function migrateFiles(last: FilesFrom, to: FilesTo, since: Since): Promise<Relink> {
   const { naming } = to.attachments
+  const from = await migrateCarried(last, to, since)
   const renamed = new Map<string, NamedFile>()
   const free: NamedFile[] = []
   const replaced = new Set(from.replacements?.map(({ file }) => fileKey(file)))
@@ -69,6 +70,22 @@ export async function migrateFiles(from: FilesFrom, to: FilesTo, since: Since): 
       const now = file === null ? undefined : renamed.get(addressOf(file))
       return now === undefined ? null : withName(target, link.kind === 'wiki', now)
     })
+}
+
+/**
+ * In a group with the same history, carried additions stay what they are, because another holder may bring them too, or has done so.
+ * For any other group they are this device's own pending files. Returns what is left to migrate.
+ */
+async function migrateCarried(from: FilesFrom, to: FilesTo, since: Since): Promise<FilesFrom> {
+  const { carriedFiles = [] } = from
+  if (from.clusterId !== to.identity.clusterId && since.index === 0) {
+    return {
+      ...from,
+      pendingFiles: [...from.pendingFiles, ...carriedFiles.map(({ file }) => file)],
+    }
+  }
+  await to.attachments.naming.carried.adopt(carriedFiles)
+  return from
 }
 
 /** Whether the group has the file already, because one side has mirrored the vault that the other has imported. */

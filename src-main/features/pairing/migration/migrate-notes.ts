@@ -189,6 +189,7 @@ function isContainedInGroup({ from, to }: Sides, id: NoteId, shared: number): bo
 /** For a device that recovers its group with its own copy. Resolves when all is durable in the new membership's outbox. */
 export async function migratePending(from: LastState, to: NewGroup): Promise<void> {
   await to.texts.loadAll()
+  await to.attachments.naming.carried.adopt(from.carriedFiles)
   await to.attachments.naming.assignAll(from.pendingFiles)
   await to.attachments.naming.replacements.adopt(from.replacements)
   const move = { from, to, histories: new Map() }
