@@ -177,7 +177,7 @@ export class Attachments {
   /** Call after a file command has been applied. */
   applied(result: FileResult): void {
     if (result.kind !== 'applied' || result.changed.length === 0) return
-    this.naming.carried.judge()
+    this.naming.carried.applied(result.changed)
     for (const { state, hash } of result.changed) if (state === 'purged') this.#purges.add(hash)
     this.#purges.rescue(result.changed)
     for (const file of result.changed)
@@ -198,7 +198,7 @@ export class Attachments {
 
   /** Call after the whole state was replaced, before the documents catch up with it. */
   rescueAll(): void {
-    this.naming.carried.judge()
+    this.naming.carried.restored()
     this.#purges.rescue([...this.#ports.state().files.values()])
   }
 

@@ -3,6 +3,8 @@ import type { Mutant } from './mutant.ts'
 const contents = 'src-main/features/attachments/storage/contents.ts'
 const apply = 'src-shared/files/apply.ts'
 const naming = 'src-main/features/attachments/naming.ts'
+const carried = 'src-main/features/attachments/carried'
+const carrying = ['test/features/attachments/carried/carrying.test.ts']
 
 /** Bugs in how pictures and attachments are kept, named and deleted. */
 export const filesMutants: readonly Mutant[] = [
@@ -82,5 +84,19 @@ export const filesMutants: readonly Mutant[] = [
     from: "if (command?.kind === 'files.add') this.#save(file, command)",
     to: "if (command?.kind === 'files.add') void file",
     tests: ['test/features/attachments/naming.test.ts'],
+  },
+  {
+    name: 'a carrier proposes a file before it has caught up',
+    file: `${carried}/carried-names.ts`,
+    from: 'const isCurrent = await catchUp()',
+    to: 'const isCurrent = true',
+    tests: carrying,
+  },
+  {
+    name: 'a carrier takes a file whose name has changed since the sender looked',
+    file: `${carried}/exchange.ts`,
+    from: '?.changedAt ?? 0) > index) return false',
+    to: '?.changedAt ?? 0) < 0) return false',
+    tests: carrying,
   },
 ]

@@ -26,6 +26,8 @@ interface Held {
   readonly batch: number
   /** Under the name that it is to get. */
   record: FileRecord
+  /** The record's `fileKey`. */
+  key: string
 }
 
 /**
@@ -41,7 +43,7 @@ export class CarriedNames {
   #queue: Promise<unknown> = Promise.resolve()
   #shown: readonly FileRecord[] | null = null
   #next = 1
-  #judgedAt = 0
+  #tickedAt = 0
   #roundAt = Number.NEGATIVE_INFINITY
   #broken: SyncFailed | null = null
 
@@ -70,6 +72,10 @@ export class CarriedNames {
     return Array.from(this.#held.values(), ({ addition }) => addition)
   }
 
+  get byId(): ReadonlyMap<string, { readonly addition: Addition }> {
+    return this.#held
+  }
+
   /** Every addition under the name that it is to get. Several may want the same. */
   get records(): readonly FileRecord[] {
     return Array.from(this.#held.values(), ({ record }) => record)
@@ -79,8 +85,7 @@ export class CarriedNames {
   get shown(): readonly FileRecord[] {
     if (this.#shown !== null) return this.#shown
     const rivals = new Map<string, FileRecord[]>()
-    for (const record of this.records) {
-      const key = fileKey(record)
+    for (const { key, record } of this.#held.values()) {
       rivals.set(key, [...(rivals.get(key) ?? []), record])
     }
     this.#shown = [...rivals.values()].flatMap((records) => {
@@ -126,38 +131,51 @@ export class CarriedNames {
     return this.add(additions.map((each) => ({ ...each, base: Math.min(each.base, applied) })))
   }
 
-  /** Call after each change of the file table: a later command may erase the trace that an addition has left. */
-  judge(): void {
+  /** Call after each file command: a later one may erase the trace that an addition has left. */
+  applied(changed: readonly FileRecord[]): void {
     if (this.#held.size === 0) return
-    const { state, applied, log } = this.#ports
-    const index = applied()
-    this.#judgedAt = index
-    const placementOf = placementsIn(state().files)
-    let isChanged = false
-    for (const [id, held] of this.#held) {
-      const { addition, record } = held
-      if (addition.base > index) continue // the name may have become free since
-      const file = placementOf(addition)
-      if (file?.path === record.path) continue
-      isChanged = true
-      if (file === null) {
-        this.#held.delete(id)
-        this.#spent.set(held.batch, index)
-      } else {
-        held.record = { ...record, path: file.path }
-        log.warn(`files: another device also added ${addressOf(record)}; named ${file.path}`)
-      }
-    }
-    if (isChanged) this.#changed()
+    const hashes = new Set(changed.map(({ hash }) => hash))
+    const keys = new Set(changed.map(fileKey))
+    this.#judge(({ key, record }) => keys.has(key) || hashes.has(record.hash))
+  }
+
+  /** Call after the whole state was replaced. */
+  restored(): void {
+    this.#judge(() => true)
   }
 
   /** Call once per tick. */
   tick(): void {
     const { clock, applied, savedCommit, isLed } = this.#ports
-    if (applied() !== this.#judgedAt) this.judge()
+    const before = this.#tickedAt
+    this.#tickedAt = applied()
+    if (before !== this.#tickedAt) this.#judge(({ addition }) => addition.base > before)
     for (const [batch, index] of this.#spent) if (index <= savedCommit()) this.#trim(batch)
     if (this.#held.size === 0 || !isLed() || clock.now() < this.#roundAt) return
     void this.#proposeRound()
+  }
+
+  /** Drops the additions that are over, and renames those that have lost their name. */
+  #judge(isAffected: (held: Held) => boolean): void {
+    const { state, applied, log } = this.#ports
+    const placementOf = placementsIn(state().files)
+    let isChanged = false
+    for (const [id, held] of this.#held) {
+      const { addition, record } = held
+      // Before `base`, the table may show a name as taken that has become free since.
+      if (!isAffected(held) || addition.base > applied()) continue
+      const file = placementOf(addition)
+      if (file?.path === record.path) continue
+      isChanged = true
+      if (file === null) {
+        this.#held.delete(id)
+        this.#spent.set(held.batch, applied())
+      } else {
+        Object.assign(held, { key: fileKey(file), record: { ...record, path: file.path } })
+        log.warn(`files: another device also added ${addressOf(addition.file)}; named ${file.path}`)
+      }
+    }
+    if (isChanged) this.#changed()
   }
 
   #changed(): void {
@@ -172,7 +190,7 @@ export class CarriedNames {
     const isCurrent = await catchUp()
     this.#roundAt = clock.now() + proposeAgainMs
     if (!isCurrent || !isLed()) return
-    this.judge()
+    this.#judge(() => true)
     for (const files of this.#commands().slice(0, commandsPerRound)) {
       const [{ client: author, at }] = files
       const client = isTombstoned(state().members, author) ? aliasOf(author) : author
@@ -201,9 +219,9 @@ export class CarriedNames {
       // After a crash two files may have it. The later one keeps it.
       const before = this.#held.get(idOf(addition))
       if (before !== undefined) this.#spent.set(before.batch, this.#spent.get(before.batch) ?? 0)
-      this.#held.set(idOf(addition), { addition, batch, record })
+      this.#held.set(idOf(addition), { addition, batch, record, key: fileKey(file) })
     }
-    this.judge()
+    this.#judge((held) => held.batch === batch)
     this.#changed()
   }
 

@@ -108,11 +108,11 @@ export class Exchange {
   /** Offers all that is new to the peer, and one batch of what it has not stored yet. One request is in flight at a time. */
   async #round(id: DeviceId, peer: Peer): Promise<void> {
     peer.roundAt = Number.POSITIVE_INFINITY
-    const held = new Map(this.#files.naming.carried.additions.map((each) => [idOf(each), each]))
+    const held = this.#files.naming.carried.byId
     for (const key of peer.answers.keys()) if (!held.has(key)) peer.answers.delete(key)
-    const fresh = [...held].flatMap(([key, each]) => (peer.answers.has(key) ? [] : each))
+    const fresh = [...held].flatMap(([key, { addition }]) => (peer.answers.has(key) ? [] : addition))
     const unstored = [...peer.answers].flatMap(([key, answer]) =>
-      answer === 'stored' ? [] : (held.get(key) ?? []),
+      answer === 'stored' ? [] : (held.get(key)?.addition ?? []),
     )
     const due = [...fresh, ...unstored.slice(0, additionsPerBatch)]
     let isAnswered = true
