@@ -110,7 +110,9 @@ export class Exchange {
     peer.roundAt = Number.POSITIVE_INFINITY
     const held = this.#files.naming.carried.byId
     for (const key of peer.answers.keys()) if (!held.has(key)) peer.answers.delete(key)
-    const fresh = [...held].flatMap(([key, { addition }]) => (peer.answers.has(key) ? [] : addition))
+    const fresh = [...held].flatMap(([key, { addition }]) =>
+      peer.answers.has(key) ? [] : addition,
+    )
     const unstored = [...peer.answers].flatMap(([key, answer]) =>
       answer === 'stored' ? [] : (held.get(key)?.addition ?? []),
     )

@@ -37,7 +37,7 @@ async function trip() {
   const put = value(await author.files.put('soup.png', [Buffer.from('soup')], { ms: 0 }))
   expect(put).toMatchObject({ state: 'saved', info: { path: link } })
   expect(await until('the picture', () => shownIn(carrier, id))).toBe('soup')
-  const { durability } = value(await carrier.notes.read(id, { linearizable: false }))
+  const [{ durability }] = await carrier.notes.all()
   expect(durability.state).toBe('saved')
   await house.stop(author)
   return { id, author, carrier, home, restart }
