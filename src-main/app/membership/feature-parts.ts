@@ -1,5 +1,6 @@
 import { ConfirmedMemory } from '../../core/cluster/replication/confirmed-memory.ts'
 import { DerivedCache } from '../../core/derived/derived-cache.ts'
+import { homeOfNote } from '../../core/notes/note-home.ts'
 import { DebouncedStatus } from '../../core/notes/reading/debounced-status.ts'
 import { NotesView } from '../../core/notes/reading/notes-view.ts'
 import { Attachments } from '../../features/attachments/attachments.ts'
@@ -49,6 +50,7 @@ export function createFeatureParts(parts: EditingParts) {
     state: () => machine.state,
     group: () => ({ members: roster.memberIds(), applied: machine.index }),
     hasFiles: (id) => attachments.hasFiles(id),
+    withFilesOf: ({ text, origin }, ids) => attachments.withFilesOf(text, homeOfNote(origin), ids),
     inlineTags: (id) => links.index.get(id)?.text?.tags ?? [],
   })
   const links: Links = createLinks({
@@ -108,6 +110,8 @@ function createAttachments(parts: EditingParts): Attachments {
       events.status()
       // A note's badge also depends on which devices hold its attachments.
       events.notes(attachments.links.noteIds())
+      const carried = [...parts.documents.withPending()].filter(({ pending }) => pending.carried)
+      if (carried.length > 0) events.notes(carried.map(({ noteId }) => noteId))
     },
   })
   return attachments

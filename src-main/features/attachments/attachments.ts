@@ -13,13 +13,13 @@ import {
 import { FileNames, type LinkHome } from '../../../src-shared/files/links.ts'
 import { causeOf, type Text, TextError } from '../../../src-shared/i18n/fields.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
+import { aliasOf } from '../../../src-shared/notes/editing/parcels/slots.ts'
 import type { EvictedNote } from '../../../src-shared/notes/evicted-text.ts'
 import { nameOf } from '../../../src-shared/notes/file-path.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import type { NotesState } from '../../../src-shared/notes/replicated/state.ts'
 import { type ApiError, failWith, notNow, type Result } from '../../core/requests/errors.ts'
 import type { Peers } from '../../network/net/peer-requests.ts'
-import { aliasOf } from './carried/addition.ts'
 import { Exchange, type ExchangePorts } from './carried/exchange.ts'
 import { addError, notCommitted } from './errors.ts'
 import type { FilesOut } from './exported-files.ts'
@@ -168,6 +168,16 @@ export class Attachments {
     return (member) => this.links.filesOf(note).every((file) => this.#holders.has(member, file))
   }
 
+  /** Those of the members that are known to hold every file that the text links to, pending ones included. */
+  withFilesOf(text: string, home: LinkHome, members: readonly DeviceId[]): DeviceId[] {
+    const files = members.length === 0 ? [] : [...this.names.usedBy(text, home)]
+    return members.filter((id) => files.every((file) => this.#holds(id, file)))
+  }
+
+  #holds(member: DeviceId, record: FileRecord): boolean {
+    return this.#holders.has(member, record) || this.#exchange.has(member, record)
+  }
+
   /** Call after a command has been applied to a note. */
   wrote(note: Note): void {
     this.links.applied(note)
@@ -249,7 +259,7 @@ export class Attachments {
   info(record: FileRecord): FileInfo {
     const members = this.#ports.memberIds()
     const holders = members.filter(
-      (id) => this.#holders.has(id, record) || this.#exchange.has(id, record),
+      (id) => this.#holds(id, record),
     )
     const { hash, size, type, state } = record
     const deviceName = (id: DeviceId) => this.#ports.state().members.get(id)?.name ?? ''

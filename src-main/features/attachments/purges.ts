@@ -4,6 +4,9 @@ import { countsOf } from '../../../src-shared/base/collections.ts'
 import { type FileRecord, fileKey, type NamedFile } from '../../../src-shared/files/file.ts'
 import { FileNames, fileLinkOf, linksByTarget } from '../../../src-shared/files/links.ts'
 import { type Document, draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
+import { textAfterParcels } from '../../../src-shared/notes/editing/parcels/parcel-list.ts'
+import { standingIn } from '../../../src-shared/notes/editing/parcels/slots.ts'
+import { type HeldNote, isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import { hasText } from '../../../src-shared/notes/editing/queue.ts'
 import type { NotesState } from '../../../src-shared/notes/replicated/state.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
@@ -18,7 +21,7 @@ export interface PurgesPorts {
   readonly contents: Contents
   readonly clock: Clock
   readonly log: Log
-  state(): Pick<NotesState, 'purged'>
+  state(): Pick<NotesState, 'notes' | 'purged'>
   /** The documents with pending commands. */
   pending(): Iterable<Document>
   applied(): number
@@ -97,8 +100,9 @@ export class Purges {
       const before = countLinks(
         state().purged.has(document.noteId) ? '' : document.pending.baseText,
       )
+      const brought = countLinks(broughtText(document, state().notes.get(document.noteId)))
       for (const [link, count] of countLinks(document.text)) {
-        if (count <= (before.get(link) ?? 0)) continue
+        if (count <= Math.max(before.get(link) ?? 0, brought.get(link) ?? 0)) continue
         names ??= new FileNames([
           ...purged.map((record) => ({ ...record, state: 'active' as const })),
           ...this.#files.records(),
@@ -147,6 +151,14 @@ export class Purges {
       contents.remove(hash).then(removed, (error: unknown) => log.warn(`files: ${String(error)}`))
     }
   }
+}
+
+/** The text after those parcels that another holder has brought to the group. After a snapshot, the document does not know that yet. */
+function broughtText({ pending: { carried } }: Document, note: HeldNote | undefined): string {
+  if (carried === undefined || note === undefined || !isLoaded(note)) return ''
+  const standingOf = standingIn(note, [])
+  const open = carried.parcels.findIndex((each) => ['waiting', 'displaced'].includes(standingOf(each)))
+  return open === 0 ? '' : textAfterParcels(carried, open < 0 ? carried.parcels.length : open)
 }
 
 function countLinks(text: string): ReadonlyMap<string, number> {

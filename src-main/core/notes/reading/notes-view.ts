@@ -11,6 +11,7 @@ import type {
   SearchResult,
 } from '../../../../src-shared/ipc/contract.ts'
 import { type Document, draftOfDocument } from '../../../../src-shared/notes/editing/document.ts'
+import type { NoteDraft } from '../../../../src-shared/notes/editing/draft.ts'
 import { pendingCount } from '../../../../src-shared/notes/editing/queue.ts'
 import {
   copyString,
@@ -53,6 +54,8 @@ export interface NotesViewPorts {
   readonly failed: (error: unknown) => void
   /** Whether a member has the files that the note shows; null: it shows none. */
   readonly hasFiles: (note: NoteId) => ((member: DeviceId) => boolean) | null
+  /** Those of the members that hold the files that the draft shows. */
+  readonly withFilesOf: (draft: NoteDraft, members: DeviceId[]) => DeviceId[]
   /** As far as the link index knows them. */
   readonly inlineTags: (note: NoteId) => readonly string[]
 }
@@ -289,7 +292,7 @@ export class NotesView {
     const isYoung = group.debounced !== undefined && !documents.isWaiting(id, group.debounced)
     const waiting = isYoung && note !== null ? 0 : pending
     const durability = this.#durability(id, { index, pending: waiting, isUnsaved }, group)
-    const carriedBy = carriersOf(queue, group.members)
+    const carriedBy = this.#ports.withFilesOf(draft, carriersOf(queue, group.members))
     return {
       id,
       ...head,

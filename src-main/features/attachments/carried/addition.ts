@@ -1,5 +1,4 @@
 /** A pending addition that several devices hold, and what is left to do for it. Every holder reads that from the file table alone. */
-import { createHash } from 'node:crypto'
 import type { DeviceId } from '../../../../src-shared/base/ids.ts'
 import type { FileTable } from '../../../../src-shared/files/apply.ts'
 import { marked, numbered, portableFileName } from '../../../../src-shared/files/choosing.ts'
@@ -9,6 +8,7 @@ import {
   type NamedFile,
   validatePath,
 } from '../../../../src-shared/files/file.ts'
+import { aliasOf } from '../../../../src-shared/notes/editing/parcels/slots.ts'
 
 /** One file of a `files.add`. It never changes. */
 export interface Addition {
@@ -22,12 +22,6 @@ export interface Addition {
 
 export function idOf({ client, at, file }: Omit<Addition, 'base'>): string {
   return `${client} ${at} ${file.hash} ${fileKey(file)}`
-}
-
-/** The client under which all holders propose for a removed author, whose own id the group refuses. Must never change. */
-export function aliasOf(author: DeviceId): DeviceId {
-  const digest = createHash('sha256').update(`files of ${author}`).digest()
-  return String(digest.readBigUInt64BE() >> 11n || 1n)
 }
 
 /** For one state of the table, returns the name under which an addition must be proposed, or null if it is over. */

@@ -5,6 +5,7 @@ import {
   type NamedFile,
 } from '../../../../src-shared/files/file.ts'
 import { isTombstoned } from '../../../../src-shared/members/table.ts'
+import { aliasOf } from '../../../../src-shared/notes/editing/parcels/slots.ts'
 import { encodeCommand } from '../../../../src-shared/notes/replicated/command-codec.ts'
 import { namesDir } from '../../../core/notes/stored-list.ts'
 import {
@@ -14,7 +15,7 @@ import {
   SyncFailed,
 } from '../../../storage/disk/durable.ts'
 import { type NamingPorts, namesPerCommand, proposeAgainMs } from '../naming-ports.ts'
-import { type Addition, aliasOf, idOf, placementsIn, secondName } from './addition.ts'
+import { type Addition, idOf, placementsIn, secondName } from './addition.ts'
 import { additionsPerBatch, batchFile, encodeBatch, readBatches } from './stored-additions.ts'
 
 /** Bounds the proposals of one round. */

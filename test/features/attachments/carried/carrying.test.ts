@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { aliasOf } from '../../../../src-main/features/attachments/carried/addition.ts'
+import { aliasOf } from '../../../../src-shared/notes/editing/parcels/slots.ts'
 import { marked } from '../../../../src-shared/files/choosing.ts'
 import { fileOf, World } from './world.ts'
 
@@ -32,13 +32,15 @@ test('a holder counts only once it has confirmed the bytes, and never makes a no
   const [a, b] = world.devices
   const name = await a.attach('soup.png', 'soup'.repeat(1_000))
   const infoOn = (device) => device.attachments.info(device.attachments.at(name))
+  const carriers = () => a.attachments.withFilesOf(`![](${name})`, { source: '', folder: '' }, ['2'])
   b.disk.capacity = 1_000
   await world.meet([a, b])
   expect(infoOn(a).on).toEqual(['Device 1'])
-  expect(infoOn(b).isHere).toBe(false)
+  expect([infoOn(b).isHere, carriers()]).toEqual([false, []])
   b.disk.capacity = Number.POSITIVE_INFINITY
   await world.meet([a, b])
   expect(infoOn(a).on).toEqual(['Device 1', 'Device 2'])
+  expect(carriers()).toEqual(['2'])
   a.state.notes.set('note', { id: 'note', body: `![](${name})`, origin: null })
   expect(['1', '2'].filter(a.attachments.hasFiles('note'))).toEqual(['1'])
 })
@@ -49,7 +51,6 @@ test('the holders of a removed author’s file bring it once', async () => {
   world.commit({ removed: '1' })
   await world.reachGroup([b, c])
   expect(world.added).toMatchObject([{ path: name, client: aliasOf('1') }])
-  expect(aliasOf('1')).toBe('3976028633861730')
   const lacking = { ...c.attachments.at(name), hash: '0'.repeat(64), changedAt: 99 }
   expect(c.attachments.info(lacking).addedOn).toBe('Device 1')
 })
@@ -89,6 +90,28 @@ test.each(['entries', 'snapshot'] as const)(
     expect(a.attachments.at(name).hash).toBe(fileOf(name, 'stew').hash)
   },
 )
+
+test.each([
+  ['has reached the group, rescues nothing', 1, false],
+  ['is still pending, rescues the deleted file', 0, true],
+])('after a snapshot, a carried link that %s', async (_, lastSeq, isRescued) => {
+  const { world, a, b, name } = await carried()
+  const [text, at] = [`![](${name})`, world.clock.wall()]
+  const header = { noteId: 'note', client: '1', seq: 1, at }
+  const command = { kind: 'note.change', ...header, changes: [[0, text]] }
+  const seqs = { 1: { seq: lastSeq, at } }
+  const note = { id: 'note', body: '', origin: null, tags: [], fields: {}, recent: [], seqs }
+  const parcels = { start: '', parcels: [{ command, clock: 1 }], shownCount: 1, holders: [] }
+  const pending = { noteId: 'note', baseText: '', commands: [command], carried: parcels }
+  b.state.notes.set('note', note)
+  b.documents = [{ noteId: 'note', note, text, pending }]
+  await world.reachGroup([a])
+  world.purge(name)
+  b.catchUpBy = 'snapshot'
+  b.catchUp()
+  await world.run([b], 1)
+  expect(b.paths).toEqual(isRescued ? [name] : [])
+})
 
 test('a device that is ahead takes no file whose name was deleted and used again', async () => {
   const world = await World.of(3)

@@ -10,7 +10,8 @@ afterEach(() => house.close())
 const link = `soup-${fileOf('', 'soup').hash.slice(0, 10)}.png`
 
 async function shownIn(device: Device, note: string): Promise<string | null> {
-  const [info] = value(await device.notes.read(note, { linearizable: false })).files
+  const { files } = value(await device.notes.read(note, { linearizable: false }))
+  const [info] = files
   const opened = info === undefined ? null : await device.files.content(info.hash)
   if (opened === null) return null
   const chunks: Uint8Array[] = []
@@ -26,7 +27,7 @@ async function trip() {
     if (at > 0) await house.pair(all[0], device)
     await house.settled(all.slice(0, at + 1))
   }
-  const { id } = applied(await all[0].notes.create({ body: `![](${link})` }, wait))
+  const { id } = applied(await all[0].notes.create({ body: 'Soup\n' }, wait))
   for (const device of all) await until('the note', () => textOf(device, id))
   const { members } = await all[0].status()
   const author = all.find((each) => members.some((m) => m.id === each.id && m.role !== 'voter'))
@@ -36,9 +37,12 @@ async function trip() {
   await until('nobody leads', async () => (await author.status()).cluster.leaderId === null)
   const put = value(await author.files.put('soup.png', [Buffer.from('soup')], { ms: 0 }))
   expect(put).toMatchObject({ state: 'saved', info: { path: link } })
+  value(await author.notes.putText(id, { body: `Soup\n![](${link})`, baseRev: null }, { ms: 0 }))
+  const { durability } = await until('the carrier has it all', async () =>
+    (await author.notes.all()).find((note) => note.durability.carriedBy !== undefined),
+  )
+  expect(durability).toMatchObject({ state: 'saved', carriedBy: [carrier.id] })
   expect(await until('the picture', () => shownIn(carrier, id))).toBe('soup')
-  const [{ durability }] = await carrier.notes.all()
-  expect(durability.state).toBe('saved')
   await house.stop(author)
   return { id, author, carrier, home, restart }
 }

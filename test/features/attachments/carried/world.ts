@@ -7,6 +7,7 @@ import { ConditionWaiter } from '../../../../src-shared/base/condition-waiter.ts
 import { fail, ok } from '../../../../src-shared/base/outcome.ts'
 import { addressOf, type FileRecord, type NamedFile } from '../../../../src-shared/files/file.ts'
 import { replaceCommand } from '../../../../src-shared/files/replacing.ts'
+import type { Document } from '../../../../src-shared/notes/editing/document.ts'
 import { applyEntry } from '../../../../src-shared/notes/replicated/apply-entry.ts'
 import {
   encodeCommand,
@@ -130,6 +131,8 @@ export class Holder {
   disk = new LyingDisk()
   attachments: Attachments
   peers: Peers
+  /** Those with pending edits. */
+  documents: readonly Document[] = []
   isLed = false
   catchUpBy: 'entries' | 'snapshot' = 'entries'
   /** It runs an earlier release. */
@@ -165,7 +168,7 @@ export class Holder {
       applied: () => this.index,
       savedCommit: () => this.index,
       logged: () => this.index,
-      pending: () => [],
+      pending: () => this.documents,
       memberIds: () => [...state.members.values()].flatMap((m) => (m.removedAt ? [] : m.id)),
       isLed: () => this.isLed,
       isCutOff: () => !this.isLed,
