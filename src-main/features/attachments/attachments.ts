@@ -258,9 +258,7 @@ export class Attachments {
 
   info(record: FileRecord): FileInfo {
     const members = this.#ports.memberIds()
-    const holders = members.filter(
-      (id) => this.#holds(id, record),
-    )
+    const holders = members.filter((id) => this.#holds(id, record))
     const { hash, size, type, state } = record
     const deviceName = (id: DeviceId) => this.#ports.state().members.get(id)?.name ?? ''
     return {

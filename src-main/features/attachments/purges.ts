@@ -6,8 +6,8 @@ import { FileNames, fileLinkOf, linksByTarget } from '../../../src-shared/files/
 import { type Document, draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
 import { textAfterParcels } from '../../../src-shared/notes/editing/parcels/parcel-list.ts'
 import { standingIn } from '../../../src-shared/notes/editing/parcels/slots.ts'
-import { type HeldNote, isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import { hasText } from '../../../src-shared/notes/editing/queue.ts'
+import { type HeldNote, isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import type { NotesState } from '../../../src-shared/notes/replicated/state.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import { homeOfNote } from '../../core/notes/note-home.ts'
@@ -157,7 +157,9 @@ export class Purges {
 function broughtText({ pending: { carried } }: Document, note: HeldNote | undefined): string {
   if (carried === undefined || note === undefined || !isLoaded(note)) return ''
   const standingOf = standingIn(note, [])
-  const open = carried.parcels.findIndex((each) => ['waiting', 'displaced'].includes(standingOf(each)))
+  const open = carried.parcels.findIndex((each) =>
+    ['waiting', 'displaced'].includes(standingOf(each)),
+  )
   return open === 0 ? '' : textAfterParcels(carried, open < 0 ? carried.parcels.length : open)
 }
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { aliasOf } from '../../../../src-shared/notes/editing/parcels/slots.ts'
 import { marked } from '../../../../src-shared/files/choosing.ts'
+import { aliasOf } from '../../../../src-shared/notes/editing/parcels/slots.ts'
 import { fileOf, World } from './world.ts'
 
 const second = (name: string, text: string) => marked(name, fileOf(name, text).hash)
@@ -32,7 +32,8 @@ test('a holder counts only once it has confirmed the bytes, and never makes a no
   const [a, b] = world.devices
   const name = await a.attach('soup.png', 'soup'.repeat(1_000))
   const infoOn = (device) => device.attachments.info(device.attachments.at(name))
-  const carriers = () => a.attachments.withFilesOf(`![](${name})`, { source: '', folder: '' }, ['2'])
+  const carriers = () =>
+    a.attachments.withFilesOf(`![](${name})`, { source: '', folder: '' }, ['2'])
   b.disk.capacity = 1_000
   await world.meet([a, b])
   expect(infoOn(a).on).toEqual(['Device 1'])

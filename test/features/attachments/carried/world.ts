@@ -156,7 +156,9 @@ export class Holder {
       const other = met().find(({ id }) => id === to)
       world.requests.push({ name, body })
       if (other === undefined) return fail({ kind: 'unreachable' })
-      return other.peers.handleFromPeer(this.id, other.isOld ? `unknown ${name}` : name, body)
+      const known = other.isOld ? `unknown ${name}` : name
+      const reply = await other.peers.handleFromPeer(this.id, known, body)
+      return reply.ok ? reply : fail({ kind: 'rejected', error: reply.error })
     }
     this.peers = new Peers({ online: () => met().map(({ id }) => id), request })
     this.attachments = new Attachments({
