@@ -13,7 +13,7 @@ type Member = Pick<MemberView, 'id' | 'role' | 'isSelf' | 'online'>
 export interface SituationParts {
   readonly self: Pick<LocalMember, 'failure' | 'isRemoved' | 'isClosed'>
   readonly machine: { readonly state: Pick<AppliedState, 'members' | 'confState'> }
-  readonly roster: { members(): readonly Member[] }
+  readonly roster: { members(): readonly Member[]; isJoining(id: string): boolean }
   readonly files: { readonly store: { lastFailure(): unknown } }
 }
 
@@ -45,9 +45,11 @@ export function situationOf(parts: SituationParts, mirror: MirrorStatus | null):
   const { self, machine, roster, files } = parts
   // The state's configuration changes together with its member table; raft's may lag behind.
   const voters = machine.state.confState.voters.map(String)
-  const members = roster
-    .members()
-    .map((each): Member => ({ ...each, role: voters.includes(each.id) ? 'voter' : 'learner' }))
+  const members = roster.members().map(({ id, isSelf, online }): Member => {
+    const role = voters.includes(id) ? 'voter' : 'learner'
+    // A device reconnects when it has joined, which is no absence.
+    return { id, isSelf, role, online: online === true && !roster.isJoining(id) }
+  })
   return {
     // A removed device may never get the entry that says so.
     members: members.filter(({ isSelf }) => !(isSelf && self.isRemoved)),

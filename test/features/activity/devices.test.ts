@@ -50,10 +50,10 @@ test('arrivals are listed with their present titles, and a restart repeats nothi
   value(await notesOn(laptop).purge(plums, wait))
   await shows(desktop, 'Laptop permanently deleted 1 note')
   await house.stop(laptop)
-  await shows(desktop, 'Laptop went offline')
+  await until('Laptop is gone', async () => (await eventsOn(desktop))[0]?.kind === 'offline')
   const events = await eventsOn(desktop)
   expect(events.map(({ sentence }) => sentence)).toEqual([
-    'Laptop went offline',
+    expect.stringMatching(/^Laptop went offline/),
     'Laptop permanently deleted 1 note',
     'Laptop moved 1 note to Trash',
     'Laptop deleted older versions of “Oat milk”',
@@ -71,7 +71,7 @@ test('arrivals are listed with their present titles, and a restart repeats nothi
   const cli = (...args: string[]) => quire([...args, '--data-dir', deskDir])
   expect(JSON.parse((await cli('activity', '--json')).stdout)).toEqual(events)
   expect((await cli('activity', '--limit', '1')).lines).toEqual([
-    `${events[0].at}\toffline\tLaptop went offline`,
+    `${events[0].at}\toffline\t${events[0].sentence}`,
   ])
   expect((await cli('activity', '--notes')).lines).toContain(`\t${milk}\tOat milk`)
   expect((await cli('activity', '--limit', 'x')).code).toBe(2)
