@@ -92,7 +92,7 @@ export function createGroupParts(parts: EditingParts, listeners: GroupListeners)
     ...{ selfId, clock },
     unfinished: () => roster.unfinished(),
     isOnline: (id) => roster.isOnline(id) === true,
-    hasReport: () => replication.commit > 0,
+    isLed: () => self.leaderId !== null,
     changed: () => events.status(),
   })
   const memberExchange = new MemberExchange({

@@ -10,8 +10,8 @@ export interface ArrivalsPorts {
   /** The other members that were added and have not finished joining. */
   unfinished(): readonly DeviceId[]
   isOnline(id: DeviceId): boolean
-  /** A leader has reported in this run. */
-  hasReport(): boolean
+  /** A leader is known. */
+  isLed(): boolean
   changed(): void
 }
 
@@ -33,15 +33,16 @@ export class Arrivals {
   }
 
   get joining(): readonly DeviceId[] {
-    const { selfId, clock, unfinished, isOnline, hasReport } = this.#ports
+    const { selfId, clock, unfinished, isOnline, isLed } = this.#ports
     const isRecent = (at = clock.now()): boolean => clock.now() - at < joinGapMs
     const others = unfinished().filter((id) => isOnline(id) || isRecent(this.#contact.get(id)))
-    return isRecent(this.#switchedAt) && !hasReport() ? [selfId, ...others] : others
+    return isRecent(this.#switchedAt) && !isLed() ? [selfId, ...others] : others
   }
 
   /** Call once per tick. */
   tick(): void {
-    const { clock, unfinished, isOnline, changed } = this.#ports
+    const { clock, unfinished, isOnline, isLed, changed } = this.#ports
+    if (isLed()) this.#switchedAt = Number.NEGATIVE_INFINITY
     const contactOf = (id: DeviceId): number =>
       isOnline(id) ? clock.now() : (this.#contact.get(id) ?? clock.now())
     this.#contact = new Map(unfinished().map((id) => [id, contactOf(id)]))

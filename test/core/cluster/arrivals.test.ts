@@ -6,7 +6,7 @@ function member() {
     now: 0,
     unfinished: [] as string[],
     isOnline: false,
-    hasReport: false,
+    isLed: false,
     changes: 0,
   }
   const arrivals = new Arrivals({
@@ -14,7 +14,7 @@ function member() {
     clock: { now: () => state.now },
     unfinished: () => state.unfinished,
     isOnline: () => state.isOnline,
-    hasReport: () => state.hasReport,
+    isLed: () => state.isLed,
     changed: () => void state.changes++,
   })
   const after = (ms: number, change: Partial<typeof state> = {}) => {
@@ -36,11 +36,13 @@ test(`an added device is joining until it has finished, or had no link for ${joi
   expect(after(1, { unfinished: [] })).toEqual([])
 })
 
-test(`after its switch a device is joining until the leader reports, for at most ${joinGapMs} ms`, () => {
+test(`after its switch a device is joining until it first has a leader, for at most ${joinGapMs} ms`, () => {
   const { arrivals, after } = member()
   expect(after(0)).toEqual([])
   arrivals.switched()
   expect(after(joinGapMs - 1)).toEqual(['1'])
-  expect(after(0, { hasReport: true })).toEqual([])
-  expect(after(1, { hasReport: false })).toEqual([])
+  expect(after(1)).toEqual([])
+  arrivals.switched()
+  expect(after(0, { isLed: true })).toEqual([])
+  expect(after(1, { isLed: false })).toEqual([])
 })
