@@ -58,6 +58,7 @@ export const catchingUpMutants: readonly Mutant[] = [
     file: 'src-main/consensus/replica/replica.ts',
     from: '{ after, applied: this.applied, bytesMax }',
     to: '{ after, applied: this.#storage.lastIndex(), bytesMax }',
+    tests,
   },
   {
     name: '[G8] a removed device is given the log',

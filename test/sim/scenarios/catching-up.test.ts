@@ -150,6 +150,21 @@ test.each(paths)(
   },
 )
 
+test('entries that are not committed stay with the giver', async () => {
+  const { world, taker, giver } = await apart({}, async (world, leader) => {
+    await write(world, leader)
+    await world.run(500)
+    meet(world, [leader, others(world, leader)[2]])
+    leader.process.replica.propose(new Uint8Array([1]))
+  })
+  expect(giver.believed.last).toBeGreaterThan(appliedAt(giver))
+  const index = appliedAt(giver)
+  meet(world, [taker, giver])
+  await world.run(3_000)
+  expect([appliedAt(taker), taker.believed.last]).toEqual([index, index])
+  await endWell(world)
+})
+
 test('learners give and take, and a change of members passes like any entry', async () => {
   const world = await openStory({ founders: 5 })
   const leader = await leaderOf(world)
