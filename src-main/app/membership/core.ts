@@ -1,4 +1,5 @@
 import { ConditionWaiter } from '../../../src-shared/base/condition-waiter.ts'
+import { authorIn } from '../../../src-shared/notes/editing/parcels/authors.ts'
 import { LocalMember } from '../../core/cluster/local-member.ts'
 import { NotesByIndex } from '../../core/cluster/replication/notes-by-index.ts'
 import { ReplicationStatus } from '../../core/cluster/replication/replication-status.ts'
@@ -27,6 +28,7 @@ export function createCore(options: MemberOptions, machine: StateMachine, files:
       clock,
       offload,
       dir: 'history',
+      authorOf: (stamp) => authorIn(machine.state.members)(stamp),
       syncMs: options.limits?.saveMs,
       failed: (error) => log.error(`history: ${String(error)}; it is fetched from another device`),
     }),

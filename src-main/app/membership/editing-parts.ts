@@ -78,7 +78,8 @@ export function createEditingParts(
     ...{ clock, peers, isRemoved, failed, notes: documents.carried },
     pending: () => proposer.pending,
     isCutOff: () => parts.contact.isCutOff,
-    mayWrite: () => writeBlocker() === null && !machine.isWaiting,
+    // While notes are migrated to it, a pending note counts as migrated already.
+    mayWrite: () => writeBlocker() === null && !machine.isWaiting && !options.isBeside,
     arrived: (from, ids) => events.arrivedDirectly?.(from, ids),
   })
   const presence: PresenceExchange = new PresenceExchange({

@@ -2,7 +2,10 @@
 
 import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
 import type { NoteKind } from '../../../src-shared/ipc/activity.ts'
+import { authorIn } from '../../../src-shared/notes/editing/parcels/authors.ts'
+import type { Stamp } from '../../../src-shared/notes/editing/parcels/parcel.ts'
 import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
+import { unsealedOf } from '../../../src-shared/notes/editing/queue.ts'
 import type { HeldNote } from '../../../src-shared/notes/evicted-text.ts'
 import type { Applied } from '../../../src-shared/notes/replicated/apply-entry.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
@@ -56,11 +59,16 @@ export class Arrivals {
     }
     if (applied.kind !== 'note' || applied.result.kind !== 'applied') return
     const { command, note } = applied
-    const { client, noteId } = command
+    const { noteId } = command
+    const client = this.#authorOf(command)
     if (note !== null && note.index !== index) return // it changed nothing
     if (client !== selfId) {
       this.#add(kindsOfCommands[command.kind] ?? 'arrived', client, noteId, index)
-      if (note !== null && isTextEdit(command) && this.#hasTextToMerge(note))
+      if (
+        note !== null &&
+        isTextEdit(command) &&
+        this.#hasTextToMerge(note, { client, at: command.at })
+      )
         this.#add('merged', client, noteId, index)
     }
     if (note?.conflicts.at(-1)?.index === index) this.#add('conflict', null, noteId, index)
@@ -73,10 +81,12 @@ export class Arrivals {
     this.#index = machine.index
     for (const note of machine.state.notes.values()) {
       if (note.index <= since) continue
-      for (const [client, { index }] of Object.entries(note.seqs)) {
-        if (client === selfId || index <= since) continue
+      for (const [id, { index, at }] of Object.entries(note.seqs)) {
+        if (index <= since) continue
+        const client = this.#authorOf({ client: id, at })
+        if (client === selfId) continue
         this.#add('arrived', client, note.id, index)
-        if (this.#hasTextToMerge(note)) this.#add('merged', client, note.id, index)
+        if (this.#hasTextToMerge(note, { client, at })) this.#add('merged', client, note.id, index)
       }
       const conflictIndex = note.conflicts.at(-1)?.index ?? 0
       if (conflictIndex > since) this.#add('conflict', null, note.id, conflictIndex)
@@ -104,13 +114,21 @@ export class Arrivals {
     })
   }
 
-  #hasTextToMerge({ id, rev, seqs }: HeldNote): boolean {
+  #authorOf(stamp: Pick<Stamp, 'client' | 'at'>): DeviceId {
+    return authorIn(this.#parts.machine.state.members)(stamp)
+  }
+
+  #hasTextToMerge({ id, rev, seqs }: HeldNote, edit: Pick<Stamp, 'client' | 'at'>): boolean {
     const { documents, selfId } = this.#parts
     const pending = documents.get(id)?.pending
     if (pending === undefined || rev <= pending.base) return false
+    const sealed = pending.carried?.parcels.map(({ command }) => command) ?? []
+    // A parcel was merged when it came.
+    if (sealed.some(({ client, at }) => client === edit.client && at === edit.at)) return false
+    const own = [...sealed.filter(({ client }) => client === selfId), ...unsealedOf(pending)]
     // A document still lists the commands that were applied earlier in this batch.
     const appliedSeq = seqs[selfId]?.seq ?? 0
-    return pending.commands.some((command) => isTextEdit(command) && command.seq > appliedSeq)
+    return own.some((command) => isTextEdit(command) && command.seq > appliedSeq)
   }
 
   #add(kind: Batch['kind'], device: DeviceId | null, id: string, index: number): void {

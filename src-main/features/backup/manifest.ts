@@ -10,7 +10,9 @@ import { BackupError, damaged, newerBackup } from './errors.ts'
 
 export const manifestFile = 'manifest.json'
 export const encryptedManifestFile = 'manifest.age'
-export const backupVersion = 2
+export const backupVersion = 3
+/** A backup without parcels keeps this version, so that the release before can restore it. */
+export const versionWithoutParcels = 2
 /** Beside the backups of one device: each attachment once. */
 export const poolDir = 'files'
 
@@ -21,7 +23,7 @@ export const poolName = /^[0-9a-f]{64}(\.age)?$/
 
 const common = z.object({
   format: z.literal('quire-backup'),
-  version: z.literal([1, backupVersion]),
+  version: z.literal([1, versionWithoutParcels, backupVersion]),
   createdAt: z.iso.datetime(),
   clusterId: z.string(),
 })

@@ -1,14 +1,9 @@
 /** The data of a backup: records of one kind byte, a length (4 bytes, big-endian) and that many bytes. */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { NamedFile } from '../../../src-shared/files/file.ts'
-import { message } from '../../../src-shared/i18n/message.ts'
 import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
-import {
-  commandFromTuple,
-  commandToTuple,
-  isNoteCommand,
-} from '../../../src-shared/notes/replicated/command-tuple.ts'
 import { damaged } from './errors.ts'
+import { fromStoredPending, toStoredPending } from './stored-pending.ts'
 
 const headerBytes = 5
 const idBytes = 32
@@ -54,10 +49,8 @@ export async function* readRecords(read: ReadData): AsyncGenerator<PlacedRecord>
 
 function payloadOf(record: DataRecord): Uint8Array {
   switch (record.kind) {
-    case 'pending': {
-      const commands = record.pending.commands.map(commandToTuple)
-      return Buffer.from(JSON.stringify({ ...record.pending, commands }))
-    }
+    case 'pending':
+      return Buffer.from(JSON.stringify(toStoredPending(record.pending)))
     case 'pending-file':
       return Buffer.from(JSON.stringify(record.file))
     case 'state':
@@ -71,18 +64,8 @@ function payloadOf(record: DataRecord): Uint8Array {
 
 export function decodeRecord(kind: DataRecord['kind'] | undefined, bytes: Buffer): DataRecord {
   switch (kind) {
-    case 'pending': {
-      const stored = JSON.parse(bytes.toString()) as Omit<PendingNote, 'commands'> & {
-        commands: unknown[]
-      }
-      const commands = stored.commands.map((tuple) => {
-        const command = commandFromTuple(tuple)
-        if (command === null || !isNoteCommand(command))
-          throw damaged(message('backup.part-edit', 'an unsynced edit'))
-        return command
-      })
-      return { kind, pending: { ...stored, commands } }
-    }
+    case 'pending':
+      return { kind, pending: fromStoredPending(JSON.parse(bytes.toString())) }
     case 'pending-file':
       return { kind, file: JSON.parse(bytes.toString()) as NamedFile }
     case 'state':

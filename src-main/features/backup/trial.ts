@@ -3,7 +3,7 @@ import { rm } from 'node:fs/promises'
 import { isDeepStrictEqual } from 'node:util'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
-import { textOf } from '../../../src-shared/notes/editing/queue.ts'
+import { pendingCount, textOf } from '../../../src-shared/notes/editing/queue.ts'
 import { fileVault } from '../../network/identity/vault.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import { diskUnder } from '../../storage/disk/disk-under.ts'
@@ -109,7 +109,7 @@ async function pendingIn(disk: Disk): Promise<readonly PendingNote[]> {
 }
 
 function textsOf(pending: readonly PendingNote[]): ReadonlyMap<string, unknown> {
-  return new Map(pending.map((each) => [each.noteId, [each.commands.length, textOf(each)]]))
+  return new Map(pending.map((each) => [each.noteId, [pendingCount(each), textOf(each)]]))
 }
 
 function expectSame(what: Message, restored: unknown, held: unknown): void {

@@ -36,6 +36,7 @@ import {
   manifestFile,
   poolDir,
   SetHash,
+  versionWithoutParcels,
 } from './manifest.ts'
 import { contentHashOf, type IndexEntry, indexFileOf } from './record-index.ts'
 import { type DataRecord, encodeRecord } from './records.ts'
@@ -103,7 +104,9 @@ export async function writeBackup(
   const pieces = cipher && (await writeEncryptedData(disk, name, parts(), { cipher, pieceBytes }))
   if (cipher === null) await writePlainData(disk, name, parts())
   const { clusterId, index, term, notes, trashed } = source
-  const front = { format: 'quire-backup', version: backupVersion } as const
+  const hasParcels = source.pending.some(({ carried }) => carried !== undefined)
+  const version = hasParcels ? backupVersion : versionWithoutParcels
+  const front = { format: 'quire-backup', version } as const
   const manifest: Manifest = {
     ...{ ...front, ...about, clusterId, index, term, notes, trashed },
     hashes: { data: data.digest('hex'), notes: tally.notes.hex, history: tally.history.hex },

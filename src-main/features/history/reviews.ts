@@ -46,7 +46,8 @@ export function reviewId(record: ConflictRecord): string {
 export function reviewsOf(history: ReviewedHistory, document: Document): readonly Review[] {
   const { note } = history
   return note.conflicts.map((record) => {
-    const { rev, client: deviceId, at } = record
+    const { rev, at } = record
+    const deviceId = history.authorOf?.(record) ?? record.client
     const common = { id: reviewId(record), rev, deviceId, at }
     if (record.kind === 'title') {
       const given = [...(history.renames?.values() ?? [])]
@@ -58,7 +59,7 @@ export function reviewsOf(history: ReviewedHistory, document: Document): readonl
     const conflicts = currentConflicts(history, document, record)
     const { text } = document
     const { base, over } = record
-    const others = authorsOf(history, record)
+    const others = authorsOf(history, { ...record, client: deviceId })
     const reviewConflicts =
       conflicts === null ? null : conflicts.map((conflict) => toReviewConflict(conflict, text))
     const removal = isRemoval(record) && { isRemoval: true as const }

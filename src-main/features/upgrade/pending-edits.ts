@@ -3,6 +3,10 @@ import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { pendingCreation } from '../../../src-shared/notes/editing/creation.ts'
 import { diff } from '../../../src-shared/notes/editing/diff.ts'
 import { inherited } from '../../../src-shared/notes/editing/inherit.ts'
+import {
+  withoutParcels,
+  withParcelsUnder,
+} from '../../../src-shared/notes/editing/parcels/handover.ts'
 import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
 import { raisesRev, textOf, withCommands } from '../../../src-shared/notes/editing/queue.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
@@ -14,15 +18,18 @@ export function pendingUnder(
   client: DeviceId,
   old: Pick<OldNotes, 'state' | 'pending'>,
 ): readonly PendingNote[] {
-  const moved = old.pending.map((pending): PendingNote => {
-    const { noteId, base } = pending
+  const moved = old.pending.map((left): PendingNote => {
+    const { noteId, base } = left
     const note = loadedNote(old.state, noteId)
-    const before = (pending.commands[0] as NoteCommand).client
+    const before = (left.commands[0] as NoteCommand).client
     if (note !== undefined && note.rev >= base) {
-      return inherited(pending, note, { before, now: client })
+      return inherited(left, note, { before, now: client })
     }
+    const needsNoBase = base === 0 || old.state.purged.has(noteId)
+    if (needsNoBase && left.carried !== undefined) return withParcelsUnder(client, left, null)
+    const pending = withoutParcels(left)
     const commands = pending.commands.map((command) => ({ ...command, client }))
-    if (base === 0 || old.state.purged.has(noteId)) {
+    if (needsNoBase) {
       return withCommands({ ...pending, sentCount: 0 }, commands, 1)
     }
     // The log has lost the revision that the edits are based on; the outbox has its text.

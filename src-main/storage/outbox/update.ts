@@ -2,6 +2,7 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { commonEnd, commonStart } from '../../../src-shared/notes/editing/common-ends.ts'
 import type { Carried, Parcel } from '../../../src-shared/notes/editing/parcels/parcel.ts'
 import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
+import { pendingCount } from '../../../src-shared/notes/editing/queue.ts'
 import { spliceAll } from '../../../src-shared/notes/editing/text.ts'
 import type { LogPosition } from '../../../src-shared/notes/replicated/chain.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
@@ -114,7 +115,7 @@ function spliceBetween(before: string, after: string): Splice {
 }
 
 export function commandCount(pending: readonly PendingNote[]): number {
-  return pending.reduce((sum, { commands }) => sum + commands.length, 0)
+  return pending.reduce((sum, each) => sum + pendingCount(each), 0)
 }
 
 /** Roughly the length of its JSON. */

@@ -1,9 +1,12 @@
 import type { DeviceId } from '../../base/ids.ts'
 import type { NoteCommand } from '../replicated/command.ts'
 import type { Note } from '../replicated/note.ts'
+import { advance, noneOffline } from './advance.ts'
 import { unknownAuthor } from './document.ts'
 import { openDocument } from './opening.ts'
+import { withParcelsUnder } from './parcels/handover.ts'
 import type { PendingNote } from './pending.ts'
+import { inOtherLog } from './preconditions.ts'
 import { raisesRev, withCommands } from './queue.ts'
 
 /** The ids of a device before and after it was added to the same group again. */
@@ -19,6 +22,7 @@ export interface Former {
  * others are rebased on the current note.
  */
 export function inherited(left: PendingNote, note: Note, former: Former): PendingNote {
+  if (left.carried !== undefined) return inheritedParcels(left, note, former)
   const { before, now } = former
   const sent = sentOf(left, note, former)
   const opening = { noteId: note.id, client: before, pending: left, version: 0 }
@@ -32,6 +36,27 @@ export function inherited(left: PendingNote, note: Note, former: Former): Pendin
   )
   const commands = [...overtaken, ...rest].map((command) => ({ ...command, client: now }))
   return withCommands({ ...pending, sentCount: 0 }, commands, (note.seqs[now]?.seq ?? 0) + 1)
+}
+
+/**
+ * `inherited`, in the log that the device has joined. Null: the group has no such note. Parcels need none if they create it, or if
+ * it was purged: all their holders then rescue the text into the same note.
+ */
+export function adopted(
+  left: PendingNote,
+  note: Note | null,
+  former: Former,
+  isPurged: boolean,
+): PendingNote | null {
+  if (note !== null) return inOtherLog(inherited(left, note, former), note)
+  const isKept = left.carried !== undefined && (left.base === 0 || isPurged)
+  return isKept ? withParcelsUnder(former.now, left, null) : null
+}
+
+function inheritedParcels(left: PendingNote, note: Note, { now, history }: Former): PendingNote {
+  const pending = withParcelsUnder(now, left, note)
+  const document = openDocument({ noteId: note.id, client: now, note: null, pending, version: 0 })
+  return advance(document, note, [], noneOffline, history).pending
 }
 
 /** The pending commands that the group is known to have applied, in their order. */

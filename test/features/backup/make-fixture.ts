@@ -3,16 +3,14 @@
 import { writeFileSync } from 'node:fs'
 import { relative } from 'node:path'
 import { gzipSync } from 'node:zlib'
+import { carriedPair } from '../../app/support/carried.ts'
 import { Household, value } from '../../app/support/devices.ts'
 import { backupsOn } from '../../app/support/operations.ts'
 import { readFolder } from '../upgrade/folders.ts'
-import { cheap, fill, fixtureFile, passphrase } from './support.ts'
+import { carriedFixtureFile } from './support.ts'
 
 const house = new Household()
-const [device, disk] = [await house.start('Kitchen laptop', undefined, cheap), await house.newDir()]
-await fill(device)
-const plain = relative(disk, value(await backupsOn(device).create(disk)).path)
-const encrypted = relative(disk, value(await backupsOn(device).create(disk, passphrase)).path)
-const { files } = readFolder(disk)
-writeFileSync(fixtureFile, gzipSync(JSON.stringify({ files, plain, encrypted })))
+const [{ desktop }, disk] = [await carriedPair(house), await house.newDir()]
+const path = relative(disk, value(await backupsOn(desktop).create(disk)).path)
+writeFileSync(carriedFixtureFile, gzipSync(JSON.stringify({ files: readFolder(disk).files, path })))
 await house.close()

@@ -11,7 +11,8 @@ export const passphrase = 'grüner Tee um vier'
 export const cheap = { workFactor: 1 }
 export const picture = Buffer.from(`\x89PNG\r\n\x1a\n${'water lilies '.repeat(6_000)}`, 'latin1')
 export const soup = '# Lentil soup\n\nCumin, then lemon.\n\n![](pond.png)\n'
-export const fixtureFile = join(import.meta.dirname, 'fixture-2.json.gz')
+const fixtureFile = join(import.meta.dirname, 'fixture-2.json.gz')
+export const carriedFixtureFile = join(import.meta.dirname, 'fixture-3.json.gz')
 
 export async function putFile(device: Device, path: string, bytes: Uint8Array): Promise<string> {
   return value(await device.files.put(path, [bytes], { ms: 0 })).info.path

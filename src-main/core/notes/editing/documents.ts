@@ -15,11 +15,11 @@ import {
   unknownAuthor,
   withSteps,
 } from '../../../../src-shared/notes/editing/document.ts'
-import { type Former, inherited } from '../../../../src-shared/notes/editing/inherit.ts'
+import { adopted, type Former } from '../../../../src-shared/notes/editing/inherit.ts'
 import { applyMetadataEdit } from '../../../../src-shared/notes/editing/metadata-edits.ts'
 import { type Creation, createDocument } from '../../../../src-shared/notes/editing/opening.ts'
 import type { PendingNote } from '../../../../src-shared/notes/editing/pending.ts'
-import { inOtherLog, withSeen } from '../../../../src-shared/notes/editing/preconditions.ts'
+import { withSeen } from '../../../../src-shared/notes/editing/preconditions.ts'
 import { bury } from '../../../../src-shared/notes/editing/rejected-commands.ts'
 import {
   missedSince,
@@ -211,12 +211,13 @@ export class Documents {
 
   /**
    * Takes over commands that this device left pending under a former id in this group. Resolves when they are durable; false:
-   * the group has no such note.
+   * the group has no such note, and no parcel makes it.
    */
   async adopt(left: PendingNote, former: Omit<Former, 'now'>): Promise<boolean> {
+    const { client: now, state } = this.#ports
     const note = this.#notes.committedNote(left.noteId)
-    if (note === null) return false
-    const pending = inOtherLog(inherited(left, note, { ...former, now: this.#ports.client }), note)
+    const pending = adopted(left, note, { ...former, now }, state().purged.has(left.noteId))
+    if (pending === null) return false
     if (pending.commands.length > 0) await this.enqueue(pending)
     return true
   }

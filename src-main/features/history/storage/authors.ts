@@ -3,6 +3,7 @@
  * sets a note field to that device's id and name, and it unsets the field at the end. Every release stores such a field.
  */
 import { type DeviceId, isDeviceId } from '../../../../src-shared/base/ids.ts'
+import type { AuthorOf } from '../../../../src-shared/notes/editing/parcels/authors.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 
 export const authorField = 'versionAuthor'
@@ -21,13 +22,18 @@ export function authorValue(client: DeviceId, { deviceId, deviceName }: Required
 /** Follows the commands of one note, in order. */
 export class Authors {
   readonly #replayed = new Map<DeviceId, Author>()
+  readonly #authorOf: AuthorOf
+
+  constructor(authorOf: AuthorOf = ({ client }) => client) {
+    this.#authorOf = authorOf
+  }
 
   of(command: NoteCommand): Author {
     if (command.kind === 'note.create') this.#set(command.client, command.fields[authorField])
     if (command.kind === 'note.set' && command.field === authorField) {
       this.#set(command.client, command.value)
     }
-    return this.#replayed.get(command.client) ?? { deviceId: command.client }
+    return this.#replayed.get(command.client) ?? { deviceId: this.#authorOf(command) }
   }
 
   #set(client: DeviceId, value: unknown): void {

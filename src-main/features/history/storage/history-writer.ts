@@ -6,6 +6,7 @@ import {
   offloadFor,
   turnLengthMax,
 } from '../../../../src-shared/base/offload.ts'
+import type { AuthorOf } from '../../../../src-shared/notes/editing/parcels/authors.ts'
 import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
 import { isTransient } from '../../../storage/disk/durable.ts'
 import { without } from './forgotten.ts'
@@ -37,6 +38,8 @@ export interface HistoryOptions {
   readonly offload?: Offload
   /** Instead of `syncMs`. */
   readonly syncMs?: number | undefined
+  /** The device that wrote a command. Default: its client. */
+  readonly authorOf?: AuthorOf
   /** Called on a fatal error. Nothing more is written in this run. */
   failed(error: unknown): void
 }

@@ -38,6 +38,7 @@ export class History {
   readonly #files: HistoryFiles
   readonly #clock: Clock
   readonly #writer: HistoryWriter
+  readonly #authorOf: HistoryOptions['authorOf']
   /** Each note's state after its last reported command. */
   readonly #known = new Map<NoteId, HistoryMark>()
   /** The first kept version of each note whose older versions were forgotten. */
@@ -48,6 +49,7 @@ export class History {
   constructor(disk: Disk, options: HistoryOptions) {
     this.#files = new HistoryFiles(disk, options.dir, options.offload ?? noOffload)
     this.#clock = options.clock
+    this.#authorOf = options.authorOf
     this.#writer = new HistoryWriter(this.#files, options)
   }
 
@@ -97,7 +99,7 @@ export class History {
 
   /** The note's history, as far as this device has it. */
   async read(note: Note): Promise<NoteHistory> {
-    return historyOf(note, await this.frames(note.id))
+    return historyOf(note, await this.frames(note.id), this.#authorOf)
   }
 
   /** The commands that changed the note, oldest first, as far as this device has them. */

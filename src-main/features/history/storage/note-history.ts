@@ -1,5 +1,6 @@
 /** Queries on a note's history: the author and the text of each revision. */
 
+import type { AuthorOf } from '../../../../src-shared/notes/editing/parcels/authors.ts'
 import { raisesRev } from '../../../../src-shared/notes/editing/queue.ts'
 import { spliceAll } from '../../../../src-shared/notes/editing/text.ts'
 import { oldestRetainedRev } from '../../../../src-shared/notes/replicated/forgetting.ts'
@@ -46,6 +47,8 @@ export interface NoteHistory {
   readonly texts: ReadonlyMap<number, string>
   /** Every revision that is kept is known. */
   readonly isComplete: boolean
+  /** Names the device behind an alias. */
+  readonly authorOf?: AuthorOf | undefined
   /** The first version is an imported file. */
   readonly isImported?: boolean
   /** By the revision that the note had then. */
@@ -53,11 +56,15 @@ export interface NoteHistory {
 }
 
 /** `frames` are in file order. Revisions newer than `note` are left out. */
-export function historyOf(note: Note, frames: readonly HistoryFrame[]): NoteHistory {
+export function historyOf(
+  note: Note,
+  frames: readonly HistoryFrame[],
+  authorOf?: AuthorOf,
+): NoteHistory {
   const known = new Map<number, Known>()
   const texts = new Map<number, string>([[note.rev, note.body]])
   const renames = new Map<number, Rename[]>()
-  const authors = new Authors()
+  const authors = new Authors(authorOf)
   let [rev, isImported] = [0, false]
   for (const frame of frames) {
     if (frame.kind === 'gap' || frame.kind === 'start') rev = frame.rev
@@ -89,7 +96,7 @@ export function historyOf(note: Note, frames: readonly HistoryFrame[]): NoteHist
       isImported = command.origin !== null
     }
   }
-  return historyWith({ note, known, texts, isComplete: false, isImported, renames }, note)
+  return historyWith({ note, known, texts, isComplete: false, isImported, renames, authorOf }, note)
 }
 
 /** Adds the recent changes from the note's record, which may be newer than `history`. */
@@ -97,7 +104,8 @@ export function historyWith(history: NoteHistory, note: Note): NoteHistory {
   const known = new Map(history.known)
   for (const { rev, index, term, client, at, changes, removed } of note.recent) {
     if (known.get(rev)?.version.index === index && rev > oldestRetainedRev(note)) continue // the file also knows a replayed version's author
-    const version = { rev, index, term, deviceId: client, at, shrank: shrinkOf(changes) }
+    const deviceId = history.authorOf?.({ client, at }) ?? client
+    const version = { rev, index, term, deviceId, at, shrank: shrinkOf(changes) }
     known.set(rev, { version, changes, removed })
   }
   const texts = new Map(history.texts).set(note.rev, note.body)

@@ -1,6 +1,8 @@
 /** The versions of a note in the old membership, as a sequence of changes that another group can apply. */
 import { diff } from '../../../../src-shared/notes/editing/diff.ts'
 import type { NoteDraft } from '../../../../src-shared/notes/editing/draft.ts'
+import type { AuthorOf } from '../../../../src-shared/notes/editing/parcels/authors.ts'
+import { authoredCommands } from '../../../../src-shared/notes/editing/parcels/handover.ts'
 import type { PendingNote } from '../../../../src-shared/notes/editing/pending.ts'
 import { resolvedBy } from '../../../../src-shared/notes/editing/resolving.ts'
 import { spliceAll } from '../../../../src-shared/notes/editing/text.ts'
@@ -40,32 +42,38 @@ export interface LocalSources {
   readonly pending: PendingNote | null
   /** Has the text that the last version must have. */
   readonly draft: NoteDraft
+  readonly authorOf?: AuthorOf
   /** Null for this device, under any of its ids. */
   named(author: Author): Required<Author> | null
 }
 
-export function localNote({ note, frames, pending, draft, named }: LocalSources): LocalNote {
+export function localNote(sources: LocalSources): LocalNote {
+  const { note, frames, pending, draft, named, authorOf } = sources
   const applied = frames.filter((frame) => frame.kind === 'step')
   const unsent = pending?.commands ?? []
   const resolved = new Set(unsent.map(resolvedBy))
   const receipts = (note?.conflicts ?? []).filter(({ index }) => !resolved.has(index))
-  const history = note === null ? null : historyOf(note, frames)
+  const history = note === null ? null : historyOf(note, frames, authorOf)
   const versions = history === null ? [] : appliedVersions(history, receipts, named)
   let rev = note?.rev ?? 0
   let text = textOfVersions(versions)
-  const reach = (requested: string, at: string): void => {
+  const reach = (requested: string, at: string, author: LocalVersion['author'] = null): void => {
     if (versions.length > 0 && requested === text) return
-    versions.push({ rev, at, author: null, changes: between(text, requested) })
+    versions.push({ rev, at, author, changes: between(text, requested) })
   }
   const [first] = unsent
   const isCreation = first?.kind === 'note.create'
   if (isCreation) rev = 1
   const start = isCreation ? first.body : (pending?.baseText ?? note?.body ?? '')
-  reach(start, isCreation ? first.at : (note?.updatedAt ?? draft.createdAt))
+  const creator = isCreation ? pending?.carried?.parcels[0]?.command.client : undefined
+  const startAt = isCreation ? first.at : (note?.updatedAt ?? draft.createdAt)
+  reach(start, startAt, creator === undefined ? null : named({ deviceId: creator }))
   const authors = new Authors()
   for (const { command } of applied) authors.of(command)
   for (const command of unsent) {
-    const author = named(authors.of(command))
+    // The change that shows the parcels has the time of the last one.
+    const sealed = pending?.carried?.parcels.findLast((each) => each.command.at === command.at)
+    const author = named(authors.of(sealed?.command ?? command))
     if (command.kind !== 'note.change') continue
     const { at, changes, receipt } = command
     versions.push({ rev: ++rev, at, author, changes, ...(receipt && { receipt }) })
@@ -73,7 +81,8 @@ export function localNote({ note, frames, pending, draft, named }: LocalSources)
   text = textOfVersions(versions)
   rev++
   reach(draft.text, draft.updatedAt)
-  const later = unsent.map((command) => ({ index: Number.POSITIVE_INFINITY, command }))
+  const authored = pending === null ? [] : authoredCommands(pending)
+  const later = authored.map((command) => ({ index: Number.POSITIVE_INFINITY, command }))
   return {
     versions,
     lostTitle: receipts.find((receipt) => receipt.kind === 'title')?.lost ?? null,

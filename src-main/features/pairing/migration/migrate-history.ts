@@ -1,6 +1,7 @@
 /** Migrates single notes to another group with their versions. migrate-notes.ts decides which notes are brought. */
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import type { NoteDraft } from '../../../../src-shared/notes/editing/draft.ts'
+import { authorIn } from '../../../../src-shared/notes/editing/parcels/authors.ts'
 import { resolvedBy } from '../../../../src-shared/notes/editing/resolving.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import { sha256Hex } from '../../../../src-shared/notes/replicated/sha256.ts'
@@ -118,5 +119,6 @@ async function readLocal(from: LastState, draft: MigratedNote): Promise<LocalNot
     deviceName === undefined || deviceName === localName ? null : { deviceId, deviceName }
   const note = loadedNote(state, draft.id) ?? null
   const frames = note === null ? [] : await from.frames(draft.id)
-  return localNote({ note, frames, pending: from.pending.get(draft.id) ?? null, draft, named })
+  const pending = from.pending.get(draft.id) ?? null
+  return localNote({ note, frames, pending, draft, named, authorOf: authorIn(state.members) })
 }

@@ -78,6 +78,9 @@ export async function migrateNotes(
     const isNew = isNewer(id) || !from.state.notes.has(id)
     const relinked = { ...draft, text: relink(text, origin) }
     const isInGroup = to.machine.state.notes.has(id)
+    // Other holders may bring the same parcels to a related group.
+    const isCarried = from.pending.get(id)?.carried !== undefined && !from.state.notes.has(id)
+    if (isCarried && shared > 0 && relinked.text === text) return migrateUnsent(move, draft)
     if (isNew && isInGroup && !isBackup && !older.has(id) && !wasMigrated(to, id)) {
       const migrated = await migrateDiverged(move, relinked, { known, since })
       if (migrated === 'all' && shared > 0) return
@@ -119,15 +122,16 @@ async function migrateAsNew(sides: Sides, draft: MigratedNote): Promise<void> {
 }
 
 interface Move extends Sides {
-  /** The commands of the notes for which the group has applied later numbers than the pending ones. */
+  /** The commands of the notes for which the group has applied later numbers than the pending ones, or that have parcels. */
   readonly histories: ReadonlyMap<NoteId, readonly NoteCommand[]>
 }
 
 async function historiesFor({ from, to }: Sides, known: KnownToGroup) {
   const histories = new Map<NoteId, readonly NoteCommand[]>()
-  for (const [id, { commands }] of from.pending) {
+  for (const [id, { commands, carried }] of from.pending) {
     const used = to.machine.state.notes.get(id)?.seqs[from.selfId]?.seq ?? 0
-    if (commands.some(({ seq }) => seq < used)) histories.set(id, await known.commands(id))
+    const isNeeded = carried !== undefined || commands.some(({ seq }) => seq < used)
+    if (isNeeded) histories.set(id, await known.commands(id))
   }
   return histories
 }

@@ -54,6 +54,21 @@ export function seal(document: Document): Document {
   return stacked(document, document.note, stack, document.replay ?? noReplay)
 }
 
+/** `seal` for a stored queue with parcels, whose note is not at hand. The sealed commands go on showing their own effect. */
+export function sealedQueue(pending: PendingNote): PendingNote {
+  const owner = { pending, note: null, client: (pending.commands[0] as NoteCommand).client }
+  const before = stackOf(owner)
+  const { list, unsealed } = sealed(before, owner)
+  const showing = pending.commands.filter((command) => !unsealed.includes(command))
+  const carried = {
+    start: list.start,
+    parcels: list.parcels,
+    shownCount: showing.length,
+    holders: [],
+  }
+  return { ...pending, commands: [...showing, ...unsealed], carried }
+}
+
 /** Adds parcels from a device that has the same applied note [G5]. Only for a document that `canCarry`. */
 export function receive(document: Document, arriving: ParcelList): Document {
   const { note, replay = noReplay } = document
@@ -135,7 +150,7 @@ function mayYield({ command }: Parcel): boolean {
   return command.kind === 'note.change' && command.resolves !== undefined
 }
 
-function stackOf({ pending, note, client }: Document): Stack {
+function stackOf({ pending, note, client }: Pick<Document, 'pending' | 'note' | 'client'>): Stack {
   const { carried, baseText, commands } = pending
   const unsealed = unsealedOf(pending)
   if (carried === undefined) {
@@ -165,7 +180,7 @@ function partition(commands: readonly NoteCommand[]) {
 }
 
 /** Sent commands come first in a queue, so they keep their seqs. */
-function sealed(stack: Stack, { client, pending }: Document): Stack {
+function sealed(stack: Stack, { client, pending }: Pick<Document, 'pending' | 'client'>): Stack {
   const { sealable, home } = partition(stack.unsealed)
   if (sealable.length === 0) return stack
   const parcels = [...stack.list.parcels]

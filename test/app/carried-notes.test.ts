@@ -1,0 +1,62 @@
+/** Whatever reads notes sees carried edits, also of a note that exists only as another device's parcels. */
+import { readFile, rm, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { afterEach, expect, test } from 'vitest'
+import { listTasks } from '../../src-main/features/daily/tasks.ts'
+import { checkUp } from '../../src-main/features/data-dir/inspect.ts'
+import { salvaged } from '../../src-main/features/data-dir/salvage.ts'
+import { withDisk } from '../../src-main/storage/host/node-disk.ts'
+import { carriedPair, packed, route, saved, settledNotes } from './support/carried.ts'
+import { Household, until, value, wait } from './support/devices.ts'
+import { linksOn, run } from './support/operations.ts'
+
+let house = new Household()
+afterEach(async () => {
+  await house.close()
+  house = new Household()
+})
+
+test('list, search, tasks, links and the mirror show them, and edits on top stand once', async () => {
+  const { desktop, ofLaptop, list, fresh } = await carriedPair(house)
+  const page = { query: '', tag: 'maps', limit: 9, cursor: null }
+  expect(value(await desktop.notes.list(page)).notes).toMatchObject([{ id: fresh, title: 'Route' }])
+  for (const [query, id] of [
+    ['ferry', fresh],
+    ['stove', list],
+  ]) {
+    expect((await desktop.notes.search({ query, limit: 9 })).hits).toMatchObject([{ id }])
+  }
+  const { tasks } = await listTasks(await desktop.member(), { by: 'note', limit: 9 })
+  expect(tasks).toMatchObject([{ noteId: fresh }])
+  expect(JSON.stringify(await linksOn(desktop).of(list))).toContain(fresh)
+
+  const folder = await house.newDir()
+  value(await run(desktop, 'PUT /v1/mirror', { folder }))
+  const file = join(folder, 'Route.md')
+  const mirrored = await until('the file', () => readFile(file, 'utf8').catch(() => null))
+  expect(mirrored).toContain(route)
+  await writeFile(file, `${mirrored}Camp\n`)
+  await until(
+    'the edit',
+    async () => (await desktop.notes.search({ query: 'Camp tag:maps', limit: 9 })).total === 1,
+  )
+  value(await linksOn(desktop).rename(list, 'Gear'))
+  const laptop = await ofLaptop.start()
+  await settledNotes(desktop)
+  const repaired = [`${route.replace('Packing', 'Gear')}Camp\n`, ['maps'], 0]
+  await expect.poll(() => settledNotes(laptop), { timeout: wait.ms }).toContainEqual(repaired)
+  expect(await laptop.notes.all()).toHaveLength(2)
+})
+
+test('the doctor counts them and misses them, and a salvage exports them', async () => {
+  const { desktop, ofDesktop, fresh } = await carriedPair(house)
+  value(await desktop.notes.putText(fresh, { body: `${route}Camp\n`, baseRev: null }, saved))
+  expect((await desktop.status()).outbox.pending).toBe(5)
+  await house.stop(desktop)
+  const examined = async () => JSON.stringify(await withDisk(ofDesktop.dir, checkUp))
+  expect(await examined()).toContain('Not synced yet: 5 edits in 2 notes.')
+  const { notes } = await withDisk(ofDesktop.dir, salvaged)
+  expect(notes.map(({ body }) => body).sort()).toEqual([packed, `${route}Camp\n`])
+  await rm(join(ofDesktop.dir, 'outbox'), { recursive: true })
+  expect(await examined()).toMatch(/"damaged".*5 /)
+})
