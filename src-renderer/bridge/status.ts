@@ -24,7 +24,7 @@ function withoutProgress(status: Status | null): string {
     [cluster.id, cluster.term, cluster.leaderId],
     [diagnostics.disk, diagnostics.store.failure],
     members.map(({ matchIndex, holds, lastSeen, ...member }) => member),
-    status.steady.isWaiting ? outbox.pending : 0,
+    status.steady.isWaiting ? [outbox.pending, outbox.carried] : 0,
   ])
 }
 

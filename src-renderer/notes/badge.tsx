@@ -1,8 +1,10 @@
 import { useEffect, useState } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { Durability, NoteSummary } from '../../src-shared/ipc/contract.ts'
+import { type NameOf, useNameOf } from '../bridge/status.ts'
 import { type NotSaved, useUnconfirmed } from '../session/unconfirmed.ts'
 import { classes } from '../ui/button.tsx'
+import { listed } from '../ui/number-format.ts'
 import { useSelected } from '../ui/store.ts'
 import { settledMs } from '../ui/use-settled.ts'
 import './badge.css'
@@ -10,8 +12,20 @@ import './badge.css'
 /** How long an edit may be on this device alone before the badge says for how long, in ms. */
 export const longWaitMs = 10 * 60_000
 
-export function durabilityLabel(durability: Durability): string {
+/** The badge names at most this many devices; its explanation names all. */
+export const carriersNamedMax = 2
+
+const noNames: NameOf = () => null
+
+function carrierNames({ carriedBy = [] }: Durability, nameOf: NameOf): string[] {
+  return carriedBy.flatMap((id) => nameOf(id) ?? []).sort()
+}
+
+export function durabilityLabel(durability: Durability, nameOf = noNames): string {
   const { filesOn, members } = durability
+  const carriers = carrierNames(durability, nameOf)
+  if (carriers.length > 0)
+    return t('Saved here and on {devices}', { devices: listed(carriers, carriersNamedMax) })
   if (filesOn !== undefined)
     return t('Attachments on {synced} of {total} devices', { synced: filesOn, total: members })
   switch (durability.state) {
@@ -29,8 +43,15 @@ export function durabilityLabel(durability: Durability): string {
 }
 
 /** The longer explanation of the badge. */
-export function durabilitySentence(durability: Durability): string {
+export function durabilitySentence(durability: Durability, nameOf = noNames): string {
   const { state, holders, members, filesOn } = durability
+  const carriers = carrierNames(durability, nameOf)
+  if (carriers.length > 0) {
+    return t(
+      'The latest change is saved on this device and on {devices}. It becomes safe when any of them meets enough of your other devices.',
+      { devices: listed(carriers) },
+    )
+  }
   if (state === 'unsaved') {
     return t(
       'The latest change couldn’t be saved to this device’s disk. It will be saved as soon as there is space.',
@@ -69,7 +90,8 @@ export function durabilitySentence(durability: Durability): string {
 }
 
 export function isWaitingLong(note: NoteSummary, now: number): boolean {
-  const { state, members } = note.durability
+  const { state, members, carriedBy } = note.durability
+  if (carriedBy !== undefined) return false
   return state === 'saved' && members > 1 && now - Date.parse(note.updatedAt) > longWaitMs
 }
 
@@ -89,8 +111,9 @@ function useSettled({ durability, updatedAt }: NoteSummary): Durability {
   return isBetter ? displayed : durability
 }
 
-function safetyRank({ state, holders }: Durability): number {
-  return { unsaved: -1, saved: 0, safe: 1_000, all: 1_000_000 }[state] + (holders ?? 0)
+function safetyRank({ state, holders, carriedBy = [] }: Durability): number {
+  const copies = (holders ?? 0) + carriedBy.length
+  return { unsaved: -1, saved: 0, safe: 1_000, all: 1_000_000 }[state] + copies
 }
 
 interface BadgeProps {
@@ -105,14 +128,22 @@ interface BadgeProps {
 export function Badge({ note, now, full = false, quiet = false }: BadgeProps) {
   const settled = useSettled(note)
   const notSaved = useNotSaved(note.id)
+  const nameOf = useNameOf()
   if (notSaved !== null) return <NotSavedBadge notSaved={notSaved} full={full} />
   const waits = isWaitingLong(note, now)
-  const label = durabilityLabel(settled)
+  const label = durabilityLabel(settled, nameOf)
+  const isCarried = settled.carriedBy !== undefined
   const isQuiet = quiet && isOnAllDevices(settled)
   return (
     <span
-      className={classes('badge', settled.state, waits && 'is-overdue', isQuiet && 'is-quiet')}
-      title={isQuiet ? label : undefined}
+      className={classes(
+        'badge',
+        settled.state,
+        waits && 'is-overdue',
+        isQuiet && 'is-quiet',
+        isCarried && 'is-carried',
+      )}
+      title={isQuiet || (quiet && isCarried) ? label : undefined}
     >
       <BadgeIcon durability={settled} waits={waits} />
       <span className={isQuiet ? 'visually-hidden' : undefined}>{label}</span>
@@ -139,7 +170,7 @@ export function NotSavedBadge({ notSaved, full }: { notSaved: NotSaved; full: bo
   )
 }
 
-/** Each state has its own shape: an empty ring, a clock, a pie for the share of holders, a full disc with a tick. */
+/** Each state has its own shape: an empty ring, a clock, a ring with a dot if carried, a pie for the share of holders, a full disc with a tick. */
 function BadgeIcon({ durability, waits }: Readonly<{ durability: Durability; waits: boolean }>) {
   return (
     <svg width="13" height="13" viewBox="0 0 14 14" aria-hidden="true">
@@ -154,6 +185,7 @@ function BadgeIcon({ durability, waits }: Readonly<{ durability: Durability; wai
           {durability.state === 'safe' ? (
             <path d={slice(durability)} className="badge-fill" />
           ) : null}
+          {durability.carriedBy ? <circle cx="7" cy="7" r="2" className="badge-fill" /> : null}
           {waits ? <path d="M7 4v3.2l2 1.3" className="badge-hands" /> : null}
         </>
       )}

@@ -7,6 +7,7 @@ interface Member {
   readonly online: boolean | null
   readonly isApart?: boolean
   readonly isJoining?: boolean
+  readonly isSharing?: boolean
   readonly role: string
   readonly holds: number | null
   readonly lastSeen: string | null
@@ -22,6 +23,7 @@ export function memberState(member: Member, total: number, now: number): string 
       ? t('Offline')
       : t('Offline · last seen {time}', { time: relativeTimePhrase(lastSeen, now) })
   }
+  if (member.isSharing) return t('Sharing edits')
   if (holds === null) return member.role === 'learner' ? t('Catching up') : t('Online')
   return holds >= total
     ? t('Up to date')

@@ -80,4 +80,11 @@ export const destructiveAction = named('Consequences', () => ({
 
 /** A note with `pending` edits that only this device holds. */
 export type Unsent = Public<typeof unsent>
-export const unsent = object(() => ({ id: string, title: string, pending: int, updatedAt: string }))
+export const unsent = object(() => ({
+  id: string,
+  title: string,
+  pending: int,
+  updatedAt: string,
+  /** The names of the other devices that hold these edits. Absent: none. */
+  alsoOn: strings.optional(),
+}))

@@ -87,6 +87,8 @@ export interface TextOrigin {
    * that is kept. `unavailable`: older than what this device has of the history. `pending`: saved only on this device so far.
    */
   readonly kind: 'added' | 'created' | 'imported' | 'older' | 'unavailable' | 'pending'
+  /** It is pending, and another device may have written it. */
+  readonly isCarried?: true
   /** Of edits that follow each other closely, the last. */
   readonly version: NoteVersion | null
   /** The version that last moved or restored the text; null if none did. */

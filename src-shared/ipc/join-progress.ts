@@ -23,6 +23,9 @@ export function formatJoinProgress({ unit, done, total }: JoiningProgress): stri
  * Whether a learner is not known to hold all notes yet. The role alone does not tell: in a group of four, one device stays a
  * learner although it holds every note.
  */
-export function isCatchingUp({ role, holds }: Pick<MemberStatus, 'role' | 'holds'>, notes: number) {
-  return role === 'learner' && (holds === null || holds < notes)
+export function isCatchingUp(
+  { role, holds, isSharing }: Pick<MemberStatus, 'role' | 'holds' | 'isSharing'>,
+  notes: number,
+) {
+  return !isSharing && role === 'learner' && (holds === null || holds < notes)
 }

@@ -23,7 +23,7 @@ export const summaryFields = () => ({
     members: int,
     /** How many members hold the note's files. Present only if more members hold the text. */
     filesOn: int.optional(),
-    /** The other members that hold the note's pending edits, which no majority has yet. Absent: none. */
+    /** The other members that hold the note's pending edits, which no majority has yet, and its files. Absent: none. */
     carriedBy: z.array(z.string()).optional(),
   }),
 })

@@ -36,6 +36,8 @@ export const memberStatus = named('Member', () => ({
   isApart: boolean.optional(),
   /** The member is being added; meanwhile it may be offline for a moment. */
   isJoining: boolean.optional(),
+  /** No majority is online, and the member exchanges edits directly with those that are. */
+  isSharing: boolean.optional(),
   addresses: strings,
   /** When this device last heard from the member, ISO 8601 UTC; null if it never has. */
   lastSeen: stringOrNull,
@@ -103,7 +105,12 @@ export const deviceStatus = named('Status', () => ({
   members: z.array(memberStatus),
   voting,
   notes: z.object({ total: int }),
-  outbox: z.object({ pending: int, oldest: stringOrNull }),
+  outbox: z.object({
+    pending: int,
+    /** Those of the pending edits that another device holds too. Absent: none. */
+    carried: int.optional(),
+    oldest: stringOrNull,
+  }),
   sentence: string,
   version: string,
   /** Tells the user why this device acknowledges no writes; null if it works normally. */

@@ -1,11 +1,11 @@
 /** Whatever reads notes sees carried edits, also of a note that exists only as another device's parcels. */
 import { readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { afterEach, expect, test } from 'vitest'
+import { afterEach, expect, onTestFinished, test } from 'vitest'
 import { listTasks } from '../../src-main/features/daily/tasks.ts'
 import { checkUp } from '../../src-main/features/data-dir/inspect.ts'
 import { salvaged } from '../../src-main/features/data-dir/salvage.ts'
-import { withDisk } from '../../src-main/storage/host/node-disk.ts'
+import { NodeDisk } from '../../src-main/storage/host/node-disk.ts'
 import { carriedPair, packed, route, saved, settledNotes } from './support/carried.ts'
 import { Household, until, value, wait } from './support/devices.ts'
 import { linksOn, run } from './support/operations.ts'
@@ -51,11 +51,13 @@ test('list, search, tasks, links and the mirror show them, and edits on top stan
 test('the doctor counts them and misses them, and a salvage exports them', async () => {
   const { desktop, ofDesktop, fresh } = await carriedPair(house)
   value(await desktop.notes.putText(fresh, { body: `${route}Camp\n`, baseRev: null }, saved))
-  expect((await desktop.status()).outbox.pending).toBe(5)
+  expect((await desktop.status()).outbox).toMatchObject({ pending: 5, carried: 4 })
   await house.stop(desktop)
-  const examined = async () => JSON.stringify(await withDisk(ofDesktop.dir, checkUp))
+  const disk = new NodeDisk(ofDesktop.dir)
+  onTestFinished(() => disk.close())
+  const examined = async () => JSON.stringify(await checkUp(disk))
   expect(await examined()).toContain('Not synced yet: 5 edits in 2 notes.')
-  const { notes } = await withDisk(ofDesktop.dir, salvaged)
+  const { notes } = await salvaged(disk)
   expect(notes.map(({ body }) => body).sort()).toEqual([packed, `${route}Camp\n`])
   await rm(join(ofDesktop.dir, 'outbox'), { recursive: true })
   expect(await examined()).toMatch(/"damaged".*5 /)

@@ -1,7 +1,15 @@
 import type { Page } from '@playwright/test'
 import { ok } from '../../src-shared/base/outcome.ts'
 import { value, wait } from '../app/support/devices.ts'
-import { devices, fill, getRemoved, loseMajority, type State } from './state-actions.ts'
+import {
+  devices,
+  fill,
+  getRemoved,
+  loseMajority,
+  openNote,
+  type State,
+  shareEdits,
+} from './state-actions.ts'
 import { groups, nearbyPi } from './support/group-statuses.ts'
 import type { TestDevice } from './support/test-device.ts'
 
@@ -41,6 +49,16 @@ export const deviceStates: readonly State[] = [
   { name: 'devices-four', status: groups.fourDevices, set: fill, go: devices },
   { name: 'devices-five', status: groups.fiveDevices, set: fill, go: devices },
   { name: 'devices-no-majority', set: loseMajority, go: devices },
+  { name: 'devices-sharing', set: shareEdits, go: devices },
+  {
+    name: 'sharing',
+    set: shareEdits,
+    go: async (page, device) => {
+      const { title } = (await device.note(0)) ?? { title: '' }
+      await openNote(page, title)
+      await page.getByRole('button', { name: 'Saved here and on' }).click()
+    },
+  },
   { name: 'devices-new', isAlone: true, go: devices },
   {
     name: 'devices-code-shown',

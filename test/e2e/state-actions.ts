@@ -44,7 +44,24 @@ export async function loseMajority(device: TestDevice): Promise<void> {
   for (const id of [first, third]) value(await device.api.notes.appendText(id, 'More.', { ms: 0 }))
 }
 
-/** The same, and Desktop has removed this device before those edits reached it. */
+/** Of four devices, this one and one other are left, without a majority. Each has written, and holds the other's edits. */
+export async function shareEdits(device: TestDevice): Promise<void> {
+  const [first, , third] = await fill(device)
+  await device.addDevice('Travel laptop')
+  await device.synced()
+  const others = (await device.api.status()).members.filter(({ isSelf }) => !isSelf)
+  const away = others.filter(({ role }) => role === 'voter').slice(0, 2)
+  for (const { name } of away) await device.member(name).stop()
+  await until('no leader', async () => (await device.api.status()).cluster.leaderId === null)
+  const partner = device.member(others.find((each) => !away.includes(each))?.name ?? '')
+  value(await device.api.notes.appendText(first, 'More.', { ms: 0 }))
+  value(await partner.api.notes.appendText(third, 'More.', { ms: 0 }))
+  for (const id of [first, third]) {
+    await until('it is carried', async () => (await device.note(id))?.durability.carriedBy)
+  }
+}
+
+/** As `loseMajority`, and Desktop has removed this device before those edits reached it. */
 export async function getRemoved(device: TestDevice): Promise<void> {
   await loseMajority(device)
   const { id } = device.api

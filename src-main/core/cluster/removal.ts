@@ -100,8 +100,12 @@ function removeLines({ name, online }: MemberView): Message[] {
       ? message('removal.keeps-notes', 'Notes already on it are not erased.')
       : message(
           'removal.offline',
-          'It is offline, so edits made on it since it last synced won’t be included. Notes already on it are not erased.',
+          'It is offline, so edits that it has not passed to any other device won’t be included. Notes already on it are not erased.',
         ),
+    message(
+      'removal.carried',
+      'Edits that it has already passed to this or another device still count.',
+    ),
   ]
 }
 

@@ -17,6 +17,8 @@ export interface MemberView {
   readonly isUnreachable?: boolean
   /** The member is being added, and may be without links for a moment. */
   readonly isJoining?: boolean
+  /** See `MemberStatus.isSharing`. */
+  readonly isSharing?: boolean
   /** Whole hours without contact. */
   readonly awayHours?: number
 }
@@ -24,8 +26,10 @@ export interface MemberView {
 export interface GroupView {
   readonly members: readonly MemberView[]
   readonly leaderId: string | null
-  /** Edits that only this device has. */
+  /** Edits here that the group has not committed. */
   readonly pending: number
+  /** Those of them that another device holds too. */
+  readonly carried?: number | undefined
   /** Reports pending edits without their count, which would flicker while the user types. */
   readonly isWaiting?: boolean
   /** Some device lacks the bytes of a picture or another file. */
@@ -47,7 +51,7 @@ export function sentence(group: GroupView): Text {
   if (group.failure !== null) return group.failure
   const joining = group.members.filter(({ isJoining }) => isJoining)
   if (joining.some(({ isSelf }) => isSelf)) return message('status.joining', 'Joining…')
-  if (group.removed !== null) return removedSentence(group.removed, group.pending)
+  if (group.removed !== null) return removedSentence(group.removed, onlyHere(group))
   if (group.members.length <= 1) return savedHere
   if (group.leaderId === null) return leaderlessSentence(group)
   const away = group.members.filter(
@@ -156,14 +160,33 @@ function leaderlessSentence({ members, pending }: GroupView): Message {
     offline.length === 0 ? null : offlineSentence(offline),
     firewallSentence(awaited),
   ].filter((part) => part !== null)
-  const outlook = outlookSentence(pending, needed, awaited.length)
+  const partners = members.filter(({ isSharing, isSelf }) => isSharing && !isSelf)
+  const isSharing = partners.length > 0 && needed > 0
+  const outlook = isSharing
+    ? safeLaterSentence(needed, awaited.length)
+    : outlookSentence(pending, needed, awaited.length)
   if (first === undefined) return outlook
   const isRecoverOffered = recent.length < needed && awaited.length >= needed
   const offer = message(
     'status.recover-offer',
     'If a device is lost for good, choose “Recover with this copy” under Devices, Advanced.',
   )
-  return sentences(first, ...others, outlook, isRecoverOffered ? offer : null)
+  const rest = [...others, outlook, isRecoverOffered ? offer : null]
+  if (!isSharing) return sentences(first, ...rest)
+  const sharing = message('status.sharing', 'Sharing edits with {names}.', {
+    names: nameList(partners),
+  })
+  return sentences(sharing, first, ...rest)
+}
+
+function safeLaterSentence(needed: number, awaited: number): Message {
+  if (awaited < needed) return resumeSentence(needed, awaited)
+  if (awaited === 1) return message('status.safe-with-it', 'Edits become safe when it is back.')
+  return message(
+    'status.safe-with-some',
+    'Edits become safe when {needed, plural, one {one of them is} other {# of them are}} back.',
+    { needed },
+  )
 }
 
 /** What happens to the user's edits while `needed` of the `awaited` voters are missing for a majority. */
@@ -214,43 +237,9 @@ export function unsyncedSentence(pending: number): Message {
   )
 }
 
-/** Warning on quit about edits that only this device has; null if none is needed. */
-export function quitWarning(pending: number, members: number): string | null {
-  if (pending === 0 || members <= 1) return null
-  return `${pending} ${pending === 1 ? 'edit is' : 'edits are'} only on this device.`
-}
-
-/** Shown after `quitWarning`: the devices that this one needs for a majority. */
-export function leavingDetail({ device, members }: LeavingStatus): Message {
-  if (device.role === 'removed')
-    return message(
-      'quit.removed',
-      'They are saved here. To sync them, add this device to its group again.',
-    )
-  const voters = members.filter(({ role, removed }) => role === 'voter' && !removed)
-  const others = voters.filter(({ isSelf }) => !isSelf)
-  const needed = majority(voters.length) - (voters.length - others.length)
-  const names = nameList(others)
-  if (needed === 0)
-    return message('quit.needs-none', 'They are saved here and will sync the next time Quire runs.')
-  if (needed === others.length)
-    return message(
-      'quit.needs-all',
-      'They are saved here and will sync the next time Quire connects to {names}.',
-      { names },
-    )
-  return message(
-    'quit.needs-some',
-    'They are saved here and will sync the next time Quire connects to {needed, plural, one {one} other {#}} of {names}.',
-    { needed, names },
-  )
-}
-
-interface LeavingStatus {
-  readonly device: { readonly role: string }
-  readonly members: readonly (Pick<MemberView, 'name' | 'role' | 'isSelf'> & {
-    readonly removed: boolean
-  })[]
+/** How many edits no other device is known to hold. */
+export function onlyHere({ pending, carried = 0 }: Pick<GroupView, 'pending' | 'carried'>): number {
+  return Math.max(0, pending - carried)
 }
 
 export function majority(voters: number): number {

@@ -14,6 +14,7 @@ export function statusLines(status: Status): readonly string[] {
     ...members.filter(({ removed }) => !removed).map(memberLine),
     voting.sentence,
     outbox.pending === 0 ? null : `Saved here, not synced yet: ${counted(outbox.pending, 'edit')}`,
+    outbox.carried ? `Of these, also on another device: ${outbox.carried}` : null,
     trouble === sentence ? null : trouble,
     loss,
     upgrade,
@@ -42,6 +43,7 @@ function memberLine(member: MemberStatus): string {
     member.role === 'voter' ? 'voter' : 'non-voter',
     ...(member.isLeader ? ['leader'] : []),
     ...(member.isSelf ? ['this device'] : []),
+    ...(member.isSharing ? ['sharing edits'] : []),
     ...(member.holds === null ? [] : [counted(member.holds, 'note')]),
     ...(member.online || member.isJoining || member.lastSeen === null
       ? []
@@ -90,9 +92,10 @@ export function findingLines({ findings }: ApiResult<'GET /v1/doctor'>): readonl
 
 export function outboxLines({ notes }: ApiResult<'GET /v1/outbox'>): readonly string[] {
   if (notes.length === 0) return ['All edits have synced.']
-  return notes.map(
-    ({ id, title, pending }) => `${printableField(title)} (${id}): ${counted(pending, 'edit')}`,
-  )
+  return notes.map(({ id, title, pending, alsoOn }) => {
+    const others = alsoOn ? `, saved here and on ${alsoOn.map(printableField).join(', ')}` : ''
+    return `${printableField(title)} (${id}): ${counted(pending, 'edit')}${others}`
+  })
 }
 
 /** Scripts read the first line. */

@@ -1,4 +1,5 @@
 import type { DeviceRole, Status } from '../../../src-shared/ipc/status.ts'
+import { onlyHere } from '../../core/cluster/status-sentence.ts'
 
 /** The media type of Prometheus' text format, version 0.0.4. */
 export const metricsType = 'text/plain; version=0.0.4; charset=utf-8'
@@ -55,7 +56,8 @@ export function metricsText(status: Status, { residentBytes, cpuSeconds }: Proce
       'Last entry that each member durably holds.',
       ofMembers('matchIndex'),
     ),
-    one('quire_outbox_commands', 'Edits that only this device has.', outbox.pending),
+    one('quire_outbox_commands', 'Edits here that the group has not committed.', outbox.pending),
+    one('quire_outbox_only_here_commands', 'Edits that only this device has.', onlyHere(outbox)),
     one('quire_notes', 'Notes, the trash included.', notes.total),
     one('quire_trouble', '1 while something is wrong on this device.', Number(trouble !== null)),
     one('process_resident_memory_bytes', 'Memory of the process.', residentBytes),

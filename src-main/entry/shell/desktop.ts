@@ -3,7 +3,8 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { app, type BrowserWindow, globalShortcut, powerMonitor } from 'electron'
 import { translateText } from '../../../src-shared/i18n/fields.ts'
 import type { Device } from '../../app/device/open-device.ts'
-import { leavingDetail } from '../../core/cluster/status-sentence.ts'
+import { leavingDetail } from '../../core/cluster/quit-warning.ts'
+import { onlyHere } from '../../core/cluster/status-sentence.ts'
 import { importInbox } from '../serve/inbox.ts'
 import { publishChannel } from '../serve/private-channel.ts'
 import type { StartRequest } from './arguments.ts'
@@ -189,7 +190,7 @@ export class DesktopApp {
     const { outbox, members } = status
     const count = members.filter(({ removed }) => !removed).length
     const unsentDetail = translateText(leavingDetail(status))
-    return { others: count - 1, unsent: count > 1 ? outbox.pending : 0, unsentDetail }
+    return { others: count - 1, unsent: count > 1 ? onlyHere(outbox) : 0, unsentDetail }
   }
 
   async #mayCloseLast(window: BrowserWindow): Promise<boolean> {

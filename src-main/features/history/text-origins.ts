@@ -34,16 +34,23 @@ export async function textOrigins(
     .filter((at) => at >= 0)
     .sort((a, b) => Math.abs(a - from) - Math.abs(b - from))
   if (start === undefined) return fail(changedMeanwhile)
+  const pending = document.pending.carried && ({ isCarried: true } as const)
   if (read === null || document.note === null) {
     return ok([
-      { kind: 'pending', version: null, placed: null, spans: [{ from: 0, to: text.length }] },
+      {
+        kind: 'pending',
+        ...pending,
+        version: null,
+        placed: null,
+        spans: [{ from: 0, to: text.length }],
+      },
     ])
   }
   const slice = timeSlices(clock, walkSliceMs, () => sleep(clock))
   const selection = { from: start, to: start + text.length }
   const origins = grouped(
     await traced(historyWith(read, document.note), document, selection, slice),
-  )
+  ).map((origin) => (origin.kind === 'pending' ? { ...origin, ...pending } : origin))
   const visible = origins.filter(({ spans }) =>
     spans.some(({ from, to }) => text.slice(from, to).trim() !== ''),
   )

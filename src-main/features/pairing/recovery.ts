@@ -2,10 +2,12 @@ import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import type { Text } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { DestructiveAction } from '../../../src-shared/ipc/devices.ts'
+import type { MemberTable } from '../../../src-shared/members/member.ts'
 import { consequences } from '../../core/cluster/removal.ts'
-import { type GroupView, nameList } from '../../core/cluster/status-sentence.ts'
+import { type GroupView, nameList, onlyHere } from '../../core/cluster/status-sentence.ts'
 import type { NotesView } from '../../core/notes/reading/notes-view.ts'
 import { type ApiError, failWith } from '../../core/requests/errors.ts'
+import { cleanName } from '../../network/identity/name.ts'
 
 function disallowed(name: string, reason: Message): DestructiveAction {
   return { ...consequences(false, [reason]), confirm: name }
@@ -63,7 +65,9 @@ export function recovering(
   return { ...consequences(true, lines), confirm: name }
 }
 
-export function erasing({ pending, removed }: GroupView, name: string): DestructiveAction {
+export function erasing(group: GroupView, name: string): DestructiveAction {
+  const { removed } = group
+  const pending = onlyHere(group)
   if (removed === null)
     return disallowed(
       name,
@@ -105,10 +109,13 @@ export async function ifConfirmed<T>(
   return result.ok ? result : failWith('not-now', result.error)
 }
 
-/** Notes with edits that never reached the others. */
-export function unsentOf(view: Pick<NotesView, 'all'>) {
+/** Notes with edits that the group has not committed. */
+export function unsentOf(view: Pick<NotesView, 'all'>, members: MemberTable) {
   return view
     .all()
     .filter(({ pending }) => pending > 0)
-    .map(({ id, title, pending, updatedAt }) => ({ id, title, pending, updatedAt }))
+    .map(({ id, title, pending, updatedAt, durability }) => {
+      const alsoOn = durability.carriedBy?.map((each) => cleanName(members.get(each)?.name ?? each))
+      return { id, title, pending, updatedAt, ...(alsoOn && { alsoOn: alsoOn.sort() }) }
+    })
 }

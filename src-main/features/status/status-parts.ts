@@ -38,7 +38,7 @@ export interface StatusParts {
   readonly byIndex: Pick<NotesByIndex, 'total' | 'heldAt'>
   readonly outdatedMembers: Pick<OutdatedMembers, 'has'>
   readonly comparison: Pick<StateComparison, 'last'>
-  readonly proposer: Pick<Proposer, 'sizes'>
+  readonly proposer: Pick<Proposer, 'sizes' | 'pending'>
   readonly debounced: Pick<DebouncedStatus, 'waiting' | 'index'>
   readonly keptNotes: Pick<KeptNotes, 'all'>
   readonly view: Pick<NotesView, 'total'>

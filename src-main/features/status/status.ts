@@ -19,6 +19,7 @@ import { cleanName } from '../../network/identity/name.ts'
 import type { Parent } from '../data-dir/parent-file.ts'
 import { type UpgradeNotice, upgradeMessage } from '../upgrade/upgrade-notice.ts'
 import { diagnosticLines, diagnosticsOf } from './diagnostics.ts'
+import { carriedOf, sharingIds } from './sharing.ts'
 import type { StatusParts } from './status-parts.ts'
 
 export interface StatusInput {
@@ -57,7 +58,7 @@ export function createReports(member: StatusParts): Reports {
         targetId: id,
         leaderId: member.self.leaderId,
         heldNowhereElse: id === member.selfId ? member.progress.heldOnlyHere() : 0,
-        pending: id === member.selfId ? pending() : 0,
+        pending: id === member.selfId ? pending() - carriedOf(member) : 0,
         filesNowhereElse: member.attachments.onlyOn(id),
       }),
   }
@@ -73,6 +74,7 @@ function statusOf(input: StatusInput): Status {
   }))
   const basic = member.replica.basicStatus()
   const { commands, oldest } = member.proposer.sizes
+  const carried = carriedOf(member)
   const failure = failureText(member.self.failure)
   const diagnostics = diagnosticsOf(member)
   const { hardState } = basic ?? { hardState: { term: 0, commit: member.machine.index } }
@@ -88,7 +90,7 @@ function statusOf(input: StatusInput): Status {
     members: memberStatuses(input),
     voting: votingStatus(member),
     notes: { total: member.view.total },
-    outbox: { pending: commands, oldest },
+    outbox: { pending: commands, ...(carried > 0 && { carried }), oldest },
     ...textField('trouble', failure),
     ...textField('caution', caution),
     ...textField('loss', loss),
@@ -139,6 +141,7 @@ function displayStatusOf(input: GroupInput): DisplayStatus {
 function groupView(input: GroupInput, pending: number): GroupView {
   const { member, isUnreachable } = input
   const joining = joiningOf(input)
+  const sharing = sharingIds(member)
   const by = member.self.removal?.by ?? null
   const byName = by === null ? null : (member.machine.state.members.get(by)?.name ?? null)
   return {
@@ -147,6 +150,7 @@ function groupView(input: GroupInput, pending: number): GroupView {
       isFenced: member.outdatedMembers.has(each.id),
       isUnreachable: isUnreachable(each.id),
       isJoining: joining.includes(each.id),
+      isSharing: sharing.includes(each.id),
       awayHours: member.roster.awayHours(each.id),
     })),
     leaderId: member.self.leaderId,
@@ -154,6 +158,7 @@ function groupView(input: GroupInput, pending: number): GroupView {
     fileBlocker: member.attachments.naming.replacements.blocker,
     isFileInDoubt: member.attachments.isInDoubt,
     pending,
+    carried: pending > 0 ? carriedOf(member) : 0,
     failure: failureText(member.self.failure),
     removed: member.self.isRemoved ? { by: byName, hasLeft: by === member.selfId } : null,
   }
@@ -182,6 +187,7 @@ function memberStatuses(input: StatusInput): readonly MemberStatus[] {
   const { roster, replication, network, selfId } = member
   const { leaderId } = member.self
   const joining = joiningOf(input)
+  const sharing = sharingIds(member)
   const learners = new Set(member.replica.confState.learners.map(String))
   return sortedMembers(member.machine.state.members).map((record) => {
     const { id, name, removedAt } = record
@@ -201,6 +207,7 @@ function memberStatuses(input: StatusInput): readonly MemberStatus[] {
       removed: removedAt !== null,
       ...(isUnreachable(id) ? { isApart: true } : {}),
       ...(joining.includes(id) ? { isJoining: true } : {}),
+      ...(sharing.includes(id) ? { isSharing: true } : {}),
       addresses: knownAddresses.length > 0 ? knownAddresses : roster.addressesOf(id),
       lastSeen: member.confirmed.lastSeen(id),
       ...(version === null ? {} : { version }),

@@ -5,6 +5,7 @@ import type { MemberStatus, Status } from '../../../src-shared/ipc/status.ts'
 import { isJoining, listedMembers, useStatus } from '../../bridge/status.ts'
 import { useCommands } from '../../commands/commands.ts'
 import { Button } from '../../ui/button.tsx'
+import { listed } from '../../ui/number-format.ts'
 import type { PageProps } from '../../workspace/feature.tsx'
 import { AddDevice } from './add-device.tsx'
 import { Advanced } from './advanced.tsx'
@@ -89,6 +90,13 @@ function introText(status: Status | null, members: readonly MemberStatus[]): str
   if (members.length <= 1) {
     return t(
       'Add a device to sync your notes over your own network. Each device keeps a full copy.',
+    )
+  }
+  const partners = members.filter(({ isSharing, isSelf }) => isSharing && !isSelf)
+  if (partners.length > 0) {
+    return t(
+      'This device shares edits directly with {devices}. The edits become safe when any of these devices meets enough of the others.',
+      { devices: listed(partners.map(({ name }) => name).sort()) },
     )
   }
   return t(

@@ -17,7 +17,8 @@ export function deviceAndTime(
   return { device, time: `${calendarDate(at)}, ${clockTime(at)}` }
 }
 
-export function originSentence({ kind, version }: TextOrigin, nameOf: NameOf): string {
+export function originSentence({ kind, version, isCarried }: TextOrigin, nameOf: NameOf): string {
+  if (isCarried) return t('Added while too few devices were online, and not safe yet')
   if (kind === 'pending') return t('Added on this device, and not synced yet')
   if (version === null) return t('From an older version, which is on a device that is offline')
   const { device, time } = deviceAndTime(version, nameOf)

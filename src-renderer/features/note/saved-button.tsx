@@ -1,6 +1,7 @@
 import { useEffect, useId, useRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import { useNameOf } from '../../bridge/status.ts'
 import { useCommands } from '../../commands/commands.ts'
 import { Badge, durabilitySentence, isWaitingLong, useNotSaved } from '../../notes/badge.tsx'
 import { richText } from '../../ui/rich-text.tsx'
@@ -15,6 +16,7 @@ export function SavedButton({ note }: { readonly note: NoteSummary }) {
   const { request, editor } = usePane()
   const isRequested = useStore(request) === 'note.saved'
   const now = useNow()
+  const nameOf = useNameOf()
   const notSaved = useNotSaved(note.id)
   const card = useRef<HTMLDivElement>(null)
   const id = useId()
@@ -46,7 +48,7 @@ export function SavedButton({ note }: { readonly note: NoteSummary }) {
         }}
       >
         <Badge note={note} now={now} />
-        <p>{notSaved?.reason ?? durabilitySentence(note.durability)}</p>
+        <p>{notSaved?.reason ?? durabilitySentence(note.durability, nameOf)}</p>
         <Waiting note={note} now={now} />
         <p className="saved-when">
           {richText('Last edited: {time}', {
@@ -59,7 +61,7 @@ export function SavedButton({ note }: { readonly note: NoteSummary }) {
 }
 
 function Waiting({ note, now }: { readonly note: NoteSummary; readonly now: number }) {
-  if (note.pending === 0) return null
+  if (note.pending === 0 || note.durability.carriedBy !== undefined) return null
   const count = note.pending
   return (
     <p>

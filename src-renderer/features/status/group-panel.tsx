@@ -132,15 +132,17 @@ function unsentOf({ outbox, steady }: Status): Status['outbox'] | null {
   return steady.isWaiting && outbox.pending > 0 ? outbox : null
 }
 
-function unsentMessage({ pending, oldest }: Status['outbox'], now: number): string {
-  const edits = t('{count, plural, one {# edit} other {# edits}} not synced', { count: pending })
+function unsentMessage({ pending, carried, oldest }: Status['outbox'], now: number): string {
+  const edits = carried
+    ? t('{count, plural, one {# edit} other {# edits}} not safe yet', { count: pending })
+    : t('{count, plural, one {# edit} other {# edits}} not synced', { count: pending })
   return oldest === null ? edits : `${edits} · ${relativeTime(oldest, now)}`
 }
 
 interface MemberLineProps {
   readonly member: MemberStatus
   readonly total: number
-  /** Edits that only this device has; null on the lines of others, and for a lone device, whose edits wait for no other. */
+  /** Edits that the group has not committed; null on the lines of others, and for a lone device, whose edits wait for no other. */
   readonly unsent: Status['outbox'] | null
 }
 

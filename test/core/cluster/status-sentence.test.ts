@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
+import { leavingDetail } from '../../../src-main/core/cluster/quit-warning.ts'
 import { removalBlocker, removalConsequences } from '../../../src-main/core/cluster/removal.ts'
 import {
   type GroupView,
-  leavingDetail,
   type MemberView,
   recoverAfterHours,
   sentence as sentenceOf,
@@ -266,4 +266,25 @@ test('a device that is joining is not called offline or behind, on either side',
   expect(
     sentence({ ...group, leaderId: null, members: [joining, { ...other, online: null }] }),
   ).toBe('Joining…')
+})
+
+test('devices that meet without a majority say that they share edits, and when these become safe', () => {
+  const tablet = other('Tablet', { role: 'learner', isSharing: true })
+  const said = (...voters: MemberView[]) =>
+    sentence(group([self, tablet, ...voters], { leaderId: null, pending: 3 }))
+  expect(said(other('Desktop', away), other('NAS', away))).toBe(
+    'Sharing edits with Tablet. Desktop and NAS are offline. Edits become safe when one of them is back.',
+  )
+  expect(said(other('Desktop', away))).toMatch(/Edits become safe when it is back\.$/)
+  expect(said(other('Desktop'), other('NAS', away))).toMatch(/^NAS is offline.*in a moment\.$/)
+})
+
+test('edits that another device carries are not said to be only here, or lost by a removal', () => {
+  const removed = (carried: number) =>
+    sentence(group([self], { removed: { by: null }, pending: 3, carried }))
+  expect(removed(2)).toContain('1 edit was never synced')
+  expect(removed(3)).not.toContain('never synced')
+  expect(removal([self, other('Desktop'), other('Lost', away)], 'Lost').lines).toContain(
+    'Edits that it has already passed to this or another device still count.',
+  )
 })

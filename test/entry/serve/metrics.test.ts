@@ -63,6 +63,7 @@ test('every line is a comment or a sample, and each metric is explained once', (
       'quire_disk{state="full"} 1',
       'quire_disk{state="fine"} 0',
       'quire_outbox_commands 4',
+      'quire_outbox_only_here_commands 4',
     ]),
   )
 })

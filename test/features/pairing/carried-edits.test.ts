@@ -56,6 +56,25 @@ test('Recover keeps carried edits under their author, who later joins and adds o
   expect(activity.sentence).toContain('Laptop')
 })
 
+test('a run of parcels that conflicts in a recovered group leaves one review, which names its author', async () => {
+  const { desktop, ofLaptop, laptopId, list } = await carriedPair(house)
+  await recover(desktop)
+  await settledNotes(desktop)
+  const withTent = (tent: string) => ({ body: packed.replace('tent', tent), baseRev: null })
+  applied(await desktop.notes.putText(list, withTent('hammock'), wait))
+  const laptop = await ofLaptop.start()
+  for (const tent of ['tarp', 'tarp and pegs']) {
+    value(await laptop.notes.putText(list, withTent(tent), saved))
+    await shipmentsOf(laptop)
+  }
+  await house.pair(desktop, laptop, true)
+  const [[text]] = await settledNotes(laptop)
+  for (const word of ['hammock', 'tarp', 'pegs', 'stove']) expect(text?.split(word)).toHaveLength(2)
+  expect(value(await versionsOf(laptop).reviews(list))).toMatchObject([
+    { kind: 'text', deviceId: laptopId },
+  ])
+})
+
 test('an author that rejoins its group under a new id brings nothing twice', async () => {
   const { desktop, ofLaptop, list } = await carriedPair(house)
   // Desktop alone has no majority, so it takes the old Laptop to commit. A copy of its folder from before then rejoins.
@@ -68,7 +87,6 @@ test('an author that rejoins its group under a new id brings nothing twice', asy
   value(await membersOn(desktop).remove(laptop.id))
   await house.stop(laptop)
   const back = await house.start('Laptop', copy)
-  await until('it is told', async () => (await back.status()).device.role === 'removed')
   await house.pair(desktop, back, true)
   expect(await settledNotes(back)).toEqual([[later, ['camping'], 0], carriedNotes[1]])
 })

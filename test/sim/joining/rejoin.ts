@@ -21,7 +21,7 @@ export function stepsNamed({ trouble, sentence, device }: Status): readonly Rejo
   if (advice.includes('restart Quire')) steps.push('restart')
   // Who is told to wait for devices that are lost finds Recover under Devices; the sidebar names it only after a day.
   const isRecoverNamed = advice.includes('Recover') && !advice.includes(lastResort)
-  if (isRecoverNamed || advice.includes('Syncing resumes when')) steps.push('recover')
+  if (isRecoverNamed || /(Syncing resumes|become safe) when/.test(advice)) steps.push('recover')
   if (advice.includes('new code') || device.role === 'removed') steps.push('code')
   return steps
 }

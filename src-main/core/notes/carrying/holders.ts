@@ -15,6 +15,18 @@ export function waitOf(selfId: DeviceId, online: readonly DeviceId[], carried: C
   return holderWaitMs * online.filter((id) => Number(id) < Number(selfId) && holds(id)).length
 }
 
+/** Whether a device with this version of Quire takes parcels; null: it is not connected. */
+export function takesParcels(version: string | null): boolean {
+  return version !== null && version.localeCompare('0.4', 'en', { numeric: true }) >= 0
+}
+
+/** How many of the note's pending edits one of these `others` is known to hold. An author holds its own. */
+export function carriedCount({ carried }: PendingNote, others: readonly DeviceId[]): number {
+  if (carried === undefined) return 0
+  if (carried.holders.some((id) => others.includes(id))) return carried.parcels.length
+  return carried.parcels.filter(({ command }) => others.includes(command.client)).length
+}
+
 /** The other members that hold every pending edit of the note [G9]. */
 export function carriersOf(pending: PendingNote, members: readonly DeviceId[]): DeviceId[] {
   if (pending.carried === undefined || unsealedOf(pending).length > 0) return []

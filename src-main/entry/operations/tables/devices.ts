@@ -92,9 +92,10 @@ export const deviceOperations = [
     'Diagnose the connections to the other devices',
     { output: doctorReport },
   ),
-  call('devices/unsent', nothing, async (_, device) =>
-    unsentOf((await device.member()).view),
-  ).route('GET /v1/outbox', 'List the notes with edits that have not reached the other devices', {
+  call('devices/unsent', nothing, async (_, device) => {
+    const { view, machine } = await device.member()
+    return unsentOf(view, machine.state.members)
+  }).route('GET /v1/outbox', 'List the notes with edits that have not reached the other devices', {
     output: object(() => ({ notes: z.array(unsent) })),
     present: (notes) => ({ notes }),
   }),

@@ -1,15 +1,12 @@
 /** What the window says of safety, in every state a group can be in: the badge of a note, the one sentence, the line of a device. */
 import { expect, test } from 'vitest'
 import { diskFailures, outdated } from '../../../../src-main/core/cluster/failure.ts'
+import { quitWarning } from '../../../../src-main/core/cluster/quit-warning.ts'
 import {
   durabilityOf,
   ReplicationStatus,
 } from '../../../../src-main/core/cluster/replication/replication-status.ts'
-import {
-  type MemberView,
-  quitWarning,
-  sentence,
-} from '../../../../src-main/core/cluster/status-sentence.ts'
+import { type MemberView, sentence } from '../../../../src-main/core/cluster/status-sentence.ts'
 import { memberLabel } from '../../../../src-renderer/features/status/member-label.ts'
 import { durabilityLabel, durabilitySentence } from '../../../../src-renderer/notes/badge.tsx'
 import { englishOf } from '../../../../src-shared/i18n/fields.ts'
