@@ -157,7 +157,10 @@ function mergedSpell(
   }
   const receipt =
     (before === null ? extended(edits, over) : null) ??
-    (merged.conflicts.length > 0 ? conflictRecordOf(parts.at(-1), over) : null)
+    (merged.conflicts.length > 0 ? conflictRecordOf(parts.at(-1), over) : null) ??
+    // The part that met the conflict may be applied by now, and its record travels with the last one.
+    (isRest(parts, known) ? edits.findLast((each) => each.receipt)?.receipt : null) ??
+    null
   // An unsent command that became empty will be dropped, so it cannot carry the conflict record.
   const carrier = [...results.values()].findLast(
     ({ command, result }) => sent.has(command) || !isIdle(result),
@@ -179,9 +182,9 @@ function mergedSpell(
  * Two merges may order the same lines differently. The later command would then delete a line and insert it elsewhere, and so
  * undo another device's deletion of it. Returns `merged`, in the order of `earlier` if adding the part to that gives the same lines.
  */
-export function inOrderOf(
+function inOrderOf(
   earlier: string,
-  { before, after, theirs }: Pick<Part, 'before' | 'after'> & { readonly theirs: string },
+  { before, after, theirs }: Part & { readonly theirs: string },
   merged: string,
 ): string {
   if (!movesLines(earlier, merged)) return merged
@@ -201,6 +204,11 @@ function movesLines(before: string, after: string): boolean {
 
 export function retain(length: number): Changes {
   return length === 0 ? [] : [length]
+}
+
+/** Whether the parts are what is left of a longer spell. */
+function isRest([first]: readonly Part[], known: readonly EarlierMerge[]): boolean {
+  return known.some(({ before, after }) => after === first?.before && before !== after)
 }
 
 /** Null if the text was edited since the last merge. */
