@@ -17,9 +17,8 @@ import {
   rebaseOnRemote,
   trimConflictRecord,
 } from './merge-offline.ts'
-import { follow, withoutApplied } from './parcels/carrying.ts'
+import { follow, followedLength } from './parcels/carrying.ts'
 import type { Stamp } from './parcels/parcel.ts'
-import { mergedLength } from './parcels/replay.ts'
 import { mapOver, pendingTextLength, textAfter, withCommands } from './queue.ts'
 import { rewritesIn } from './rewrites/records.ts'
 import { isBareTemplate } from './template-creation.ts'
@@ -80,8 +79,8 @@ export function mergesLong(
   offlineUpTo: number,
 ): boolean {
   if (pending.carried !== undefined) {
-    const { list } = withoutApplied(pending.carried, note, received)
-    return note.rev >= pending.base && mergedLength(note.body, list) >= longTextLength
+    const isBehind = note.rev < pending.base
+    return !isBehind && followedLength(pending, pending.carried, note) >= longTextLength
   }
   if (Math.max(pending.baseText.length, note.body.length) < longTextLength) return false
   const upTo = Math.max(before, offlineUpTo)

@@ -18,6 +18,7 @@ import { isSameForm, rescuedFrom } from '../../../../src-shared/notes/editing/re
 import { reviewedAlready } from '../../../../src-shared/notes/replicated/apply.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import type { Purged } from '../../../../src-shared/notes/replicated/note.ts'
+import { sharing } from '../editing/long-merges.ts'
 import type { OpenNote } from '../editing/open-note.ts'
 import type { DocumentsPorts, OpenNotes } from '../editing/open-notes.ts'
 import { appliedIndexOf, fromShipment, type Shipment } from './parcel-codec.ts'
@@ -113,14 +114,14 @@ export class CarriedNotes {
     if (arriving === null) return false
     const isLong = document.text.length >= longTextLength && arriving.start !== document.text
     const received = isLong
-      ? await this.#ports.offload.run(receive, document, arriving)
+      ? sharing(await this.#ports.offload.run(receive, document, arriving), document, document.note)
       : receive(document, arriving)
     if (open.document !== document || this.#notes.byId.get(shipment.id) !== open) return false
-    const { note, pending } = document
-    const { baseText } = pending
-    this.#notes.moved(open, { ...received, note, pending: { ...received.pending, baseText } })
-    await open.saving
-    return !this.#ports.proposer.isStopped
+    this.#notes.moved(open, received)
+    return open.saving.then(
+      () => !this.#ports.proposer.isStopped,
+      () => false, // the proposer has reported the error
+    )
   }
 
   async #rescue(document: Document): Promise<void> {

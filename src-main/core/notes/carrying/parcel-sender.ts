@@ -53,6 +53,7 @@ export class ParcelSender {
   readonly #whollyConfirmed = new WeakSet<readonly Parcel[]>()
   /** Nothing is sealed for a peer until it has answered an offer: an older release takes no parcels. */
   #hasAnswered = false
+  #isOlder = false
   #nextRoundAt = 0
 
   constructor(peer: DeviceId, ports: SenderPorts) {
@@ -63,13 +64,13 @@ export class ParcelSender {
   /** Null: there is nothing to do now. */
   tick(): Promise<void> | null {
     const { clock, pending, sealDue } = this.#ports
-    if (clock.now() < this.#nextRoundAt) return null
+    if (this.#isOlder || clock.now() < this.#nextRoundAt) return null
     const due = [...pending()].filter((open) => this.#lacks(open) || sealDue(open))
     if (due.length === 0) return null
     this.#nextRoundAt = Number.POSITIVE_INFINITY
     return this.#round(due).finally(() => {
-      this.#nextRoundAt = clock.now() + (due.some((open) => this.#lacks(open)) ? retryMs : 0)
-      if (!this.#hasAnswered) this.#nextRoundAt = clock.now() + 10 * retryMs
+      const isDone = this.#hasAnswered && !due.some((open) => this.#lacks(open))
+      this.#nextRoundAt = clock.now() + (isDone ? 0 : retryMs)
     })
   }
 
@@ -149,6 +150,8 @@ export class ParcelSender {
 
   async #request<T>(name: string, body: unknown, schema: z.ZodType<T>): Promise<T | null> {
     const reply = await this.#ports.peers.request(this.#peer, name, body, requestTimeoutMs)
-    return (reply.ok && schema.safeParse(reply.value).data) || null
+    if (reply.ok) return schema.safeParse(reply.value).data ?? null
+    this.#isOlder ||= reply.error.kind === 'rejected' && reply.error.error.kind === 'unknown-ask'
+    return null
   }
 }

@@ -11,6 +11,8 @@ export const sealWaitMsMax = 5_000
 interface Typing {
   readonly last: NoteCommand
   readonly changedAt: number
+  /** The first unsealed command's seq, and when it was first seen. */
+  readonly seq: number
   readonly since: number
 }
 
@@ -21,11 +23,17 @@ export class SealTimes {
   /** Call at every tick. */
   watch(notes: Iterable<OpenNote>, now: number): void {
     for (const open of notes) {
-      const last = unsealedOf(open.document.pending).at(-1)
+      const unsealed = unsealedOf(open.document.pending)
+      const [seq = 0, last] = [unsealed[0]?.seq, unsealed.at(-1)]
       const known = this.#typing.get(open)
       if (last === undefined) this.#typing.delete(open)
       else if (known?.last !== last) {
-        this.#typing.set(open, { last, changedAt: now, since: known?.since ?? now })
+        this.#typing.set(open, {
+          last,
+          changedAt: now,
+          seq,
+          since: known?.seq === seq ? known.since : now,
+        })
       }
     }
   }

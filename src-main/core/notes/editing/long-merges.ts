@@ -1,8 +1,13 @@
 import type { Offload } from '../../../../src-shared/base/offload.ts'
 import { advance } from '../../../../src-shared/notes/editing/advance.ts'
 import type { Document } from '../../../../src-shared/notes/editing/document.ts'
-import type { Stamp } from '../../../../src-shared/notes/editing/parcels/parcel.ts'
+import {
+  keyOf,
+  type Parcel,
+  type Stamp,
+} from '../../../../src-shared/notes/editing/parcels/parcel.ts'
 import type { AppliedChange, Note } from '../../../../src-shared/notes/replicated/note.ts'
+import { areEqual } from '../../../../src-shared/notes/replicated/splice.ts'
 
 /** The arguments of `advance`. */
 export interface Merging {
@@ -20,8 +25,32 @@ export type LongMerges = (merging: Merging) => Promise<Document>
 export function longMerges(offload: Offload): LongMerges {
   return async ({ document, note, received, offlineUpTo, stamps }) => {
     const merged = await offload.run(advance, document, note, received, offlineUpTo, stamps)
-    // Share the state's string instead of keeping the thread's copy.
-    const pending = { ...merged.pending, baseText: note.body }
-    return { ...merged, note, pending, text: merged.text === note.body ? note.body : merged.text }
+    return sharing(merged, document, note)
+  }
+}
+
+/** A thread's copy of a document, with the state's text and the parcels of `before`. The outbox knows parcels by identity. */
+export function sharing(copy: Document, before: Document, note: Note | null): Document {
+  const baseText = note?.body ?? ''
+  const text = copy.text === baseText ? baseText : copy.text
+  const { carried } = copy.pending
+  const document = { ...copy, note, text, pending: { ...copy.pending, baseText } }
+  if (carried === undefined || copy.replay === undefined) return document
+  const held = new Map(before.pending.carried?.parcels.map((each) => [keyOf(each.command), each]))
+  const shared = (parcel: Parcel): Parcel => {
+    const known = held.get(keyOf(parcel.command))
+    if (known === undefined || known.isDisplaced !== parcel.isDisplaced) return parcel
+    const [from, knownFrom] = [parcel.from, known.from]
+    return (from && knownFrom ? areEqual(from, knownFrom) : from === knownFrom) ? known : parcel
+  }
+  const { next, run, checkpoints } = copy.replay
+  const withShared = <T extends { parcel: Parcel }>(each: T) => ({
+    ...each,
+    parcel: shared(each.parcel),
+  })
+  return {
+    ...document,
+    pending: { ...document.pending, carried: { ...carried, parcels: carried.parcels.map(shared) } },
+    replay: { run, next: next && withShared(next), checkpoints: checkpoints.map(withShared) },
   }
 }

@@ -94,14 +94,27 @@ export function follow(document: Document, note: Note, stamps: readonly Stamp[])
   const lastSeq = Math.max(before.lastSeq, note.seqs[client]?.seq ?? 0)
   const stack = { ...before, list, lastSeq }
   const kept = { next, run, checkpoints: [] }
-  // If only parcels were applied, the screen holds the same edits as before. It gets their committed form with the last one.
-  const isOurs = note.rev - pending.base === applied.filter(changesText).length
-  if (list.parcels.length === 0 ? note.body === before.shown : isOurs && !applied.some(mayYield)) {
+  if (
+    list.parcels.length === 0 ? note.body === before.shown : keepsScreen(pending, note, applied)
+  ) {
     return stacked(document, note, stack, kept)
   }
   const all = sealed(stack, document)
   const { text: shown, checkpoints } = replayed(note, all.list, kept)
   return stacked(document, note, { ...all, shown }, { ...kept, checkpoints })
+}
+
+/** If only parcels were applied, the screen holds the same edits as before. It gets their committed form with the last one. */
+function keepsScreen({ base }: PendingNote, note: Note, applied: readonly Parcel[]): boolean {
+  return note.rev - base === applied.filter(changesText).length && !applied.some(mayYield)
+}
+
+/** Roughly the work of `follow`, in UTF-16 units that are merged. */
+export function followedLength(pending: PendingNote, carried: ParcelList, note: Note): number {
+  const { list, applied } = withoutApplied(carried, note, [])
+  const runs = keepsScreen(pending, note, applied) ? list.parcels.slice(0, 1) : list.parcels
+  const merges = runs.filter(({ from }) => from).length + Number(list.start !== note.body)
+  return merges * Math.max(note.body.length, list.start.length)
 }
 
 /** For a document that was just opened, and whose note does not exist. */

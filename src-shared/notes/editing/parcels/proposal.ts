@@ -1,14 +1,15 @@
 /** Turns the first parcel into a command for the committed note. Only that one is ever in flight [G6]. */
+import { countsOf } from '../../../base/collections.ts'
 import type { ChangeNote, CreateNote, MergedFrom, NoteCommand } from '../../replicated/command.ts'
 import type { Note } from '../../replicated/note.ts'
 import { type Changes, invert, isIdle, splice } from '../../replicated/splice.ts'
 import { diff } from '../diff.ts'
 import { emptyCommand } from '../empty-command.ts'
-import { between, inOrderOf, retain, trimConflictRecord } from '../merge-offline.ts'
+import { between, retain, trimConflictRecord } from '../merge-offline.ts'
 import { merge } from '../merging/merge.ts'
 import { withoutSides } from '../queue.ts'
 import { isRemoval, removalFrom } from '../removal.ts'
-import { followingRewrites } from '../rewrites/follow.ts'
+import { followingRewrites, type Texts } from '../rewrites/follow.ts'
 import { keyOf, type Parcel, type ParcelList, type Proposal, type RunMerge } from './parcel.ts'
 import { type Unpacked, unpacked } from './parcel-list.ts'
 import { createdAgain, rewritesAmong, runEnd } from './replay.ts'
@@ -107,22 +108,32 @@ function mergedChange(
   }
   const run = goesOn ? earlier : newRun(note, parcel, before)
   const { base, theirs } = run
-  const merged = merge(...followingRewrites([base, theirs, after], rewritesAmong(note, list)))
-  const text = goesOn ? inOrderOf(note.body, { before, after, theirs }, merged.text) : merged.text
+  const texts = followingRewrites([base, theirs, after], rewritesAmong(note, list))
+  const { text, conflicts } = merge(...texts)
+  const hasSides = conflicts.length > 0
   const change = { ...changeOf(note, sealed, between(note.body, text)), ...own }
   const rest = list.parcels.slice(1, runEnd(list.parcels, 0))
   const isLast = rest.every(({ command }) => command.kind !== 'note.change')
   // The first conflict is reported at once, in case this device stops. The run's last command replaces that record.
   const open = note.conflicts.find(({ kind, rev }) => kind === 'text' && rev === run.reportedRev)
   const replaces = open !== undefined && isLast && resolves === undefined
-  const reports = merged.conflicts.length > 0 && (open === undefined || replaces)
+  const reports = (hasSides || doublesWord(texts, text)) && (open === undefined || replaces)
   const command: ChangeNote = {
     ...change,
-    ...(reports && { receipt: recordOf(note, run, after) }),
+    ...(reports && { receipt: hasSides ? recordOf(note, run, after) : withoutSides(note.rev) }),
     ...(replaces && { resolves: { receipt: open.index, as: 'done' } }),
   }
   const reportedRev = reports ? note.rev + 1 : run.reportedRev
   return { parcel, command, run: { ...run, mine: after, merged: text, reportedRev } }
+}
+
+/** A line that one side moved and reworded, and the other edited, is kept twice without a conflict. Its rare words show that. */
+function doublesWord(texts: Texts, merged: string): boolean {
+  if (texts[0] === texts[1] || texts[1] === merged) return false
+  const countsIn = (text: string) => countsOf(text.match(/[\p{L}\p{N}]{4,}/gu) ?? [])
+  const sides = texts.map(countsIn)
+  const isOnce = (word: string) => sides.every((counts) => counts.get(word) === 1)
+  return [...countsIn(merged)].some(([word, count]) => count > 1 && isOnce(word))
 }
 
 function newRun(note: Note, parcel: Parcel, base: string): RunMerge {

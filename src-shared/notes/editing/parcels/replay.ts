@@ -81,9 +81,3 @@ export function replayed(
   }
   return { text, checkpoints }
 }
-
-/** Roughly the work of a replay, in UTF-16 units that are merged. */
-export function mergedLength(body: string, { start, parcels }: ParcelList): number {
-  const merges = parcels.filter(({ from }) => from !== undefined).length + Number(start !== body)
-  return merges * Math.max(body.length, start.length)
-}

@@ -15,11 +15,16 @@ export function aliasOf(name: string): DeviceId {
 }
 
 /** `isRemoved`: the group has removed its author, which froze the author's last seq. */
-export function slotOf(parcel: Parcel, note: Note | null, isRemoved: boolean): Slot {
+export function slotOf(
+  parcel: Parcel,
+  note: Note | null,
+  isRemoved: boolean,
+  alias = aliasOf,
+): Slot {
   const { client, seq } = parcel.command
-  if (parcel.isDisplaced) return { client: aliasOf(keyOf(parcel.command)), seq: 1 }
+  if (parcel.isDisplaced) return { client: alias(keyOf(parcel.command)), seq: 1 }
   const last = note?.seqs[client]?.seq ?? 0
-  return isRemoved && seq > last ? { client: aliasOf(client), seq: seq - last } : { client, seq }
+  return isRemoved && seq > last ? { client: alias(client), seq: seq - last } : { client, seq }
 }
 
 /** assumed: its slot is taken, and nothing shows by which command. */
@@ -32,14 +37,14 @@ export function standingIn(note: Note, stamps: readonly Stamp[]): (parcel: Parce
   for (const each of [...stamps, ...note.recent, ...lasts]) {
     times.set(`${each.client}/${each.seq}`, each.at)
   }
-  const aliases = new Map<DeviceId, DeviceId>()
-  const hasAlias = (client: DeviceId): boolean => {
-    if (!aliases.has(client)) aliases.set(client, aliasOf(client))
-    return (aliases.get(client) as DeviceId) in note.seqs
+  const aliases = new Map<string, DeviceId>()
+  const alias = (name: string): DeviceId => {
+    if (!aliases.has(name)) aliases.set(name, aliasOf(name))
+    return aliases.get(name) as DeviceId
   }
   const isTaken = ({ client, seq }: Slot) => (note.seqs[client]?.seq ?? 0) >= seq
   return (parcel) => {
-    const slot = slotOf(parcel, note, hasAlias(parcel.command.client))
+    const slot = slotOf(parcel, note, alias(parcel.command.client) in note.seqs, alias)
     if (!isTaken(slot)) return 'waiting'
     const at = times.get(`${slot.client}/${slot.seq}`)
     if (at === parcel.command.at) return 'applied'
