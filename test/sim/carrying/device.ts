@@ -10,7 +10,7 @@ import { Peers } from '../../../src-main/network/net/peer-requests.ts'
 import { openOutbox } from '../../../src-main/storage/outbox/outbox.ts'
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import { noOffload, type Offload } from '../../../src-shared/base/offload.ts'
-import { ok } from '../../../src-shared/base/outcome.ts'
+import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import { isTombstoned } from '../../../src-shared/members/table.ts'
 import { draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
 import { splice } from '../../../src-shared/notes/replicated/splice.ts'
@@ -141,6 +141,13 @@ export class Device {
     const device = new Device(id, disk, world, outbox, { applied, isOld })
     device.documents.resume(pending)
     return device
+  }
+
+  /** Answers as the network would deliver it. */
+  async answer(from: string, name: string, body: unknown) {
+    const copy = <T>(value: T): T => JSON.parse(JSON.stringify(value))
+    const reply = await this.peers.handleFromPeer(from, name, copy(body))
+    return reply.ok ? copy(reply) : fail({ kind: 'rejected', error: reply.error })
   }
 
   tick(ms: number): void {

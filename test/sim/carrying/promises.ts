@@ -9,6 +9,8 @@ export interface Fact {
   readonly kind: 'word' | 'tag' | 'entry'
   /** Devices that showed it as saved, or that a badge named as holding it. It must last if one of them does. */
   readonly keepers: Set<string>
+  /** Devices whose disk was replaced since it was written. A badge cannot know that. */
+  readonly replaced: Set<string>
   /** Somebody deleted it, or its note. */
   isDeleted: boolean
 }
@@ -19,7 +21,14 @@ export class Promises {
   carried = 0
 
   add(kind: Fact['kind'], noteId: string, name: string): Fact {
-    const fact = { kind, noteId, name, keepers: new Set<string>(), isDeleted: false }
+    const fact = {
+      kind,
+      noteId,
+      name,
+      keepers: new Set<string>(),
+      replaced: new Set<string>(),
+      isDeleted: false,
+    }
     this.facts.push(fact)
     return fact
   }
@@ -30,14 +39,18 @@ export class Promises {
       const carriers = carriersOf(pending, members)
       for (const fact of carriers.length === 0 ? [] : this.facts) {
         if (fact.noteId !== noteId || !fact.keepers.has(device.id)) continue
-        for (const id of carriers) this.carried += Number(!fact.keepers.has(id))
-        for (const id of carriers) fact.keepers.add(id)
+        const news = carriers.filter((id) => !fact.keepers.has(id) && !fact.replaced.has(id))
+        for (const id of news) fact.keepers.add(id)
+        this.carried += news.length
       }
     }
   }
 
   release(deviceId: string): void {
-    for (const { keepers } of this.facts) keepers.delete(deviceId)
+    for (const { keepers, replaced } of this.facts) {
+      keepers.delete(deviceId)
+      replaced.add(deviceId)
+    }
   }
 
   delete(text: string): void {

@@ -3,7 +3,7 @@ import type { GroupLog } from './group-log.ts'
 import { type Fact, timesIn } from './promises.ts'
 import { diaryId, entryLines } from './writer.ts'
 
-/** What is wrong with the group's notes in the end. `mayConflict`: devices changed the same lines, or lost their own edits. */
+/** What is wrong with the group's notes in the end. `mayConflict`: devices changed the same lines. */
 export function faultsOf(log: GroupLog, facts: readonly Fact[], mayConflict: boolean): string[] {
   const notes = [...log.state.notes.keys()].flatMap((id) => loadedNote(log.state, id) ?? [])
   const faults = log.repeated.map(({ at, client }) => `repeated: the edit of ${client} at ${at}`)
@@ -16,8 +16,10 @@ export function faultsOf(log: GroupLog, facts: readonly Fact[], mayConflict: boo
       faults.push(`lost: ${name}, kept by ${[...keepers]}`)
     }
     for (const [at, { id }] of notes.entries()) {
-      // Rescued texts have no common base.
-      const isExcused = (mayConflict || id !== noteId) && log.conflicted.has(id)
+      // Rescued texts have no common base, and keep both versions of a pending merge without its review.
+      const isRescued = id !== noteId && !log.state.notes.has(noteId)
+      const hasReview = log.conflicted.has(id)
+      const isExcused = isRescued ? mayConflict || hasReview : mayConflict && hasReview
       if (counts[at] > 1 && !isExcused) faults.push(`doubled: ${name}`)
     }
   }

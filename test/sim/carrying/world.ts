@@ -186,14 +186,14 @@ export class CarryingWorld {
   async #request(from: string, to: string, name: string, body: unknown) {
     const sender = this.#devices.get(from)
     const isLost = () => !this.#isCalm && this.#dice.chance(this.#climate.loss)
-    const copy = <T>(value: T): T => JSON.parse(JSON.stringify(value))
     for (let turns = this.#dice.below(20); turns > 0; turns--) await null
     const peer = this.#linkedTo(from).find(({ id }) => id === to)
-    if (peer === undefined || sender?.isCut !== false || isLost()) return fail({ kind: 'offline' })
+    if (peer === undefined || sender?.isCut !== false || isLost())
+      return fail({ kind: 'unreachable' })
     const isRemoved = isTombstoned(peer.state.members, from)
-    const reply = await peer.peers.handleFromPeer(from, name, copy(body))
+    const reply = await peer.answer(from, name, body)
     if (isRemoved && reply.ok) this.#faults.push(`${to} took ${name} from the removed ${from}`)
-    return peer.isCut || peer.isStopped || isLost() ? fail({ kind: 'offline' }) : copy(reply)
+    return peer.isCut || peer.isStopped || isLost() ? fail({ kind: 'unreachable' }) : reply
   }
 
   async #start(id: string, disk: LyingDisk, known: number): Promise<void> {
@@ -251,6 +251,7 @@ export class CarryingWorld {
     device.stop()
     device.isCut = true
     this.#promises.release(id)
+    this.#writer.restored.add(id)
     await this.#start(id, backup.disk, backup.known)
   }
 
@@ -293,7 +294,7 @@ export class CarryingWorld {
       if (this.#isMember(id) && proposer.sizes.commands > 0) this.#faults.push(`${id} is stuck`)
     }
     const { facts, carried } = this.#promises
-    const mayConflict = this.#climate.hasRivals || this.#counts.restored > 0
+    const mayConflict = this.#climate.hasRivals
     for (const { index, command } of this.trace === null ? [] : log.commands) {
       this.trace?.(`${index} ${JSON.stringify(command).replaceAll('....', '')}`)
     }

@@ -27,6 +27,8 @@ export class Writer {
   readonly #unfinished = new Map<string, Fact>()
   readonly #authors = new Map<string, string>()
   readonly #purging = new Set<string>()
+  /** These only add lines. Their own lost edits reach them as live typing, which is mapped by characters. */
+  readonly restored = new Set<string>()
 
   constructor(
     readonly dice: Dice,
@@ -50,7 +52,7 @@ export class Writer {
     else if (roll < 34) this.#review(device, id)
     else if (roll < 38) device.close(id)
     else if (dice.chance(habits.purge)) this.#purge(device, id)
-    else if (roll < 70) this.#addLine(device, id)
+    else if (roll < 70 || this.restored.has(device.id)) this.#addLine(device, id)
     else this.#editLine(device, id)
   }
 

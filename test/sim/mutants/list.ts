@@ -6,6 +6,7 @@ import { journalMutants } from './journal.ts'
 import { memberMutants } from './members.ts'
 import type { Mutant } from './mutant.ts'
 import { notesMutants } from './notes.ts'
+import { parcelsMutants } from './parcels.ts'
 import { raftMutants } from './raft.ts'
 import { replicaMutants } from './replica.ts'
 import { slowMutants } from './slow.ts'
@@ -18,6 +19,7 @@ export const mutants: readonly Mutant[] = [
   ...replicaMutants,
   ...journalMutants,
   ...notesMutants,
+  ...parcelsMutants,
   ...filesMutants,
   ...deletionsMutants,
   ...memberMutants,

@@ -1,0 +1,123 @@
+import { fail } from '../../../../src-shared/base/outcome.ts'
+import { diff } from '../../../../src-shared/notes/editing/diff.ts'
+import { loadedNote } from '../../../../src-shared/notes/replicated/state.ts'
+import { Device, type Surroundings } from '../../../sim/carrying/device.ts'
+import { GroupLog } from '../../../sim/carrying/group-log.ts'
+import { LyingDisk } from '../../../support/lying-disk.ts'
+
+export const id = '1'.repeat(32)
+export const blank = { title: null, tags: [], fields: {}, origin: null }
+export const now = { ms: 0 }
+
+/** Scripts meetings of the simulator's devices. Devices 1, 2 and 3 are members; `home` has a leader from the start. */
+export class Stage {
+  readonly log = new GroupLog()
+  readonly devices = new Map<string, Device>()
+  /** Proposals that are not in the log yet. */
+  mail: Uint8Array[] = []
+  isMailHeld = false
+  readonly requests: { from: string; name: string; body: unknown }[] = []
+  readonly failures: unknown[] = []
+  #circle: Device[] = []
+  #time = 0
+  readonly #world: Surroundings = {
+    log: this.log,
+    wall: () => new Date(Date.UTC(2026, 11, 1) + ++this.#time).toISOString(),
+    online: (from) => this.#linkedTo(from).map((each) => each.id),
+    request: (from) => async (to, name, body) => {
+      this.requests.push({ from, name, body })
+      const peer = this.#linkedTo(from).find((each) => each.id === to)
+      return peer?.answer(from, name, body) ?? fail({ kind: 'unreachable' })
+    },
+    propose: (entry) => this.mail.push(entry),
+    failed: (error) => this.failures.push(error),
+  }
+
+  /** All have the note, and only `home` has a leader. */
+  static async withNote(body: string) {
+    const stage = new Stage()
+    for (const each of ['1', '2', '3']) stage.log.append({ added: [each], removed: [] })
+    const [a, b, home] = await Promise.all(['1', '2', '3'].map((each) => stage.start(each)))
+    await home.writes.create({ ...blank, body }, now, id)
+    await stage.lead(a, b, home)
+    a.led(false)
+    b.led(false)
+    return { stage, a, b, home }
+  }
+
+  async start(name: string, disk = new LyingDisk(), known = this.log.length, isOld = false) {
+    const device = await Device.start(name, disk, this.#world, { known, isOld })
+    this.devices.set(name, device)
+    return device
+  }
+
+  /** After a power cut. `known`: how far its log knows the commit index. */
+  restart(device: Device, known = device.applied): Promise<Device> {
+    device.stop()
+    return this.start(
+      device.id,
+      device.disk.crash(() => false),
+      known,
+    )
+  }
+
+  get note() {
+    return loadedNote(this.log.state, id)
+  }
+
+  async write(device: Device, change: (text: string) => string, noteId = id): Promise<void> {
+    const { text, version } = device.open(noteId)
+    const steps = [{ author: 'editor', changes: diff(text, change(text)) }]
+    const pushed = device.documents.push({ id: noteId, version, steps }, 'window')
+    if (!pushed.ok) throw new Error(JSON.stringify(pushed.error))
+    await device.documents.whenDurable(noteId)
+  }
+
+  link(...devices: Device[]): void {
+    this.#circle = devices
+    for (const device of devices) {
+      for (const other of devices) device.carrier?.onConnectionChange(other.id)
+    }
+  }
+
+  /** They are linked for a while, and then part. */
+  async meet(...devices: Device[]): Promise<void> {
+    this.link(...devices)
+    await this.pass(14)
+    this.#circle = []
+  }
+
+  async lead(...devices: Device[]): Promise<void> {
+    for (const device of devices) {
+      device.learn(this.log.length)
+      device.led(true)
+    }
+    await this.pass(6)
+    for (let length = -1; length < this.log.length; await this.pass(1)) length = this.log.length
+  }
+
+  /** Half a second each. */
+  async pass(rounds: number): Promise<void> {
+    for (let round = 0; round < rounds; round++) {
+      const running = [...this.devices.values()].filter(({ isStopped }) => !isStopped)
+      for (const device of running) device.tick(500)
+      await new Promise((resume) => setImmediate(resume))
+      if (!this.isMailHeld) for (const entry of this.mail.splice(0)) this.log.append(entry)
+      for (const device of running) {
+        const others = this.#linkedTo(device.id).map(({ applied }) => applied)
+        device.learn(device.isLed ? this.log.length : Math.max(0, ...others))
+      }
+      await new Promise((resume) => setImmediate(resume))
+    }
+    if (this.failures.length > 0) throw this.failures[0]
+  }
+
+  #linkedTo(from: string): Device[] {
+    const isIn = this.#circle.some((each) => each.id === from)
+    return isIn ? this.#circle.filter((each) => each.id !== from) : []
+  }
+}
+
+export function parcelsOf(device: Device, noteId = id) {
+  return device.documents.get(noteId)?.pending.carried?.parcels ?? []
+}
