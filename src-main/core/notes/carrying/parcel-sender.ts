@@ -80,20 +80,30 @@ export class ParcelSender {
   }
 
   async #round(due: readonly OpenNote[]): Promise<void> {
-    const { notes, sealDue, isCutOff } = this.#ports
     this.#hasAnswered ||= (await this.#request(offerRequest, [], wantedSchema)) !== null
-    if (!this.#hasAnswered || !isCutOff()) return
+    // An import leaves thousands of notes pending, and sealing them in one turn would hold up typing.
+    for (let at = 0; this.#hasAnswered && at < due.length; at += offerKeysMax) {
+      if (!(await this.#send(due.slice(at, at + offerKeysMax)))) return
+    }
+  }
+
+  /** False: the peer gave no answer, or this device has a leader again. */
+  async #send(due: readonly OpenNote[]): Promise<boolean> {
+    const { notes, sealDue, isCutOff } = this.#ports
+    if (!isCutOff()) return false
     await Promise.all(due.filter(sealDue).map((open) => notes.seal(open)))
     const waiting = due.toReversed()
-    while (waiting.length > 0 && isCutOff()) {
+    while (waiting.length > 0) {
+      if (!isCutOff()) return false
       const offered = this.#nextOffer(waiting)
       const taken = offered.length === 0 ? [] : await this.#deliver(offered)
-      if (taken === null) return
+      if (taken === null) return false
       for (const { open, parcels } of taken) {
         for (const { command } of parcels) this.#confirmed.add(command)
         waiting.push(open)
       }
     }
+    return true
   }
 
   /** Takes notes from the end of `waiting`, as many as one offer holds. */
