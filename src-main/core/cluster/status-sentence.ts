@@ -196,7 +196,9 @@ function outlookSentence(pending: number, needed: number, awaited: number): Mess
     '{pending, plural, =0 {Your edits are} one {# edit is} other {# edits are}} saved here.',
     { pending },
   )
-  return sentences(saved, resumeSentence(needed, awaited))
+  // One device is enough to sync, but not always for a majority.
+  const outlook = needed > 1 ? safeLaterSentence : resumeSentence
+  return sentences(saved, outlook(needed, awaited))
 }
 
 function resumeSentence(needed: number, awaited: number): Message {

@@ -37,7 +37,7 @@ export function VotingPart({ voting, hasChoice, blocked }: VotingPartProps) {
       <p>
         {fieldText(voting, 'sentence')}{' '}
         {t(
-          'Every device has all your notes. Syncing needs more than half of the voting devices to be online.',
+          'Every device has all your notes. Any two can sync, but an edit is safe only once more than half of the voting devices have it.',
         )}
       </p>
       {hasChoice ? (

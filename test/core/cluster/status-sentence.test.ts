@@ -85,7 +85,7 @@ test('an offline learner is not listed as awaited', () => {
   )
   // This device has no vote itself.
   expect(leaderless({ ...self, role: 'learner' }, ...two, other('Attic', unknown))).toBe(
-    `Attic, Desktop and NAS are offline. ${savedHere} when 2 of them are back.`,
+    'Attic, Desktop and NAS are offline. Your edits are saved here. Edits become safe when 2 of them are back.',
   )
   const old = copy('Old', { ...unknown, isFenced: true })
   expect(leaderless(...three, old)).not.toContain('Recover')
