@@ -56,7 +56,7 @@ export const deviceStates: readonly State[] = [
     go: async (page, device) => {
       const { title } = (await device.note(0)) ?? { title: '' }
       await openNote(page, title)
-      await page.getByRole('button', { name: 'Saved here and on' }).click()
+      await page.locator('.saved-button', { hasText: 'Saved here and on' }).click()
     },
   },
   { name: 'devices-new', isAlone: true, go: devices },
