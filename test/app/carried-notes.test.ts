@@ -1,6 +1,7 @@
 /** Whatever reads notes sees carried edits, also of a note that exists only as another device's parcels. */
 import { readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { Readable } from 'node:stream'
 import { afterEach, expect, onTestFinished, test } from 'vitest'
 import { listTasks } from '../../src-main/features/daily/tasks.ts'
 import { checkUp } from '../../src-main/features/data-dir/inspect.ts'
@@ -16,7 +17,7 @@ afterEach(async () => {
   house = new Household()
 })
 
-test('list, search, tasks, links and the mirror show them, and edits on top stand once', async () => {
+test('list, search, tasks, links, an export and the mirror show them, and edits on top stand once', async () => {
   const { desktop, ofLaptop, list, fresh } = await carriedPair(house)
   const page = { query: '', tag: 'maps', limit: 9, cursor: null }
   expect(value(await desktop.notes.list(page)).notes).toMatchObject([{ id: fresh, title: 'Route' }])
@@ -29,6 +30,11 @@ test('list, search, tasks, links and the mirror show them, and edits on top stan
   const { tasks } = await listTasks(await desktop.member(), { by: 'note', limit: 9 })
   expect(tasks).toMatchObject([{ noteId: fresh }])
   expect(JSON.stringify(await linksOn(desktop).of(list))).toContain(fresh)
+  const other = await house.start('Other')
+  const zip = Readable.from(desktop.transfer.exportZip())
+  value(await (await other.transfer.importing()).upload(zip, { source: '', isConfirmed: false }))
+  const exported = (await settledNotes(other)).map(([text]) => text).join()
+  for (const text of [packed, route]) expect(exported).toContain(text)
 
   const folder = await house.newDir()
   value(await run(desktop, 'PUT /v1/mirror', { folder }))
