@@ -155,11 +155,14 @@ function mergedSpell(
       merged = { ...merged, text: inOrderOf(earlier, { ...part, theirs }, merged.text) }
     results.set(part.command, { ...part, result: between(earlier, merged.text) })
   }
+  const recorded = edits.findLast((each) => each.receipt)?.receipt
+  // Only a merge from the same base can tell that a recorded conflict is gone.
+  const isRedone = before !== null && recorded?.base === before[0]?.base
   const receipt =
-    (before === null ? extended(edits, over) : null) ??
+    (isRedone ? null : extended(recorded, over)) ??
     (merged.conflicts.length > 0 ? conflictRecordOf(parts.at(-1), over) : null) ??
     // The part that met the conflict may be applied by now, and its record travels with the last one.
-    (isRest(parts, known) ? edits.findLast((each) => each.receipt)?.receipt : null) ??
+    (isRest(parts, known) ? recorded : null) ??
     null
   // An unsent command that became empty will be dropped, so it cannot carry the conflict record.
   const carrier = [...results.values()].findLast(
@@ -248,8 +251,7 @@ function partsOf(
 }
 
 /** A merge result that was edited since keeps its conflict record, extended to the new revisions. */
-function extended(edits: readonly ChangeNote[], over: RemoteChange['over']): MergedFrom | null {
-  const receipt = edits.findLast((each) => each.receipt !== undefined)?.receipt
+function extended(receipt: MergedFrom | undefined, over: RemoteChange['over']): MergedFrom | null {
   return receipt === undefined ? null : { ...receipt, over: [receipt.over[0], over[1]] }
 }
 

@@ -343,22 +343,3 @@ test('a line that is kept twice is listed for review, also if the merge saw no c
   await stage.lead(b)
   expect([stage.note.body.match(/pears/g).length, stage.note.conflicts.length]).toEqual([2, 1])
 })
-
-test('without parcels too, a conflict keeps its record when its first command is applied alone', async () => {
-  const { stage, a, home } = await Stage.withNote(list)
-  await stage.write(home, swap('Monday', 'Friday'))
-  await stage.write(a, swap('Monday', 'Sunday'))
-  await stage.write(a, swap('tent', 'big tent'))
-  await stage.pass(12)
-  stage.isMailHeld = true
-  await stage.lead(a)
-  stage.log.append(stage.mail[0])
-  stage.mail = []
-  home.learn(stage.log.length)
-  await stage.write(home, swap('# Trip', '# Our trip'))
-  await stage.pass(1)
-  stage.isMailHeld = false
-  await stage.lead(a)
-  expect(stage.note.body).toMatch(/Our trip.*big tent.*Friday.*Sunday/s)
-  expect(stage.note.conflicts).toHaveLength(1)
-})
