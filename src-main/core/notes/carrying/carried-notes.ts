@@ -22,6 +22,7 @@ import { sharing } from '../editing/long-merges.ts'
 import type { OpenNote } from '../editing/open-note.ts'
 import type { DocumentsPorts, OpenNotes } from '../editing/open-notes.ts'
 import { appliedIndexOf, fromShipment, type Shipment } from './parcel-codec.ts'
+import { interruptsLine, isTyping } from './typing.ts'
 
 /** What a device says of a note that it holds parcels of. */
 export interface Offer {
@@ -117,6 +118,8 @@ export class CarriedNotes {
       ? sharing(await this.#ports.offload.run(receive, document, arriving), document, document.note)
       : receive(document, arriving)
     if (open.document !== document || this.#notes.byId.get(shipment.id) !== open) return false
+    const now = this.#ports.clock.now()
+    if (isTyping(open, now) || interruptsLine(open, received, now)) return false
     this.#notes.moved(open, received)
     return open.saving.then(
       () => !this.#ports.proposer.isStopped,

@@ -151,6 +151,7 @@ export class Documents {
     }
     open.windows.add(window)
     this.#notes.setDocument(open, pushed.value)
+    open.typed = { at: this.#ports.clock.now(), version: open.document.version }
     this.#saveKeystroke(open)
     return ok({ version: open.document.version })
   }

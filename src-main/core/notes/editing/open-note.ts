@@ -41,6 +41,8 @@ export interface OpenNote {
   applied: { stamps: Stamp[]; note: Note | null; hasHistory: boolean }
   /** When another device last made progress with the note's parcels, or a leader came. Monotonic. */
   yieldedAt: number
+  /** The monotonic time of a window's last edit, and the version that it made. */
+  typed: { readonly at: number; readonly version: number } | null
   /** Set while keystrokes are being batched; cancels the batch's timer without saving. */
   stopBurst: (() => void) | null
 }
@@ -89,6 +91,7 @@ export function newlyOpen(document: Document, durable: PendingNote | null): Open
     proposedAt: 0,
     made: [],
     late: null,
+    typed: null,
     applied: noneApplied(),
     yieldedAt: Number.NEGATIVE_INFINITY,
     stopBurst: null,

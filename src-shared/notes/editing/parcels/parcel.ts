@@ -64,7 +64,8 @@ export interface Checkpoint {
 /** The inputs of the merge of a run, whose parcels are being committed one by one. */
 export interface RunMerge {
   readonly base: string
-  readonly baseRev: number | null
+  /** The committed text that a conflict is shown from; null: none is known. */
+  readonly origin: { readonly rev: number; readonly text: string } | null
   readonly theirs: string
   readonly theirsRev: number
   /** The run's own text and the merged one, after the parcels so far. */

@@ -1,5 +1,4 @@
 /** Turns the first parcel into a command for the committed note. Only that one is ever in flight [G6]. */
-import { countsOf } from '../../../base/collections.ts'
 import type { ChangeNote, CreateNote, MergedFrom, NoteCommand } from '../../replicated/command.ts'
 import type { Note } from '../../replicated/note.ts'
 import { type Changes, invert, isIdle, splice } from '../../replicated/splice.ts'
@@ -9,7 +8,8 @@ import { between, retain, trimConflictRecord } from '../merge-offline.ts'
 import { merge } from '../merging/merge.ts'
 import { withoutSides } from '../queue.ts'
 import { isRemoval, removalFrom } from '../removal.ts'
-import { followingRewrites, type Texts } from '../rewrites/follow.ts'
+import { followingRewrites } from '../rewrites/follow.ts'
+import { doublesWord, mergeParcels } from './merge-parcels.ts'
 import { keyOf, type Parcel, type ParcelList, type Proposal, type RunMerge } from './parcel.ts'
 import { type Unpacked, unpacked } from './parcel-list.ts'
 import { createdAgain, rewritesAmong, runEnd } from './replay.ts'
@@ -106,11 +106,13 @@ function mergedChange(
   if (!goesOn && before === note.body) {
     return { parcel, command: { ...changeOf(note, sealed, sealed.changes), ...own }, run: null }
   }
-  const run = goesOn ? earlier : newRun(note, parcel, before)
-  const { base, theirs } = run
+  const begun = goesOn ? earlier : newRun(note, parcel, before)
+  const { base, theirs } = begun
   const texts = followingRewrites([base, theirs, after], rewritesAmong(note, list))
-  const { text, conflicts } = merge(...texts)
+  const { text, conflicts } = mergeParcels(texts)
   const hasSides = conflicts.length > 0
+  const origin = begun.origin ?? (hasSides ? originOf(note, begun, after) : null)
+  const run = { ...begun, origin }
   const change = { ...changeOf(note, sealed, between(note.body, text)), ...own }
   const rest = list.parcels.slice(1, runEnd(list.parcels, 0))
   const isLast = rest.every(({ command }) => command.kind !== 'note.change')
@@ -127,36 +129,43 @@ function mergedChange(
   return { parcel, command, run: { ...run, mine: after, merged: text, reportedRev } }
 }
 
-/** A line that one side moved and reworded, and the other edited, is kept twice without a conflict. Its rare words show that. */
-function doublesWord(texts: Texts, merged: string): boolean {
-  if (texts[0] === texts[1] || texts[1] === merged) return false
-  const countsIn = (text: string) => countsOf(text.match(/[\p{L}\p{N}]{4,}/gu) ?? [])
-  const sides = texts.map(countsIn)
-  const isOnce = (word: string) => sides.every((counts) => counts.get(word) === 1)
-  return [...countsIn(merged)].some(([word, count]) => count > 1 && isOnce(word))
-}
-
-function newRun(note: Note, parcel: Parcel, base: string): RunMerge {
-  const { rev = recentRevOf(note, base) } = parcel
-  const baseRev = rev !== null && rev < note.rev ? rev : null
+function newRun(note: Note, { rev }: Parcel, base: string): RunMerge {
   const texts = { base, theirs: note.body, mine: base, merged: note.body }
-  return { ...texts, baseRev, theirsRev: note.rev, reportedRev: null }
+  const origin = rev !== undefined && rev < note.rev ? { rev, text: base } : null
+  return { ...texts, origin, theirsRev: note.rev, reportedRev: null }
 }
 
-/** A text that had pending edits when it was typed on may have been committed since. */
-function recentRevOf({ body, recent }: Note, wanted: string): number | null {
+/** How many earlier revisions are merged with a run, to find one that its conflict can be shown from. */
+export const originTriesMax = 8
+
+/**
+ * A review needs a committed text that both sides started from. A run that was typed on pending edits has none, so the newest
+ * revision that it merges with cleanly stands in.
+ */
+function originOf({ body, recent }: Note, run: RunMerge, mine: string): RunMerge['origin'] {
   let text = body
-  for (const { rev, changes, removed } of recent.toReversed()) {
+  const earlier = recent.toReversed().flatMap(({ rev, changes, removed }) => {
     text = splice(text, invert(changes, removed))
-    if (text === wanted) return rev - 1
-  }
-  return null
+    return rev <= run.theirsRev ? [{ rev: rev - 1, text }] : []
+  })
+  const step = Math.ceil(earlier.length / originTriesMax)
+  const tried = earlier.filter((_, at) => (earlier.length - 1 - at) % step === 0)
+  const isClean = (each: { text: string }) =>
+    merge(run.base, each.text, mine).conflicts.length === 0
+  return earlier.find((each) => each.text === run.base) ?? tried.find(isClean) ?? null
 }
 
-function recordOf(note: Note, { base, baseRev, theirsRev }: RunMerge, mine: string): MergedFrom {
-  if (baseRev === null) return withoutSides(note.rev)
-  const over = [baseRev + 1, theirsRev] as const
-  return trimConflictRecord({ base: baseRev, changes: diff(base, mine), over })
+function recordOf(
+  note: Note,
+  { base, origin, theirs, theirsRev }: RunMerge,
+  mine: string,
+): MergedFrom {
+  if (origin === null) return withoutSides(note.rev)
+  const { rev, text } = origin
+  const edited = merge(base, text, mine).text
+  if (text !== base && merge(text, theirs, edited).conflicts.length === 0)
+    return withoutSides(note.rev)
+  return trimConflictRecord({ base: rev, changes: diff(text, edited), over: [rev + 1, theirsRev] })
 }
 
 /** A record from before the seal may name revisions that pending changes were to get. */

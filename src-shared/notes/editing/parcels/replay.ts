@@ -3,11 +3,11 @@ import type { CreateNote } from '../../replicated/command.ts'
 import { textHash } from '../../replicated/forgetting.ts'
 import type { Note, Origin } from '../../replicated/note.ts'
 import { splice } from '../../replicated/splice.ts'
-import { merge } from '../merging/merge.ts'
 import { followingRewrites } from '../rewrites/follow.ts'
 import { type Rewrite, rewritesIn } from '../rewrites/records.ts'
 import { isBareTemplate } from '../template-creation.ts'
 import { union } from '../union.ts'
+import { mergeParcels } from './merge-parcels.ts'
 import type { Checkpoint, Parcel, ParcelList, Replay } from './parcel.ts'
 import { textAfterParcels } from './parcel-list.ts'
 
@@ -75,7 +75,7 @@ export function replayed(
     } else if (choice === undefined || choices.has(choice.receipt)) {
       const goesOn = run !== null && run.mine === before && run.merged === text
       const [base, theirs] = goesOn ? [run.base, run.theirs] : [before, text]
-      text = merge(...followingRewrites([base, theirs, reached], rewrites)).text
+      text = mergeParcels(followingRewrites([base, theirs, reached], rewrites)).text
     }
     at = end
   }

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { carriersOf } from '../../../../src-main/core/notes/carrying/holders.ts'
+import { textAt } from '../../../../src-main/core/notes/writes/based-edit.ts'
 import { remerged } from '../../../../src-main/features/history/remerge.ts'
 import { diff } from '../../../../src-shared/notes/editing/diff.ts'
 import { withMoves } from '../../../../src-shared/notes/editing/moves.ts'
@@ -85,6 +86,9 @@ test('typing on top of parcels waits for them, and survives changes below it [G6
   await stage.pass(2)
   stage.isMailHeld = true
   await stage.lead(a)
+  await stage.write(a, swap('tent', 'tent '))
+  await stage.pass(6)
+  await stage.write(a, swap('tent ', 'tent'))
   expect(new Set(stage.mail.map(String)).size).toBe(1)
   expect(a.screens.get(id)).toBe(`${list.replace('Trip', 'Our long trip')}One. Two.\n`)
   stage.isMailHeld = false
@@ -342,4 +346,21 @@ test('a line that is kept twice is listed for review, also if the merge saw no c
   await stage.meet(a, b)
   await stage.lead(b)
   expect([stage.note.body.match(/pears/g).length, stage.note.conflicts.length]).toEqual([2, 1])
+})
+
+test('a conflict among edits that were typed on other parcels can be reviewed', async () => {
+  const { stage, a, b, home } = await Stage.withNote(list)
+  await stage.write(home, swap('# Trip', '# Our trip'))
+  await stage.write(a, swap('tent', 'big tent'))
+  await stage.meet(a, b)
+  await stage.write(a, swap('Monday', 'Tuesday'))
+  await stage.write(b, swap('Monday', 'Friday'))
+  await stage.meet(a, b)
+  await stage.lead(b)
+  const { body, conflicts } = stage.note
+  const [{ base, over, changes }] = conflicts
+  const [original, theirs] = [base, over[1]].map((rev) => textAt(stage.note, rev))
+  expect(remerged(original, theirs, changes, body, []).conflicts).toMatchObject([
+    { theirs: 'We leave on Tuesday.', mine: 'We leave on Friday.' },
+  ])
 })

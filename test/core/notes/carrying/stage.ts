@@ -96,11 +96,10 @@ export class Stage {
     for (let length = -1; length < this.log.length; await this.pass(1)) length = this.log.length
   }
 
-  /** Half a second each. */
-  async pass(rounds: number): Promise<void> {
+  async pass(rounds: number, ms = 500): Promise<void> {
     for (let round = 0; round < rounds; round++) {
       const running = [...this.devices.values()].filter(({ isStopped }) => !isStopped)
-      for (const device of running) device.tick(500)
+      for (const device of running) device.tick(ms)
       await new Promise((resume) => setImmediate(resume))
       if (!this.isMailHeld) for (const entry of this.mail.splice(0)) this.log.append(entry)
       for (const device of running) {

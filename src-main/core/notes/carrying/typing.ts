@@ -1,0 +1,49 @@
+/** Edits that arrive wait for the user's typing. A merge by words would tear a half-typed sentence, and misplace the cursor. */
+import type { Document } from '../../../../src-shared/notes/editing/document.ts'
+import { mapPosition } from '../../../../src-shared/notes/editing/text.ts'
+import { missedSince } from '../../../../src-shared/notes/editing/window-steps.ts'
+import { type Changes, lengthAfter } from '../../../../src-shared/notes/replicated/splice.ts'
+import type { OpenNote } from '../editing/open-note.ts'
+import { sealPauseMs } from './seal-times.ts'
+
+/** An edit of the line that is being typed in waits for a pause this long. Any other waits for `sealPauseMs`. */
+export const linePauseMs = 5_000
+
+export function isTyping({ typed }: OpenNote, now: number): boolean {
+  return typed !== null && now - typed.at < sealPauseMs
+}
+
+/** Whether `next` changes the line of the user's last keystroke, too soon after it. */
+export function interruptsLine(
+  { typed, document }: OpenNote,
+  next: Document,
+  now: number,
+): boolean {
+  if (typed === null || now - typed.at >= linePauseMs) return false
+  const [keystroke, ...since] = missedSince(document, typed.version - 1) ?? []
+  if (keystroke === undefined) return false
+  const cursor = since.reduce(
+    (at, { changes }) => mapPosition(changes, at, -1),
+    endOfLastChange(keystroke.changes),
+  )
+  const { text } = document
+  const from = cursor === 0 ? 0 : text.lastIndexOf('\n', cursor - 1) + 1
+  const lineEnd = text.indexOf('\n', cursor)
+  const to = lineEnd < 0 ? text.length : lineEnd + 1
+  const steps = missedSince(next, document.version) ?? []
+  return steps.some(({ changes }) => touches(changes, from, to))
+}
+
+function endOfLastChange(changes: Changes): number {
+  const last = changes.at(-1)
+  return lengthAfter(changes) - (typeof last === 'number' ? last : 0)
+}
+
+function touches(changes: Changes, from: number, to: number): boolean {
+  let at = 0
+  return changes.some((section) => {
+    const start = at
+    at += typeof section === 'number' ? section : section[0]
+    return typeof section !== 'number' && start <= to && at >= from
+  })
+}
