@@ -48,7 +48,7 @@ export function durabilitySentence(durability: Durability, nameOf = noNames): st
   const carriers = carrierNames(durability, nameOf)
   if (carriers.length > 0) {
     return t(
-      'The latest change is saved on this device and on {devices}. It becomes safe when any of them meets enough of your other devices.',
+      'The latest change is saved on this device and on {devices}. It becomes safe when any of them syncs while more than half of your voting devices are online.',
       { devices: listed(carriers) },
     )
   }

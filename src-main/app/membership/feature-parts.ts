@@ -9,6 +9,7 @@ import { DeletedSearches } from '../../features/history/deleted/searches.ts'
 import { HistoryFetcher } from '../../features/history/history-fetcher.ts'
 import { HistoryView } from '../../features/history/history-view.ts'
 import { createLinks, type Links } from '../../features/links/links.ts'
+import { carriedOf } from '../../features/status/sharing.ts'
 import { catchUpTicks, type EditingParts } from './editing-parts.ts'
 
 /** What is built on the notes: the list and search, versions, attachments and links. */
@@ -36,6 +37,7 @@ export function createFeatureParts(parts: EditingParts) {
     byIndex,
     applied: () => machine.index,
     pending: () => parts.proposer.pending,
+    counts: () => [parts.proposer.sizes.commands, carriedOf(parts)],
     notes: (ids) => events.notes(ids),
     status: () => events.status(),
   })

@@ -19,6 +19,8 @@ export interface MemberView {
   readonly isJoining?: boolean
   /** See `MemberStatus.isSharing`. */
   readonly isSharing?: boolean
+  /** The member is offline, and lacks the bytes of a file. */
+  readonly lacksFiles?: boolean
   /** Whole hours without contact. */
   readonly awayHours?: number
 }
@@ -32,7 +34,7 @@ export interface GroupView {
   readonly carried?: number | undefined
   /** Reports pending edits without their count, which would flicker while the user types. */
   readonly isWaiting?: boolean
-  /** Some device lacks the bytes of a picture or another file. */
+  /** Some device that is not offline lacks the bytes of a picture or another file. */
   readonly isFileReplicating?: boolean
   /** Why the new content of an attachment cannot sync until the user acts. */
   readonly fileBlocker?: Text | null
@@ -107,7 +109,8 @@ function safetySentence(group: GroupView): Message {
   }
   const total = members.length
   const holding = members.filter((member) => member.holdsAll === true).length
-  const isTextOnly = isFileReplicating || isFileInDoubt
+  const isTextOnly =
+    isFileReplicating || isFileInDoubt || members.some((each) => each.holdsAll && each.lacksFiles)
   if (holding === total) {
     return isTextOnly
       ? message(

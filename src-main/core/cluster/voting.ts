@@ -4,7 +4,7 @@ import type { Voting } from '../../../src-shared/ipc/status.ts'
 import type { MaxVoters } from '../../../src-shared/members/member.ts'
 import type { HoursOn } from '../../network/net/member-messages.ts'
 import { dayHours } from './roles.ts'
-import { type MemberView, majority, named } from './status-sentence.ts'
+import { type MemberView, majority, named, nameList } from './status-sentence.ts'
 import { isAlwaysOn } from './uptime.ts'
 
 type Voter = Pick<MemberView, 'name' | 'role'> & {
@@ -38,11 +38,15 @@ function votingSentence(members: readonly Voter[]): Message {
       '{names} {count, plural, one {votes because you chose it} other {vote because you chose them}}.',
       named(chosen),
     ),
-    automatic.length === 0 ? null : uptimeSentence(automatic, copies),
+    automatic.length === 0 ? null : uptimeSentence(automatic, copies, true),
   )
 }
 
-function uptimeSentence(voters: readonly Voter[], copies: readonly Voter[]): Message {
+function uptimeSentence(
+  voters: readonly Voter[],
+  copies: readonly Voter[],
+  followsChosen = false,
+): Message {
   const always = voters.filter(({ hours }) => hours !== null && isAlwaysOn(hours))
   const others = voters.filter((voter) => !always.includes(voter))
   const max = Math.max(dayHours, ...copies.map(hoursOf))
@@ -53,7 +57,15 @@ function uptimeSentence(voters: readonly Voter[], copies: readonly Voter[]): Mes
         '{names} {count, plural, one {votes because it is} other {vote because they are}} online most often.',
         named(others),
       )
-    : message('voting.voters', '{names} {count, plural, one {votes} other {vote}}.', named(others))
+    : followsChosen
+      ? message('voting.automatic', 'Quire picked {names} to vote as well.', {
+          names: nameList(others),
+        })
+      : message(
+          'voting.voters',
+          '{names} {count, plural, one {votes} other {vote}}.',
+          named(others),
+        )
   if (always.length === 0) return rest
   return sentences(
     message(

@@ -69,7 +69,11 @@ export async function addDevice({ api, context, options }: Request): Promise<voi
     if (error.kind !== 'newcomer-has-notes') throw error
     throw new CommandError(`${error.message}\nAdd --bring to include its notes.`)
   })
-  context.out.result(added, [`Added the device as ${added.deviceId}.`])
+  // The device is added, also if its name cannot be had.
+  const status = await api.call('GET /v1/status').catch(() => null)
+  const name = status?.members.find(({ id }) => id === added.deviceId)?.name
+  const device = name === undefined ? 'the device' : `the device ${quoted(name)}`
+  context.out.result(added, [`Added ${device} as ${added.deviceId}.`])
 }
 
 /** Accepts or declines the device that waits to join. */

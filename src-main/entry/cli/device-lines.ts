@@ -11,7 +11,9 @@ export function statusLines(status: Status): readonly string[] {
   const { sentence, voting, members, outbox, upgrade, trouble, loss } = status
   const lines = [
     sentence,
-    ...members.filter(({ removed }) => !removed).map(memberLine),
+    ...members
+      .filter(({ removed }) => !removed)
+      .map((member) => memberLine(member, status.notes.total)),
     voting.sentence,
     outbox.pending === 0 ? null : `Saved here, not synced yet: ${counted(outbox.pending, 'edit')}`,
     outbox.carried ? `Of these, also on another device: ${outbox.carried}` : null,
@@ -37,14 +39,16 @@ function mirrorLines(mirror: Status['mirror']): readonly string[] {
   ].map((line) => printableField(line))
 }
 
-function memberLine(member: MemberStatus): string {
+function memberLine(member: MemberStatus, total: number): string {
+  // `holds` counts committed notes only, and a device that shares edits has more.
+  const notes = member.isSelf ? total : member.isSharing ? null : member.holds
   const metadata = [
     connectionText(member),
     member.role === 'voter' ? 'voter' : 'non-voter',
     ...(member.isLeader ? ['leader'] : []),
     ...(member.isSelf ? ['this device'] : []),
     ...(member.isSharing ? ['sharing edits'] : []),
-    ...(member.holds === null ? [] : [counted(member.holds, 'note')]),
+    ...(notes === null ? [] : [counted(notes, 'note')]),
     ...(member.online || member.isJoining || member.lastSeen === null
       ? []
       : [`last seen ${member.lastSeen}`]),
@@ -55,7 +59,7 @@ function memberLine(member: MemberStatus): string {
 function connectionText({ online, isApart, isJoining }: MemberStatus): string {
   if (isJoining) return 'joining'
   if (isApart) return 'online but blocked by a firewall'
-  return online === null ? 'status unknown' : online ? 'online' : 'offline'
+  return online ? 'online' : 'offline'
 }
 
 /** The progress of a join; empty if there is none. */

@@ -24,6 +24,8 @@ import {
 export const updateGapMs = 500
 /** The least time between two writes, and so what a crash can cost. */
 export const saveGapMs = 5_000
+/** A device that has not appeared this long after a start has gone offline meanwhile. */
+export const absenceMs = 15_000
 
 export interface ActivityPorts {
   readonly disk: Disk
@@ -54,6 +56,7 @@ export class Activity {
   readonly #unsaved = new Set<number>()
   #turn: Promise<unknown> = Promise.resolve()
   #isFailing = false
+  #stopAwaiting: () => void = () => undefined
 
   constructor(ports: ActivityPorts) {
     this.#ports = ports
@@ -71,6 +74,10 @@ export class Activity {
     if (parts === this.#followed?.parts) return
     this.#waiting.push(...this.#takeArrivals())
     this.#followed = { parts, arrivals: new Arrivals(parts), situation: startingSituation(parts) }
+    this.#stopAwaiting()
+    this.#stopAwaiting = this.#ports.clock.after(absenceMs, () => {
+      void this.#inTurn(() => this.#recordAbsent())
+    })
     this.check()
   }
 
@@ -133,6 +140,7 @@ export class Activity {
   }
 
   async close(): Promise<void> {
+    this.#stopAwaiting()
     this.#updates.close()
     this.#saves.close()
     await this.#inTurn(() => this.#update().then(() => this.#save()))
@@ -146,7 +154,7 @@ export class Activity {
   #observe(): void {
     const followed = this.#followed
     if (followed === null || followed.parts.self.isClosed) return
-    const situation = situationOf(followed.parts, this.#ports.mirror())
+    const situation = situationOf(followed.parts, this.#ports.mirror(), followed.situation)
     this.#waiting.push(...changesBetween(followed.situation, situation))
     followed.situation = situation
     this.#members = followed.parts.machine.state.members
@@ -166,6 +174,17 @@ export class Activity {
     for (const { id } of changed) this.#unsaved.add(id)
     this.#saves.request()
     this.#ports.changed()
+  }
+
+  /** Those that left while this device did not run are still listed as online. */
+  async #recordAbsent(): Promise<void> {
+    await this.#update()
+    const absent = () =>
+      this.#followed?.situation.members.filter(({ isSelf, online }) => !isSelf && !online) ?? []
+    if (absent().length === 0 || this.#followed?.parts.self.isRemoved) return
+    const list = await this.#loaded()
+    for (const { id } of absent())
+      if (list.isListedOnline(id)) this.record({ kind: 'offline', device: id })
   }
 
   #takeArrivals(): Occurrence[] {

@@ -52,10 +52,11 @@ export class Arrivals {
     const { selfId } = this.#parts
     if (applied.kind === 'files' && applied.result.kind === 'applied') {
       const { command, result } = applied
-      if (command.client === selfId || command.kind === 'files.mark') return
+      if (command.kind === 'files.mark') return
+      const author = this.#authorOf(command)
+      if (author === selfId) return
       const count = command.kind === 'files.add' ? result.changed.length : 1
-      for (let n = 0; n < count; n++)
-        this.#add('attachments', command.client, `${index} ${n}`, index)
+      for (let n = 0; n < count; n++) this.#add('attachments', author, `${index} ${n}`, index)
     }
     if (applied.kind !== 'note' || applied.result.kind !== 'applied') return
     const { command, note } = applied

@@ -84,6 +84,14 @@ export class EventList {
     return event
   }
 
+  /** The last word on this device's link is that it came online. */
+  isListedOnline(id: DeviceId): boolean {
+    const last = this.#events.findLast(
+      ({ kind, device }) => topics[kind] === 'link' && device === id,
+    )
+    return last?.kind === 'online'
+  }
+
   #forgetEndedRuns(now: string): void {
     for (const id of this.#counted.keys()) {
       const run = this.#events.findLast((each) => each.id === id)

@@ -14,6 +14,7 @@ export interface SituationParts {
   readonly self: Pick<LocalMember, 'failure' | 'isRemoved' | 'isClosed'>
   readonly machine: { readonly state: Pick<AppliedState, 'members' | 'confState'> }
   readonly roster: { members(): readonly Member[]; isJoining(id: string): boolean }
+  readonly arrivals: { readonly joining: readonly string[] }
   readonly files: { readonly store: { lastFailure(): unknown } }
 }
 
@@ -41,14 +42,21 @@ export function reasonOf(error: Text): ActivityReason {
   return (typeof error === 'string' ? undefined : reasonsByCode[error.code]) ?? 'other'
 }
 
-export function situationOf(parts: SituationParts, mirror: MirrorStatus | null): Situation {
+export function situationOf(
+  parts: SituationParts,
+  mirror: MirrorStatus | null,
+  before?: Situation,
+): Situation {
   const { self, machine, roster, files } = parts
+  const { joining } = parts.arrivals
   // The state's configuration changes together with its member table; raft's may lag behind.
   const voters = machine.state.confState.voters.map(String)
   const members = roster.members().map(({ id, isSelf, online }): Member => {
     const role = voters.includes(id) ? 'voter' : 'learner'
     // A device reconnects when it has joined, which is no absence.
-    return { id, isSelf, role, online: online === true && !roster.isJoining(id) }
+    const isJoining = roster.isJoining(id) || joining.includes(id)
+    const shown = isJoining ? before?.members.find((each) => each.id === id)?.online : online
+    return { id, isSelf, role, online: shown === true }
   })
   return {
     // A removed device may never get the entry that says so.

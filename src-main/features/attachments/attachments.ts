@@ -147,13 +147,13 @@ export class Attachments {
     }
   }
 
-  get holders(): Pick<Holders, 'reportOf' | 'remember'> {
+  get holders(): Pick<Holders, 'reportOf' | 'remember' | 'isLacking'> {
     return this.#holders
   }
 
-  /** Some device is known to lack the bytes of a file. */
-  get isReplicating(): boolean {
-    return this.#holders.isAnyLacking || this.naming.replacements.hasPending
+  /** Some device that is not away is known to lack the bytes of a file. */
+  isReplicating(away: readonly DeviceId[]): boolean {
+    return this.#holders.isAnyLacking(away) || this.naming.replacements.hasPending
   }
 
   /** It is not known of some device which files it has. */

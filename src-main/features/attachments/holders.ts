@@ -105,9 +105,9 @@ export class Holders {
     return (id !== this.#ports.selfId && !isReported) || this.has(id, record)
   }
 
-  /** True if this device lacks a content, or a member's last report does not cover all contents. */
-  get isAnyLacking(): boolean {
-    if (this.#ports.memberIds().some((id) => this.#isLacking(id))) return true
+  /** True if this device lacks a content, or the last report of a member that is not away does not cover all contents. */
+  isAnyLacking(away: readonly DeviceId[] = []): boolean {
+    if (this.#ports.memberIds().some((id) => !away.includes(id) && this.isLacking(id))) return true
     const here = this.#ports.here()
     if (here === null || this.#isWhole(here)) return false
     for (const { hash, state } of this.#ports.records()) {
@@ -139,7 +139,8 @@ export class Holders {
     return this.#newest > 0 && memberIds().some((id) => id !== selfId && !this.#reported.has(id))
   }
 
-  #isLacking(id: DeviceId): boolean {
+  /** The peer's last report does not cover all contents. */
+  isLacking(id: DeviceId): boolean {
     const report = this.#reported.get(id)
     if (report === undefined) return false
     if (report.index >= this.#newest) return report.lacks.size > 0

@@ -17,7 +17,11 @@ export function sharingIds({ self, selfId, roster }: StatusParts): readonly Devi
 }
 
 /** How many of the pending edits another member holds too. */
-export function carriedOf({ machine, proposer, selfId }: StatusParts): number {
+export function carriedOf({
+  machine,
+  proposer,
+  selfId,
+}: Pick<StatusParts, 'machine' | 'proposer' | 'selfId'>): number {
   const ids = currentMembers(machine.state.members).map(({ id }) => id)
   const others = ids.filter((id) => id !== selfId)
   let count = 0

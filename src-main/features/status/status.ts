@@ -142,6 +142,7 @@ function groupView(input: GroupInput, pending: number): GroupView {
   const { member, isUnreachable } = input
   const joining = joiningOf(input)
   const sharing = sharingIds(member)
+  const away = member.roster.memberIds().filter((id) => member.roster.isOnline(id) === false)
   const by = member.self.removal?.by ?? null
   const byName = by === null ? null : (member.machine.state.members.get(by)?.name ?? null)
   return {
@@ -151,10 +152,11 @@ function groupView(input: GroupInput, pending: number): GroupView {
       isUnreachable: isUnreachable(each.id),
       isJoining: joining.includes(each.id),
       isSharing: sharing.includes(each.id),
+      lacksFiles: away.includes(each.id) && member.attachments.holders.isLacking(each.id),
       awayHours: member.roster.awayHours(each.id),
     })),
     leaderId: member.self.leaderId,
-    isFileReplicating: member.attachments.isReplicating,
+    isFileReplicating: member.attachments.isReplicating(away),
     fileBlocker: member.attachments.naming.replacements.blocker,
     isFileInDoubt: member.attachments.isInDoubt,
     pending,

@@ -1,16 +1,16 @@
 import { useState } from 'react'
 import { fieldText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { MemberStatus, Status } from '../../../src-shared/ipc/status.ts'
+import type { Status } from '../../../src-shared/ipc/status.ts'
 import { isJoining, listedMembers, useStatus } from '../../bridge/status.ts'
 import { useCommands } from '../../commands/commands.ts'
 import { Button } from '../../ui/button.tsx'
-import { listed } from '../../ui/number-format.ts'
 import type { PageProps } from '../../workspace/feature.tsx'
 import { AddDevice } from './add-device.tsx'
 import { Advanced } from './advanced.tsx'
 import { Checkup } from './checkup.tsx'
 import { changesDisabledReason, useNearby } from './devices-store.ts'
+import { introText } from './intro-text.ts'
 import { JoinerCode } from './joiner-code.tsx'
 import { MemberCard } from './member-card.tsx'
 import { RemovedPart } from './removed-part.tsx'
@@ -51,7 +51,9 @@ export function DevicesScreen({ before }: Pick<PageProps, 'before'>) {
             <>
               {leadsWithJoin && (!isStranded || isJoining(status)) ? join : null}
               {leadsWithJoin && members.length === 1 ? null : (
-                <p className="devices-lead">{introText(status, members)}</p>
+                <p className="devices-lead">
+                  {status === null ? t('Checking your devices…') : introText(members)}
+                </p>
               )}
               {blocked === null || status === null || isJoining(status) ? null : (
                 <p className="devices-blocked" role="status">
@@ -82,25 +84,6 @@ export function DevicesScreen({ before }: Pick<PageProps, 'before'>) {
         </div>
       </section>
     </>
-  )
-}
-
-function introText(status: Status | null, members: readonly MemberStatus[]): string {
-  if (status === null) return t('Checking your devices…')
-  if (members.length <= 1) {
-    return t(
-      'Add a device to sync your notes over your own network. Each device keeps a full copy.',
-    )
-  }
-  const partners = members.filter(({ isSharing, isSelf }) => isSharing && !isSelf)
-  if (partners.length > 0) {
-    return t(
-      'This device shares edits directly with {devices}. The edits become safe when any of these devices meets enough of the others.',
-      { devices: listed(partners.map(({ name }) => name).sort()) },
-    )
-  }
-  return t(
-    'Each device keeps a full copy of your notes. An edit is safe once it is on more than one device.',
   )
 }
 

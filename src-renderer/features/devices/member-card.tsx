@@ -7,8 +7,8 @@ import { errorMessageOf, useBridge } from '../../bridge/bridge.ts'
 import { useStatus } from '../../bridge/status.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { Dot } from '../../ui/dot.tsx'
-import { memberState } from '../../ui/member-state.ts'
 import { useNow } from '../../ui/time.ts'
+import { cardState } from './card-state.ts'
 import { changesDisabledReason } from './devices-store.ts'
 import { MemberAddress } from './member-address.tsx'
 import { InlineForm, Problem, SyncProgress } from './parts.tsx'
@@ -63,7 +63,7 @@ export function MemberCard({ member }: { readonly member: MemberStatus }) {
             ) : null}
           </p>
         )}
-        <p className="member-card-state">{memberState(member, notes, now)}</p>
+        <p className="member-card-state">{cardState(member, status, now)}</p>
         {member.version === undefined ? null : (
           <p className="member-card-state">{t('Version {version}', { version: member.version })}</p>
         )}

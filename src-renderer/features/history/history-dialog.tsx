@@ -1,10 +1,10 @@
 import { useInfiniteQuery } from '@tanstack/react-query'
-import { useEffect, useMemo, useState } from 'react'
+import { useEffect, useMemo, useRef, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import type { NoteVersion } from '../../../src-shared/ipc/history.ts'
 import { attempt, useBridge } from '../../bridge/bridge.ts'
-import { useNameOf, useReadOnlyReason } from '../../bridge/status.ts'
+import { useNameOf, useReadOnlyReason, useStatusStore } from '../../bridge/status.ts'
 import { useQueries } from '../../bridge/use-call.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
 import { difference, textOf } from '../../session/difference.ts'
@@ -19,7 +19,7 @@ import { usePane, useWorkspace } from '../../workspace/workspace.ts'
 import { ChosenVersion } from './chosen-version.tsx'
 import { ForgetDialog } from './forget-dialog.tsx'
 import { changesOf, wholeChange } from './old-changes.ts'
-import { forgettingBlocked, retentionSentence } from './retained-history.ts'
+import { forgettingBlocked, retentionSentence, waitingSentence } from './retained-history.ts'
 import { RevertDialog } from './revert-dialog.tsx'
 import { takeBack } from './take-back.ts'
 import { VersionGroupList } from './version-group-list.tsx'
@@ -50,7 +50,13 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
   const bridge = useBridge()
   const notices = useNotices()
   const { sessions } = useWorkspace()
-  const { versions, isComplete, kept, cursor, problem, more } = useVersions(note.id)
+  const isWaiting = useSelected(useStatusStore(), (status) => status?.steady.isWaiting ?? false)
+  const waiting = waitingSentence(note, isWaiting)
+  const currentRev = waiting === null ? note.rev : null
+  const { versions, isComplete, kept, cursor, problem, more } = useVersions(
+    note.id,
+    waiting !== null,
+  )
   const versionGroups = useMemo(() => groupVersions(versions ?? []), [versions])
   const nameOf = (device: string): string | null =>
     memberName(device) ?? versions?.find(({ deviceId }) => deviceId === device)?.deviceName ?? null
@@ -95,10 +101,11 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
       <Dialog title={t('Version history')} placement="wide" onClose={onClose}>
         <div className="history">
           <div className="history-list">
+            {waiting === null ? null : <p className="history-hint">{waiting}</p>}
             <VersionGroupList
               {...{ versionGroups, nameOf, now }}
               chosen={chosen}
-              newest={note.rev}
+              newest={currentRev}
               onChoose={(at) => choose(versionGroups[at]?.newest.rev ?? chosenRev)}
             />
             {cursor === null || isCutOff ? null : (
@@ -122,7 +129,9 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
           </div>
         </div>
         <DialogActions>
-          <p className="history-retention">{retentionSentence(kept)}</p>
+          <p className="history-retention">
+            {waiting !== null && versionGroups.length === 0 ? null : retentionSentence(kept)}
+          </p>
           <Button
             variant="quiet"
             blocked={forgettingBlocked(versionGroup, kept, readOnlyReason)}
@@ -136,7 +145,9 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
           <Button
             variant="main"
             blocked={
-              blocked ?? (version?.rev === note.rev ? t('This is the current version.') : null)
+              blocked ??
+              (version?.rev === currentRev ? t('This is the current version.') : null) ??
+              (waiting !== null && version === undefined ? t('Select a version first.') : null)
             }
             onClick={() => {
               if (version !== undefined) void restore(version)
@@ -167,9 +178,10 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
   )
 }
 
-function useVersions(id: string) {
+/** Loads the versions, and again when the note's waiting edits have become safe. */
+function useVersions(id: string, isWaiting: boolean) {
   const bridge = useBridge()
-  const { data, error, fetchNextPage } = useInfiniteQuery(
+  const { data, error, fetchNextPage, refetch } = useInfiniteQuery(
     {
       queryKey: ['notes/history', id],
       queryFn: async ({ pageParam: cursor }) => {
@@ -182,6 +194,11 @@ function useVersions(id: string) {
     },
     useQueries().client,
   )
+  const wasWaiting = useRef(isWaiting)
+  useEffect(() => {
+    if (wasWaiting.current && !isWaiting) void refetch()
+    wasWaiting.current = isWaiting
+  }, [isWaiting, refetch])
   const versions = useMemo(() => data?.pages.flatMap((page) => page.versions), [data])
   const { cursor = null, isComplete = true, kept = null } = data?.pages.at(-1) ?? {}
   const more = () => void fetchNextPage({ cancelRefetch: false })

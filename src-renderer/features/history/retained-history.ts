@@ -17,6 +17,16 @@ export function retentionSentence(retained: RetainedHistory | null): string {
   })
 }
 
+/** Says that the note has newer edits than its versions; null if it has none. `isWaiting`: edits have been pending for a moment. */
+export function waitingSentence(
+  { pending }: Pick<NoteSummary, 'pending'>,
+  isWaiting: boolean,
+): string | null {
+  return isWaiting && pending > 0
+    ? t('The latest edits to this note are not safe yet. They appear here once they are.')
+    : null
+}
+
 /** Why the versions before the chosen ones cannot be forgotten now; null: they can. */
 export function forgettingBlocked(
   versionGroup: VersionGroup | undefined,

@@ -13,8 +13,8 @@ import type { VersionGroup } from './version-groups.ts'
 interface VersionGroupListProps {
   readonly versionGroups: readonly VersionGroup[]
   readonly chosen: number
-  /** The note's current revision. */
-  readonly newest: number
+  /** The note's current revision; null while newer edits wait. */
+  readonly newest: number | null
   readonly now: number
   readonly nameOf: NameOf
   readonly onChoose: (at: number) => void

@@ -102,7 +102,8 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
             <Archive size={12} aria-hidden /> {t('Archived')}
           </span>
         ) : null}
-        {openOn === null ? null : (
+        {/* A badge that names devices leaves no room. */}
+        {openOn === null || ('durability' in note && note.durability.carriedBy?.length) ? null : (
           <span className="note-row-open" title={t('Open on {device}', { device: openOn })}>
             {t('Open on {device}', { device: openOn })}
           </span>

@@ -6,12 +6,13 @@ import type { MemberStatus, Status } from '../../../src-shared/ipc/status.ts'
 import { useBridge } from '../../bridge/bridge.ts'
 import { listedMembers, useStatus } from '../../bridge/status.ts'
 import { useCommands } from '../../commands/commands.ts'
+import { unsentMessage, unsentOf } from '../../notes/unsent-edits.ts'
 import { useUnconfirmed } from '../../session/unconfirmed.ts'
 import { classes } from '../../ui/button.tsx'
 import { Dot } from '../../ui/dot.tsx'
 import { useStore } from '../../ui/store.ts'
 import { createStoredFlag } from '../../ui/stored.ts'
-import { relativeTime, useNow } from '../../ui/time.ts'
+import { useNow } from '../../ui/time.ts'
 import { isAway, noRoom, roomFor, type Summary } from './group-state.ts'
 import { memberLabel, withLeader } from './member-label.ts'
 import { useSummary } from './use-summary.ts'
@@ -126,17 +127,6 @@ function displayed(
   // A recently changed note counts as held while the change is in transit, so that the number does not flicker.
   const holds = steady.whole.includes(member.id) ? notes.total : member.holds
   return { ...member, holds, isLeader: member.isLeader && members > 1 }
-}
-
-function unsentOf({ outbox, steady }: Status): Status['outbox'] | null {
-  return steady.isWaiting && outbox.pending > 0 ? outbox : null
-}
-
-function unsentMessage({ pending, carried, oldest }: Status['outbox'], now: number): string {
-  const edits = carried
-    ? t('{count, plural, one {# edit} other {# edits}} not safe yet', { count: pending })
-    : t('{count, plural, one {# edit} other {# edits}} not synced', { count: pending })
-  return oldest === null ? edits : `${edits} · ${relativeTime(oldest, now)}`
 }
 
 interface MemberLineProps {

@@ -288,3 +288,14 @@ test('edits that another device carries are not said to be only here, or lost by
     'Edits that it has already passed to this or another device still count.',
   )
 })
+
+test('an offline device that lacks an attachment is not counted as having all notes', () => {
+  const said = (holdsAll: boolean) =>
+    sentence(
+      group([self, other('Desktop'), other('NAS', { online: false, holdsAll, lacksFiles: true })]),
+    )
+  expect(said(false)).toBe('All notes are safe (2 of 3). NAS is offline and will sync later.')
+  expect(said(true)).toBe(
+    'The text of all notes is on all 3 devices. NAS is offline and will sync later.',
+  )
+})

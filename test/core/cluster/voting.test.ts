@@ -51,4 +51,7 @@ test('a chosen voter is said to vote by choice, whatever its uptime', () => {
   expect(sentenceOf(nas, chosen('Air'), chosen('ThinkPad'), old)).toBe(
     'Air and ThinkPad vote because you chose them. NAS votes because it is always online.',
   )
+  expect(sentenceOf(device('NAS', 'voter', 3, 3), chosen('Air'), chosen('ThinkPad'), old)).toBe(
+    'Air and ThinkPad vote because you chose them. Quire picked NAS to vote as well.',
+  )
 })

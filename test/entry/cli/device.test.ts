@@ -107,6 +107,7 @@ test('a waiting device prints its code, the device adding it, and when it has jo
   const [, code = '', address = ''] = pairing
   const added = await run(a.dir, 'add', '--address', address, '--code', code)
   expect(added.code).toBe(exitCodes.done)
+  expect(added.text).toMatch(/^Added the device .B. as \d+\.$/m)
   expect((await waiting).code).toBe(exitCodes.done)
   expect(printed.at(-1)).toBe('This device is now in a group with A.')
 })

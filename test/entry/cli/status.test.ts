@@ -28,3 +28,18 @@ test('a paused mirror, skipped files and a failed backup are named', async () =>
     'The last backup failed: The disk is full.',
   ])
 })
+
+test('without a leader, absent devices are offline and pending notes are counted', async () => {
+  const status = await (await house.start('Laptop')).status()
+  const self = { ...status.members[0], id: '1', isLeader: false, holds: 5, lastSeen: null }
+  const members = [
+    self,
+    { ...self, id: '2', name: 'Travel', isSelf: false, isSharing: true },
+    { ...self, id: '3', name: 'Desk', isSelf: false, online: null },
+  ]
+  expect(statusLines({ ...status, members, notes: { total: 7 } }).slice(1, 4)).toEqual([
+    'Laptop (1): online, voter, this device, 7 notes',
+    'Travel (2): online, voter, sharing edits',
+    'Desk (3): offline, voter, 5 notes',
+  ])
+})

@@ -1,7 +1,12 @@
 /** The activity log on a simulated disk, with a membership that the test plays. */
 import { crc32 } from 'node:zlib'
 import { expect, test } from 'vitest'
-import { Activity, saveGapMs, updateGapMs } from '../../../src-main/features/activity/activity.ts'
+import {
+  Activity,
+  absenceMs,
+  saveGapMs,
+  updateGapMs,
+} from '../../../src-main/features/activity/activity.ts'
 import {
   ActivityFile,
   activityFile,
@@ -14,15 +19,17 @@ import { ManualClock } from '../../network/net/manual-clock.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import { noteId, noteIds, time } from './support.ts'
 
-function start(disk: LyingDisk, index = 0) {
+function start(disk: LyingDisk, index = 0, members: readonly object[] = []) {
   const clock = new ManualClock()
   const warnings: string[] = []
   const log = { warn: (line: string) => warnings.push(line) }
   const activity = new Activity({ disk, clock, log, mirror: () => null, changed: () => undefined })
   const group = { members: new Map(), confState: { voters: [] } }
   const machine = { index, state: { notes: new Map(), purged: new Map(), ...group } }
+  const arrivals = { joining: [] as string[] }
   activity.follow({
-    ...{ selfId: '1', machine, documents: new Map(), roster: { members: () => [] } },
+    ...{ selfId: '1', machine, documents: new Map(), arrivals },
+    roster: { members: () => members, isJoining: () => false },
     self: { failure: null, isRemoved: false, isClosed: false },
     files: { store: { lastFailure: () => null } },
   })
@@ -36,7 +43,7 @@ function start(disk: LyingDisk, index = 0) {
     clock.advance(ms)
     await activity.list()
   }
-  return { activity, clock, machine, warnings, edit, pass }
+  return { activity, clock, machine, warnings, edit, pass, arrivals }
 }
 
 const event = (id: number) => ({
@@ -199,4 +206,29 @@ test('the file of a newer release is left alone, and new events are still shown'
   expect((await activity.list()).total).toBe(1)
   await activity.close()
   expect(Buffer.from(await bytesOf(disk)).toString()).toBe(newer)
+})
+
+const self = { id: '1', isSelf: true, online: true }
+const linksOf = async (activity: Activity) =>
+  (await activity.list()).events.map(({ kind, device }) => `${device} ${kind}`)
+
+test('a device that left while this one did not run is listed as offline after a start', async () => {
+  const { disk } = await fileWith([{ ...event(1), kind: 'online', device: '7' }])
+  const { activity, pass } = start(disk, 0, [self, { id: '7' }, { id: '8' }])
+  await pass(absenceMs - 1)
+  expect(await linksOf(activity)).toEqual(['7 online'])
+  await pass(1)
+  expect(await linksOf(activity)).toEqual(['7 offline', '7 online'])
+})
+
+test('a joining device does not go offline while it switches', async () => {
+  const newcomer = { id: '7', online: true }
+  const { activity, arrivals, pass } = start(new LyingDisk(), 0, [self, newcomer])
+  await pass(updateGapMs)
+  arrivals.joining = ['7']
+  newcomer.online = false
+  await pass(updateGapMs)
+  arrivals.joining = []
+  newcomer.online = true
+  expect(await linksOf(activity)).toEqual(['7 online'])
 })

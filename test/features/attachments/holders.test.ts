@@ -36,18 +36,18 @@ async function withReport(lacks: readonly string[]) {
 
 test('the status sentence and the badge show a new file as pending at the same time', async () => {
   const { holders, records } = await withReport([])
-  expect(holders.isAnyLacking).toBe(false)
+  expect(holders.isAnyLacking()).toBe(false)
   const added = { ...picture, path: 'b.png', changedAt: 6 }
   records.push(added)
   holders.named(6)
-  expect([holders.has('2', added), holders.isAnyLacking]).toEqual([false, true])
+  expect([holders.has('2', added), holders.isAnyLacking()]).toEqual([false, true])
 })
 
 test('no file counts as pending for a removed device', async () => {
   const { holders, members } = await withReport([hash])
-  expect(holders.isAnyLacking).toBe(true)
+  expect(holders.isAnyLacking()).toBe(true)
   members.pop()
-  expect(holders.isAnyLacking).toBe(false)
+  expect(holders.isAnyLacking()).toBe(false)
 })
 
 test('a device that fell asleep before it reported on a file may be its only holder', async () => {
@@ -70,3 +70,8 @@ test.each(['tells of a loss', 'comes back'])(
     expect(holders.has('2', picture)).toBe(false)
   },
 )
+
+test('no file counts as syncing for a device that is away', async () => {
+  const { holders } = await withReport([hash])
+  expect([holders.isAnyLacking(['2']), holders.isLacking('2')]).toEqual([false, true])
+})

@@ -12,6 +12,8 @@ export interface DebouncedStatusPorts {
   applied(): number
   /** Notes with something pending here. */
   pending(): Iterable<OpenNote>
+  /** The numbers of pending edits that the status reports. */
+  counts(): readonly number[]
   /** The badges of these notes may have changed. */
   notes(ids: Iterable<NoteId>): void
   status(): void
@@ -26,6 +28,8 @@ export class DebouncedStatus {
   /** Samples of the applied index, back to one that is at least a second old. */
   #passed: { readonly at: number; readonly index: number }[] = []
   #sampledAt = Number.NEGATIVE_INFINITY
+  /** The counts at the last tick; empty while nothing waits. */
+  #counts = ''
 
   constructor(ports: DebouncedStatusPorts) {
     this.#ports = ports
@@ -51,7 +55,7 @@ export class DebouncedStatus {
     return notes
   }
 
-  /** Reports the notes whose changes became a second old since the last tick. */
+  /** Reports the notes whose changes became a second old since the last tick, and a change in the counts of waiting edits. */
   tick(): void {
     const { byIndex, clock, applied, notes, status } = this.#ports
     const before = this.index
@@ -60,9 +64,11 @@ export class DebouncedStatus {
     while ((this.#passed[1]?.at ?? Number.POSITIVE_INFINITY) <= this.#before) this.#passed.shift()
     const aged = [...byIndex.between(before, this.index), ...this.#agedPending()]
     this.#sampledAt = clock.now()
-    if (aged.length === 0) return
-    notes(aged)
-    status()
+    const counts = this.waiting === 0 ? '' : this.#ports.counts().join()
+    const hasNewCounts = counts !== this.#counts
+    this.#counts = counts
+    if (aged.length > 0) notes(aged)
+    if (aged.length > 0 || hasNewCounts) status()
   }
 
   #agedPending(): NoteId[] {

@@ -12,14 +12,15 @@ const note = 'a'.repeat(32)
 function scene() {
   const byIndex = new NotesByIndex()
   const reported: string[] = []
-  const now = { at: 5_000, index: 0, pending: [] as OpenNote[] }
+  const now = { at: 5_000, index: 0, pending: [] as OpenNote[], counts: [1, 0], statuses: 0 }
   const debounced = new DebouncedStatus({
     clock: { now: () => now.at } as never,
     byIndex,
     applied: () => now.index,
     pending: () => now.pending,
     notes: (ids) => reported.push(...ids),
-    status: () => undefined,
+    counts: () => now.counts,
+    status: () => now.statuses++,
   })
   const pass = (ms: number): void => {
     for (let left = ms; left > 0; left -= 100) {
@@ -73,4 +74,17 @@ test('an edit pending for a second is reported as waiting, once', () => {
   pass(2 * debounceMs)
   expect(debounced.waiting).toBe(1)
   expect(reported).toEqual([note])
+})
+
+test('while edits wait, each change of their counts is reported, once', () => {
+  const { now, pass } = scene()
+  now.pending = [pending(now.at)]
+  pass(2 * debounceMs)
+  expect(now.statuses).toBe(1)
+  now.counts = [2, 0]
+  pass(debounceMs)
+  expect(now.statuses).toBe(2)
+  now.counts = [2, 2]
+  pass(debounceMs)
+  expect(now.statuses).toBe(3)
 })

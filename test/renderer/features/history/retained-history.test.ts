@@ -3,6 +3,7 @@ import {
   forgettingBlocked,
   lossSentence,
   retentionSentence,
+  waitingSentence,
 } from '../../../../src-renderer/features/history/retained-history.ts'
 import type { VersionGroup } from '../../../../src-renderer/features/history/version-groups.ts'
 import type { RetainedHistory } from '../../../../src-shared/ipc/history.ts'
@@ -58,4 +59,10 @@ test('the confirmation names the number of versions, the note, the dates and the
     { versionGroup: versionGroupAt(5), kept: { ...since, at: null } },
   )
   expect(one).toMatch(/^1 version of “Empty note” saved before .*Nov.* will be deleted/)
+})
+
+test('the history says that newer edits exist while those of its note wait', () => {
+  expect(waitingSentence({ pending: 2 }, true)).toMatch(/not safe yet. They appear here once/)
+  expect(waitingSentence({ pending: 2 }, false)).toBeNull()
+  expect(waitingSentence({ pending: 0 }, true)).toBeNull()
 })

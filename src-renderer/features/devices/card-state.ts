@@ -1,0 +1,13 @@
+import type { MemberStatus, Status } from '../../../src-shared/ipc/status.ts'
+import { unsentMessage, unsentOf } from '../../notes/unsent-edits.ts'
+import { memberState } from '../../ui/member-state.ts'
+
+/** The state on a device's card. This device is not up to date while its edits wait for others. */
+export function cardState(member: MemberStatus, status: Status | null, now: number): string {
+  const hasOthers = status?.members.some(({ isSelf, removed }) => !isSelf && !removed)
+  const isOwn = member.isSelf && !member.isJoining && !member.isSharing
+  const unsent = status !== null && hasOthers && isOwn ? unsentOf(status) : null
+  return unsent === null
+    ? memberState(member, status?.notes.total ?? 0, now)
+    : unsentMessage(unsent, now)
+}
