@@ -82,6 +82,13 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
       : whole === null
         ? t('There are no older versions.')
         : null
+  // Restoring the newest version would only discard the waiting edits, which have no version to come back to.
+  const unrestorable =
+    version?.rev === note.rev
+      ? (waiting ?? t('This is the current version.'))
+      : version === undefined
+        ? waiting
+        : null
   const now = useNow()
   /** Restores the version as one undo step of this window. */
   const restore = async ({ rev, at }: NoteVersion): Promise<void> => {
@@ -144,11 +151,7 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
           </Button>
           <Button
             variant="main"
-            blocked={
-              blocked ??
-              (version?.rev === currentRev ? t('This is the current version.') : null) ??
-              (waiting !== null && version === undefined ? t('Select a version first.') : null)
-            }
+            blocked={blocked ?? unrestorable}
             onClick={() => {
               if (version !== undefined) void restore(version)
               onClose()
