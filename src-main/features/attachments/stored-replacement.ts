@@ -1,26 +1,17 @@
 /** `names/replace-NUMBER`: a replacement that the group has not committed. The numbers give the order. */
 import { z } from 'zod'
-import { type DeviceId, isDeviceId } from '../../../src-shared/base/ids.ts'
 import { parseJson, writeJson } from '../../../src-shared/base/json.ts'
-import { validateFile } from '../../../src-shared/files/file.ts'
 import type { Replacement } from '../../../src-shared/files/replacing.ts'
+import { clientSchema, namedFileSchema } from './stored-schemas.ts'
 
 const version = 1
 
 const schema = z.object({
   version: z.literal(version),
-  client: z.custom<DeviceId>((id) => typeof id === 'string' && isDeviceId(id)),
+  client: clientSchema,
   at: z.iso.datetime(),
   baseHash: z.string(),
-  file: z
-    .object({
-      source: z.string(),
-      path: z.string(),
-      hash: z.string(),
-      size: z.int().min(0),
-      type: z.string(),
-    })
-    .refine((file) => validateFile(file) === null),
+  file: namedFileSchema,
 })
 
 export function encodeReplacement(replacement: Replacement): Uint8Array {

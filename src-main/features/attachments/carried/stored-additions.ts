@@ -1,14 +1,13 @@
 /** `names/carried-NUMBER`: additions that this device shares with others, and that the group has not committed. */
 import { createHash } from 'node:crypto'
 import { z } from 'zod'
-import { type DeviceId, isDeviceId } from '../../../../src-shared/base/ids.ts'
 import { isFields, isWallTime, readJson, writeJson } from '../../../../src-shared/base/json.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
-import { validateFile } from '../../../../src-shared/files/file.ts'
 import { namesDir } from '../../../core/notes/stored-list.ts'
 import { logIndexMax } from '../../../network/net/limits.ts'
 import type { Disk } from '../../../storage/disk/disk.ts'
 import { readSmallFile } from '../../../storage/disk/durable.ts'
+import { clientSchema, namedFileSchema } from '../stored-schemas.ts'
 import type { Addition } from './addition.ts'
 
 const version = 1
@@ -19,18 +18,10 @@ export const additionsPerBatch = 64
 export const batchSchema = z
   .array(
     z.object({
-      client: z.custom<DeviceId>((id) => typeof id === 'string' && isDeviceId(id)),
+      client: clientSchema,
       at: z.string().refine(isWallTime),
       base: z.int().min(0).max(logIndexMax),
-      file: z
-        .object({
-          source: z.string(),
-          path: z.string(),
-          hash: z.string(),
-          size: z.int().min(0),
-          type: z.string(),
-        })
-        .refine((file) => validateFile(file) === null),
+      file: namedFileSchema,
     }),
   )
   .max(additionsPerBatch)
