@@ -8,6 +8,7 @@ import {
   startGroup,
   until,
 } from '../support/headless-device.ts'
+import { hasFile } from '../support/meetings.ts'
 
 /** Two devices that are by themselves, in a group that is too large for them to be a majority. */
 
@@ -22,12 +23,6 @@ async function putFile(device: HeadlessDevice, name: string, bytes: Buffer): Pro
   const headers = { authorization: `Bearer ${device.apiFile().token}` }
   const put = await device.call('PUT', `/v1/files/${name}`, undefined, { headers, body: bytes })
   expect(put.status).toBe(201)
-}
-
-function hasFile(device: HeadlessDevice, name: string, bytes: Buffer): Promise<void> {
-  return until(`${name} on ${device.name}`, async () =>
-    bytes.equals(await device.bytes(`/v1/files/${name}`)),
-  )
 }
 
 test('of five devices, two that are alone pass on a missed note with its attachment', async () => {
@@ -47,6 +42,10 @@ test('of five devices, two that are alone pass on a missed note with its attachm
   await hasFile(giver, 'map.png', map)
   await until('the note on the giver', async () => (await giver.call('GET', path)).status === 200)
   expect((await taker.call('GET', path)).status).toBe(404)
+  // A learner forgets its leader only after some silence.
+  await until('the taker to have no leader', async () => {
+    return (await statusOf(taker)).cluster.leaderId === null
+  })
 
   await onlyWithin(group, [giver, taker])
   await hasFile(taker, 'map.png', map)
