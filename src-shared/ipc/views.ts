@@ -1,0 +1,158 @@
+/** The types of the window's calls about views. A *base* is YAML with one or more views; see src-shared/views/README.md. */
+
+import type { NoteId } from '../base/ids.ts'
+
+/** In UTF-16 units. */
+export const baseLengthMax = 100_000
+export const rowsPerRequestMax = 500
+
+/** A note or an attachment. */
+export type Target =
+  | { readonly kind: 'note'; readonly id: NoteId }
+  /** `path` as in `FileInfo`. */
+  | { readonly kind: 'file'; readonly path: string; readonly hash: string; readonly type: string }
+
+export type Cell =
+  | null
+  | boolean
+  | number
+  | string
+  | readonly Cell[]
+  /** Local time: `2024-01-15`, or `2024-01-15T09:30:00`. */
+  | { readonly kind: 'date'; readonly text: string }
+  | { readonly kind: 'duration'; readonly ms: number }
+  /** `written` is what a property holds, such as `[[Ines|I.]]`; `name` is `Ines`. `target` null: it leads nowhere. */
+  | {
+      readonly kind: 'link'
+      readonly label: string
+      readonly name: string
+      readonly written: string
+      readonly target: Target | null
+    }
+  | { readonly kind: 'tag'; readonly name: string }
+  /** `source` is a web address, or a name that no attachment has, if `target` is null. */
+  | { readonly kind: 'image'; readonly source: string; readonly target: Target | null }
+  /** The name of a Lucide icon. */
+  | { readonly kind: 'icon'; readonly name: string }
+  /** Not sanitized. */
+  | { readonly kind: 'html'; readonly html: string }
+  | { readonly kind: 'object'; readonly entries: readonly (readonly [string, Cell])[] }
+  | { readonly kind: 'error'; readonly message: string }
+
+export type ValueType = 'text' | 'list' | 'number' | 'date' | 'datetime' | 'checkbox'
+
+export interface ViewColumn {
+  /** As the view writes it: `year` or `note.year`. */
+  readonly key: string
+  /** Always with its prefix: `note.year`, `file.name`, `formula.age`. */
+  readonly id: string
+  readonly title: string
+  /** The name of the property that a cell edits. Null: the column is derived. */
+  readonly property: string | null
+  /** What most notes have there, for the editor of an empty cell. */
+  readonly type: ValueType
+  /** In pixels, from `columnSize`. */
+  readonly width: number | null
+}
+
+export interface ViewRow {
+  readonly path: string
+  readonly name: string
+  readonly target: Target
+  /** One for each column. That of `file.name` is a link. */
+  readonly cells: readonly Cell[]
+  /** The value of the view's `image` column, as an image or a `#hex` colour. */
+  readonly image: Extract<Cell, { kind: 'image' }> | string | null
+}
+
+/** A column's summary. `name` is as in the view: `Sum`, or one of the base's own. */
+export type Summary = { readonly name: string; readonly value: Cell } | null
+
+export interface ViewGroup {
+  /** Null: the rows without a value. */
+  readonly value: Cell
+  /** What a note's property is set to in order to join the group. Undefined: that cannot be written, as for a formula. */
+  readonly written?: string | number | boolean | null | readonly string[]
+  /** Its rows follow each other, from this one on. */
+  readonly offset: number
+  readonly count: number
+  /** One for each column. */
+  readonly summaries: readonly Summary[]
+}
+
+export interface ViewProblem {
+  /** The cause, as a sentence. */
+  readonly message: string
+  /** The place in the base, counted from 1. */
+  readonly line: number
+  readonly column: number
+  /** The expression and the offset of the fault in it. Null: the fault is in the YAML. */
+  readonly expression: { readonly text: string; readonly at: number } | null
+}
+
+export type Layout = 'table' | 'cards' | 'list' | 'board'
+
+export interface ViewOptions {
+  readonly rowHeight: 'short' | 'medium' | 'tall' | 'extra'
+  /** The id of the column with a card's picture. */
+  readonly image: string | null
+  readonly imageFit: 'cover' | 'contain'
+  /** Height by width. */
+  readonly imageAspectRatio: number
+  /** A card's width in pixels. */
+  readonly cardSize: number
+  readonly markers: 'bullet' | 'number' | 'none'
+  readonly indentProperties: boolean
+  readonly separator: string
+}
+
+export interface ViewRequest {
+  /** The base's YAML. */
+  readonly source: string
+  /** A view's name or position. Default: the first. */
+  readonly view?: string | number | undefined
+  /** What `this` means: the embedding note, or the `FileInfo` path of a base that is open alone. */
+  readonly this?: { readonly note: NoteId } | { readonly file: string } | undefined
+  /** Keeps the rows in whose cells all these words stand. */
+  readonly search?: string | undefined
+}
+
+export interface ViewResult {
+  /** All views of the base, also if this one fails. Empty if the YAML cannot be read. */
+  readonly views: readonly { readonly name: string; readonly type: string }[]
+  /** The position of this one; -1 if there is none by that name. */
+  readonly index: number
+  /** `table` also for a type that Quire does not have. */
+  readonly layout: Layout
+  readonly options: ViewOptions
+  readonly columns: readonly ViewColumn[]
+  /** The column that the rows are grouped by, which need not be among `columns`. */
+  readonly groupBy: ViewColumn | null
+  readonly groups: readonly ViewGroup[]
+  readonly sort: readonly { readonly id: string; readonly isDescending: boolean }[]
+  /** Those that were requested. */
+  readonly rows: readonly ViewRow[]
+  /** The number of rows, after the view's limit. */
+  readonly total: number
+  /** The same before the limit. */
+  readonly matching: number
+  /** One for each column. */
+  readonly summaries: readonly Summary[]
+  /** Why the view has no rows: bad YAML, a bad filter, an unknown view, or a limit. */
+  readonly failure: ViewProblem | null
+  /** What spoils only some cells or rows, such as a bad formula. Each cause once. */
+  readonly problems: readonly ViewProblem[]
+}
+
+/** A note that a view's simple filters match. */
+export interface ViewDraft {
+  readonly body: string
+  readonly notebook: string | null
+}
+
+/** A property that the notes use, for choosing columns and filters. */
+export interface UsedProperty {
+  readonly name: string
+  readonly type: ValueType
+  readonly count: number
+}
