@@ -17,6 +17,7 @@ import { outlineFeature } from '../features/outline/feature.ts'
 import { settingsFeature } from '../features/settings/feature.tsx'
 import { tasksFeature } from '../features/tasks/feature.ts'
 import type { Feature } from '../workspace/feature.tsx'
+import type { FileViewer } from '../workspace/file-viewer.ts'
 import type { Services } from '../workspace/services.ts'
 
 /** Every file named `*.commands.ts` or `*.commands.tsx` exports `commands`, and is found here. */
@@ -27,7 +28,9 @@ const commandFiles = import.meta.glob<(services: Services) => CommandTable>(
 
 /** Their order is that of their editor extensions, and of their parts in a slot. */
 export function createFeatures(services: Services): readonly Feature[] {
-  const attachments = attachmentsFeature(services)
+  /** The kinds of attachment that open in a tab and embed in a note. */
+  const viewers: readonly FileViewer[] = []
+  const attachments = attachmentsFeature(services, viewers)
   const { attach } = attachments
   const features: readonly Feature[] = [
     noteFeature(services),

@@ -26,3 +26,9 @@ export function whereFor({ ctrlKey, metaKey, altKey, shiftKey, button }: Modifie
   if (shiftKey || (isMain && altKey)) return 'beside'
   return isMain || button === middleButton ? 'tab' : 'here'
 }
+
+/** Where a link in a note's text opens. */
+export function whereForLink(event: MouseEvent | KeyboardEvent | undefined): Where {
+  if (event?.ctrlKey || event?.metaKey) return 'beside'
+  return event instanceof MouseEvent && event.button === middleButton ? 'tab' : 'here'
+}

@@ -1,21 +1,24 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
+import type { FileInfo } from '../../src-shared/ipc/files.ts'
 import { markFound } from '../editor/found-marks.ts'
 import type { Filter } from '../notes/browse.ts'
 import type { BrowseStore } from '../notes/browse-store.ts'
 import type { NotesStore } from '../notes/notes-store.ts'
 import { createService } from '../ui/service.ts'
 import type { OpenOptions, Where } from './open-options.ts'
-import { activePage } from './tabs.ts'
+import { activePage, type FilePlace } from './tabs.ts'
 import type { Filing, Workspace } from './workspace.ts'
 
-/** Opens notes and drafts in the workspace. */
+/** Opens notes, drafts and attachments in the workspace. */
 export interface Router {
   /** The note in the active pane; undefined for a draft or another page. */
   current(): NoteSummary | undefined
   open(id: NoteId, focus?: 'text' | undefined): void
   /** Opens a note at a heading, block or offset: here, in a new tab or beside. */
   openAt(id: NoteId, options?: OpenOptions): void
+  /** Opens an attachment, such as a PDF, at a page and with words highlighted. */
+  openFile(path: FileInfo['path'], options?: FilePlace & Omit<OpenOptions, 'at'>): void
   /** Opens a draft, with the cursor after `text`. */
   newNote(text?: string, where?: Where): void
   focusText(): void
@@ -35,6 +38,8 @@ export function createRouter(workspace: Workspace, store: NotesStore, browse: Br
   return {
     current: () => store.get().byId.get(session.get()?.id ?? ''),
     openAt,
+    openFile: (path, { where, focus, ...place } = {}) =>
+      workspace.open({ kind: 'file', path, ...place }, { where, focus }),
     open: (id, focus) => {
       const { current, query } = browse.get()
       const view = editor.get()

@@ -131,6 +131,8 @@ export function pageTitle(page: Page, { byId, first, phase }: NotesStoreState): 
       return t('Tasks')
     case 'files':
       return t('Attachments')
+    case 'file':
+      return page.path.slice(page.path.lastIndexOf('/') + 1)
     case 'activity':
       return t('Activity')
     case 'draft':

@@ -1,6 +1,20 @@
 /** Panes, their tabs and each tab's history, as plain data. */
 import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { FileInfo } from '../../src-shared/ipc/files.ts'
 import type { SavedPosition } from '../editor/cursor-memory.ts'
+
+/** A place in an attachment. */
+export interface FilePlace {
+  /** Counted from 1. */
+  readonly page?: number | undefined
+  /** Words to highlight on arrival. */
+  readonly find?: string | undefined
+}
+
+export interface FilePage extends FilePlace {
+  readonly kind: 'file'
+  readonly path: FileInfo['path']
+}
 
 /** What a tab shows. A note's `place` is where the user was on leaving it. */
 export type Page =
@@ -8,6 +22,7 @@ export type Page =
   | { readonly kind: 'draft'; readonly draft: number }
   | { readonly kind: 'tasks' }
   | { readonly kind: 'files' }
+  | FilePage
   | { readonly kind: 'activity' }
   /** `around`: the note whose neighbours are shown; null: all notes. */
   | { readonly kind: 'graph'; readonly around: NoteId | null }
@@ -79,6 +94,7 @@ export function isSamePage(a: Page, b: Page): boolean {
 function identity(page: Page): string {
   if (page.kind === 'note') return page.id
   if (page.kind === 'draft') return `draft ${page.draft}`
+  if (page.kind === 'file') return `file ${page.path}`
   return page.kind === 'graph' ? `graph ${page.around}` : page.kind
 }
 

@@ -50,6 +50,8 @@ export interface Workspace extends Readable<Tabs> {
   /** Opens the sessions of the stored tabs. Call it once, when the editor's extensions are known. */
   start(): void
   open(page: Page, options?: OpenOptions): void
+  /** Records where the user has moved to within a page, without a step in the history. */
+  replacePage(page: Page, next: Page): void
   /** Opens a draft, which gets `filing` when it becomes a note. */
   openDraft(filing: Filing | null, where?: Where): void
   /** Moves the active page to a new tab or the other pane. Its tab returns to the page before, since choosing a note opens it. */
@@ -165,7 +167,7 @@ export function createWorkspace({ sessions, notices, exists, file }: WorkspacePo
         notices.notify(t('This note has no block “^{block}”.', { block: target.block }))
     })
   const open: Workspace['open'] = (page, { at, where = 'here', focus: isFocused = true } = {}) => {
-    change((state) => opened(state, page, where, at !== undefined))
+    change((state) => opened(state, page, where, at !== undefined || hasPlace(page)))
     if (at !== undefined) reveal(at)
     if (isFocused) focus()
   }
@@ -185,6 +187,8 @@ export function createWorkspace({ sessions, notices, exists, file }: WorkspacePo
     open,
     focus,
     focusIfRequested,
+    replacePage: (page, next) =>
+      commit(mapTabs(store.get(), (tab) => (tab.page === page ? { ...tab, page: next } : tab))),
     openDraft: (filing, where) => {
       drafts += 1
       if (filing !== null) filings.set(drafts, filing)
@@ -245,6 +249,12 @@ export function createWorkspace({ sessions, notices, exists, file }: WorkspacePo
       change((state) => missing.reduce((left, { key }) => removeTab(left, key), state))
     },
   }
+}
+
+function hasPlace(page: Page): boolean {
+  if (page.kind !== 'file') return false
+  const { kind: _kind, path: _path, ...place } = page
+  return Object.values(place).some((part) => part !== undefined)
 }
 
 /** `isJump`: the page is opened at a target, which is a step in the history even within the same note. */

@@ -167,6 +167,12 @@ export class FileApi {
     return Object.fromEntries(unused)
   }
 
+  async infoAt(address: string): Promise<FileInfo | null> {
+    const { attachments } = await this.#parts()
+    const record = attachments.at(address)
+    return record === null ? null : attachments.info(record)
+  }
+
   async open(address: string): Result<OpenedFile> {
     const { attachments } = await this.#parts()
     const record = attachments.at(address)

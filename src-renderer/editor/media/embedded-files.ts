@@ -10,11 +10,12 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
 import { isExternalAddress } from '../../../src-shared/markdown/destination.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
-import type { FoundLink } from '../../markdown/file-links.ts'
+import { type FoundLink, foundLink } from '../../markdown/file-links.ts'
 import { noteOf } from '../../session/note-of.ts'
 import { when } from '../../ui/store.ts'
 import { linkOf } from '../preview/link-targets.ts'
 import { isRedrawRequested, requestRedraw } from '../preview/revealing.ts'
+import { fragmentOf } from './file-embedder.ts'
 import { nameOf } from './file-store.ts'
 import { type FilePorts, FileWidget } from './file-widget.ts'
 import { preloadSize } from './picture-sizes.ts'
@@ -118,19 +119,22 @@ export function fileOf(
 }
 
 /**
- * Opens the attachment that a link names: in another program if that is safe; otherwise a copy is saved. Calls `openNote` if
- * the link names no attachment. `note`: whose link it is.
+ * Opens the attachment that a link names: in a tab, or in another program if that is safe; otherwise a copy is saved. Calls
+ * `openNote` if the link names no attachment. `note`: whose link it is.
  */
 export function followToFile(
   state: EditorState,
   link: MarkdownLink,
+  event: MouseEvent | KeyboardEvent,
   openNote: () => void,
   note = noteOf(state),
 ): void {
   const ports = state.facet(filePorts)
   const follow = (): void => {
     const file = fileOf(state, link, note)
-    if (file) openFile(file, ports)
+    if (file && !file.isTrashed && ports?.viewerOf(file))
+      ports.show(file, fragmentOf(foundLink(link).link), event)
+    else if (file) openFile(file, ports)
     else if (!hasFileEnding(link.path)) openNote()
     else ports?.notify(t('Couldn’t find the attachment “{name}”.', { name: nameOf(link) }))
   }
@@ -164,7 +168,15 @@ export function widgetFor(
   const { link, alt, width } = found
   if (isOnWeb(link)) return new WebPictureWidget({ link, alt, width, ports })
   if (isExternalAddress(link)) return null
-  return new FileWidget(found, lookUp(state, link, note), ports)
+  const file = lookUp(state, link, note)
+  if (found.isEmbedded && file?.isHere && !file.isTrashed) {
+    const save = () => ports.save(file)
+    const embed = ports
+      .viewerOf(file)
+      ?.embed({ file, found, fragment: fragmentOf(link), note, save })
+    if (embed) return embed
+  }
+  return new FileWidget(found, file, ports)
 }
 
 /** For a picture inside other content, which is drawn once: waits for the lookup, then follows the file by itself. `note`: whose content it is. */
@@ -178,7 +190,7 @@ export async function fileWidget(
   await new Promise<void>((resolve) => whenKnown(state, isKnown, resolve))
   const current = () => widgetFor(state, { ...picture, from: 0, to: 0, isEmbedded: true }, note)
   const widget = current()
-  if (!(widget instanceof FileWidget)) return widget
+  if (widget === null || widget instanceof WebPictureWidget) return widget
   return { toDOM: (view) => drawFollowing(view, widget, current) }
 }
 
@@ -206,7 +218,7 @@ function drawFollowing(
     const element = shown.deref()
     if (element === undefined) return stop?.()
     const next = current()
-    if (next === null || next.eq(widget)) return
+    if (next === null || (next.constructor === widget.constructor && next.eq(widget))) return
     widget = next
     const redrawn = next.toDOM(view)
     element.replaceWith(redrawn)

@@ -9,6 +9,7 @@ import type { FoundLink } from '../../markdown/file-links.ts'
 import { icon } from '../preview/icons.ts'
 import { mediaSourceAt } from '../preview/inline-builder.ts'
 import { element, enterOnClick, enterSource, iconButton } from '../preview/widgets.ts'
+import { type FileEmbedder, fragmentOf } from './file-embedder.ts'
 import { type FilesView, nameOf } from './file-store.ts'
 import { markIcon } from './inline-icons.ts'
 import { pictureEdge } from './picture-edge.ts'
@@ -18,7 +19,12 @@ export interface FilePorts {
   readonly store: FilesView
   enlarge(file: FileInfo, alt: string): void
   save(file: FileInfo): void
+  /** Opens it in another program. */
   open(file: FileInfo): void
+  /** Undefined: the window cannot show this kind of file. */
+  viewerOf(file: FileInfo): FileEmbedder | undefined
+  /** Opens a file that has a viewer. The event's keys and button say where. */
+  show(file: FileInfo, fragment: string, event: MouseEvent | KeyboardEvent): void
 }
 
 export class FileWidget extends WidgetType {
@@ -136,15 +142,22 @@ export class FileWidget extends WidgetType {
     const info =
       (page === undefined ? '' : `${t('Page {page}', { page })} · `) + formatSize(file.size)
     const box = card(this.#found.isEmbedded ? name : '', info)
-    if (this.#ports.store.opens(file)) {
-      box.append(button(t('Open'), () => this.#ports.open(file), t('Open {name}', { name })))
-    }
+    const ports = this.#ports
+    const isShown = ports.viewerOf(file) !== undefined
+    const open = (event: MouseEvent): void =>
+      isShown ? ports.show(file, fragmentOf(this.#found.link), event) : ports.open(file)
+    if (isShown || ports.store.opens(file))
+      box.append(button(t('Open'), open, t('Open {name}', { name })))
     box.append(button(t('Save'), () => this.#ports.save(file), t('Save {name}', { name })))
     return box
   }
 }
 
-export function button(text: string, action: () => void, label = text): HTMLElement {
+export function button(
+  text: string,
+  action: (event: MouseEvent) => void,
+  label = text,
+): HTMLElement {
   const made = element('button', '', text)
   made.type = 'button'
   made.setAttribute('aria-label', label)
@@ -166,7 +179,7 @@ function player(kind: 'sound' | 'film', url: string, file: FileInfo): HTMLElemen
   return element('span', '', media)
 }
 
-function locationLabel({ on, addedOn }: FileInfo): string {
+export function locationLabel({ on, addedOn }: FileInfo): string {
   if (on.length === 0) {
     return addedOn === undefined
       ? t('Waiting to sync.')

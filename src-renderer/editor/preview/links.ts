@@ -59,7 +59,7 @@ export function followLink(
   const ports = view.state.facet(linkPorts)
   if (link.isExternal) ports.openAddress(link.path)
   else if (namesNoteLikeFile(view.state, link)) ports.openNote(asNoteLink(link), view, event)
-  else followToFile(view.state, link, () => ports.openNote(asNoteLink(link), view, event))
+  else followToFile(view.state, link, event, () => ports.openNote(asNoteLink(link), view, event))
 }
 
 /** A note's title may end like a file's name. An attachment of that name goes first. */

@@ -2,20 +2,29 @@ import { createRef, lazy } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { FileInput } from '../../ui/file-input.tsx'
 import type { Feature } from '../../workspace/feature.tsx'
+import type { FileViewer } from '../../workspace/file-viewer.ts'
 import type { Services } from '../../workspace/services.ts'
 import { createNoteFiles, type NoteFiles, provideFiles } from './note-files.ts'
 import { PictureDialog } from './picture-dialog.tsx'
 
 const FilesPage = lazy(async () => ({ default: (await import('./files-page.tsx')).FilesPage }))
+const FilePage = lazy(async () => ({ default: (await import('./file-page.tsx')).FilePage }))
 
-export function attachmentsFeature(services: Services): Feature & Pick<NoteFiles, 'attach'> {
-  const files = createNoteFiles(services)
+export function attachmentsFeature(
+  services: Services,
+  viewers: readonly FileViewer[],
+): Feature & Pick<NoteFiles, 'attach'> {
+  const files = createNoteFiles(services, viewers)
   const { router } = services
   const picker = createRef<HTMLInputElement>()
   return {
     attach: files.attach,
     providers: [provideFiles(files)],
-    pages: { files: FilesPage },
+    pages: {
+      files: FilesPage,
+      file: ({ page, before }) =>
+        page.kind === 'file' && <FilePage key={page.path} page={page} before={before} />,
+    },
     editor: files.inText,
     commands: {
       'note.attach': {

@@ -15,7 +15,8 @@ import { formatNumber } from '../../ui/number-format.ts'
 import { showMenu } from '../../ui/show-menu.tsx'
 import { useStore } from '../../ui/store.ts'
 import { displayTitle, OpenButton } from '../../workspace/open-button.tsx'
-import { useRouter } from '../../workspace/router.ts'
+import { type Where, whereFor } from '../../workspace/open-options.ts'
+import { type Router, useRouter } from '../../workspace/router.ts'
 import { type NoteFiles, useFiles } from './note-files.ts'
 
 interface FileTileProps {
@@ -27,6 +28,7 @@ interface FileTileProps {
 /** One file of the Attachments page. */
 export function FileTile({ file, versions }: FileTileProps) {
   const attachments = useFiles()
+  const router = useRouter()
   const [isConfirming, setConfirming] = useState(false)
   const mark = (as: 'kept' | 'trashed' | 'purged') => void attachments.mark(file, as)
   const info = infoOf(file)
@@ -34,7 +36,11 @@ export function FileTile({ file, versions }: FileTileProps) {
     if (isConfirming) return
     event.preventDefault()
     const opening: readonly MenuItem[] = [
-      { label: t('Open'), isDisabled: !file.isHere, run: () => show(attachments, file) },
+      {
+        label: t('Open'),
+        isDisabled: !file.isHere,
+        run: () => show(attachments, router, file, 'here'),
+      },
       { label: t('Save…'), isDisabled: !file.isHere, run: () => attachments.save(file) },
     ]
     const deleting: readonly MenuItem[] = file.isTrashed
@@ -115,14 +121,16 @@ function pictureUrl({ store }: NoteFiles, file: ListedFile): string | null {
 }
 
 /** Enlarges a picture, opens a document, and saves what is not safe to open. */
-function show(files: NoteFiles, file: ListedFile): void {
+function show(files: NoteFiles, router: Router, file: ListedFile, where: Where): void {
   if (pictureUrl(files, file) !== null) files.enlarged.set({ file, alt: nameOf(file) })
+  else if (files.viewerOf(file) !== undefined) router.openFile(file.path, { where })
   else if (files.store.opens(file)) files.open(file)
   else files.save(file)
 }
 
 function Thumbnail({ file }: Pick<FileTileProps, 'file'>) {
   const files = useFiles()
+  const router = useRouter()
   const { store } = files
   useStore(store)
   const kind = mediaKindOf(file.type)
@@ -142,7 +150,7 @@ function Thumbnail({ file }: Pick<FileTileProps, 'file'>) {
       type="button"
       className="file-thumbnail"
       aria-label={t('Open {name}', { name })}
-      onClick={() => show(files, file)}
+      onClick={(event) => show(files, router, file, whereFor(event))}
     >
       {url === null ? (
         <Icon size={30} strokeWidth={1.4} aria-hidden />

@@ -12,6 +12,8 @@ import type { NoteSession } from '../../session/session.ts'
 import { undoAction } from '../../ui/announce.ts'
 import { createService } from '../../ui/service.ts'
 import { createStore, type Store } from '../../ui/store.ts'
+import type { FileViewer } from '../../workspace/file-viewer.ts'
+import { whereForLink } from '../../workspace/open-options.ts'
 import type { Services } from '../../workspace/services.ts'
 import { addFiles, addingFiles } from './adding-files.ts'
 
@@ -31,6 +33,8 @@ export interface NoteFiles {
   save(file: FileInfo): void
   /** Opens it in another program, or in a new tab. */
   open(file: FileInfo): void
+  /** Undefined: the window cannot show this kind of file in a tab. */
+  viewerOf(file: FileInfo): FileViewer | undefined
   /** Replaces the file everywhere in the open note. */
   replace(file: FileInfo, other: File): Promise<void>
   mark(file: ListedFile, as: 'kept' | 'trashed' | 'purged'): Promise<void>
@@ -38,11 +42,11 @@ export interface NoteFiles {
   attach(files: readonly File[], at?: number): Promise<void>
 }
 
-type NoteFilesPorts = Pick<Services, 'bridge' | 'notices' | 'additions' | 'workspace'>
+type NoteFilesPorts = Pick<Services, 'bridge' | 'notices' | 'additions' | 'workspace' | 'router'>
 
 export const [useFiles, provideFiles] = createService<NoteFiles>()
 
-export function createNoteFiles(ports: NoteFilesPorts): NoteFiles {
+export function createNoteFiles(ports: NoteFilesPorts, viewers: readonly FileViewer[]): NoteFiles {
   const { bridge, notices, additions } = ports
   const open = ports.workspace.editors.session.get
   const store = createFileStore(bridge)
@@ -107,6 +111,7 @@ export function createNoteFiles(ports: NoteFilesPorts): NoteFiles {
     const position = at ?? session.state.selection.main.head
     notices.report(await track(session, addFiles(session, store, { files, at: position })))
   }
+  const viewerOf: NoteFiles['viewerOf'] = (file) => viewers.find(({ shows }) => shows(file))
   const inText = [
     addingFiles((files, at) => void attach(files, at)),
     embeddedFiles({
@@ -114,11 +119,17 @@ export function createNoteFiles(ports: NoteFilesPorts): NoteFiles {
       enlarge: (file, alt) => enlarged.set({ file, alt }),
       save,
       open: openOutside,
+      viewerOf,
+      show: (file, fragment, event) =>
+        ports.router.openFile(file.path, {
+          ...viewerOf(file)?.placeOf(fragment),
+          where: whereForLink(event),
+        }),
       saveFromWeb,
       notify: notices.notify,
     }),
   ]
-  return { store, enlarged, inText, save, open: openOutside, replace, mark, attach }
+  return { store, enlarged, inText, save, open: openOutside, viewerOf, replace, mark, attach }
 }
 
 function outside(file: FileInfo): OutsideFile {

@@ -14,7 +14,7 @@ import { errorMessage, type WindowBridge } from '../../bridge/bridge.ts'
 import type { NoteLink } from '../../editor/preview/link-ports.ts'
 import { notebookProblem, titleProblem } from '../../notes/name-problems.ts'
 import type { Notices } from '../../ui/announce.ts'
-import { middleButton, type OpenOptions, type Where } from '../../workspace/open-options.ts'
+import { type OpenOptions, whereForLink } from '../../workspace/open-options.ts'
 import type { LinkStore } from './link-store.ts'
 
 export type Gesture = MouseEvent | KeyboardEvent
@@ -41,7 +41,7 @@ export function createFollowing(
 ): Following {
   const open: Following['open'] = (id, { heading, block }, event) => {
     const at = block !== null ? { block } : heading !== null ? { heading } : undefined
-    openAt(id, { at, where: whereFor(event) })
+    openAt(id, { at, where: whereForLink(event) })
   }
   const create = async (from: NoteId | null, name: string): Promise<NoteId | string> => {
     const here = (from === null ? null : summary(from)?.notebook) ?? ''
@@ -63,7 +63,7 @@ export function createFollowing(
     if (id) return open(id, link, event)
     if (link.name === '') return
     const created = await create(from, link.name)
-    if (isNoteId(created)) openAt(created, { where: whereFor(event) })
+    if (isNoteId(created)) openAt(created, { where: whereForLink(event) })
     else notices.notify(created)
   }
   /** One after the other, so that a double click creates one note. */
@@ -81,9 +81,4 @@ export function createFollowing(
       open(id, anchorOf({ isExternal: true, path: address, heading: null, block: null }), event)
     },
   }
-}
-
-function whereFor(event: Gesture | undefined): Where {
-  if (event?.ctrlKey || event?.metaKey) return 'beside'
-  return event instanceof MouseEvent && event.button === middleButton ? 'tab' : 'here'
 }

@@ -2,7 +2,6 @@
 
 import type { EditorView } from '@codemirror/view'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { fileLinkOf } from '../../../src-shared/files/links.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { LinkedNote } from '../../../src-shared/ipc/links.ts'
 import { type Anchor, anchoredText } from '../../../src-shared/links/anchors.ts'
@@ -19,6 +18,7 @@ import {
 import { asNoteLink } from '../../editor/preview/link-targets.ts'
 import { renderMarkdown } from '../../editor/preview/render-markdown.ts'
 import { element } from '../../editor/preview/widgets.ts'
+import { foundLink } from '../../markdown/file-links.ts'
 import type { Embed, RenderPorts } from '../../markdown/rendering.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
 import type { Following, Gesture } from './following.ts'
@@ -149,7 +149,7 @@ function innerPorts(
     return element('div', 'note-embed', [content.element])
   }
   const embedFile = async ({ link, destination, alt, width }: Embed): Promise<Node | null> => {
-    const picture = { link: link === null ? destination : fileLinkOf(link), alt, width }
+    const picture = { link: link === null ? destination : foundLink(link).link, alt, width }
     return (await fileWidget(view, picture, from))?.toDOM(view) ?? null
   }
   const isToNote = (link: MarkdownLink) =>
@@ -166,7 +166,7 @@ function innerPorts(
           isToNote(link)
             ? following.follow(from, asNoteLink(link), event)
             : following.open(from, whole, event)
-        followToFile(view.state, link, openNote, from)
+        followToFile(view.state, link, event, openNote, from)
       })
     },
     address: (anchor, address) => {

@@ -52,3 +52,11 @@ test('stored tabs are read back, and damaged ones are not', () => {
   )
   expect(activePage(odd)).toEqual({ kind: 'empty' })
 })
+
+test('the tab of a file is stored with its page, and a page that is no number is dropped', () => {
+  const restored = (page) => activePage(parseTabs(serialiseTabs(singleTab(page))))
+  const lease = { kind: 'file', path: 'Flat/lease.pdf' }
+  expect(restored({ ...lease, page: 3, find: 'rent' })).toEqual({ ...lease, page: 3 })
+  for (const page of [0, -1, 1.5, '3']) expect(restored({ ...lease, page })).toEqual(lease)
+  expect(restored({ kind: 'file', path: 7 })).toEqual({ kind: 'empty' })
+})

@@ -30,10 +30,8 @@ const noteLinks = z.strictObject({ note, links: z.array(address).max(linksPerReq
 const noteText = z.strictObject({ note, text: string.max(mergedBodyBytesMax) })
 const shownNotes = z.strictObject({ ids: z.array(note).max(linksPerRequestMax) })
 const exportedNotes = z.strictObject({ ids: chosenNotesSchema.shape.ids.nullable() })
-const mark = z.strictObject({
-  path: string.max(2 * filePathLengthMax + 1),
-  as: z.enum(['kept', 'trashed', 'purged']),
-})
+const namedFile = z.strictObject({ path: string.max(2 * filePathLengthMax + 1) })
+const mark = namedFile.extend({ as: z.enum(['kept', 'trashed', 'purged']) })
 const linkingNote = parameter({ type: 'string' }, (id, name) =>
   id === null || isNoteId(id) ? id : invalid(name, 'the id of a note'),
 )
@@ -52,6 +50,10 @@ export const fileOperations = [
       files: (await files.list(filter)).map((each) => ({ ...publicFile(each), notes: each.notes })),
     }),
   }),
+  // `file` is null if there is none at this path.
+  call('files/info', namedFile, async ({ path }, { files }) => ({
+    file: await files.infoAt(path),
+  })),
   // Resolves each link to a file, in order; null where there is none.
   call('files/look', noteLinks, ({ note, links }, { files }) => files.resolveLinks(note, links)),
   // The picture of each note for the list, in order; null where there is none.

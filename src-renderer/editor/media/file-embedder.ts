@@ -1,0 +1,32 @@
+import type { WidgetType } from '@codemirror/view'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { FileInfo } from '../../../src-shared/ipc/files.ts'
+import { decodePercents } from '../../../src-shared/markdown/destination.ts'
+import type { FoundLink } from '../../markdown/file-links.ts'
+
+/** Draws one kind of attachment in a note, in place of its card. */
+export interface FileEmbedder {
+  shows(file: FileInfo): boolean
+  /** Called on every redraw, so the widget's `eq` decides whether its DOM stays. Null: the card is drawn. */
+  embed(embed: FileEmbed): WidgetType | null
+}
+
+export interface FileEmbed {
+  /** Its bytes are on this device, and it is not deleted. */
+  readonly file: FileInfo
+  /** `from` equals `to` inside other content, such as an embedded note. There the widget's `destroy` is never called. */
+  readonly found: FoundLink
+  /** What follows the link's `#`. */
+  readonly fragment: string
+  /** The note whose text has the link. */
+  readonly note: NoteId | null
+  /** Saves a copy outside the app. */
+  save(): void
+}
+
+/** What follows the first `#` of a link as `FoundLink` writes it. */
+export function fragmentOf(link: string): string {
+  const isWiki = link.startsWith('[[')
+  const fragment = /#(.*)/s.exec(isWiki ? link.slice(2, -2) : link)?.[1] ?? ''
+  return isWiki ? fragment : decodePercents(fragment)
+}

@@ -1,0 +1,95 @@
+import { Download, ExternalLink } from 'lucide-react'
+import { type ReactNode, useEffect } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { FileInfo } from '../../../src-shared/ipc/files.ts'
+import { useCall } from '../../bridge/use-call.ts'
+import { nameOf } from '../../editor/media/file-store.ts'
+import { locationLabel } from '../../editor/media/file-widget.ts'
+import { Button, IconButton } from '../../ui/button.tsx'
+import type { FilePage as Page } from '../../workspace/tabs.ts'
+import { useWorkspace } from '../../workspace/workspace.ts'
+import { useFiles } from './note-files.ts'
+
+interface FilePageProps {
+  readonly page: Page
+  readonly before: ReactNode
+}
+
+/** An attachment in a tab: its viewer, or why it cannot be shown. */
+export function FilePage({ page, before }: FilePageProps) {
+  const files = useFiles()
+  const workspace = useWorkspace()
+  const { data, error } = useCall(
+    'files/info',
+    { path: page.path },
+    { follows: { event: 'files' } },
+  )
+  const file = data?.file ?? null
+  const viewer = file === null ? undefined : files.viewerOf(file)
+  const start = (
+    <>
+      {before}
+      <div className="page-title">
+        <h2 dir="auto" title={nameOf(page)}>
+          {nameOf(page)}
+        </h2>
+      </div>
+    </>
+  )
+  const end = file?.isHere ? <FileButtons file={file} /> : null
+  // The content arrives after the workspace has tried to focus it.
+  useEffect(() => workspace.focusIfRequested())
+  if (viewer !== undefined && file?.isHere && !file.isTrashed)
+    return <viewer.Page file={file} page={page} before={start} after={end} />
+  return (
+    <>
+      <header className="pane-bar page-bar">
+        {start}
+        {end}
+      </header>
+      {data === null && error === null ? null : (
+        <div className="page-scroll page-empty" role="status" tabIndex={-1} data-page-focus>
+          {data === null ? <p>{error}</p> : <Absence file={file} />}
+        </div>
+      )}
+    </>
+  )
+}
+
+function FileButtons({ file }: { readonly file: FileInfo }) {
+  const files = useFiles()
+  return (
+    <>
+      {files.store.opens(file) ? (
+        <IconButton label={t('Open outside Quire')} onClick={() => files.open(file)}>
+          <ExternalLink size={16} aria-hidden />
+        </IconButton>
+      ) : null}
+      <IconButton label={t('Save…')} onClick={() => files.save(file)}>
+        <Download size={16} aria-hidden />
+      </IconButton>
+    </>
+  )
+}
+
+function Absence({ file }: { readonly file: FileInfo | null }) {
+  const files = useFiles()
+  if (file === null) return <p>{t('File not found')}</p>
+  if (file.isTrashed) {
+    return (
+      <>
+        <p>{t('This file was deleted.')}</p>
+        <Button onClick={() => void files.mark({ ...file, notes: [] }, 'kept')}>
+          {t('Restore')}
+        </Button>
+      </>
+    )
+  }
+  if (file.isHere) return <p>{t('This file is damaged or its format isn’t supported.')}</p>
+  return (
+    <>
+      <p>{t('Not on this device yet')}</p>
+      <p>{locationLabel(file)}</p>
+    </>
+  )
+}
