@@ -1,0 +1,13 @@
+/** What a layout asks of the frame around it, which edits the base. A `columnId` is a `ViewColumn`'s `id`. */
+export interface ViewActions {
+  /** Null: no longer by this column. */
+  sortBy(columnId: string, direction: 'ASC' | 'DESC' | null): void
+  resizeColumn(columnId: string, px: number): void
+  /** `toIndex` is the column's position afterwards. */
+  moveColumn(columnId: string, toIndex: number): void
+  hideColumn(columnId: string): void
+  groupBy(columnId: string | null): void
+  summarize(columnId: string, name: string | null): void
+  /** `groupIndex` is a position in the result's `groups`. Without it, the note gets no group's value. */
+  newNote(groupIndex?: number): void
+}

@@ -1,0 +1,67 @@
+import { useEffect, useMemo } from 'react'
+import type { ViewRequest, ViewResult, ViewRow } from '../../../src-shared/ipc/views.ts'
+import { errorMessage, useBridge, whenConnected } from '../../bridge/bridge.ts'
+import { linksGapMs } from '../../bridge/queries.ts'
+import { useStore } from '../../ui/store.ts'
+import { createViewPages, pageRows, type ViewPages } from './view-pages.ts'
+
+export interface View extends Pick<ViewPages, 'need' | 'refresh' | 'hold'> {
+  /** What `result` answers. */
+  readonly request: ViewRequest | null
+  /** Null until the first response. The previous one stays while a changed request is under way. */
+  readonly result: ViewResult | null
+  /** Why the latest request got no response. */
+  readonly error: string | null
+  /** Undefined until the row has been needed and has arrived. */
+  rowAt(index: number): ViewRow | undefined
+  /** The position of a loaded row; -1 if there is none. */
+  indexOf(isWanted: (row: ViewRow) => boolean): number
+}
+
+/** A view as the device evaluates it, kept up to date. The object changes only if what it shows does. */
+export function useView(request: ViewRequest): View {
+  const bridge = useBridge()
+  const pages = useMemo(
+    () => createViewPages((page) => bridge.call('views/query' as never, page as never)),
+    [bridge],
+  )
+  const asked = JSON.stringify(request)
+  useEffect(
+    () => whenConnected(bridge, () => pages.show(JSON.parse(asked))),
+    [bridge, pages, asked],
+  )
+  useEffect(() => {
+    let timer: ReturnType<typeof setTimeout> | undefined
+    const outdate = (): void => {
+      timer ??= setTimeout(() => {
+        timer = undefined
+        void pages.refresh()
+      }, linksGapMs)
+    }
+    const subscriptions = [bridge.subscribe('links', outdate), bridge.subscribe('files', outdate)]
+    return () => {
+      clearTimeout(timer)
+      for (const unsubscribe of subscriptions) unsubscribe()
+    }
+  }, [bridge, pages])
+  const loaded = useStore(pages)
+  return useMemo(
+    () => ({
+      request: loaded.request,
+      result: loaded.result,
+      error: loaded.error === null ? null : errorMessage(loaded.error),
+      rowAt: (index) => loaded.pages.get(Math.floor(index / pageRows))?.[index % pageRows],
+      indexOf: (isWanted) => {
+        for (const [page, rows] of loaded.pages) {
+          const at = rows.findIndex(isWanted)
+          if (at >= 0) return page * pageRows + at
+        }
+        return -1
+      },
+      need: pages.need,
+      refresh: pages.refresh,
+      hold: pages.hold,
+    }),
+    [loaded, pages],
+  )
+}
