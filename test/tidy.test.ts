@@ -109,7 +109,6 @@ const windowRules = Object.fromEntries([
   windowRule('bridge', ['react', '@tanstack/react-query']),
   windowRule('markdown', ['@codemirror/state', '@lezer/common', 'dompurify']),
   windowRule('editor/preview', ['@codemirror/*', '@lezer/*', 'lucide-react', 'katex', 'mermaid']),
-  windowRule('editor/properties', [...editorPackages, 'yaml']),
   windowRule('editor/vim', ['@codemirror/*', '@replit/codemirror-vim']),
   windowRule('features/graph', [...windowPackages, 'd3-force']),
 ])
@@ -160,6 +159,10 @@ const rules: Readonly<Record<string, Rule>> = {
   'src-shared/daily/place-values.ts': {
     modules: ['src-shared/markdown', 'src-shared/html'],
     packages: ['@lezer/common', 'yaml'],
+  },
+  'src-shared/properties': {
+    modules: [...base, 'src-shared/markdown', 'src-shared/notes'],
+    packages: ['yaml'],
   },
   'src-shared/members': { modules: base, packages: [] },
   'src-shared/html': { modules: [], packages: ['turndown'] },

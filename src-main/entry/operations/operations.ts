@@ -11,12 +11,14 @@ import { importOperations } from './tables/imports.ts'
 import { linkOperations } from './tables/links.ts'
 import { noteOperations } from './tables/notes.ts'
 import { pairingOperations } from './tables/pairing.ts'
+import { propertyOperations } from './tables/properties.ts'
 import { searchOperations } from './tables/search.ts'
 import { statusOperations } from './tables/status.ts'
 
 export const operations = [
   ...noteOperations,
   ...editingOperations,
+  ...propertyOperations,
   ...searchOperations,
   ...linkOperations,
   ...historyOperations,

@@ -1,8 +1,8 @@
 import { X } from 'lucide-react'
 import { type KeyboardEvent, useRef, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { addItem, removeItem, setItem } from './property-edits.ts'
-import type { Property, Scalar } from './property-model.ts'
+import { addItem, removeItem, setItem } from '../../../src-shared/properties/property-edits.ts'
+import type { Property, Scalar } from '../../../src-shared/properties/property-model.ts'
 import type { FieldProps } from './scalar-fields.tsx'
 import { ValueLink } from './value-link.tsx'
 

@@ -3,9 +3,13 @@ import type { EditorView } from '@codemirror/view'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Edit } from '../../../src-shared/markdown/edits.ts'
 import { frontMatterLengthMax } from '../../../src-shared/markdown/front-matter.ts'
+import {
+  type Properties,
+  type Property,
+  readProperties,
+} from '../../../src-shared/properties/property-model.ts'
 import { focusTextStart, focusTitle } from '../title/note-head.ts'
 import { panelEdit, propertiesField } from './properties-state.ts'
-import { type Properties, type Property, readProperties } from './property-model.ts'
 
 /** Why an edit was not made; null if it was. */
 export type EditError = string | null

@@ -2,14 +2,18 @@ import type { EditorView } from '@codemirror/view'
 import { ChevronRight, Plus, TextAlignStart } from 'lucide-react'
 import { type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import {
+  addProperty,
+  removeProperty,
+  renameProperty,
+} from '../../../src-shared/properties/property-edits.ts'
+import type { Properties } from '../../../src-shared/properties/property-model.ts'
 import { redoWithGroups, undoWithGroups } from '../../session/undo-groups.ts'
 import { matches } from '../../ui/keys.ts'
 import { tryToStore } from '../../ui/storage.ts'
 import { focusTextStart } from '../title/note-head.ts'
 import { type EditError, editorOf, editProperties, focusRow } from './panel-actions.ts'
 import { foldedKey, type PropertiesState, propertiesField, setPanel } from './properties-state.ts'
-import { addProperty, removeProperty, renameProperty } from './property-edits.ts'
-import type { Properties } from './property-model.ts'
 import { NameField, PropertyRow } from './property-row.tsx'
 
 interface PanelProps {

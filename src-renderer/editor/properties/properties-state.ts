@@ -6,8 +6,8 @@ import {
   type Transaction,
 } from '@codemirror/state'
 import { frontMatterLengthMax } from '../../../src-shared/markdown/front-matter.ts'
+import { type Properties, readProperties } from '../../../src-shared/properties/property-model.ts'
 import { modeOf } from '../preview/mode.ts'
-import { type Properties, readProperties } from './property-model.ts'
 
 export interface PropertiesState {
   /** Null if the note has no front matter. */

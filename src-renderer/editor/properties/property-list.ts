@@ -1,8 +1,8 @@
 import { linkInValue } from '../../../src-shared/markdown/front-matter-links.ts'
+import { textsOf } from '../../../src-shared/properties/property-edits.ts'
+import { readProperties } from '../../../src-shared/properties/property-model.ts'
 import { element } from '../../markdown/element.ts'
 import { labelOf } from '../../markdown/link-label.ts'
-import { textsOf } from './property-edits.ts'
-import { readProperties } from './property-model.ts'
 
 /** The properties of a text as a list to read. Empty properties are left out. */
 export function propertyList(text: string): readonly HTMLElement[] {

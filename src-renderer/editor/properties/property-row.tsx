@@ -13,13 +13,17 @@ import {
 } from 'lucide-react'
 import { type KeyboardEvent, type MouseEvent, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { convert, removeProperty, textsOf } from '../../../src-shared/properties/property-edits.ts'
+import {
+  type Property,
+  type PropertyType,
+  typeOf,
+} from '../../../src-shared/properties/property-model.ts'
 import { showMenu } from '../../ui/show-menu.tsx'
 import { focusTextStart } from '../title/note-head.ts'
 import { ListField } from './list-field.tsx'
 import { type EditError, type EditProperty, editorOf } from './panel-actions.ts'
 import { setPanel } from './properties-state.ts'
-import { convert, removeProperty, textsOf } from './property-edits.ts'
-import { type Property, type PropertyType, typeOf } from './property-model.ts'
 import { CheckboxField, DateField, type FieldProps, TextField } from './scalar-fields.tsx'
 import { SuggestingBox } from './suggestions.tsx'
 import { isLink } from './value-link.tsx'

@@ -4,10 +4,10 @@ import type { EditorView } from '@codemirror/view'
 import { Pencil } from 'lucide-react'
 import { useLayoutEffect, useRef, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { type Style, setText, styleOf } from '../../../src-shared/properties/property-edits.ts'
+import type { Property, PropertyType } from '../../../src-shared/properties/property-model.ts'
 import { calendarDate, clockTime } from '../../ui/time.ts'
 import type { EditProperty } from './panel-actions.ts'
-import { type Style, setText } from './property-edits.ts'
-import type { Property, PropertyType } from './property-model.ts'
 import { isLink, ValueLink } from './value-link.tsx'
 
 export interface FieldProps {
@@ -19,12 +19,6 @@ export interface FieldProps {
 
 function textOf({ value }: Property): string {
   return value.kind === 'scalar' ? value.scalar.text : ''
-}
-
-function styleOf({ value }: Property): Style {
-  if (value.kind !== 'scalar') return 'loose'
-  const { style } = value.scalar
-  return style === 'plain' && value.type !== 'text' ? 'loose' : style
 }
 
 /** Shows what undo or another device has made of the value, and keeps the caret beside its words. */

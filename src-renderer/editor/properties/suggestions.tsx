@@ -6,10 +6,10 @@ import { type KeyboardEvent, type ReactNode, useId, useRef, useState } from 'rea
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { searchForm } from '../../../src-shared/links/name-ranking.ts'
+import { textsOf } from '../../../src-shared/properties/property-edits.ts'
 import { noteOf } from '../../session/note-of.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { propertiesField } from './properties-state.ts'
-import { textsOf } from './property-edits.ts'
 import './suggestions.css'
 
 export const suggestionsMax = 6

@@ -7,10 +7,10 @@ import { type EditorState, type Line, StateEffect, StateField } from '@codemirro
 import { Decoration, type DecorationSet, EditorView } from '@codemirror/view'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { derivedTitle, onOneLine } from '../../../src-shared/notes/title.ts'
+import type { Properties } from '../../../src-shared/properties/property-model.ts'
 import { lineMarks } from '../line-marks.ts'
 import { isRevealed } from '../preview/revealing.ts'
 import { panelOf, propertiesField } from '../properties/properties-state.ts'
-import type { Properties } from '../properties/property-model.ts'
 
 /** A longer first line is prose, unless it is a heading or repeats the title. */
 export const titleLineLengthMax = 100

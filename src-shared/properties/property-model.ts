@@ -1,9 +1,9 @@
 /** Reads front matter as typed properties, each with the place of its source, so that an edit can leave every other byte alone. */
 
 import { isMap, isScalar, isSeq, type Pair, type ParsedNode, parseDocument } from 'yaml'
-import { t } from '../../../src-shared/i18n/translate.ts'
-import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
-import type { Span } from '../../../src-shared/markdown/span.ts'
+import { t } from '../i18n/translate.ts'
+import { frontMatterOf } from '../markdown/front-matter.ts'
+import type { Span } from '../markdown/span.ts'
 
 export type PropertyType = 'text' | 'list' | 'number' | 'date' | 'datetime' | 'checkbox'
 

@@ -7,12 +7,8 @@ import {
   removeItem,
   removeProperty,
   setText,
-} from '../../../src-renderer/editor/properties/property-edits.ts'
-import {
-  depthMax,
-  readProperties,
-  typeOf,
-} from '../../../src-renderer/editor/properties/property-model.ts'
+} from '../../../src-shared/properties/property-edits.ts'
+import { depthMax, readProperties, typeOf } from '../../../src-shared/properties/property-model.ts'
 
 function open(yaml: string, lineEnd = '\n') {
   const all = readProperties(

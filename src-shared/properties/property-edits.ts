@@ -1,7 +1,7 @@
 /** Edits of properties as small changes to the note. Comments, order, quotes and indentation around them stay as they are. */
 
-import type { Edit } from '../../../src-shared/markdown/edits.ts'
-import type { Span } from '../../../src-shared/markdown/span.ts'
+import type { Edit } from '../markdown/edits.ts'
+import type { Span } from '../markdown/span.ts'
 import {
   dateTypeOf,
   type Properties,
@@ -17,6 +17,17 @@ const number = /^[-+]?(?:\d+\.?\d*|\.\d+)(?:e[-+]?\d+)?$/i
 const otherLiteral = /^(?:true|false|null|~|0x[\da-f]+|0o[0-7]+|[-+]?\.(?:inf|nan))$/i
 const special = /^[\s,[\]{}#&*!|>'"%@`]|^[-?:](?:\s|$)|:(?:\s|$)|\s#|\s$/
 const unprintable = /[\p{Cc}\u2028\u2029\ufeff]/u
+
+export function isNumeral(text: string): boolean {
+  return number.test(text)
+}
+
+/** The style that an edit of this value keeps. */
+export function styleOf({ value }: Property): Style {
+  if (value.kind !== 'scalar') return 'loose'
+  const { style } = value.scalar
+  return style === 'plain' && value.type !== 'text' ? 'loose' : style
+}
 
 export function encode(text: string, style: Style, isInFlow = false): string {
   if (style === 'single' && !unprintable.test(text)) return `'${text.replaceAll("'", "''")}'`
@@ -59,7 +70,12 @@ function indentOf(all: Properties, at: number): string {
   return /^ */.exec(all.source.slice(lineStart(all, at), at))?.[0] ?? ''
 }
 
-function writeValue(all: Properties, { colon, valueSpan, value }: Property, written: string): Edit {
+/** `written` is YAML source. */
+export function writeValue(
+  all: Properties,
+  { colon, valueSpan, value }: Property,
+  written: string,
+): Edit {
   if (written === '') return { from: colon, to: valueSpan.to, insert: '' }
   if (value.kind === 'scalar') return replace(all, valueSpan, written)
   const isSpaced = value.kind === 'empty' && lineEnd(all, colon) === colon + 1
@@ -70,7 +86,7 @@ function writeValue(all: Properties, { colon, valueSpan, value }: Property, writ
 export function setText(all: Properties, property: Property, text: string, style: Style): Edit {
   const { value, valueSpan } = property
   if (text === '') return writeValue(all, property, '')
-  if (value.kind !== 'scalar' || value.scalar.style !== 'block') {
+  if (value.kind !== 'scalar' || value.scalar.style !== 'block' || style === 'double') {
     return writeValue(all, property, encode(text, style))
   }
   const [header = '', ...old] = all.source.slice(valueSpan.from, valueSpan.to).split(/\r?\n/)
@@ -87,7 +103,12 @@ function blockItems(all: Properties, { nameSpan }: Property, texts: readonly str
   return texts.map((text) => lead + encode(text, 'plain')).join('')
 }
 
-export function addItem(all: Properties, property: Property, text: string): Edit {
+export function addItem(
+  all: Properties,
+  property: Property,
+  text: string,
+  style: Style = 'plain',
+): Edit {
   const { value, valueSpan, colon } = property
   const at = (from: number, insert: string): Edit => ({ from, to: from, insert })
   if (value.kind === 'empty') return at(lineEnd(all, colon), blockItems(all, property, [text]))
@@ -96,7 +117,7 @@ export function addItem(all: Properties, property: Property, text: string): Edit
     return { from: colon, to: valueSpan.to, insert }
   }
   const last = value.items.at(-1)
-  const written = encode(text, 'plain', value.isFlow)
+  const written = encode(text, style, value.isFlow)
   if (last === undefined) return at(valueSpan.from + 1, written)
   if (value.isFlow) return at(last.to, `, ${written}`)
   return at(lineEnd(all, last.to), `${all.lineEnd}${indentOf(all, valueSpan.from)}- ${written}`)

@@ -1,0 +1,49 @@
+/** The properties in a note's front matter. */
+
+import { z } from 'zod'
+import { boolean, int, named, string } from '../../../../src-shared/ipc/public-schema.ts'
+import { frontMatterLengthMax } from '../../../../src-shared/markdown/front-matter.ts'
+import {
+  changedItemsMax,
+  propertyNameLengthMax,
+} from '../../../../src-shared/properties/property-change.ts'
+import { writeProperty } from '../../../core/notes/writes/property-edit.ts'
+import { fallible } from '../operation.ts'
+import { noteWrite } from '../parameters.ts'
+import { isPending, oneNote, saved } from '../shared-schemas.ts'
+
+const text = string.max(frontMatterLengthMax)
+const items = z.array(text).max(changedItemsMax)
+
+const changeOf = (one: z.ZodString, list: z.ZodArray<z.ZodString>) =>
+  z.discriminatedUnion('kind', [
+    z.strictObject({
+      kind: z.literal('set'),
+      value: z.union([one, z.number(), boolean, z.null(), list]),
+    }),
+    z.strictObject({ kind: z.literal('remove') }),
+    z.strictObject({ kind: z.literal('items'), add: list, remove: list }),
+  ])
+
+const request = oneNote.extend({
+  name: string.trim().min(1).max(propertyNameLengthMax),
+  change: changeOf(text, items),
+})
+
+export const propertyOperations = [
+  // The response's `change` undoes the request.
+  fallible('notes/set-property', request, async (request, device, { wait }) =>
+    writeProperty((await device.member()).writes(), request, wait),
+  ).route('POST /v1/notes/{id}/properties', 'Set or remove a property of a note', {
+    params: noteWrite,
+    output: named('PropertyWrite', () => ({
+      id: string,
+      rev: int,
+      index: int.optional(),
+      state: saved,
+      change: changeOf(string, z.array(string)),
+    })),
+    present: (write) => (write.state === 'saved' ? write : { ...write, state: undefined }),
+    isPending,
+  }),
+] as const

@@ -1,0 +1,228 @@
+/**
+ * Changes one property in a note's text, with the edits of the properties panel.
+ *
+ * Invariant: afterwards the front matter is valid YAML and the property has the requested value. The other properties, the
+ * comments outside the value and the text below keep their bytes. Otherwise the change is rejected.
+ */
+import { fail, type Outcome, ok } from '../base/outcome.ts'
+import { applyEdits, type Edit } from '../markdown/edits.ts'
+import { frontMatterLengthMax, frontMatterOf } from '../markdown/front-matter.ts'
+import { hasName } from '../notes/scope.ts'
+import { propertyTagsOf, tagsPropertiesOf } from '../notes/tags-property.ts'
+import { tagsPropertyEdits } from '../notes/tags-property-edits.ts'
+import type { PropertyChange, PropertyValue } from './property-change.ts'
+import {
+  addItem,
+  addProperty,
+  isNumeral,
+  removeItem,
+  removeProperty,
+  type Style,
+  setItem,
+  setText,
+  styleOf,
+  textsOf,
+  writeValue,
+} from './property-edits.ts'
+import { type Properties, type Property, readProperties, type Scalar } from './property-model.ts'
+
+export type PropertyError = 'invalid-yaml' | 'nested' | 'too-long' | 'unwritable'
+
+export interface PropertySet {
+  readonly text: string
+  /** The change that gives the property its former value. */
+  readonly undo: PropertyChange
+}
+
+type ItemsChange = Extract<PropertyChange, { kind: 'items' }>
+type Step = (all: Properties, property: Property) => Edit
+
+const bom = '\ufeff'
+
+/** If no property has exactly this name, one that differs only in case is changed. */
+export function setProperty(
+  text: string,
+  name: string,
+  change: PropertyChange,
+): Outcome<PropertySet, PropertyError> {
+  if (text.startsWith(bom) && frontMatterOf(text.slice(1)) !== null) {
+    const set = setProperty(text.slice(1), name, change)
+    return set.ok ? ok({ ...set.value, text: bom + set.value.text }) : set
+  }
+  const end = frontMatterOf(text)?.end ?? 0
+  const lineEnd = /\r?\n/.exec(text)?.[0] ?? '\n'
+  const all = readProperties(end > 0 ? text : `---${lineEnd}---${lineEnd}`)
+  if (all === null || all.problem !== null) return fail('invalid-yaml')
+  const old =
+    all.list.find((each) => each.name === name) ??
+    all.list.find((each) => each.name.toLowerCase() === name.toLowerCase())
+  if (old?.value.kind === 'other') return fail('nested')
+  const addsNothing = change.kind === 'remove' || (change.kind === 'items' && !change.add.length)
+  if (old === undefined && addsNothing) return ok({ text, undo: { kind: 'remove' } })
+
+  const draft = new Draft(all, old?.name ?? name)
+  if (old === undefined) draft.apply([addProperty(all, name)])
+  let undo: PropertyChange = old ? { kind: 'set', value: valueIn(old) } : { kind: 'remove' }
+  if (change.kind === 'remove') draft.edit(removeProperty)
+  else if (change.kind === 'set') setValue(draft, change.value)
+  else {
+    const inverse = changeItems(draft, change)
+    if (old !== undefined && old.value.kind !== 'scalar') undo = inverse
+  }
+  if (draft.error !== null) return fail(draft.error)
+  // Without its fences, a note whose text begins like front matter would get other properties.
+  const keepsFences = draft.source === '' && frontMatterOf(text.slice(end)) !== null
+  const source = keepsFences ? `---${all.lineEnd}---${all.lineEnd}` : draft.source
+  return ok({ text: source + text.slice(end), undo })
+}
+
+/** Front matter that is read again after each edit. After an error, edits do nothing. */
+class Draft {
+  source: string
+  error: PropertyError | null = null
+  #all: Properties
+  readonly #name: string
+
+  constructor(all: Properties, name: string) {
+    this.source = all.source
+    this.#all = all
+    this.#name = name
+  }
+
+  get property(): Property | undefined {
+    return this.#all.list.find(({ name }) => name === this.#name)
+  }
+
+  get items(): readonly Scalar[] {
+    const value = this.property?.value
+    return value?.kind === 'list' ? value.items : []
+  }
+
+  edit(step: Step): void {
+    const { property } = this
+    if (property === undefined) this.error ??= 'unwritable'
+    else this.apply([step(this.#all, property)])
+  }
+
+  apply(edits: readonly Edit[]): void {
+    if (this.error !== null) return
+    this.source = applyEdits(this.source, edits)
+    if (this.source === '') return
+    const all = readProperties(this.source)
+    if (this.source.length > frontMatterLengthMax) this.error = 'too-long'
+    else if (all?.problem !== null || all.source !== this.source) this.error = 'unwritable'
+    else this.#all = all
+  }
+
+  expect(texts: readonly string[]): void {
+    const now = this.property && textsOf(this.property)
+    if (JSON.stringify(now) !== JSON.stringify(texts)) this.error ??= 'unwritable'
+  }
+}
+
+/** A number that JSON would spell differently, such as `007`, is given as its text. */
+function valueIn(property: Property): PropertyValue {
+  const { value } = property
+  if (value.kind === 'list') return textsOf(property)
+  if (value.kind !== 'scalar' || value.scalar.text === '') return null
+  const { text } = value.scalar
+  if (value.type === 'checkbox') return text.toLowerCase() === 'true'
+  return value.type === 'number' && String(Number(text)) === text ? Number(text) : text
+}
+
+function setValue(draft: Draft, value: PropertyValue): void {
+  if (typeof value === 'object' && value !== null) {
+    setItems(draft, value.filter(Boolean))
+    return
+  }
+  const text = String(value ?? '')
+  if (draft.property !== undefined && valueIn(draft.property) === value) return
+  draft.edit((all, now) =>
+    typeof value === 'string'
+      ? setText(all, now, text, styleFor(now, text))
+      : writeValue(all, now, text),
+  )
+  draft.expect(text === '' ? [] : [text])
+}
+
+/** A text stays a text, unless it is a number's own spelling (see `valueIn`). */
+function styleFor(property: Property, text: string): Style {
+  const style = styleOf(property)
+  // A block would drop outer white space, and cannot hold every character.
+  if (style === 'block')
+    return /^\s|\s$|[ \t]\n|\n[ \t]|[^\P{Cc}\n]|[\u2028\u2029\ufeff]/u.test(text) ? 'double' : style
+  if (style !== 'loose') return style
+  const { value } = property
+  const isNumber = value.kind === 'scalar' && value.type === 'number'
+  return isNumber && isNumeral(text) && String(Number(text)) !== text ? 'loose' : 'plain'
+}
+
+function setItems(draft: Draft, texts: readonly string[]): void {
+  if (draft.property?.value.kind === 'scalar') draft.edit((all, now) => writeValue(all, now, ''))
+  const style = itemStyle(draft)
+  // Items are overwritten rather than all removed, which would lose the list's indentation.
+  const spare = draft.items.some(({ text }) => texts.includes(text)) ? 0 : texts.length
+  removeItems(draft, ({ text }, at) => at >= spare && !texts.includes(text))
+  removeItems(draft, (_, at) => at >= texts.length)
+  for (const [at, text] of texts.entries()) {
+    const item = draft.items[at]
+    if (item === undefined) draft.edit((all, now) => addItem(all, now, text, style))
+    else if (item.text !== text) draft.edit((all, now) => setItem(all, now, item, text))
+  }
+  if (draft.property?.value.kind === 'empty') draft.edit((all, now) => writeValue(all, now, '[]'))
+  draft.expect(texts)
+}
+
+/** A list of numbers stays one. */
+function itemStyle({ items }: Draft): Style {
+  return items.some(({ style, text }) => style === 'plain' && isNumeral(text)) ? 'loose' : 'plain'
+}
+
+function removeItems(draft: Draft, isUnwanted: (item: Scalar, at: number) => boolean): void {
+  for (let at = draft.items.length - 1; at >= 0; at--) {
+    const item = draft.items[at]
+    if (item && isUnwanted(item, at)) draft.edit((all, now) => removeItem(all, now, item))
+  }
+}
+
+/** Returns the inverse change. An item that is both added and removed stays. */
+function changeItems(draft: Draft, change: ItemsChange): ItemsChange {
+  const { property } = draft
+  if (property === undefined) {
+    draft.error ??= 'unwritable'
+    return change
+  }
+  if (property.name.toLowerCase() === 'tags' && tagsPropertiesOf(draft.source).length === 1)
+    return changeTags(draft, change)
+  const before = textsOf(property)
+  const added = [...new Set(change.add)].filter((text) => text !== '' && !before.includes(text))
+  const removed = before.filter(
+    (text) => change.remove.includes(text) && !change.add.includes(text),
+  )
+  const after = [...before.filter((text) => !removed.includes(text)), ...added]
+  if (added.length + removed.length === 0) return { kind: 'items', add: [], remove: [] }
+  if (property.value.kind !== 'scalar') {
+    const style = itemStyle(draft)
+    for (const text of added) draft.edit((all, now) => addItem(all, now, text, style))
+    removeItems(draft, ({ text }) => removed.includes(text))
+    draft.expect(after)
+  } else if (after.length > 1) setItems(draft, after)
+  else setValue(draft, after[0] ?? null)
+  return { kind: 'items', add: removed, remove: added }
+}
+
+/** Tags have more spellings than other lists (`a, b`, `#a`), and ignore case. */
+function changeTags(draft: Draft, change: ItemsChange): ItemsChange {
+  const bare = (tags: readonly string[]) => tags.map((tag) => tag.replace(/^#/, '')).filter(Boolean)
+  const [add, remove] = [bare(change.add), bare(change.remove)]
+  const before = propertyTagsOf(draft.source)
+  const kept = (tag: string) => (hasName(remove, tag) && !hasName(add, tag) ? null : tag)
+  draft.apply(tagsPropertyEdits(draft.source, kept, add))
+  const after = propertyTagsOf(draft.source)
+  if (!add.every((tag) => hasName(after, tag))) draft.error ??= 'unwritable'
+  return {
+    kind: 'items',
+    add: before.filter((tag) => !hasName(after, tag)),
+    remove: after.filter((tag) => !hasName(before, tag)),
+  }
+}
