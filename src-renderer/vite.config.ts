@@ -7,6 +7,7 @@ import {
   type Plugin,
   type Rolldown,
 } from 'vite'
+import { pdfAssets } from './pdf-assets.config.ts'
 
 const here = fileURLToPath(new URL('.', import.meta.url))
 
@@ -14,7 +15,7 @@ export default defineConfig({
   root: here,
   // Relative, because the same files are served from an ephemeral port and from Electron's own scheme.
   base: './',
-  plugins: [react(), markdownChunk(), preloadStart(), katexWoff2Only()],
+  plugins: [react(), markdownChunk(), preloadStart(), katexWoff2Only(), pdfAssets()],
   // The server replaces this with a fresh nonce for every page, as the content security policy requires.
   html: { cspNonce: '__CSP_NONCE__' },
   build: {

@@ -169,6 +169,19 @@ function licenceInReadme(name: string): string | undefined {
   return /^#+ Licen[cs]e\s+(.*Copyright.*)/ms.exec(readFileSync(readme, 'utf8'))?.[1]?.trim()
 }
 
+/** What ships with pdf.js: the files of pdf-assets.config.ts, and the code of other projects in its prebuilt scripts. */
+function pdfNotices(ownLicence: string): readonly string[] {
+  const read = (file: string) =>
+    readFileSync(join(root, 'node_modules/pdfjs-dist', file), 'utf8').trim()
+  const mitTerms = ownLicence.slice(ownLicence.indexOf('Permission is hereby granted'))
+  return [
+    `Adobe character maps, in pdfjs-dist\n\n${read('cmaps/LICENSE')}`,
+    `Foxit fonts, in pdfjs-dist\n\n${read('standard_fonts/LICENSE_FOXIT')}`,
+    `OpenJPEG, in pdfjs-dist\n\n${read('wasm/LICENSE_OPENJPEG')}\n\n${read('wasm/LICENSE_PDFJS_OPENJPEG')}`,
+    `core-js and Brotli, in pdfjs-dist\n\nCopyright (c) Denis Pushkarev (core-js)\nCopyright (c) the Brotli Authors\n\n${mitTerms}`,
+  ]
+}
+
 /** Collects the licences of all bundled third-party code and fonts, each text once. */
 async function writeLicences(into: string): Promise<void> {
   const lists = ['', 'cli', 'headless', 'renderer'].map((part) => join(into, part, modulesFile))
@@ -183,6 +196,7 @@ async function writeLicences(into: string): Promise<void> {
   const others = [...byText].map(([text, names]) => `${[...names].sort().join('\n')}\n\n${text}`)
   // Mermaid's prebuilt script contains code of other projects.
   others.push(readFileSync(join(root, 'node_modules/mermaid/THIRD_PARTY_NOTICES'), 'utf8').trim())
+  others.push(...pdfNotices(license))
   const line = `\n\n${'-'.repeat(80)}\n\n`
   writeFileSync(join(into, 'licences.txt'), `${[`Quire\n\n${license}`, ...others].join(line)}\n`)
   await Promise.all(lists.map((file) => rm(file)))

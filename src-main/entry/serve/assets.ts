@@ -17,6 +17,8 @@ const types: Readonly<Record<string, string>> = {
   '.ico': 'image/x-icon',
   '.woff2': 'font/woff2',
   '.json': 'application/json',
+  '.bcmap': 'application/octet-stream',
+  '.pfb': 'application/octet-stream',
 }
 
 const sameOrigin = {
@@ -54,6 +56,16 @@ export function pageResponse(
   })
 }
 
+/**
+ * A worker does not inherit the page's policy. The one that parses PDFs gets its own, which lets it load only the window's files:
+ * character maps, fonts and a decoder.
+ */
+export function workerHeaders(name: string): Record<string, string> {
+  return name.toLowerCase().endsWith('pdf-worker.js')
+    ? { 'content-security-policy': "default-src 'none'; script-src 'self'; connect-src 'self'" }
+    : {}
+}
+
 /** Serves a file of the built window. */
 export async function serveAsset(root: string, path: string): Promise<Response> {
   const name = path === '/' ? 'index.html' : percentDecodedOrNull(path)
@@ -64,7 +76,9 @@ export async function serveAsset(root: string, path: string): Promise<Response> 
   const bytes = type === undefined ? null : await readOnce(file, !isPage)
   if (type === undefined || bytes === null) return notFound()
   if (isPage) return pageResponse(bytes.toString('utf8'), "'self'", "'self'", pageHeaders)
-  return new Response(bytes, { headers: { 'content-type': type, ...assetHeaders } })
+  return new Response(bytes, {
+    headers: { 'content-type': type, ...assetHeaders, ...workerHeaders(file) },
+  })
 }
 
 function notFound(): Response {

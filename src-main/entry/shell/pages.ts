@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url'
 import { net, protocol, type Session, session } from 'electron'
 import type { FileApi } from '../../features/attachments/file-api.ts'
 import { parseProxyList } from '../../features/attachments/web/proxy.ts'
-import { pageResponse } from '../serve/assets.ts'
+import { pageResponse, workerHeaders } from '../serve/assets.ts'
 import { serveInlineFile } from '../serve/file-response.ts'
 import { fileScheme, windowOrigin, windowScheme } from './channels.ts'
 import { assetName } from './navigation.ts'
@@ -34,7 +34,12 @@ export function prepareSession(assets: string, files: FileApi): void {
     if (name === null) return new Response('nothing here', { status: 404 })
     if (name === 'index.html')
       return pageResponse(readFileSync(join(assets, name), 'utf8'), "'none'", `${fileScheme}:`)
-    return net.fetch(pathToFileURL(join(assets, name)).href)
+    const response = await net.fetch(pathToFileURL(join(assets, name)).href)
+    const policy = workerHeaders(name)
+    if (Object.keys(policy).length === 0) return response
+    return new Response(response.body, {
+      headers: { 'content-type': 'text/javascript', ...policy },
+    })
   })
   const pages = session.defaultSession
   pages.setPermissionRequestHandler((_contents, permission, decide, { requestingUrl }) =>

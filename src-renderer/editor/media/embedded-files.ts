@@ -15,7 +15,7 @@ import { noteOf } from '../../session/note-of.ts'
 import { when } from '../../ui/store.ts'
 import { linkOf } from '../preview/link-targets.ts'
 import { isRedrawRequested, requestRedraw } from '../preview/revealing.ts'
-import { fragmentOf } from './file-embedder.ts'
+import { type FileEmbedder, fragmentOf } from './file-embedder.ts'
 import { nameOf } from './file-store.ts'
 import { type FilePorts, FileWidget } from './file-widget.ts'
 import { preloadSize } from './picture-sizes.ts'
@@ -155,6 +155,10 @@ function whenKnown(state: EditorState, isKnown: () => boolean, run: () => void):
   const store = state.facet(filePorts)?.store
   if (store === undefined) run()
   else when(store, isKnown, run)
+}
+
+export function embedderOf(state: EditorState, file: FileInfo): FileEmbedder | undefined {
+  return state.facet(filePorts)?.viewerOf(file)
 }
 
 /** Null for an address that cannot be shown. */

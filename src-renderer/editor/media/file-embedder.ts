@@ -9,6 +9,8 @@ export interface FileEmbedder {
   shows(file: FileInfo): boolean
   /** Called on every redraw, so the widget's `eq` decides whether its DOM stays. Null: the card is drawn. */
   embed(embed: FileEmbed): WidgetType | null
+  /** What stands for the embed on paper and in an HTML file. Null: a link. */
+  print?(embed: Pick<FileEmbed, 'file' | 'fragment' | 'note'>): Promise<Node | null>
 }
 
 export interface FileEmbed {

@@ -2,6 +2,7 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { errorMessage } from '../../bridge/bridge.ts'
 import type { CommandTable } from '../../commands/commands.ts'
+import { embedderOf } from '../../editor/media/embedded-files.ts'
 import { listed } from '../../ui/number-format.ts'
 import type { Services } from '../../workspace/services.ts'
 import type { PaperFormat } from './paper.ts'
@@ -17,7 +18,11 @@ export function commands(services: Services): CommandTable {
     const source = { id: note.id, text: session.state.doc.toString() }
     import('./paper.ts')
       .then(({ putOnPaper }) =>
-        putOnPaper(source, note.title || t('Untitled'), format, { bridge, notices }),
+        putOnPaper(source, note.title || t('Untitled'), format, {
+          bridge,
+          notices,
+          embedderOf: (file) => embedderOf(session.state, file),
+        }),
       )
       .catch((error) => notices.notify(errorMessage(error)))
   }

@@ -2,9 +2,11 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
+import { type FileEmbedder, fragmentOf } from '../../editor/media/file-embedder.ts'
 import { renderMarkdown } from '../../editor/preview/render-markdown.ts'
 import { element } from '../../editor/preview/widgets.ts'
 import { propertyList } from '../../editor/properties/property-list.ts'
+import { foundLink } from '../../markdown/file-links.ts'
 import type { Embed } from '../../markdown/rendering.ts'
 
 export interface NoteText {
@@ -17,6 +19,7 @@ export interface PagePorts {
   findFile(note: NoteId, destination: string): Promise<FileInfo | null>
   /** The note, or the part of it, that a link refers to. */
   findNote(from: NoteId, link: MarkdownLink): Promise<NoteText | null>
+  embedderOf(file: FileInfo): FileEmbedder | undefined
   /** An address for an `img`; null if the picture cannot be read. */
   pictureSource(file: FileInfo): Promise<string | null>
 }
@@ -56,8 +59,13 @@ export async function notePage(note: NoteText, title: string, ports: PagePorts):
       if (/^data:image\//i.test(destination))
         return Object.assign(element('img'), { src: destination, alt })
       if (link?.isExternal === true) return null
-      const file = await ports.findFile(id, destination)
-      if (file !== null) return file.type.startsWith('image/') ? picture(file, requested) : null
+      const written = link === null ? destination : foundLink(link).link
+      const file = await ports.findFile(id, written)
+      if (file?.type.startsWith('image/')) return picture(file, requested)
+      if (file !== null) {
+        const embedder = file.isHere && !file.isTrashed ? ports.embedderOf(file) : undefined
+        return embedder?.print?.({ file, fragment: fragmentOf(written), note: id }) ?? null
+      }
       if (link === null || above.length >= embedDepthMax || ++embedded > embeddedNotesMax)
         return null
       const other = await ports.findNote(id, link)

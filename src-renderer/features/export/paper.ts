@@ -18,7 +18,7 @@ import './print.css'
 
 export type PaperFormat = 'print' | 'pdf' | 'html'
 
-export interface PaperPorts {
+export interface PaperPorts extends Pick<PagePorts, 'embedderOf'> {
   readonly bridge: Pick<WindowBridge, 'call' | 'filesAt' | 'readFile' | 'saveHtml' | 'savePdf'>
   readonly notices: Notices
 }
@@ -27,7 +27,7 @@ export interface PaperPorts {
 export const inlinedBytesMax = 100 * 1024 * 1024
 const namedMax = 3
 
-function pagePorts({ bridge }: PaperPorts, format: PaperFormat): PagePorts {
+function pagePorts({ bridge, embedderOf }: PaperPorts, format: PaperFormat): PagePorts {
   let inlined = 0
   const inline = async (file: FileInfo): Promise<string | null> => {
     if (inlined + file.size > inlinedBytesMax) return null
@@ -38,6 +38,7 @@ function pagePorts({ bridge }: PaperPorts, format: PaperFormat): PagePorts {
   return {
     findFile: async (note, link) =>
       (await bridge.call('files/look', { note, links: [link] }))[0] ?? null,
+    embedderOf,
     findNote: (from, link) => findNote(bridge, from, link),
     pictureSource: async (file) => (format === 'html' ? inline(file) : bridge.filesAt + file.hash),
   }

@@ -1,0 +1,36 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import { fileURLToPath } from 'node:url'
+import type { Plugin } from 'vite'
+
+const source = fileURLToPath(new URL('../node_modules/pdfjs-dist/', import.meta.url))
+
+/**
+ * Copies the files that pdf.js requests by name into `pdfjs/`. Browsers keep
+ * assets for good, so the scripts lie in a folder that is named by the version.
+ */
+export function pdfAssets(): Plugin {
+  return {
+    name: 'pdf-assets',
+    generateBundle() {
+      const copy = (from: string, to: string): void =>
+        void this.emitFile({
+          type: 'asset',
+          fileName: `pdfjs/${to}`,
+          source: readFileSync(source + from),
+        })
+      const copyAll = (from: string, names: RegExp, to: string): void => {
+        for (const name of readdirSync(source + from))
+          if (names.test(name)) copy(`${from}/${name}`, `${to}/${name}`)
+      }
+      const { version } = JSON.parse(readFileSync(`${source}package.json`, 'utf8'))
+      const scripts = String(version).replaceAll('.', '-')
+      copy('legacy/build/pdf.worker.min.mjs', `${scripts}/pdf-worker.js`)
+      // The content security policy allows no WebAssembly. The worker itself has the other decoders for scans as scripts.
+      copyAll('wasm', /^openjpeg_nowasm_fallback\.js$/, scripts)
+      copyAll('cmaps', /\.bcmap$/, 'cmaps')
+      // The system's fonts stand in for Helvetica, Times and Courier.
+      copyAll('standard_fonts', /^Foxit(?:Symbol|Dingbats)\.pfb$/, 'fonts')
+      copyAll('web/images', /^annotation-.*\.svg$/, 'images')
+    },
+  }
+}
