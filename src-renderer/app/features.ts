@@ -16,6 +16,7 @@ import { noteFeature } from '../features/note/feature.ts'
 import { outlineFeature } from '../features/outline/feature.ts'
 import { settingsFeature } from '../features/settings/feature.tsx'
 import { tasksFeature } from '../features/tasks/feature.ts'
+import { baseViewer, viewsFeature } from '../features/views/feature.tsx'
 import type { Feature } from '../workspace/feature.tsx'
 import type { FileViewer } from '../workspace/file-viewer.ts'
 import type { Services } from '../workspace/services.ts'
@@ -29,7 +30,7 @@ const commandFiles = import.meta.glob<(services: Services) => CommandTable>(
 /** Their order is that of their editor extensions, and of their parts in a slot. */
 export function createFeatures(services: Services): readonly Feature[] {
   /** The kinds of attachment that open in a tab and embed in a note. */
-  const viewers: readonly FileViewer[] = []
+  const viewers: readonly FileViewer[] = [baseViewer]
   const attachments = attachmentsFeature(services, viewers)
   const { attach } = attachments
   const features: readonly Feature[] = [
@@ -40,6 +41,7 @@ export function createFeatures(services: Services): readonly Feature[] {
     historyFeature,
     { editor: originsButton(services) },
     linksFeature(services),
+    viewsFeature(services),
     outlineFeature,
     graphFeature,
     tasksFeature,

@@ -21,6 +21,8 @@ export interface RenderPorts {
   tag?(element: HTMLElement, name: string): void
   /** Null, or no such port: the embed is shown as a link. Nothing is ever loaded without this port. */
   embed?(embed: Embed): Node | null | Promise<Node | null>
+  /** The views of a `base` fence with this YAML. Undefined, or no such port: the fence is shown as code. */
+  base?(source: string): Node | undefined
   /** Leaves formulas, diagrams and HTML blocks as source, for a caller that cannot wait. */
   readonly isImmediate?: boolean
   /** For paper and files: folded parts are open, diagrams are light, and footnotes link to their text. */

@@ -32,6 +32,13 @@ export interface UnconfirmedEdits {
   isAtRisk(): boolean
   /** Flushes the edits, waits at most a second, and returns what is still unconfirmed. */
   handOver(): Promise<Unconfirmed>
+  /** Counts an attachment that is edited in this window among what closing may lose. */
+  addFile(file: EditedFile): void
+}
+
+interface EditedFile {
+  isUnsaved(): boolean
+  flush(): Promise<void>
 }
 
 interface Ports {
@@ -45,6 +52,8 @@ interface Ports {
 export function followUnconfirmed(ports: Ports): UnconfirmedEdits {
   const { bridge, sessions, status, additions } = ports
   const notSaved = createStore<NotSaved | null>(null)
+  const files: EditedFile[] = []
+  const unsavedFiles = () => files.filter((file) => file.isUnsaved())
   let isDue = false
   /** When an edit was last seen overdue, in ms. */
   let lateAt = 0
@@ -70,21 +79,25 @@ export function followUnconfirmed(ports: Ports): UnconfirmedEdits {
 
   return {
     notSaved,
+    addFile: (file) => void files.push(file),
     isAtRisk: () => {
-      if (additions.size > 0) return true
+      // They are saved while the browser asks whether to leave.
+      for (const file of unsavedFiles()) void file.flush()
+      if (additions.size > 0 || unsavedFiles().length > 0) return true
       const isCut = bridge.connection.get().kind !== 'open'
       return sessions.unconfirmed().some((session) => isCut || ageOf(session) >= unsavedMs)
     },
     handOver: async () => {
       for (const session of sessions.unconfirmed()) session.compositionEnded()
       await Promise.race([
-        Promise.allSettled(additions.keys()).then(() =>
-          Promise.all(sessions.unconfirmed().map(nothingUnsent)),
-        ),
+        Promise.allSettled([
+          ...additions.keys(),
+          ...unsavedFiles().map((file) => file.flush()),
+        ]).then(() => Promise.all(sessions.unconfirmed().map(nothingUnsent))),
         new Promise((resolve) => setTimeout(resolve, unsavedMs)),
       ])
       const left = sessions.unconfirmed()
-      const notes = new Set([...left, ...additions.values()]).size
+      const notes = new Set([...left, ...additions.values(), ...unsavedFiles()]).size
       const cause = left.length === 0 ? t('A file is still being added.') : reason(left).reason
       return notes === 0 ? null : { notes, why: cause }
     },

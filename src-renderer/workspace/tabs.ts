@@ -9,6 +9,8 @@ export interface FilePlace {
   readonly page?: number | undefined
   /** Words to highlight on arrival. */
   readonly find?: string | undefined
+  /** The name of one of a base's views. */
+  readonly view?: string | undefined
 }
 
 export interface FilePage extends FilePlace {

@@ -137,6 +137,9 @@ export const commands = [
   ofNote('format', 'format.callout', msg('Callout')),
   ofNote('format', 'format.code-block', msg('Code block')),
   ofNote('format', 'format.table', msg('Insert table')),
+  ofNote('format', 'format.table-view', msg('Insert table view')),
+  ofNote('format', 'format.cards-view', msg('Insert card view')),
+  ofNote('format', 'format.board-view', msg('Insert board view')),
   ofNote('format', 'format.divider', msg('Divider')),
   ofNote('format', 'format.task', msg('Toggle checkbox'), 'CmdOrCtrl+Enter', { keys: 'editor' }),
   ofNote('format', 'link.follow', msg('Open the link at the cursor'), 'Alt+Enter', {

@@ -36,3 +36,8 @@ export interface AddedFile {
   readonly name: string
   readonly type: string
 }
+
+/** An attachment as text, or why it cannot be had so. */
+export type FileText =
+  | { readonly kind: 'text'; readonly hash: string; readonly text: string }
+  | { readonly kind: 'missing' | 'trashed' | 'not-here' | 'too-large' | 'not-text' }

@@ -1,7 +1,7 @@
 /** The menu that `/` opens. */
 
 import { type Completion, type CompletionSource, startCompletion } from '@codemirror/autocomplete'
-import { EditorState, type Extension } from '@codemirror/state'
+import { EditorState, type Extension, Facet } from '@codemirror/state'
 import type { Command, EditorView } from '@codemirror/view'
 import {
   Calendar,
@@ -52,6 +52,9 @@ interface Entry {
   /** It fits into a table cell. */
   readonly isInline?: boolean
 }
+
+/** The entries that features add, after the editor's own. */
+export const slashEntries = Facet.define<readonly Entry[]>()
 
 function insertText(view: EditorView, text: string, back = 0): boolean {
   const { from, to } = view.state.selection.main
@@ -165,7 +168,9 @@ export function isClearCommand(before: string, typed: string): boolean {
 const command = /(?<=^|\s)\/(?:\p{L}[\p{L}\d ]{0,20})?$/u
 
 export function slashMenu(chooseFiles: () => void): Extension {
-  const all = entries(chooseFiles).map((entry) => ({ entry, completion: completionOf(entry) }))
+  const own = entries(chooseFiles)
+  // The menu keeps its highlight on an option only while that stays the same object.
+  let all: readonly { readonly entry: Entry; readonly completion: IconCompletion }[] | undefined
   const autocomplete: CompletionSource = (context) => {
     const { state, pos } = context
     const found = context.matchBefore(command)
@@ -174,6 +179,10 @@ export function slashMenu(chooseFiles: () => void): Extension {
     const isInCell = activeCell(state) !== null
     const { textFrom } = lineMarks(state, state.doc.lineAt(pos))
     const isGuess = !isClearCommand(state.sliceDoc(textFrom, found.from), typed)
+    all ??= [...own, ...state.facet(slashEntries).flat()].map((entry) => ({
+      entry,
+      completion: completionOf(entry),
+    }))
     const options = all
       .filter(({ entry }) => isMeant(entry, typed) && (entry.isInline === true || !isInCell))
       .map(({ completion }) => (isGuess ? { ...completion, isGuess } : completion))

@@ -1,4 +1,5 @@
 import { addresses } from './addresses.ts'
+import { bases } from './bases.ts'
 import { callouts } from './callouts.ts'
 import { code } from './code.ts'
 import { comments } from './comments.ts'
@@ -27,6 +28,7 @@ export const constructs: readonly Construct[] = [
   highlights,
   escapes,
   diagrams,
+  bases,
   code,
   lists,
   tasks,

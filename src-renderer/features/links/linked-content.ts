@@ -15,6 +15,7 @@ import {
   followToFile,
   hasFileEnding,
 } from '../../editor/media/embedded-files.ts'
+import { baseDrawer } from '../../editor/preview/bases.ts'
 import { asNoteLink } from '../../editor/preview/link-targets.ts'
 import { renderMarkdown } from '../../editor/preview/render-markdown.ts'
 import { element } from '../../editor/preview/widgets.ts'
@@ -174,6 +175,7 @@ function innerPorts(
       onFollow(anchor, (event) => following.openAddress(address, event))
     },
     tag: (pill, name) => onFollow(pill, () => ports.showTag(name)),
+    base: (source) => view.state.facet(baseDrawer)?.(source, from),
     embed: (embed) =>
       embed.link !== null && isToNote(embed.link) ? embedNote(embed.link) : embedFile(embed),
     destroy: () => {

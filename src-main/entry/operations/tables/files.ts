@@ -8,8 +8,10 @@ import type { FileInfo } from '../../../../src-shared/ipc/files.ts'
 import { linksPerRequestMax } from '../../../../src-shared/ipc/links.ts'
 import { object, string, strings } from '../../../../src-shared/ipc/public-schema.ts'
 import { chosenNotesSchema, noteIdSchema as note } from '../../../../src-shared/ipc/schemas.ts'
+import { baseLengthMax } from '../../../../src-shared/ipc/views.ts'
 import { mergedBodyBytesMax } from '../../../../src-shared/notes/replicated/limits.ts'
 import type { Result } from '../../../core/requests/errors.ts'
+import { readText, replaceText } from '../../../features/attachments/text-files.ts'
 import { call, fallible, nothing, route, write } from '../operation.ts'
 import { filePath, flag, invalid, parameter, wait } from '../parameters.ts'
 import { noSuchRoute, ProblemError, unwrap } from '../problem.ts'
@@ -32,6 +34,10 @@ const shownNotes = z.strictObject({ ids: z.array(note).max(linksPerRequestMax) }
 const exportedNotes = z.strictObject({ ids: chosenNotesSchema.shape.ids.nullable() })
 const namedFile = z.strictObject({ path: string.max(2 * filePathLengthMax + 1) })
 const mark = namedFile.extend({ as: z.enum(['kept', 'trashed', 'purged']) })
+const newText = namedFile.extend({
+  text: string.max(baseLengthMax),
+  baseHash: string.regex(/^[0-9a-f]{64}$/),
+})
 const linkingNote = parameter({ type: 'string' }, (id, name) =>
   id === null || isNoteId(id) ? id : invalid(name, 'the id of a note'),
 )
@@ -54,6 +60,11 @@ export const fileOperations = [
   call('files/info', namedFile, async ({ path }, { files }) => ({
     file: await files.infoAt(path),
   })),
+  call('files/text', namedFile, async ({ path }, device) => readText(await device.member(), path)),
+  // Responds when the new content is durable here, also without a majority.
+  fallible('files/replace-text', newText, async (text, device) =>
+    replaceText(await device.member(), text),
+  ),
   // Resolves each link to a file, in order; null where there is none.
   call('files/look', noteLinks, ({ note, links }, { files }) => files.resolveLinks(note, links)),
   // The picture of each note for the list, in order; null where there is none.

@@ -1,0 +1,73 @@
+import { Kanban, LayoutGrid, Table2 } from 'lucide-react'
+import { lazy, Suspense } from 'react'
+import { msg } from '../../../src-shared/i18n/translate.ts'
+import { slashEntries } from '../../editor/formatting/slash-menu.ts'
+import { useStore } from '../../ui/store.ts'
+import type { Feature } from '../../workspace/feature.tsx'
+import type { FileViewer } from '../../workspace/file-viewer.ts'
+import type { Services } from '../../workspace/services.ts'
+import { Contained } from './hosts/contained.tsx'
+import { insertView } from './hosts/insert-view.ts'
+import { mounts } from './hosts/view-element.ts'
+import { baseFences, ViewWidget } from './hosts/view-widget.ts'
+
+const Portals = lazy(async () => ({ default: (await import('./hosts/portals.tsx')).Portals }))
+const BasePage = lazy(async () => ({ default: (await import('./hosts/base-page.tsx')).BasePage }))
+
+/** `.base` files, embedded and in a tab. */
+export const baseViewer: FileViewer = {
+  shows: ({ path }) => /\.base$/i.test(path),
+  embed: ({ file: { path }, found, fragment, note }) =>
+    new ViewWidget({
+      origin: { kind: 'file', path, view: fragment.trim(), hasLink: found.from < found.to },
+      note,
+    }),
+  placeOf: (fragment) => (fragment === '' ? {} : { view: fragment }),
+  Page: BasePage,
+}
+
+export function viewsFeature({ workspace }: Services): Feature {
+  const inserting = (layout: Parameters<typeof insertView>[0]) => (): void => {
+    const view = workspace.editors.editor.get()
+    view?.focus()
+    if (view !== null) insertView(layout)(view)
+  }
+  const also = 'base database query notes'
+  return {
+    commands: {
+      'format.table-view': inserting('table'),
+      'format.cards-view': inserting('cards'),
+      'format.board-view': inserting('board'),
+    },
+    editor: [
+      baseFences,
+      slashEntries.of([
+        { label: msg('Table view'), icon: Table2, run: insertView('table'), also },
+        {
+          label: msg('Card view'),
+          icon: LayoutGrid,
+          run: insertView('cards'),
+          also: `${also} cards gallery`,
+        },
+        {
+          label: msg('Board view'),
+          icon: Kanban,
+          run: insertView('board'),
+          also: `${also} kanban`,
+        },
+      ]),
+    ],
+    slots: { window: ViewsInNotes },
+  }
+}
+
+function ViewsInNotes() {
+  const all = useStore(mounts)
+  return all.length === 0 ? null : (
+    <Contained fallback={null}>
+      <Suspense>
+        <Portals mounts={all} />
+      </Suspense>
+    </Contained>
+  )
+}

@@ -1,0 +1,22 @@
+import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { t } from '../../../../src-shared/i18n/translate.ts'
+import { baseLengthMax } from '../../../../src-shared/ipc/views.ts'
+import { type BaseChange, rewrite } from '../../../../src-shared/views/editing/rewrite.ts'
+
+/** Changes a base where it is stored: in a fence, or in a file. */
+export interface BaseWriter {
+  /** Changes the YAML as it is now. Returns why that failed, or null. */
+  change(change: BaseChange): string | null
+  undo(): void
+}
+
+/** The new YAML, or a message for the user. */
+export function changed(source: string, change: BaseChange): Outcome<string, string> {
+  const text = rewrite(source, change)
+  if (text === null) return fail(cannotChange())
+  return text.length > baseLengthMax ? fail(t('This base is too large.')) : ok(text)
+}
+
+export function cannotChange(): string {
+  return t('This change can’t be made here. Edit the view’s YAML instead.')
+}

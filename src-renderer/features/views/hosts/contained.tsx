@@ -1,0 +1,19 @@
+import { Component, type ReactNode } from 'react'
+
+interface ContainedProps {
+  readonly fallback: ReactNode
+  readonly children: ReactNode
+}
+
+/** Keeps an error in one view from taking the window down with it. */
+export class Contained extends Component<ContainedProps, { readonly hasFailed: boolean }> {
+  override state = { hasFailed: false }
+
+  static getDerivedStateFromError() {
+    return { hasFailed: true }
+  }
+
+  override render(): ReactNode {
+    return this.state.hasFailed ? this.props.fallback : this.props.children
+  }
+}

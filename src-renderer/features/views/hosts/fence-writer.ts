@@ -1,0 +1,70 @@
+import { isolateHistory } from '@codemirror/commands'
+import { ensureSyntaxTree } from '@codemirror/language'
+import type { EditorState } from '@codemirror/state'
+import type { EditorView } from '@codemirror/view'
+import { t } from '../../../../src-shared/i18n/translate.ts'
+import { closestNode } from '../../../../src-shared/markdown/syntax-nodes.ts'
+import { fenceEdits } from '../../../../src-shared/views/editing/fence-edits.ts'
+import { isBaseFence } from '../../../editor/preview/bases.ts'
+import { codeOf } from '../../../editor/preview/code-text.ts'
+import { isLocked, modeOf, setMode } from '../../../editor/preview/mode.ts'
+import { undoWithGroups } from '../../../session/undo-groups.ts'
+import { type BaseWriter, cannotChange, changed } from './base-writer.ts'
+import { fenceStart } from './fence-ids.ts'
+
+const parseMsMax = 1_000
+
+/** The fence as it is now. Null if it is gone. */
+function find(state: EditorState, fence: number) {
+  const from = fenceStart(state, fence)
+  const tree = from === null ? null : ensureSyntaxTree(state, state.doc.length, parseMsMax)
+  const node = tree && closestNode(tree.resolveInner(from ?? 0, 1), 'FencedCode')
+  const read = (from: number, to: number) => state.sliceDoc(from, to)
+  if (!node || node.from !== from || !isBaseFence(node, read)) return null
+  return { from, to: node.to, source: codeOf(read, node) }
+}
+
+/** Each change is one step of the note's undo history. Like a checkbox, a view can be changed in the reading view. */
+export function fenceWriter(view: EditorView, fence: number): BaseWriter {
+  return {
+    change: (change) => {
+      const { state } = view
+      const found = isLocked(state) ? null : find(state, fence)
+      if (found === null) return t('This note can’t be edited right now.')
+      const after = changed(found.source, change)
+      if (!after.ok) return after.error
+      if (after.value === found.source) return null
+      const start = state.doc.lineAt(found.from).from
+      const text = { text: state.sliceDoc(start, found.to), markAt: found.from - start }
+      const changes = fenceEdits(text, found.source, after.value).map(({ from, to, insert }) => ({
+        from: start + from,
+        to: start + to,
+        insert,
+      }))
+      const annotations = isolateHistory.of('full')
+      const transaction = state.update({ changes, userEvent: 'input.view', annotations })
+      if (find(transaction.state, fence)?.source !== after.value) return cannotChange()
+      view.dispatch(transaction)
+      return null
+    },
+    undo: () => void undoWithGroups(view),
+  }
+}
+
+/** Puts the cursor into the YAML, at a line and column counted from 1. */
+export function revealFence(view: EditorView, fence: number, line = 1, column = 1): void {
+  const found = find(view.state, fence)
+  if (found === null) return
+  const { doc } = view.state
+  const written = found.source.split('\n')[line - 1] ?? ''
+  const { to, text } = doc.line(Math.min(doc.lineAt(found.from).number + line, doc.lines))
+  const end = to - (text.endsWith('\r') ? 1 : 0)
+  revealAt(view, Math.min(found.to, end - Math.max(0, written.length - column + 1)))
+}
+
+/** Leaves the reading view, which shows no source. */
+export function revealAt(view: EditorView, anchor: number): void {
+  if (modeOf(view.state) === 'reading') view.dispatch({ effects: setMode.of('live') })
+  view.focus()
+  view.dispatch({ selection: { anchor }, scrollIntoView: true, userEvent: 'select' })
+}

@@ -1,0 +1,76 @@
+import { Undo2 } from 'lucide-react'
+import { useEffect, useState } from 'react'
+import { t } from '../../../../src-shared/i18n/translate.ts'
+import type { FileText } from '../../../../src-shared/ipc/files.ts'
+import { nameOf } from '../../../editor/media/file-store.ts'
+import { Button, IconButton } from '../../../ui/button.tsx'
+import { SourceDialog } from './source-dialog.tsx'
+import { useBaseFile } from './use-base-file.ts'
+import { ViewFrame, type ViewFrameProps } from './view-frame.tsx'
+
+type FileViewProps = Omit<ViewFrameProps, 'source' | 'writer'> & { readonly path: string }
+
+const absences: Readonly<Record<Exclude<FileText['kind'], 'text'>, string>> = {
+  missing: t('File not found'),
+  trashed: t('Deleted. You can restore it in Attachments.'),
+  'not-here': t('Waiting to sync.'),
+  'too-large': t('This base is too large.'),
+  'not-text': t('This base can’t be read, because it isn’t UTF-8 text.'),
+}
+
+/** The views of a `.base` file, or why they cannot be shown. */
+export function FileView({ path, children, ...frame }: FileViewProps) {
+  const { file, isUnsaved, error, canUndo, draft, writer } = useBaseFile(path)
+  const [editedLine, setEditedLine] = useState<number | null>(null)
+  const isAbsent = file !== null && file.kind !== 'text'
+  const { onSettled } = frame
+  useEffect(() => void (isAbsent && onSettled?.()), [isAbsent, onSettled])
+  if (file === null) return null
+  const name = nameOf({ path })
+  if (file.kind !== 'text') {
+    return (
+      <div className="base-notice" role="status">
+        <p>
+          <b>{name}</b> {absences[file.kind]}
+        </p>
+        {children}
+      </div>
+    )
+  }
+  const failure =
+    error === null ? null : (
+      <div className="base-notice is-failure" role="alert">
+        <p>{t('Couldn’t save “{name}”. {reason}', { name, reason: error })}</p>
+        <Button onClick={draft.flush}>{t('Try again')}</Button>
+        <Button onClick={draft.discard}>{t('Discard changes')}</Button>
+      </div>
+    )
+  return (
+    <>
+      <ViewFrame
+        {...frame}
+        source={file.text}
+        writer={writer}
+        notice={failure}
+        status={isUnsaved ? t('Not saved yet') : null}
+        onPanelOpen={draft.hold}
+        onShowSource={(line = 1) => setEditedLine(line)}
+      >
+        {canUndo ? (
+          <IconButton label={t('Undo')} onClick={draft.undo}>
+            <Undo2 size={15} aria-hidden />
+          </IconButton>
+        ) : null}
+        {children}
+      </ViewFrame>
+      {editedLine === null ? null : (
+        <SourceDialog
+          name={name}
+          draft={draft}
+          line={editedLine}
+          onClose={() => setEditedLine(null)}
+        />
+      )}
+    </>
+  )
+}

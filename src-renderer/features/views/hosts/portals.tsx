@@ -1,0 +1,94 @@
+import { Code, Maximize2, Pencil } from 'lucide-react'
+import { memo, useMemo } from 'react'
+import { createPortal } from 'react-dom'
+import { t } from '../../../../src-shared/i18n/translate.ts'
+import { nameOf } from '../../../editor/media/file-store.ts'
+import { isLocked } from '../../../editor/preview/mode.ts'
+import { IconButton } from '../../../ui/button.tsx'
+import { useStore } from '../../../ui/store.ts'
+import { whereFor } from '../../../workspace/open-options.ts'
+import { useRouter } from '../../../workspace/router.ts'
+import { Contained } from './contained.tsx'
+import { fenceWriter, revealAt, revealFence } from './fence-writer.ts'
+import { FileView } from './file-view.tsx'
+import { newFences } from './insert-view.ts'
+import type { Mount } from './view-element.ts'
+import { ViewFrame } from './view-frame.tsx'
+
+/** Fills the elements of the views that are in the page. */
+export function Portals({ mounts }: { readonly mounts: readonly Mount[] }) {
+  const fallback = <p className="base-notice">{t('This view couldn’t be shown.')}</p>
+  return mounts.map((mount) =>
+    createPortal(
+      <Contained fallback={fallback}>
+        <Mounted mount={mount} />
+      </Contained>,
+      mount.element,
+      mount.id,
+    ),
+  )
+}
+
+const Mounted = memo(function Mounted({ mount }: { readonly mount: Mount }) {
+  const router = useRouter()
+  const { origin, note } = useStore(mount.placement)
+  const { editor, element, settle } = mount
+  const fence = origin.kind === 'fence' ? origin.fence : null
+  const writer = useMemo(
+    () => (editor === null || fence === null ? null : fenceWriter(editor, fence)),
+    [editor, fence],
+  )
+  const shared = {
+    subject: note === null ? undefined : { note },
+    isEmbedded: true,
+    onSettled: settle,
+  }
+  const isEditable = editor !== null && !isLocked(editor.state)
+  if (origin.kind === 'file') {
+    const { path, view, hasLink } = origin
+    return (
+      <FileView {...shared} path={path} firstView={view} memoryKey={`${note} ${path}#${view}`}>
+        {hasLink && isEditable ? (
+          <IconButton
+            label={t('Edit link')}
+            onClick={() => revealAt(editor, editor.posAtDOM(element) + 2)}
+          >
+            <Pencil size={14} aria-hidden />
+          </IconButton>
+        ) : null}
+        <IconButton
+          label={t('Open {name}', { name: nameOf({ path }) })}
+          onClick={(event) =>
+            router.openFile(path, { view: view || undefined, where: whereFor(event) })
+          }
+        >
+          <Maximize2 size={14} aria-hidden />
+        </IconButton>
+      </FileView>
+    )
+  }
+  if (fence === null || !isEditable)
+    return (
+      <ViewFrame
+        {...shared}
+        source={origin.source}
+        writer={null}
+        memoryKey={`${note} ${fence ?? origin.source}`}
+      />
+    )
+  const showSource = (line?: number, column?: number) => revealFence(editor, fence, line, column)
+  return (
+    <ViewFrame
+      {...shared}
+      source={origin.source}
+      writer={writer}
+      memoryKey={`fence ${fence}`}
+      takeIsNew={() => newFences.delete(fence)}
+      onShowSource={showSource}
+    >
+      <IconButton label={t('Edit YAML')} onClick={() => showSource()}>
+        <Code size={15} aria-hidden />
+      </IconButton>
+    </ViewFrame>
+  )
+})

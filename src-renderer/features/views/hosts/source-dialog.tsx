@@ -1,0 +1,85 @@
+import { useEffect, useRef, useState } from 'react'
+import { createPortal } from 'react-dom'
+import { t } from '../../../../src-shared/i18n/translate.ts'
+import { baseLengthMax } from '../../../../src-shared/ipc/views.ts'
+import { readData } from '../../../../src-shared/views/editing/yaml-data.ts'
+import { Button } from '../../../ui/button.tsx'
+import { Dialog, DialogActions, type DialogProps, first } from '../../../ui/dialog.tsx'
+import type { FileDraft } from './file-draft.ts'
+
+interface SourceDialogProps extends DialogProps {
+  readonly name: string
+  readonly draft: FileDraft
+  /** Where the cursor starts, counted from 1. */
+  readonly line: number
+}
+
+/** Edits the YAML of a `.base` file. */
+export function SourceDialog({ name, draft, line, onClose }: SourceDialogProps) {
+  const field = useRef<HTMLTextAreaElement>(null)
+  /** The file that the text started from. */
+  const [start, setStart] = useState<{ readonly text: string; readonly hash: string } | null>(null)
+  const [typed, setTyped] = useState<string | null>(null)
+  useEffect(() => {
+    void draft.flush().then(() => {
+      const { file } = draft.get()
+      if (file?.kind === 'text') setStart(file)
+    })
+  }, [draft])
+  useEffect(() => {
+    if (start === null || field.current === null) return
+    const above = field.current.value.split('\n').slice(0, line - 1)
+    const at = above.join('').length + above.length
+    field.current.setSelectionRange(at, at)
+  }, [start, line])
+  if (start === null) return null
+  const text = typed ?? start.text
+  const isTooLarge = text.length > baseLengthMax
+  const save = (): void => {
+    // A text area gives its line ends as LF.
+    const lines = start.text.includes('\r\n') ? text.replace(/\r?\n/g, '\r\n') : text
+    if (typed !== null) draft.write(lines, start.hash)
+    void draft.flush()
+    onClose()
+  }
+  return createPortal(
+    // A slip of the mouse or of Escape must not throw typed text away.
+    <Dialog
+      title={name}
+      placement="wide"
+      onClose={typed === null ? onClose : () => field.current?.focus()}
+    >
+      <div className="dialog-body base-source">
+        <textarea
+          {...first}
+          ref={field}
+          aria-label={t('YAML')}
+          spellCheck={false}
+          wrap="off"
+          value={text}
+          onChange={({ target }) => setTyped(target.value)}
+        />
+        <p role="status">
+          {isTooLarge
+            ? t('This base is too large.')
+            : readData(text) === null
+              ? t('This isn’t valid YAML yet.')
+              : typed === null
+                ? null
+                : t('Not saved yet')}
+        </p>
+      </div>
+      <DialogActions>
+        <Button onClick={onClose}>{t('Cancel')}</Button>
+        <Button
+          variant="main"
+          blocked={isTooLarge ? t('This base is too large.') : null}
+          onClick={save}
+        >
+          {t('Save')}
+        </Button>
+      </DialogActions>
+    </Dialog>,
+    document.body,
+  )
+}

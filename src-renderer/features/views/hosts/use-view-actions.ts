@@ -1,0 +1,80 @@
+import { useMemo, useRef } from 'react'
+import { t } from '../../../../src-shared/i18n/translate.ts'
+import type { ViewDraft } from '../../../../src-shared/ipc/views.ts'
+import type { BaseChange } from '../../../../src-shared/views/editing/rewrite.ts'
+import {
+  columnsIn,
+  inView,
+  moved,
+  setColumnSize,
+  setColumns,
+  setGroup,
+  setSummary,
+  sortBy,
+  type ViewChange,
+} from '../../../../src-shared/views/editing/view-changes.ts'
+import { attempt, errorMessage, useBridge } from '../../../bridge/bridge.ts'
+import { useNotices } from '../../../ui/announce.ts'
+import { useRouter } from '../../../workspace/router.ts'
+import type { ViewActions } from '../layouts/view-actions.ts'
+import type { View } from '../use-view.ts'
+import type { BaseWriter } from './base-writer.ts'
+
+export interface FrameActions extends ViewActions {
+  /** False if it failed, which the user is told. */
+  changeBase(change: BaseChange): boolean
+  changeView(change: ViewChange): boolean
+  changeColumns(change: (ids: readonly string[]) => readonly string[]): void
+}
+
+/** The same object on every render. `index`: the position of the view that is changed. */
+export function useViewActions(view: View, index: number, writer: BaseWriter | null): FrameActions {
+  const [bridge, notices, router] = [useBridge(), useNotices(), useRouter()]
+  const latest = useRef({ view, index, writer })
+  latest.current = { view, index, writer }
+  return useMemo(() => {
+    const changeBase = (change: BaseChange): boolean => {
+      const { writer } = latest.current
+      return writer !== null && notices.report(writer.change(change))
+    }
+    const changeView = (change: ViewChange) => changeBase(inView(latest.current.index, change))
+    const changeColumns: FrameActions['changeColumns'] = (change) => {
+      const shown = latest.current.view.result?.columns.map(({ id }) => id) ?? []
+      changeView((fields) => setColumns(change(columnsIn(fields, shown)))(fields))
+    }
+    let isCreating = false
+    const create = async (group: number | undefined): Promise<void> => {
+      const { request } = latest.current.view
+      if (request === null) return
+      const { body, notebook } = (await bridge.call(
+        'views/draft' as never,
+        { ...request, group } as never,
+      )) as ViewDraft
+      const note = { body, title: t('Untitled'), ...(notebook === null ? {} : { notebook }) }
+      const created = await attempt(bridge.call('notes/create', note))
+      if (created.ok) router.openAt(created.value.id, { focus: true })
+      else notices.notify(t('Couldn’t create the note. {reason}', { reason: created.error }))
+    }
+    return {
+      changeBase,
+      changeView,
+      changeColumns,
+      sortBy: (id, direction) => changeView(sortBy(id, direction)),
+      resizeColumn: (id, px) => changeView(setColumnSize(id, px)),
+      moveColumn: (id, to) =>
+        changeColumns((ids) => (ids.includes(id) ? moved(ids, ids.indexOf(id), to) : ids)),
+      hideColumn: (id) => changeColumns((ids) => ids.filter((each) => each !== id)),
+      groupBy: (id) => changeView(setGroup(id === null ? null : { id, direction: 'ASC' })),
+      summarize: (id, name) => changeView(setSummary(id, name)),
+      newNote: (group) => {
+        if (isCreating) return // a double click makes one note
+        isCreating = true
+        void create(group)
+          .catch((error: unknown) => notices.notify(errorMessage(error)))
+          .finally(() => {
+            isCreating = false
+          })
+      },
+    }
+  }, [bridge, notices, router])
+}

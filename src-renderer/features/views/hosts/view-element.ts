@@ -1,0 +1,100 @@
+/**
+ * The element in which a view appears within a note. The window's React tree fills it through a portal for as long as it is in the
+ * page, so whoever draws it need not say when it goes.
+ */
+import type { EditorView } from '@codemirror/view'
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import { createStore, type Store } from '../../../ui/store.ts'
+import { heightOf, rememberHeight } from './view-heights.ts'
+import './view-element.css'
+
+/** Where a view's YAML is. */
+export type Origin =
+  /** In the note that `editor` shows. `fence` is its id there. */
+  | { readonly kind: 'fence'; readonly source: string; readonly fence: number }
+  /** In the fence of an embedded note, which is not edited from here. */
+  | { readonly kind: 'quoted'; readonly source: string }
+  /** `hasLink`: the link is in the editor's own text. */
+  | {
+      readonly kind: 'file'
+      readonly path: string
+      readonly view: string
+      readonly hasLink: boolean
+    }
+
+export interface Placement {
+  readonly origin: Origin
+  /** What `this` means. Null in a draft. */
+  readonly note: NoteId | null
+}
+
+export function heightKeyOf({ origin, note }: Placement): string {
+  return `${note} ${origin.kind === 'file' ? `${origin.path}#${origin.view}` : origin.source}`
+}
+
+export interface Mount {
+  readonly id: number
+  readonly element: HTMLElement
+  readonly editor: EditorView | null
+  readonly placement: Store<Placement>
+  /** Call when the rows are there. Until then the element keeps the room that it had last time. */
+  settle(): void
+}
+
+/** Those that are in the page. */
+export const mounts = createStore<readonly Mount[]>([])
+
+const byElement = new WeakMap<Element, Mount>()
+let lastId = 0
+
+const sizes = new ResizeObserver((entries) => {
+  for (const { target, borderBoxSize } of entries) {
+    const mount = byElement.get(target)
+    const height = borderBoxSize[0]?.blockSize ?? 0
+    if (mount === undefined || height === 0) continue
+    if (mount.element.style.minHeight === '')
+      rememberHeight(heightKeyOf(mount.placement.get()), height)
+    mount.editor?.requestMeasure()
+  }
+})
+
+/** Runs after the editor's update, which may take the element out and put it back. */
+function follow(element: HTMLElement): void {
+  const mount = byElement.get(element)
+  const all = mounts.get()
+  if (mount === undefined || all.includes(mount) === element.isConnected) return
+  if (element.isConnected) sizes.observe(element)
+  else sizes.unobserve(element)
+  mounts.set(element.isConnected ? [...all, mount] : all.filter((each) => each !== mount))
+}
+
+customElements.define(
+  'quire-view',
+  class extends HTMLElement {
+    connectedCallback(): void {
+      queueMicrotask(() => follow(this))
+    }
+
+    disconnectedCallback(): void {
+      queueMicrotask(() => follow(this))
+    }
+  },
+)
+
+export function viewElement(placement: Placement, editor: EditorView | null): HTMLElement {
+  const element = document.createElement('quire-view')
+  element.style.minHeight = `${heightOf(heightKeyOf(placement))}px`
+  const settle = (): void => void element.style.removeProperty('min-height')
+  byElement.set(element, {
+    id: ++lastId,
+    element,
+    editor,
+    placement: createStore(placement),
+    settle,
+  })
+  return element
+}
+
+export function mountOf(element: Element): Mount | undefined {
+  return byElement.get(element)
+}

@@ -1,0 +1,120 @@
+import { type KeyboardEvent, type ReactNode, useDeferredValue, useEffect, useState } from 'react'
+import { t } from '../../../../src-shared/i18n/translate.ts'
+import type { ViewRequest } from '../../../../src-shared/ipc/views.ts'
+import { classes } from '../../../ui/button.tsx'
+import { matches } from '../../../ui/keys.ts'
+import { ViewBody } from '../layouts/view-body.tsx'
+import { Toolbar } from '../toolbar/toolbar.tsx'
+import { useView } from '../use-view.ts'
+import type { BaseWriter } from './base-writer.ts'
+import { useViewActions } from './use-view-actions.ts'
+import { Problem } from './view-problems.tsx'
+import './view-frame.css'
+
+export interface ViewFrameProps {
+  readonly source: string
+  /** Null: the base cannot be changed from here. */
+  readonly writer: BaseWriter | null
+  /** What `this` means. */
+  readonly subject: ViewRequest['this']
+  /** The name of the view to start with. Empty: the first. */
+  readonly firstView?: string
+  /** Frames with the same key start with the view that was chosen last. */
+  readonly memoryKey: string
+  readonly isEmbedded: boolean
+  /** Stands beside the number of results. */
+  readonly status?: string | null
+  readonly notice?: ReactNode
+  /** Buttons at the end of the toolbar. */
+  readonly children?: ReactNode
+  /** True once, for a view that the user has just inserted. */
+  readonly takeIsNew?: () => boolean
+  /** The first rows, or the reason why there are none, are drawn. */
+  readonly onSettled?: () => void
+  /** Returns what is called when the panel closes. */
+  readonly onPanelOpen?: () => () => void
+  readonly onShowSource?: (line?: number, column?: number) => void
+}
+
+/** The editor drops a view that has scrolled far away. */
+const chosenViews = new Map<string, number>()
+const chosenViewsMax = 500
+const problemsShownMax = 3
+
+/** A base: its toolbar, what is wrong with it, and the rows of one of its views. */
+export function ViewFrame(props: ViewFrameProps) {
+  const { source, writer, subject, firstView, memoryKey, isEmbedded, onSettled, onShowSource } =
+    props
+  const [chosen, setChosen] = useState(() => chosenViews.get(memoryKey))
+  const [search, setSearch] = useState('')
+  const words = useDeferredValue(search.trim())
+  const view = useView({
+    source,
+    view: chosen ?? (firstView || undefined),
+    this: subject,
+    search: words || undefined,
+  })
+  const { result, error } = view
+  const index = chosen ?? result?.index ?? 0
+  const actions = useViewActions(view, index, writer)
+  const choose = (at: number): void => {
+    if (chosenViews.size >= chosenViewsMax) chosenViews.clear()
+    chosenViews.set(memoryKey, at)
+    setChosen(at)
+  }
+  const isLoaded = result !== null || error !== null
+  useEffect(() => void (isLoaded && onSettled?.()), [isLoaded, onSettled])
+  // The chosen view was deleted, by Undo or on another device.
+  const count = view.request?.source === source ? (result?.views.length ?? 0) : 0
+  if (chosen !== undefined && count > 0 && chosen >= count) choose(count - 1)
+
+  const undoOnKey = (event: KeyboardEvent): void => {
+    const isTyping = (event.target as Element).matches('textarea, input:not([type="checkbox"])')
+    if (isTyping || event.defaultPrevented || !matches('CmdOrCtrl+Z', event.nativeEvent)) return
+    event.preventDefault()
+    writer?.undo()
+  }
+  const { name = '', type = 'table' } = result?.views[result.index] ?? {}
+  const isSubstitute = result?.failure === null && result.layout === 'table' && type !== 'table'
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: a fieldset cannot shrink around a scrolling table
+    <div
+      className={classes('base', isEmbedded && 'is-embedded')}
+      role="group"
+      aria-label={t('View: {name}', { name })}
+      aria-busy={!isLoaded}
+    >
+      <Toolbar
+        {...props}
+        {...{ result, index, actions, search }}
+        onSearch={setSearch}
+        onChoose={choose}
+        onKeyDown={undoOnKey}
+      />
+      {props.notice}
+      {error === null ? null : (
+        <p className="base-notice is-failure" role="status">
+          {error}
+        </p>
+      )}
+      {result?.failure ? (
+        <Problem problem={result.failure} isFailure onShowSource={onShowSource} />
+      ) : null}
+      {result?.problems.slice(0, problemsShownMax).map((problem) => (
+        <Problem
+          key={`${problem.line} ${problem.message}`}
+          problem={problem}
+          onShowSource={onShowSource}
+        />
+      ))}
+      {isSubstitute ? (
+        <p className="base-notice">
+          {type === 'board'
+            ? t('Group this view to show it as a board.')
+            : t('Quire has no “{type}” layout, so this view is shown as a table.', { type })}
+        </p>
+      ) : null}
+      <ViewBody view={view} isEmbedded={isEmbedded} actions={writer === null ? null : actions} />
+    </div>
+  )
+}

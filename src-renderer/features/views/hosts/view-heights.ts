@@ -1,0 +1,41 @@
+/** The heights that views had, also before a restart, so that the text around one does not jump when its rows arrive. */
+import { storedArray, tryToStore } from '../../../ui/storage.ts'
+
+const storageKey = 'quire.view-heights'
+const heightsMax = 300
+/** Of a view that was never measured, in CSS pixels. */
+const usualHeight = 160
+const storeDelayMs = 2_000
+
+/** By a hash of the key, which holds a note's text. The most recent comes last. */
+let heights: Map<number, number> | undefined
+let timer: ReturnType<typeof setTimeout> | undefined
+
+function all(): Map<number, number> {
+  const isPair = (pair: unknown): pair is [number, number] =>
+    Array.isArray(pair) && pair.length === 2 && pair.every(Number.isFinite)
+  heights ??= new Map(storedArray(localStorage, storageKey).filter(isPair))
+  return heights
+}
+
+function hashOf(key: string): number {
+  let hash = 0
+  for (let at = 0; at < key.length; at++) hash = (Math.imul(hash, 31) + key.charCodeAt(at)) | 0
+  return hash
+}
+
+export function heightOf(key: string): number {
+  return all().get(hashOf(key)) ?? usualHeight
+}
+
+export function rememberHeight(key: string, height: number): void {
+  const [known, hash] = [all(), hashOf(key)]
+  known.delete(hash)
+  known.set(hash, height)
+  if (known.size > heightsMax) known.delete(known.keys().next().value ?? hash)
+  clearTimeout(timer)
+  timer = setTimeout(
+    () => tryToStore(localStorage, storageKey, JSON.stringify([...known])),
+    storeDelayMs,
+  )
+}

@@ -1,0 +1,47 @@
+import { t } from '../../../../src-shared/i18n/translate.ts'
+import type { ViewProblem } from '../../../../src-shared/ipc/views.ts'
+import { Button, classes } from '../../../ui/button.tsx'
+
+/** How much of an expression is shown on each side of its fault, in UTF-16 units. */
+const contextMax = 120
+
+export function MarkedExpression({ text, at }: { readonly text: string; readonly at: number }) {
+  const [word = ''] = /^(?:[\p{L}\p{N}_]{1,40}|.)/su.exec(text.slice(at)) ?? []
+  const end = at + word.length
+  return (
+    <code className="base-expression" dir="ltr">
+      {at > contextMax ? '…' : ''}
+      {text.slice(Math.max(0, at - contextMax), at)}
+      <mark>{word.trim() === '' ? '\u00a0' : word}</mark>
+      {text.slice(end, end + contextMax)}
+      {text.length > end + contextMax ? '…' : ''}
+    </code>
+  )
+}
+
+interface ProblemProps {
+  readonly problem: ViewProblem
+  /** The view has no rows because of it. */
+  readonly isFailure?: boolean
+  readonly onShowSource: ((line: number, column: number) => void) | undefined
+}
+
+export function Problem({ problem, isFailure, onShowSource }: ProblemProps) {
+  const { message, line, column, expression } = problem
+  const place = t('Line {line}, column {column}', { line, column })
+  return (
+    <div className={classes('base-notice', isFailure ? 'is-failure' : 'is-problem')} role="status">
+      <p>
+        {message}
+        {expression === null ? null : <MarkedExpression {...expression} />}
+      </p>
+      {onShowSource === undefined ? (
+        <span>{place}</span>
+      ) : (
+        <Button variant="quiet" title={t('Edit YAML')} onClick={() => onShowSource(line, column)}>
+          {place}
+        </Button>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,77 @@
+import type { Extension } from '@codemirror/state'
+import { type EditorView, WidgetType } from '@codemirror/view'
+import { baseDrawer, isBaseFence } from '../../../editor/preview/bases.ts'
+import { codeOf } from '../../../editor/preview/code-text.ts'
+import { construct } from '../../../editor/preview/construct.ts'
+import { noteOf } from '../../../session/note-of.ts'
+import { fenceIdAt, fenceIds } from './fence-ids.ts'
+import { heightKeyOf, mountOf, type Origin, type Placement, viewElement } from './view-element.ts'
+import { heightOf } from './view-heights.ts'
+
+/** A view in the editor. It follows its file and its notes by itself, so only a change of its fence concerns the editor. */
+export class ViewWidget extends WidgetType {
+  readonly #placement: Placement
+  #height: number | undefined
+
+  constructor(placement: Placement) {
+    super()
+    this.#placement = placement
+  }
+
+  override eq(other: ViewWidget): boolean {
+    const [mine, theirs] = [this.#placement, other.#placement]
+    return (
+      mine.note === theirs.note &&
+      isSameView(mine.origin, theirs.origin) &&
+      sourceOf(mine.origin) === sourceOf(theirs.origin)
+    )
+  }
+
+  override get estimatedHeight(): number {
+    this.#height ??= heightOf(heightKeyOf(this.#placement))
+    return this.#height
+  }
+
+  override toDOM(view: EditorView): HTMLElement {
+    return viewElement(this.#placement, view)
+  }
+
+  override updateDOM(element: HTMLElement): boolean {
+    const placement = mountOf(element)?.placement
+    if (placement === undefined || !isSameView(placement.get().origin, this.#placement.origin))
+      return false
+    queueMicrotask(() => placement.set(this.#placement))
+    return true
+  }
+}
+
+function isSameView(one: Origin, other: Origin): boolean {
+  if (one.kind === 'fence' && other.kind === 'fence') return one.fence === other.fence
+  return (
+    one.kind === 'file' &&
+    other.kind === 'file' &&
+    one.path === other.path &&
+    one.view === other.view
+  )
+}
+
+function sourceOf(origin: Origin): string | null {
+  return origin.kind === 'file' ? null : origin.source
+}
+
+/** Draws a `base` fence as its views: instead of the YAML, or below it while the cursor is there. */
+export const baseFences: Extension = [
+  fenceIds,
+  construct.of({
+    nodes: ['FencedCode'],
+    block: (node, draw) => {
+      if (!isBaseFence(node, draw.text)) return
+      const [source, fence] = [codeOf(draw.text, node), fenceIdAt(draw.state, node.from)]
+      const origin = { kind: 'fence', source, fence } as const
+      const widget = new ViewWidget({ origin, note: noteOf(draw.state) })
+      if (draw.isRevealed(node.from, node.to)) draw.below(node, widget)
+      else draw.replace(node, widget)
+    },
+  }),
+  baseDrawer.of((source, note) => viewElement({ origin: { kind: 'quoted', source }, note }, null)),
+]

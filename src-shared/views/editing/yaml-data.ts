@@ -1,0 +1,99 @@
+/** YAML as plain data, and plain data as YAML. */
+import { parseDocument, stringify } from 'yaml'
+
+/** A key whose value is undefined is absent. */
+export type Fields = Readonly<Record<string, unknown>>
+
+export function isFields(value: unknown): value is Fields {
+  return typeof value === 'object' && value !== null && !Array.isArray(value)
+}
+
+/** Empty for anything but a map. */
+export function fieldsIn(value: unknown): Fields {
+  return isFields(value) ? value : {}
+}
+
+/** A single value counts as a list of one. */
+export function itemsIn(value: unknown): readonly unknown[] {
+  return Array.isArray(value) ? value : value === undefined || value === null ? [] : [value]
+}
+
+export function keysOf(fields: Fields): readonly string[] {
+  return Object.keys(fields).filter((key) => fields[key] !== undefined)
+}
+
+export function fieldOf(fields: Fields, key: string): unknown {
+  return Object.hasOwn(fields, key) ? fields[key] : undefined
+}
+
+/** The order of keys does not count. */
+export function isSameData(one: unknown, other: unknown): boolean {
+  if (Array.isArray(one) && Array.isArray(other))
+    return one.length === other.length && one.every((item, at) => isSameData(item, other[at]))
+  if (!isFields(one) || !isFields(other)) return Object.is(one, other)
+  const keys = keysOf(one)
+  return (
+    keys.length === keysOf(other).length &&
+    keys.every((key) => isSameData(one[key], fieldOf(other, key)))
+  )
+}
+
+/** Null if the text is not YAML, or not a map. An empty text is an empty map. */
+export function readData(source: string): Fields | null {
+  try {
+    const document = parseDocument(source, { logLevel: 'silent' })
+    if (document.errors.length > 0) return null
+    const data: unknown = document.toJS() ?? {}
+    JSON.stringify(data) // throws if an alias stands inside its own anchor
+    return isFields(data) ? data : null
+  } catch {
+    return null // too many aliases, or nested too deeply
+  }
+}
+
+/** Whether the value is written as an indented block. */
+export function isBlock(value: unknown): boolean {
+  return Array.isArray(value) ? value.length > 0 : isFields(value) && keysOf(value).length > 0
+}
+
+const unprintable = /[\p{Cc}\u2028\u2029\ufeff\ufffe\uffff]/gu
+
+function quoted(text: string): string {
+  const escaped = (sign: string) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`
+  return JSON.stringify(text).replace(unprintable, escaped)
+}
+
+/** Always one line, which never looks like a Markdown fence. `isInFlow`: between brackets or braces. */
+export function inlineText(value: unknown, isInFlow = false): string {
+  if (Array.isArray(value)) return `[${value.map((item) => inlineText(item, true)).join(', ')}]`
+  if (isFields(value)) {
+    const pair = (key: string) => `${inlineText(key, true)}: ${inlineText(value[key], true)}`
+    return `{${keysOf(value).map(pair).join(', ')}}`
+  }
+  if (typeof value !== 'string') return stringify(value ?? null).trimEnd()
+  const isRisky =
+    value.search(unprintable) >= 0 ||
+    !/^(?![`~]|---|\.\.\.|%)/.test(value) ||
+    (isInFlow && /[[\]{},:]/.test(value))
+  const text = isRisky ? '' : stringify(value, { lineWidth: 0, blockQuote: false }).slice(0, -1)
+  return text === '' || text.includes('\n') ? quoted(value) : text
+}
+
+/** `newline` is a line end with the indentation of the text's first line. */
+export function blockText(value: unknown, newline: string): string {
+  if (!isBlock(value)) return inlineText(value)
+  if (Array.isArray(value)) return value.map((item) => itemText(item, newline)).join(newline)
+  const fields = fieldsIn(value)
+  return keysOf(fields)
+    .map((key) => `${inlineText(key)}:${valueText(fields[key], newline)}`)
+    .join(newline)
+}
+
+export function itemText(item: unknown, newline: string): string {
+  return `- ${blockText(item, `${newline}  `)}`
+}
+
+/** What follows a key's colon. */
+export function valueText(value: unknown, newline: string): string {
+  return (isBlock(value) ? `${newline}  ` : ' ') + blockText(value, `${newline}  `)
+}
