@@ -1,6 +1,7 @@
 /** The types of the window's calls about views. A *base* is YAML with one or more views; see src-shared/views/README.md. */
 
 import type { NoteId } from '../base/ids.ts'
+import type { Translatable } from '../i18n/fields.ts'
 
 /** In UTF-16 units. */
 export const baseLengthMax = 100_000
@@ -37,7 +38,7 @@ export type Cell =
   /** Not sanitized. */
   | { readonly kind: 'html'; readonly html: string }
   | { readonly kind: 'object'; readonly entries: readonly (readonly [string, Cell])[] }
-  | { readonly kind: 'error'; readonly message: string }
+  | ({ readonly kind: 'error'; readonly message: string } & Translatable<'message'>)
 
 export type ValueType = 'text' | 'list' | 'number' | 'date' | 'datetime' | 'checkbox'
 
@@ -80,8 +81,8 @@ export interface ViewGroup {
   readonly summaries: readonly Summary[]
 }
 
-export interface ViewProblem {
-  /** The cause, as a sentence. */
+export interface ViewProblem extends Translatable<'message'> {
+  /** The cause, as a sentence. `errorText` translates it. */
   readonly message: string
   /** The place in the base, counted from 1. */
   readonly line: number

@@ -60,15 +60,19 @@ export function textInfoOf(
   parse: Parse = parseOnce(),
   links = linksOf(text, parse),
 ): TextInfo {
-  const names = links.flatMap((link) => linkNameOf(link) ?? []).filter(({ name }) => name !== '')
   const matter = frontMatterOf(text)
   return detached({
-    links: [...new Set(names.map(packLink))],
+    links: packedLinks(links),
     tags: distinctTags(tagsOf(text, parse)),
     propertyTags: propertyTagsOf(text),
     propertyNames: matter === null ? [] : namesIn(matter),
     hasOpenTasks: tasksOf(text, parse).some(({ isDone }) => !isDone),
   })
+}
+
+export function packedLinks(links: readonly MarkdownLink[]): readonly string[] {
+  const names = links.flatMap((link) => linkNameOf(link) ?? []).filter(({ name }) => name !== '')
+  return [...new Set(names.map(packLink))]
 }
 
 export function aliasesOf(text: string): readonly string[] {

@@ -10,6 +10,7 @@ import { HistoryFetcher } from '../../features/history/history-fetcher.ts'
 import { HistoryView } from '../../features/history/history-view.ts'
 import { createLinks, type Links } from '../../features/links/links.ts'
 import { carriedOf } from '../../features/status/sharing.ts'
+import { lazyViews } from '../../features/views/load-views.ts'
 import { catchUpTicks, type EditingParts } from './editing-parts.ts'
 
 /** What is built on the notes: the list and search, versions, attachments and links. */
@@ -70,6 +71,10 @@ export function createFeatureParts(parts: EditingParts) {
     derived,
     view,
     links,
+    views: lazyViews(() => ({
+      ...{ ...links, attachments, now: () => clock.wall() },
+      storedLength: (id) => machine.state.notes.get(id)?.body.length ?? 0,
+    })),
     confirmed: createConfirmedMemory(parts, attachments),
   }
 }

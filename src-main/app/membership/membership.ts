@@ -30,7 +30,7 @@ export interface Membership
     Pick<Core, 'clock' | 'offload' | 'conditions'>,
     Pick<ReplicationParts, 'replica' | 'roster' | 'network' | 'replication' | 'isAlone'>,
     Omit<EditingParts, keyof ReplicationParts>,
-    Pick<FeatureParts, 'view' | 'links' | 'attachments' | 'historyView' | 'fetcher'>,
+    Pick<FeatureParts, 'view' | 'links' | 'views' | 'attachments' | 'historyView' | 'fetcher'>,
     Pick<FeatureParts, 'deletedSearches' | 'derived'>,
     Pick<GroupParts, 'group' | 'memberAddresses' | 'outdatedMembers' | 'arrivals'> {
   readonly lifecycle: Lifecycle

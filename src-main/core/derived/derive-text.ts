@@ -1,7 +1,9 @@
 /** Everything that is derived from one text, from one parse. */
+import { utf8Length } from '../../../src-shared/base/utf8.ts'
 import {
   aliasesOf,
   detached,
+  packedLinks,
   type TextInfo,
   textInfoOf,
 } from '../../../src-shared/links/note-links.ts'
@@ -17,7 +19,7 @@ import { openTasksOf, type TextTask } from './note-tasks.ts'
  * Raise it whenever a note may give another result than before, also through a change in the Markdown dialect, in titles or in a
  * library. Stored results are then dropped. test/core/derived/rules.test.ts notices most such changes.
  */
-export const rulesVersion = 1
+export const rulesVersion = 2
 
 /** In UTF-16 units. A longer text gets no signature: it would match nearly every query, and be slow to compute. */
 export const signedLengthMax = 256 * 1024
@@ -26,6 +28,10 @@ export interface TextFacts extends TextInfo {
   readonly aliases: readonly string[]
   /** The source of the properties with its two fences, for `frontMatterOf`; "" if there is none. */
   readonly frontMatter: string
+  /** Those of `links` that are embedded. */
+  readonly embeds: readonly string[]
+  /** How many more bytes the text has in UTF-8 than units in UTF-16. */
+  readonly extraBytes: number
   /** The open tasks. Null: the text is too long to have them listed in advance. */
   readonly tasks: readonly TextTask[] | null
 }
@@ -62,6 +68,8 @@ export function deriveText(text: string): ParsedText {
     ...detached({
       aliases: aliasesOf(text),
       frontMatter: text.slice(0, frontMatterOf(text)?.end ?? 0),
+      embeds: packedLinks(links.filter(({ isEmbed }) => isEmbed)),
+      extraBytes: utf8Length(text) - text.length,
       tasks: !info.hasOpenTasks ? [] : isSigned ? openTasksOf(text, parse) : null,
     }),
   }

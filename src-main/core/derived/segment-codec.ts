@@ -12,7 +12,7 @@ import { byTable, Segment, tableNames } from './segment.ts'
 import { VarintReader, VarintWriter } from './varints.ts'
 import { WordTable } from './word-table.ts'
 
-export const formatVersion = 2
+export const formatVersion = 3
 
 function firstLine(body: Uint8Array): Buffer {
   const checksum = crc32(body).toString(16).padStart(8, '0')

@@ -41,7 +41,7 @@ const none: readonly never[] = []
 /** A record leaves out the facts that are like these. */
 const noFacts: TextFacts = {
   ...{ links: none, tags: none, propertyTags: none, propertyNames: none, hasOpenTasks: false },
-  ...{ aliases: none, frontMatter: '', tasks: none },
+  ...{ aliases: none, frontMatter: '', tasks: none, embeds: none, extraBytes: 0 },
 }
 
 export class Segment {
@@ -191,7 +191,8 @@ function lettersIn(words: string): readonly string[] {
 
 function recordOf({ facts, signed }: DerivedText): Uint8Array {
   const present = Object.entries(facts).filter(
-    ([, value]) => value !== false && (value as { length?: number } | null)?.length !== 0,
+    ([, value]) =>
+      value !== false && value !== 0 && (value as { length?: number } | null)?.length !== 0,
   )
   const record = new VarintWriter()
   record.bytes(Buffer.from(present.length === 0 ? '' : JSON.stringify(Object.fromEntries(present))))

@@ -14,6 +14,7 @@ import { pairingOperations } from './tables/pairing.ts'
 import { propertyOperations } from './tables/properties.ts'
 import { searchOperations } from './tables/search.ts'
 import { statusOperations } from './tables/status.ts'
+import { viewOperations } from './tables/views.ts'
 
 export const operations = [
   ...noteOperations,
@@ -24,6 +25,7 @@ export const operations = [
   ...historyOperations,
   ...historySearchOperations,
   ...dailyOperations,
+  ...viewOperations,
   ...fileOperations,
   ...importOperations,
   ...backupOperations,

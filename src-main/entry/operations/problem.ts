@@ -49,6 +49,7 @@ const rows: Readonly<Record<ProblemKind, Pick<Problem, 'status' | 'title'>>> = {
   'too-large': { status: 413, title: 'Too large' },
   'wrong-content-type': { status: 415, title: 'Unsupported content type' },
   'does-not-fit': { status: 422, title: 'The changes do not fit the text' },
+  'invalid-view': { status: 422, title: 'The view can’t be evaluated' },
   broken: { status: 500, title: 'Something went wrong' },
   busy: { status: 503, title: 'Too many connections' },
   unreachable: { status: 503, title: 'The device is unreachable' },

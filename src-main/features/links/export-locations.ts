@@ -50,7 +50,11 @@ export function exportLocations(ports: Ports, from: NoteId, text: string): Expor
   }
 }
 
-function notePaths({ index, notes }: Ports): ReadonlyMap<NoteId, string> {
+/** Of the notes outside the trash. */
+export function notePaths({
+  index,
+  notes,
+}: Pick<Ports, 'index' | 'notes'>): ReadonlyMap<NoteId, string> {
   const known = cache.get(index)
   if (known?.version === index.namesVersion) return known.paths
   const all = [...index.names.notes()].flatMap(({ id }) => exported(notes, id))

@@ -64,6 +64,7 @@ export class LinkIndex implements NoteObserver {
   readonly #held = new Map<NoteId, string>()
   /** Changes whenever `names` does. */
   namesVersion = 0
+  readonly #listeners: ((id: NoteId | null) => void)[] = []
   #isFilled = false
   #resets = 0
   #emit: ((event: LinksChanged) => void) | null = null
@@ -88,7 +89,13 @@ export class LinkIndex implements NoteObserver {
     this.#timer.stop()
   }
 
+  /** `listener` learns of each note that changes; null: any may have. */
+  subscribe(listener: (id: NoteId | null) => void): void {
+    this.#listeners.push(listener)
+  }
+
   changed(id: NoteId): void {
+    for (const listener of this.#listeners) listener(id)
     if (this.#emit !== null) this.#event.notes.add(id)
     if (this.#isFilled) this.#mark(id)
     this.#timer.changed()
@@ -100,6 +107,7 @@ export class LinkIndex implements NoteObserver {
   }
 
   reset(): void {
+    for (const listener of this.#listeners) listener(null)
     this.#resets++
     this.#isFilled = false
     for (const [id, note] of this.#notes) {

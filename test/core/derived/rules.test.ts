@@ -31,8 +31,8 @@ test('`rulesVersion` changes whenever sample texts give other results', () => {
   const nodes = JSON.stringify([dialect], ['defineNodes', 'parseInline', 'parseBlock', 'name'])
   const trees = samples.map((text) => String(parseMarkdown(text)))
   expect([rulesVersion, fingerprintOf(JSON.stringify([results, nodes, trees]))]).toEqual([
-    1,
-    '186f2c034b516c2d',
+    2,
+    '5a8a7e933e530003',
   ])
 })
 
@@ -49,7 +49,7 @@ test('`formatVersion` changes whenever a file is written differently', async () 
   await shelf.cache.update()
   const bytes = encodeSegment(shelf.cache.segments.all()[0])
   expect([formatVersion, fingerprintOf(bytes.subarray(bytes.indexOf(0x0a)))]).toEqual([
-    2,
-    'b6e5fd33f492b19e',
+    3,
+    '7f9b9f9e04aac74d',
   ])
 })

@@ -1,0 +1,67 @@
+/** Views over the notes' properties. All wait until the link index is current, and leave out the trash. */
+
+import { z } from 'zod'
+import {
+  int,
+  object,
+  string,
+  stringOrNull,
+  strings,
+} from '../../../../src-shared/ipc/public-schema.ts'
+import { noteIdSchema } from '../../../../src-shared/ipc/schemas.ts'
+import { rowsPerRequestMax } from '../../../../src-shared/ipc/views.ts'
+import { queryLengthMax } from '../../../../src-shared/notes/query.ts'
+import type { Device } from '../../../app/device/open-device.ts'
+import { call, nothing, route } from '../operation.ts'
+
+const count = int.min(0)
+const request = z.strictObject({
+  // Its limit is reported like any other fault of a base.
+  source: string,
+  view: z.union([string, count]).optional(),
+  this: z
+    .union([z.strictObject({ note: noteIdSchema }), z.strictObject({ file: string })])
+    .optional(),
+  search: string.max(queryLengthMax).optional(),
+})
+const page = request.extend({ offset: count, limit: count.max(rowsPerRequestMax) })
+const draft = request.extend({ group: count.optional() })
+
+const plainView = object(() => {
+  const value = z
+    .custom<object | string | number | boolean | null>()
+    .meta({ type: ['object', 'array', 'string', 'number', 'boolean', 'null'] })
+  const cells = z.record(string, value)
+  return {
+    view: string,
+    columns: strings,
+    titles: strings,
+    rows: z.array(z.object({ path: string, noteId: stringOrNull, cells })),
+    total: int,
+    groups: z.array(z.object({ value, count: int, summaries: cells })),
+    summaries: cells,
+    problems: z.array(z.object({ message: string, line: int, column: int })),
+  }
+})
+
+const viewsOf = async (device: Device) => (await device.member()).views()
+
+export const viewOperations = [
+  call('views/query', page, async (request, device) =>
+    (await viewsOf(device)).page(request, request.offset, request.limit),
+  ),
+  call('views/draft', draft, async (request, device) =>
+    (await viewsOf(device)).draft(request, request.group),
+  ),
+  call('views/properties', nothing, async (_, device) => (await viewsOf(device)).properties()),
+  route('POST /v1/views/query', 'Evaluate a view over the properties of the notes', {
+    body: z.strictObject({ source: string, view: string.nullish(), this: noteIdSchema.nullish() }),
+    output: plainView,
+    run: async ({ source, view, this: note }, device) =>
+      (await viewsOf(device)).plain({
+        source,
+        view: view ?? undefined,
+        this: note ? { note } : undefined,
+      }),
+  }),
+] as const

@@ -1,0 +1,115 @@
+/** A note or an attachment as a row of views. It is changed in place, because links find it by identity. */
+import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
+import type { LinkHome } from '../../../src-shared/files/links.ts'
+import type { Target } from '../../../src-shared/ipc/views.ts'
+import { unpackLink } from '../../../src-shared/links/note-links.ts'
+import type { NoteNames } from '../../../src-shared/links/note-names.ts'
+import { fileNameOf } from '../../../src-shared/markdown/paths.ts'
+import { distinctTags } from '../../../src-shared/markdown/tags.ts'
+import { naturalKey } from '../../../src-shared/views/ordering.ts'
+import { readProperties } from '../../../src-shared/views/properties.ts'
+import {
+  type Link,
+  linkNamed,
+  type Marked,
+  type ObjectValue,
+  type VaultFile,
+} from '../../../src-shared/views/values.ts'
+import type { TextFacts } from '../../core/derived/derive-text.ts'
+import type { ReadNote } from '../links/note-reader.ts'
+
+const none: readonly never[] = []
+const noProperties: ObjectValue = { kind: 'object', entries: new Map() }
+
+/** Where a file's links start from. Files in one place share it, and with it what their links have led to. */
+export interface Place {
+  readonly source: string
+  readonly folder: string
+  readonly home: LinkHome
+  readonly targets: Readonly<Record<Link['form'], Map<string, CatalogFile | null>>>
+}
+
+export class CatalogFile implements VaultFile {
+  readonly kind = 'file'
+  target: Target
+  place: Place | null = null
+  path = ''
+  name = ''
+  nameKey = ''
+  folder = ''
+  ext = ''
+  size = 0
+  createdAt = ''
+  updatedAt = ''
+  properties = noProperties
+  tags: readonly Marked[] = none
+  #packedLinks: readonly string[] = none
+  #packedEmbeds: readonly string[] = none
+  #links: readonly Link[] | null = null
+
+  constructor(target: Target) {
+    this.target = target
+  }
+
+  get links(): readonly Link[] {
+    this.#links ??= this.#unpack(this.#packedLinks)
+    return this.#links
+  }
+
+  get embeds(): readonly Link[] {
+    return this.#unpack(this.#packedEmbeds)
+  }
+
+  /** `length`: of the note's text. Returns whether its links have changed. */
+  setContent(note: ReadNote, facts: TextFacts, length: number): boolean {
+    const tagged = (names: readonly string[]): readonly Marked[] =>
+      distinctTags(names.map((name) => ({ name }))).map((text) => ({ kind: 'tag', text }))
+    const entries = readProperties(facts.frontMatter, this)
+    // The tags that are kept beside the text are shown and edited as those of the property.
+    const listed = tagged([...facts.propertyTags, ...note.tags])
+    const key = [...entries.keys()].find((name) => name.toLowerCase() === 'tags')
+    if (listed.length > 0) entries.set(key ?? 'tags', listed)
+    this.properties = entries.size === 0 ? noProperties : { kind: 'object', entries }
+    this.tags =
+      facts.tags.length === 0 ? listed : tagged([...listed.map(({ text }) => text), ...facts.tags])
+    this.size = length + facts.extraBytes
+    this.createdAt = note.createdAt
+    this.updatedAt = note.updatedAt
+    this.#packedEmbeds = facts.embeds
+    if (facts.links.join('\n') === this.#packedLinks.join('\n')) return false
+    this.#packedLinks = facts.links
+    this.#links = null
+    return true
+  }
+
+  setNames({ name, folder }: NoteNames, path: string): void {
+    this.#setPath(path, name || fileNameOf(path).replace(/\.\w+$/, ''))
+    this.folder = folder
+  }
+
+  setRecord(record: FileRecord, path: string): void {
+    this.target = targetOf(record)
+    this.#setPath(path, fileNameOf(path))
+    this.folder = path.slice(0, Math.max(0, path.lastIndexOf('/')))
+    this.size = record.size
+    this.createdAt = this.updatedAt = record.at
+  }
+
+  #setPath(path: string, name: string): void {
+    if (path !== this.path) this.ext = /[^/]\.([^./]+)$/.exec(path)?.[1]?.toLowerCase() ?? ''
+    if (name !== this.name) this.nameKey = naturalKey(name)
+    this.path = path
+    this.name = name
+  }
+
+  #unpack(packed: readonly string[]): readonly Link[] {
+    return packed.map((each) => {
+      const { form, name } = unpackLink(each)
+      return { ...linkNamed(name, this), form }
+    })
+  }
+}
+
+export function targetOf(record: FileRecord): Target {
+  return { kind: 'file', path: addressOf(record), hash: record.hash, type: record.type }
+}

@@ -1,0 +1,225 @@
+/** The notes and attachments outside the trash, as views see them. It is made at the first view, and then follows the changes. */
+import { compareCodeUnits } from '../../../src-shared/base/compare.ts'
+import { folded } from '../../../src-shared/base/fold.ts'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { Slice } from '../../../src-shared/base/time-slices.ts'
+import { fileKey } from '../../../src-shared/files/file.ts'
+import {
+  type FileNames,
+  type LinkHome,
+  linkLengthMax,
+  linkTo,
+} from '../../../src-shared/files/links.ts'
+import { splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
+import type { Link, Vault, VaultFile } from '../../../src-shared/views/values.ts'
+import { homeOfNote } from '../../core/notes/note-home.ts'
+import type { Attachments } from '../attachments/attachments.ts'
+import { exportFiles } from '../export/export-files.ts'
+import { notePaths } from '../links/export-locations.ts'
+import type { Links } from '../links/links.ts'
+import { CatalogFile, type Place, targetOf } from './catalog-file.ts'
+
+export interface CatalogPorts extends Pick<Links, 'index' | 'notes' | 'slices'> {
+  readonly attachments: Pick<Attachments, 'names' | 'records'>
+  /** Of a text that is not in memory, in UTF-16 units. */
+  storedLength(id: NoteId): number
+}
+
+/** How many resolved links are remembered, and how long their names may be. An expression can make up any number. */
+const targetsMax = 500_000
+const rememberedLengthMax = 256
+
+export class Catalog implements Vault {
+  files: readonly CatalogFile[] = []
+  /** Changes with anything that a view can show. */
+  version = 0
+  readonly #ports: CatalogPorts
+  readonly #notes = new Map<NoteId, CatalogFile>()
+  #attachments = new Map<string, CatalogFile>()
+  readonly #places = new Map<string, Place>()
+  #targetCount = 0
+  /** Null: any note may have. */
+  #changed: Set<NoteId> | null = null
+  #namesVersion = -1
+  #fileNames: FileNames | null = null
+  #backlinks: ReadonlyMap<VaultFile, readonly VaultFile[]> | null = null
+  #updating: Promise<unknown> = Promise.resolve()
+
+  constructor(ports: CatalogPorts) {
+    this.#ports = ports
+    ports.index.subscribe((id) => {
+      if (id === null) this.#changed = null
+      else this.#changed?.add(id)
+    })
+  }
+
+  note(id: NoteId): CatalogFile | null {
+    return this.#notes.get(id) ?? null
+  }
+
+  attachment(address: string): CatalogFile | null {
+    return this.#attachments.get(folded(address)) ?? null
+  }
+
+  /** Resolves when every change from before the call is in. Backlinks are counted ahead, in slices, only if they are needed. */
+  update(needsBacklinks: boolean): Promise<void> {
+    const updated = this.#updating.then(async () => {
+      await this.#update()
+      if (!needsBacklinks || this.#backlinks !== null) return
+      const slice = this.#ports.slices()
+      for (const _ of this.#countBacklinks()) await slice()
+    })
+    this.#updating = updated.catch(() => {
+      this.#changed = null
+    })
+    return updated
+  }
+
+  resolve(link: Link): CatalogFile | null {
+    const from = link.from as CatalogFile | null
+    if (link.name === '') return from
+    const place = from?.place ?? this.#placeAt('', '', homeOfNote(null))
+    const targets = place.targets[link.form]
+    const known = targets.get(link.name)
+    if (known !== undefined) return known
+    const target = this.#find(link, place)
+    if (++this.#targetCount > targetsMax) this.#forgetTargets()
+    if (link.name.length <= rememberedLengthMax) targets.set(link.name, target)
+    return target
+  }
+
+  backlinks(file: VaultFile): readonly VaultFile[] {
+    if (this.#backlinks === null) Array.from(this.#countBacklinks())
+    return this.#backlinks?.get(file) ?? []
+  }
+
+  async #update(): Promise<void> {
+    const { index, attachments, slices } = this.#ports
+    const changed = this.#changed
+    this.#changed = new Set()
+    // The index's own reading is quick once it is current, and fills the cache of derived data in batches when it is not.
+    await index.read()
+    const slice = slices()
+    const ids = changed ?? new Set([...this.#notes.keys(), ...this.#ports.notes.ids()])
+    const hasNewRows = await this.#readNotes(ids, slice)
+    const isRenamed = hasNewRows || this.#namesVersion !== index.namesVersion
+    const areFilesNew = this.#fileNames !== attachments.names
+    if (ids.size > 0 || isRenamed || areFilesNew) this.version++
+    if (isRenamed) await this.#nameNotes(slice)
+    if (areFilesNew) this.#readAttachments()
+    if (!isRenamed && !areFilesNew) return
+    this.#forgetTargets()
+    this.#backlinks = null
+    this.#sort()
+  }
+
+  /** Returns whether notes came or went. */
+  async #readNotes(ids: Iterable<NoteId>, slice: Slice): Promise<boolean> {
+    const { notes, index } = this.#ports
+    let hasNewRows = false
+    for (const id of ids) {
+      const asked = index.names.get(id) === undefined ? null : notes.facts(id)
+      const facts = asked instanceof Promise ? await asked : asked
+      const [note, known] = [notes.note(id), this.#notes.get(id)]
+      if (facts === null || note === null || note.trashed) {
+        hasNewRows = this.#notes.delete(id) || hasNewRows
+        continue
+      }
+      const file = known ?? new CatalogFile({ kind: 'note', id })
+      this.#notes.set(id, file)
+      hasNewRows ||= known === undefined
+      const length = note.text?.length ?? this.#ports.storedLength(id)
+      if (file.setContent(note, facts, length)) this.#backlinks = null
+      const { source = '', folder = '' } = index.names.get(id) ?? {}
+      file.place = this.#placeAt(source, folder, homeOfNote(note.origin))
+      const pause = slice()
+      if (pause !== null) await pause
+    }
+    return hasNewRows
+  }
+
+  async #nameNotes(slice: Slice): Promise<void> {
+    const { index } = this.#ports
+    this.#namesVersion = index.namesVersion
+    const paths = notePaths(this.#ports)
+    for (const [id, file] of this.#notes) {
+      const [names, path] = [index.names.get(id), paths.get(id)]
+      if (names !== undefined && path !== undefined) file.setNames(names, path)
+      const pause = slice()
+      if (pause !== null) await pause
+    }
+  }
+
+  #readAttachments(): void {
+    const { attachments } = this.#ports
+    const before = this.#attachments
+    this.#fileNames = attachments.names
+    this.#attachments = new Map()
+    for (const { file: record, path } of exportFiles([], attachments.records())) {
+      const file = before.get(fileKey(record)) ?? new CatalogFile(targetOf(record))
+      file.setRecord(record, path)
+      file.place = this.#placeAt(record.source, file.folder, {
+        source: record.source,
+        folder: file.folder,
+      })
+      this.#attachments.set(fileKey(record), file)
+    }
+  }
+
+  /** The former order comes first, which makes the sort linear after a small change. */
+  #sort(): void {
+    const present = new Set([...this.#notes.values(), ...this.#attachments.values()])
+    const kept = this.files.filter((file) => present.delete(file))
+    this.files = [...kept, ...present]
+      .filter(({ path }) => path !== '')
+      .sort((a, b) => compareCodeUnits(a.nameKey, b.nameKey) || compareCodeUnits(a.path, b.path))
+  }
+
+  #placeAt(source: string, folder: string, home: LinkHome): Place {
+    const key = [source, folder, home.source, home.folder].join('\n')
+    const known = this.#places.get(key)
+    const place = known ?? {
+      source,
+      folder,
+      home,
+      targets: { wiki: new Map(), markdown: new Map() },
+    }
+    if (known === undefined) this.#places.set(key, place)
+    return place
+  }
+
+  #forgetTargets(): void {
+    this.#targetCount = 0
+    for (const { targets } of this.#places.values()) {
+      targets.wiki.clear()
+      targets.markdown.clear()
+    }
+  }
+
+  /** As in a note's text: an attachment goes before a note, unless the link has a note's ending. */
+  #find({ form, name }: Link, { source, folder, home }: Place): CatalogFile | null {
+    if (name.length > linkLengthMax) return null
+    const { index, attachments } = this.#ports
+    const id = index.names.resolve({ id: '', source, folder }, { form, name })?.note.id
+    const note = id === undefined ? null : this.note(id)
+    if (note !== null && splitNoteEnding(name).ending !== '') return note
+    const record = attachments.names.find(form === 'wiki' ? `[[${name}]]` : linkTo(name), home)
+    return (record && this.#attachments.get(fileKey(record))) ?? note
+  }
+
+  /** Yields after each file. */
+  *#countBacklinks(): Generator<void> {
+    const backlinks = new Map<VaultFile, VaultFile[]>()
+    for (const file of this.files) {
+      for (const link of file.links) {
+        const target = this.resolve(link)
+        if (target === null || target === file) continue
+        const sources = backlinks.get(target) ?? []
+        if (sources.at(-1) !== file) sources.push(file)
+        backlinks.set(target, sources)
+      }
+      yield
+    }
+    this.#backlinks = backlinks
+  }
+}

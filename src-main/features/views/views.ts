@@ -1,0 +1,114 @@
+/** Answers the questions about views for one membership. This module is loaded at the first of them. */
+import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import type {
+  UsedProperty,
+  ViewDraft,
+  ViewRequest,
+  ViewResult,
+} from '../../../src-shared/ipc/views.ts'
+import { fromEpoch } from '../../../src-shared/views/dates.ts'
+import { draftFor } from '../../../src-shared/views/draft.ts'
+import { type PlainView, plainView } from '../../../src-shared/views/plain-result.ts'
+import { describeProblem } from '../../../src-shared/views/problems.ts'
+import { commonType } from '../../../src-shared/views/properties.ts'
+import { type OpenView, openView, pageOf } from '../../../src-shared/views/result.ts'
+import type { Work } from '../../../src-shared/views/run.ts'
+import type { Value } from '../../../src-shared/views/values.ts'
+import { type ApiError, failWith, noSuchNote } from '../../core/requests/errors.ts'
+import { Catalog, type CatalogPorts } from './catalog.ts'
+
+export interface ViewsPorts extends CatalogPorts {
+  /** ISO 8601. */
+  now(): string
+}
+
+/** The rows of this many views are kept, so that scrolling does not filter and sort again. */
+const openViewsMax = 16
+/** They are found anew after this long, because filters may use the time. In ms. */
+const openMsMax = 60_000
+
+export class Views {
+  readonly #ports: ViewsPorts
+  readonly #catalog: Catalog
+  readonly #open = new Map<string, { readonly at: number; readonly view: Promise<OpenView> }>()
+  #version = -1
+
+  constructor(ports: ViewsPorts) {
+    this.#ports = ports
+    this.#catalog = new Catalog(ports)
+  }
+
+  async page(request: ViewRequest, offset: number, limit: number): Promise<ViewResult> {
+    return this.#finish(pageOf(await this.#kept(request), offset, limit))
+  }
+
+  /** `group`: a position among the view's groups. */
+  async draft(request: ViewRequest, group?: number): Promise<ViewDraft> {
+    const { found, environment } = await this.#kept(request)
+    if (found === null) return { body: '', notebook: null }
+    const value = group === undefined ? undefined : found.selection.groups[group]?.value
+    return draftFor(found.plan, environment, value)
+  }
+
+  async plain(request: ViewRequest): Promise<Outcome<PlainView, ApiError>> {
+    await this.#update(request)
+    const self = request.this
+    if (self !== undefined && 'note' in self && this.#ports.notes.note(self.note) === null)
+      return fail(noSuchNote)
+    const result = await this.#finish(plainView(await this.#evaluate(request)))
+    return result.ok ? ok(result.value) : failWith('invalid-view', describeProblem(result.error))
+  }
+
+  /** The most frequent first. */
+  async properties(): Promise<readonly UsedProperty[]> {
+    await this.#catalog.update(false)
+    const used = new Map<string, { name: string; values: Value[] }>()
+    for (const { properties } of this.#catalog.files) {
+      for (const [name, value] of properties.entries) {
+        const key = name.toLowerCase()
+        const property = used.get(key) ?? { name, values: [] }
+        used.set(key, property)
+        property.values.push(value)
+      }
+    }
+    return Array.from(used.values(), ({ name, values }) => ({
+      name,
+      type: commonType(values) ?? ('text' as const),
+      count: values.length,
+    })).sort((a, b) => b.count - a.count)
+  }
+
+  #update({ source }: ViewRequest): Promise<void> {
+    return this.#catalog.update(source.includes('backlinks'))
+  }
+
+  async #kept(request: ViewRequest): Promise<OpenView> {
+    await this.#update(request)
+    if (this.#version !== this.#catalog.version) this.#open.clear()
+    this.#version = this.#catalog.version
+    const key = JSON.stringify([request.source, request.view, request.this, request.search])
+    const [known, at] = [this.#open.get(key), Date.parse(this.#ports.now())]
+    if (known !== undefined && Math.abs(at - known.at) < openMsMax) return known.view
+    const view = this.#evaluate(request)
+    this.#open.set(key, { at, view })
+    const [oldest = ''] = this.#open.keys()
+    if (this.#open.size > openViewsMax) this.#open.delete(oldest)
+    return view
+  }
+
+  #evaluate(request: ViewRequest): Promise<OpenView> {
+    const [vault, given] = [this.#catalog, request.this]
+    const self = given && ('note' in given ? vault.note(given.note) : vault.attachment(given.file))
+    const now = fromEpoch(Date.parse(this.#ports.now()))
+    return this.#finish(openView(request, { vault, self: self ?? null, now }))
+  }
+
+  async #finish<Result>(work: Work<Result>): Promise<Result> {
+    const slice = this.#ports.slices()
+    for (;;) {
+      const step = work.next()
+      if (step.done === true) return step.value
+      await slice()
+    }
+  }
+}

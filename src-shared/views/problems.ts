@@ -1,0 +1,30 @@
+import { textField } from '../i18n/fields.ts'
+import type { ViewProblem } from '../ipc/views.ts'
+import type { Fault } from './faults.ts'
+
+/** A fault with its place in the base's text. */
+export function problemOf(base: string, { text, source, at }: Fault): ViewProblem {
+  const offset = (source?.offset ?? 0) + (source?.isVerbatim === false ? 0 : (at ?? 0))
+  const lines = base.slice(0, offset).split('\n')
+  return {
+    ...textField('message', text),
+    line: lines.length,
+    column: (lines.at(-1)?.length ?? 0) + 1,
+    expression: source && { text: source.text, at: at ?? 0 },
+  }
+}
+
+/** In English, on one line. */
+export function describeProblem({ message, line, column, expression }: ViewProblem): string {
+  const place = `line ${line}, column ${column}`
+  if (expression === null) return `${message} (${place})`
+  const from = Math.max(0, expression.at - shownLengthMax / 2)
+  const shown = expression.text
+    .slice(from, from + shownLengthMax)
+    .replace(/\s+/g, ' ')
+    .trim()
+  return `${message} (${place}, in: ${shown})`
+}
+
+/** Of the expression around the fault. */
+const shownLengthMax = 120
