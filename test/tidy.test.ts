@@ -144,6 +144,10 @@ const rules: Readonly<Record<string, Rule>> = {
     modules: [...base, 'src-shared/notes'],
     packages: ['@codemirror/state'],
   },
+  'src-shared/notes/editing/merging/bases/yaml-parts.ts': {
+    modules: ['src-shared/markdown'],
+    packages: ['yaml'],
+  },
   'src-shared/markdown/front-matter.ts': { modules: [], packages: ['yaml'] },
   'src-shared/links': {
     modules: [

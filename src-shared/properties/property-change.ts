@@ -11,5 +11,5 @@ export type PropertyChange =
 
 /** In UTF-16 units. */
 export const propertyNameLengthMax = 200
-/** In one change. Each item costs a parse of the front matter. */
+/** In each list of one change. */
 export const changedItemsMax = 200

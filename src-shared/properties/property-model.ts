@@ -4,6 +4,7 @@ import { isMap, isScalar, isSeq, type Pair, type ParsedNode, parseDocument } fro
 import { t } from '../i18n/translate.ts'
 import { frontMatterOf } from '../markdown/front-matter.ts'
 import type { Span } from '../markdown/span.ts'
+import { isTooDeep } from '../markdown/yaml-depth.ts'
 
 export type PropertyType = 'text' | 'list' | 'number' | 'date' | 'datetime' | 'checkbox'
 
@@ -44,9 +45,6 @@ export interface Properties {
   readonly problem: string | null
 }
 
-/** Deeper YAML stays source: the parser recurses. */
-export const depthMax = 32
-
 /** Null if the text has no front matter. */
 export function readProperties(text: string): Properties | null {
   const end = frontMatterOf(text)?.end
@@ -80,15 +78,6 @@ export function readProperties(text: string): Properties | null {
   if (list.length !== pairs?.length)
     return invalid(t('Invalid properties: expected a list of names and values.'))
   return { source, closing, lineEnd, list, problem: null }
-}
-
-function isTooDeep(source: string): boolean {
-  let depth = 0
-  for (const [bracket] of source.matchAll(/[[\]{}]/g)) {
-    depth = Math.max(0, depth + ('[{'.includes(bracket) ? 1 : -1))
-    if (depth > depthMax) return true
-  }
-  return new RegExp(`(?:[-?:][ \\t]+){${depthMax}}`).test(source)
 }
 
 function readProperty(source: string, pair: Pair<ParsedNode, ParsedNode | null>): Property | null {

@@ -35,7 +35,7 @@ export interface PropertySet {
 }
 
 type ItemsChange = Extract<PropertyChange, { kind: 'items' }>
-type Step = (all: Properties, property: Property) => Edit
+type Step = (all: Properties, property: Property) => Edit | readonly Edit[]
 
 const bom = '\ufeff'
 
@@ -101,11 +101,11 @@ class Draft {
   edit(step: Step): void {
     const { property } = this
     if (property === undefined) this.error ??= 'unwritable'
-    else this.apply([step(this.#all, property)])
+    else this.apply([step(this.#all, property)].flat())
   }
 
   apply(edits: readonly Edit[]): void {
-    if (this.error !== null) return
+    if (this.error !== null || edits.length === 0) return
     this.source = applyEdits(this.source, edits)
     if (this.source === '') return
     const all = readProperties(this.source)
@@ -164,11 +164,12 @@ function setItems(draft: Draft, texts: readonly string[]): void {
   const spare = draft.items.some(({ text }) => texts.includes(text)) ? 0 : texts.length
   removeItems(draft, ({ text }, at) => at >= spare && !texts.includes(text))
   removeItems(draft, (_, at) => at >= texts.length)
-  for (const [at, text] of texts.entries()) {
-    const item = draft.items[at]
-    if (item === undefined) draft.edit((all, now) => addItem(all, now, text, style))
-    else if (item.text !== text) draft.edit((all, now) => setItem(all, now, item, text))
-  }
+  draft.edit((all, now) =>
+    draft.items.flatMap((item, at) =>
+      item.text === texts[at] ? [] : setItem(all, now, item, texts[at] ?? ''),
+    ),
+  )
+  addItems(draft, texts.slice(draft.items.length), style)
   if (draft.property?.value.kind === 'empty') draft.edit((all, now) => writeValue(all, now, '[]'))
   draft.expect(texts)
 }
@@ -178,11 +179,26 @@ function itemStyle({ items }: Draft): Style {
   return items.some(({ style, text }) => style === 'plain' && isNumeral(text)) ? 'loose' : 'plain'
 }
 
+/** The first item may change the list's form. The others all go behind it, in one edit. */
+function addItems(draft: Draft, [first, ...rest]: readonly string[], style: Style): void {
+  if (first === undefined) return
+  draft.edit((all, now) => addItem(all, now, first, style))
+  draft.edit((all, now) => {
+    const edits = rest.map((text) => addItem(all, now, text, style))
+    return edits
+      .slice(0, 1)
+      .map((edit) => ({ ...edit, insert: edits.map(({ insert }) => insert).join('') }))
+  })
+}
+
+/** The last item goes separately, because it takes the comma before it. */
 function removeItems(draft: Draft, isUnwanted: (item: Scalar, at: number) => boolean): void {
-  for (let at = draft.items.length - 1; at >= 0; at--) {
-    const item = draft.items[at]
-    if (item && isUnwanted(item, at)) draft.edit((all, now) => removeItem(all, now, item))
-  }
+  const [unwanted, last] = [draft.items.filter(isUnwanted), draft.items.at(-1)]
+  draft.edit((all, now) =>
+    unwanted.flatMap((item) => (item === last ? [] : removeItem(all, now, item))),
+  )
+  if (unwanted.at(-1) === last)
+    draft.edit((all, now) => draft.items.slice(-1).map((item) => removeItem(all, now, item)))
 }
 
 /** Returns the inverse change. An item that is both added and removed stays. */
@@ -203,7 +219,7 @@ function changeItems(draft: Draft, change: ItemsChange): ItemsChange {
   if (added.length + removed.length === 0) return { kind: 'items', add: [], remove: [] }
   if (property.value.kind !== 'scalar') {
     const style = itemStyle(draft)
-    for (const text of added) draft.edit((all, now) => addItem(all, now, text, style))
+    addItems(draft, added, style)
     removeItems(draft, ({ text }) => removed.includes(text))
     draft.expect(after)
   } else if (after.length > 1) setItems(draft, after)

@@ -36,7 +36,7 @@ export interface Document {
   readonly pending: PendingNote
   /** The last change of `pending.baseText`, for the outbox; null: it is unknown. */
   readonly baseChange: BaseChange | null
-  /** Pending commands up to this seq were made offline, and count as such until they are applied; 0: none. */
+  /** Pending commands up to this seq were made offline or are `neverMapped`, and are merged until they are applied; 0: none. */
   readonly offlineUpTo: number
   /** Earlier merges whose results are still pending. */
   readonly offlineMerges: readonly EarlierMerge[]
@@ -126,4 +126,12 @@ export function isPurging(document: Document): boolean {
 
 export function reject(reason: string): { readonly ok: false; readonly error: EditError } {
   return fail({ kind: 'refused', reason })
+}
+
+/**
+ * The pending edits will be merged with concurrent changes like offline edits, also while the device is online. For an edit that sets
+ * a whole value: mapping by characters would mix two values, or repeat a key.
+ */
+export function neverMapped(document: Document): Document {
+  return { ...document, offlineUpTo: document.pending.commands.at(-1)?.seq ?? document.offlineUpTo }
 }

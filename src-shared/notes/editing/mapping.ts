@@ -38,7 +38,7 @@ export function collide(one: Changes, other: Changes): boolean {
   })
 }
 
-function changedRanges(changes: Changes): { from: number; to: number }[] {
+export function changedRanges(changes: Changes): { from: number; to: number }[] {
   let to = 0
   return changes.flatMap((section) => {
     const from = to

@@ -10,6 +10,7 @@ import {
   weightOf,
 } from '../replicated/splice.ts'
 import { diff } from './diff.ts'
+import { garblesBase } from './live-bases.ts'
 import { collide } from './mapping.ts'
 import { merge } from './merging/merge.ts'
 import type { MergedText } from './merging/merged-text.ts'
@@ -69,7 +70,7 @@ export function rebaseOnRemote(
   const rebased: NoteCommand[] = []
   const offlineMerges: EarlierMerge[] = []
   let { text, foreign, isGuess } = remote
-  const upTo = meetsRewrite(commands, remote) ? Number.POSITIVE_INFINITY : remote.offlineUpTo
+  const upTo = needsMerge(commands, remote) ? Number.POSITIVE_INFINITY : remote.offlineUpTo
   for (let at = 0; at < commands.length; ) {
     const spell = spellAt(commands, at, upTo)
     const some = spell.length > 0 ? spell : commands.slice(at, at + 1)
@@ -88,17 +89,17 @@ export function rebaseOnRemote(
   return { commands: rebased, foreign, offlineMerges }
 }
 
-/** Mapping a live edit by characters would leave a rewritten name behind in the place of a deleted link. */
-function meetsRewrite(
+/** Mapping a live edit by characters would garble a view, or leave a rewritten name behind in the place of a deleted link. */
+function needsMerge(
   commands: readonly NoteCommand[],
   { text, foreign, offlineUpTo, rewrites }: RemoteChange,
 ): boolean {
-  if (rewrites.length === 0) return false
   const edits = commands.filter((each) => each.kind === 'note.change')
   const [first, ...rest] = edits.map(({ changes }) => changes)
   if (first === undefined || edits.every(({ seq }) => seq <= offlineUpTo)) return false
   const local = composeAll([first, ...rest])
-  if (!collide(local, foreign)) return false
+  if (garblesBase(text, local, foreign)) return true
+  if (rewrites.length === 0 || !collide(local, foreign)) return false
   const texts: Texts = [text, splice(text, foreign), splice(text, local)]
   return followingRewrites(texts, rewrites) !== texts
 }

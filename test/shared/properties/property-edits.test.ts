@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
+import { depthMax } from '../../../src-shared/markdown/yaml-depth.ts'
 import {
   addItem,
   convert,
@@ -8,7 +9,7 @@ import {
   removeProperty,
   setText,
 } from '../../../src-shared/properties/property-edits.ts'
-import { depthMax, readProperties, typeOf } from '../../../src-shared/properties/property-model.ts'
+import { readProperties, typeOf } from '../../../src-shared/properties/property-model.ts'
 
 function open(yaml: string, lineEnd = '\n') {
   const all = readProperties(

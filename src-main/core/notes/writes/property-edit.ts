@@ -3,6 +3,7 @@ import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { ok } from '../../../../src-shared/base/outcome.ts'
 import { type Message, message } from '../../../../src-shared/i18n/message.ts'
 import { diff } from '../../../../src-shared/notes/editing/diff.ts'
+import { neverMapped } from '../../../../src-shared/notes/editing/document.ts'
 import type { PropertyChange } from '../../../../src-shared/properties/property-change.ts'
 import { type PropertyError, setProperty } from '../../../../src-shared/properties/set-property.ts'
 import { failWith, type Result } from '../../requests/errors.ts'
@@ -29,7 +30,8 @@ export async function writeProperty(
     const set = setProperty(document.text, name, change)
     if (!set.ok) return failWith('does-not-fit', explain(set.error, name))
     undo = set.value.undo
-    return pushed(document, { changes: diff(document.text, set.value.text) }, at)
+    const edited = pushed(document, { changes: diff(document.text, set.value.text) }, at)
+    return edited.ok && edited.value !== document ? ok(neverMapped(edited.value)) : edited
   }
   const written = await writes.changeAmended(id, edit, wait)
   return written.ok ? ok({ ...written.value, change: undo }) : written

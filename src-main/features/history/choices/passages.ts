@@ -1,7 +1,9 @@
 /** The sentences and lines of a conflict, and which of them are versions of each other. */
 import { countsOf, firstWhere } from '../../../../src-shared/base/collections.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
+import { mergesByKey } from '../../../../src-shared/notes/editing/merging/bases/valid-bases.ts'
 import { cellsMax } from '../../../../src-shared/notes/editing/merging/matching.ts'
+import { outlineOf } from '../../../../src-shared/notes/editing/merging/outline.ts'
 import { type Segment, segmentsOf } from '../../../../src-shared/notes/editing/merging/segments.ts'
 
 /** A sentence in prose, otherwise a line. */
@@ -23,6 +25,18 @@ function keyOf(text: string): string {
 export function splitText(text: string): SplitText {
   const passages = segmentsOf(text).map((each) => ({ ...each, key: keyOf(each.text) }))
   return { text, passages, counts: countsOf(passages.map(({ key }) => key)) }
+}
+
+const views = new WeakMap<SplitText, readonly Span[]>()
+
+/** Whether the range lies in a `base` fence that was merged by key. */
+export function isInView(whole: SplitText, range: Span): boolean {
+  if (!views.has(whole))
+    views.set(
+      whole,
+      /base\s/i.test(whole.text) ? outlineOf(whole.text).bases.filter(mergesByKey) : [],
+    )
+  return views.get(whole)?.some(({ from, to }) => from <= range.from && range.to <= to) === true
 }
 
 export function passagesIn({ text, passages }: SplitText, range: Span): readonly Passage[] {

@@ -4,6 +4,7 @@ import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { rowOf } from '../../../../src-shared/notes/editing/merging/structures/table-readings.ts'
 import {
   editsOf,
+  isInView,
   type Passage,
   pairedByWords,
   passagesIn,
@@ -48,7 +49,11 @@ export function swapsFor(parts: Parts, room: Span): readonly Swap[] {
   const edits = ({ whole, range }: Part) => editsOf(base.whole, originals, whole, range)
   const dispute = { ...parts, own: edits(chosen), other: edits(rejected) }
   const all = { ...merged.range, text: textOf(merged) }
-  if (passagesOf(merged).some(({ form }) => form === 'field')) {
+  // A value in YAML is replaced whole: lines of both sides would not be valid together.
+  if (
+    passagesOf(merged).some(({ form }) => form === 'field') ||
+    isInView(merged.whole, merged.range)
+  ) {
     return [{ rejected: all, chosen: textOf(chosen) }]
   }
   return byPassage(dispute, room) ?? [{ rejected: all, chosen: completedSide(dispute) }]

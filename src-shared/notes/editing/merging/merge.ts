@@ -5,7 +5,7 @@ import { mergeLines } from './merge-lines.ts'
 import type { MergedText } from './merged-text.ts'
 import { type Outline, outlineOf } from './outline.ts'
 import { withProperties } from './properties.ts'
-import { withLists, withTables } from './structures/by-structure.ts'
+import { withBases, withLists, withTables } from './structures/by-structure.ts'
 import { areAllDifferent, changed, mapThree, type Three } from './three.ts'
 
 /**
@@ -29,8 +29,10 @@ function mergeBody(...texts: Three<string>): MergedText {
     return known.get(text) as Outline
   }
   const versions = mapThree(texts, outline)
+  const byLists = (rest: Three<string>) => withLists(mapThree(rest, outline), mergeLines)
+  const byTables = (rest: Three<string>) => withTables(mapThree(rest, outline), byLists)
   const checked = (sides: Three<Outline>) => {
-    const merged = withTables(sides, (rest) => withLists(mapThree(rest, outline), mergeLines))
+    const merged = withBases(sides, byTables)
     return { merged, faults: faultsIn(outline(merged.text), sides) }
   }
   const { merged, faults } = checked(versions)

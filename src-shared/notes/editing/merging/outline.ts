@@ -3,14 +3,14 @@ import { parseBlocks } from '../../../markdown/parse.ts'
 import type { Span } from '../../../markdown/span.ts'
 import type { ItemStart } from './structures/list-text.ts'
 
-/** A table or an outermost list. It begins behind the marks of the quote or item that it stands in. */
+/** A table, an outermost list or a `base` fence. It begins behind the marks of the quote or item that it stands in. */
 export interface Structure extends Span {
   /** Where each line begins and ends, without those marks. */
   readonly spans: readonly Span[]
   readonly lines: readonly string[]
   /** Whether every line has the same marks before it. */
   readonly isRegular: boolean
-  /** None in a table. */
+  /** Only in a list. */
   readonly items: readonly ItemStart[]
 }
 
@@ -19,6 +19,8 @@ export interface Outline {
   readonly blocks: readonly Span[]
   readonly tables: readonly Structure[]
   readonly lists: readonly Structure[]
+  /** Closed `base` fences, with the fences. */
+  readonly bases: readonly Structure[]
   /** Blocks of code, formulas and comments, with their fences. */
   readonly fenced: readonly Span[]
   /** Code blocks without a closing fence. */
@@ -26,10 +28,11 @@ export interface Outline {
 }
 
 const fencedNames = new Set(['FencedCode', 'MathBlock', 'PercentCommentBlock'])
+const baseFence = /^(?:`+|~+)[ \t]*base\s/i
 
 export function outlineOf(text: string): Outline {
   const [blocks, fenced, unclosed]: [Span[], Span[], Span[]] = [[], [], []]
-  const [tables, lists]: [Structure[], Structure[]] = [[], []]
+  const [tables, lists, bases]: [Structure[], Structure[], Structure[]] = [[], [], []]
   let starts: { from: number; depth: number }[] = []
   let [depth, listDepth] = [0, 0]
   const isList = (name: string) => name === 'BulletList' || name === 'OrderedList'
@@ -41,6 +44,8 @@ export function outlineOf(text: string): Outline {
       if (fencedNames.has(name)) fenced.push({ from, to })
       if (name === 'FencedCode' && node.node.getChildren('CodeMark').length < 2)
         unclosed.push({ from, to })
+      else if (name === 'FencedCode' && baseFence.test(text.slice(from, to)))
+        bases.push(structureOf(text, node, []))
       if (name === 'ListItem') starts.push({ from, depth: listDepth - 1 })
       if (name === 'Table' || name === 'FencedCode') return false
       if (isList(name)) listDepth++
@@ -54,7 +59,7 @@ export function outlineOf(text: string): Outline {
       starts = []
     },
   })
-  return { text, blocks, tables, lists, fenced, unclosed }
+  return { text, blocks, tables, lists, bases, fenced, unclosed }
 }
 
 export function lineStart(text: string, position: number): number {

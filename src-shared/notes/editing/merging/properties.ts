@@ -29,7 +29,10 @@ export function withProperties(
   const [base, committed, ours] = parts
   // A side that broke the fences, or wrote above them, has the keys as ordinary lines.
   const isInBody = ({ end, body }: typeof base) =>
-    end === 0 && parts.some(({ entries }) => entries.some(({ text }) => body.includes(text)))
+    end === 0 &&
+    parts.some((other) =>
+      other.entries.some(({ text }) => body.includes(text) && !other.body.includes(text)),
+    )
   if (parts.every(({ end }) => end === 0) || parts.some(isInBody)) return mergeBody(...texts)
   const fence = (name: 'open' | 'close') =>
     changed(mapThree(parts, (each) => each[name])) || committed[name] || ours[name]
@@ -189,7 +192,7 @@ function mergeEntry(entries: Three<Entry | undefined>): { text: string; isConfli
     committed.text === ours.text || (base !== undefined && new Set(values).size < 3)
   const value = isOneSided
     ? { text: changed(values), conflicts: [] }
-    : (mergeLists(values) ?? mergeMappings(values))
+    : (mergeLists(values, /^tags?$/i.test(ours.key)) ?? mergeMappings(values))
   const isConflict = value === null || value.conflicts.length > 0 || new Set(keys).size === 3
   return { text: changed(keys).replace(/\n+$/, '') + (value?.text ?? values[2]), isConflict }
 }

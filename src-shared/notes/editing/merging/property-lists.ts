@@ -6,7 +6,7 @@ import { pairsOf } from './structures/pairing.ts'
 import { changed, mapThree, type Three } from './three.ts'
 
 interface List {
-  readonly style: 'flow' | 'block' | 'scalar'
+  readonly style: 'flow' | 'block' | 'commas' | 'scalar'
   /** Before the first item, before each item, and after the last. */
   readonly head: string
   readonly lead: string
@@ -18,8 +18,11 @@ interface List {
 
 const flowItem = /"(?:[^"\\]|\\.)*"|'(?:[^']|'')*'|\[\[.*?\]\]|[^\s,[\]{}][^,[\]{}\r\n]*/g
 
+/** Tags may be listed without brackets. */
+const plainTags = /^: +[\p{L}\p{N}_/-]+(?:, *[\p{L}\p{N}_/-]+)*$/u
+
 /** `value` begins with the colon. Null if it is a mapping or a text of several lines. */
-function listOf(value: string): List | null {
+function listOf(value: string, isTags = false): List | null {
   const list = (style: List['style'], parts: readonly string[], sources: readonly string[]) => {
     const [head = '', lead = '', tail = ''] = parts
     const nameOf = (source: string) => source.replace(/\s+#.*$/, '').replace(/^(["'])(.*)\1$/, '$2')
@@ -37,6 +40,10 @@ function listOf(value: string): List | null {
   const tail = value.slice(body.length)
   if (head !== undefined && lead !== undefined)
     return list('block', [head, lead, tail], body.slice(head.length + lead.length).split(lead))
+  if (isTags && plainTags.test(body)) {
+    const separator = /, */.exec(body)?.[0] ?? ', '
+    return list('commas', [': ', separator, tail], body.slice(1).trim().split(/, */))
+  }
   return /[\r\n]/.test(body) ? null : list('scalar', [], body === ':' ? [] : [body.slice(1).trim()])
 }
 
@@ -45,11 +52,13 @@ export function namesIn(value: string): readonly string[] | undefined {
   return listOf(value)?.names
 }
 
-export function mergeLists(values: Three<string>): MergedText | null {
-  const [base, committed, ours] = mapThree(values, listOf)
+export function mergeLists(values: Three<string>, isTags: boolean): MergedText | null {
+  const [base, committed, ours] = mapThree(values, (value) => listOf(value, isTags))
   if (base === null || committed === null || ours === null) return null
   const lists = [committed, ours].filter(({ style }) => style !== 'scalar')
-  const form = lists.find(({ style }) => style !== base.style) ?? lists[0]
+  // Only YAML's own lists can hold any item.
+  const real = lists.filter(({ style }) => style !== 'commas')
+  const form = real.find(({ style }) => style !== base.style) ?? real[0] ?? lists[0]
   const isScalar = ({ style, names }: List) => style === 'scalar' && names.length > 0
   if (form === undefined || isScalar(committed) || isScalar(ours)) return null
   const sides = mapThree([base, committed, ours], ({ names, sources }) => {

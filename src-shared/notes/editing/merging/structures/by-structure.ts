@@ -1,8 +1,9 @@
 /**
- * Merges tables and lists on their own. In the three texts each is then replaced by the same single line, a placeholder, so that the
+ * Merges tables, lists and `base` fences on their own. In the three texts each is then replaced by the same single line, a placeholder, so that the
  * merge of the rest decides only where it stands.
  */
 import type { Span } from '../../../../markdown/span.ts'
+import { baseLengthMax, mergeBase } from '../bases/merge-base.ts'
 import type { MergeConflict, MergedText } from '../merged-text.ts'
 import { type Outline, prefixAt, type Structure } from '../outline.ts'
 import { changed, mapThree, type Three } from '../three.ts'
@@ -19,6 +20,26 @@ type MergeRest = (texts: Three<string>) => MergedText
 interface Merged extends MergedLines {
   readonly versions: Three<Structure>
   readonly placeholder: string
+}
+
+/** Of all fences that one merge parses, in UTF-16 units. The others merge by lines. */
+export const basesLengthMax = 3 * baseLengthMax
+
+export function withBases(outlines: Three<Outline>, mergeRest: MergeRest): MergedText {
+  const texts = mapThree(outlines, ({ text }) => text)
+  const all = counterpartsOf(
+    texts,
+    mapThree(outlines, ({ bases }) => bases),
+  )
+  let length = 0
+  const merged = all.flatMap((versions, at) => {
+    if (!versions.every(({ isRegular }) => isRegular)) return []
+    let result = oneSided(versions)
+    if (result === null) length += Math.max(...versions.map(({ from, to }) => to - from))
+    if (length <= basesLengthMax) result ??= mergeBase(mapThree(versions, ({ lines }) => lines))
+    return result === null ? [] : { ...result, versions, placeholder: `| ${nameFor('base', at)} |` }
+  })
+  return withPlaceholders(texts, merged, mergeRest)
 }
 
 export function withTables(outlines: Three<Outline>, mergeRest: MergeRest): MergedText {
