@@ -1,10 +1,11 @@
 /** A headless device as a real process, asked as a script would ask it: through api.json and the local API. */
 import { type ChildProcess, spawn } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { createInterface } from 'node:readline'
 import { setTimeout as wait } from 'node:timers/promises'
+import { unassignedPort } from './tcp-proxy.ts'
 
 const currentProgram = resolve(import.meta.dirname, '../../dist/serve.js')
 /** Tests check every response against the OpenAPI document. Benchmarks would measure the check. */
@@ -62,6 +63,9 @@ export class HeadlessDevice {
 
   async start(): Promise<this> {
     const deviceArgs = ['--data-dir', this.dataDir, '--name', this.name]
+    // A release picks its port at its first start and opens it only to pair. It fails if the system has given the port away by then.
+    const needsPort = this.#program !== currentProgram && !existsSync(this.dataDir)
+    if (needsPort) deviceArgs.push('--peer-port', String(await unassignedPort()))
     const args = [...deviceArgs, ...this.#host.args, ...this.#extra]
     const child = this.#host.spawn(this.#program, args)
     const { stdout, stderr } = child
@@ -164,17 +168,22 @@ export async function startGroup(
     if (found === undefined) throw new Error(`there is no device ${at}`)
     return found
   }
-  await Promise.all(devices.map((one) => one.start()))
-  for (const joiner of devices.slice(1)) await pair(device(0), joiner)
-  const voterCount = Math.min(names.length, 3)
-  await until(`${voterCount} voters`, async () => {
-    const { body } = await device(0).call<StatusBody>('GET', '/v1/status')
-    const voters = body.members.filter((member) => member.role === 'voter' && !member.removed)
-    return voters.length === voterCount
-  })
   const close = async (): Promise<void> => {
     await Promise.all(devices.map((one) => one.end('SIGKILL')))
     rmSync(folder, { recursive: true, force: true })
+  }
+  try {
+    await Promise.all(devices.map((one) => one.start()))
+    for (const joiner of devices.slice(1)) await pair(device(0), joiner)
+    const voterCount = Math.min(names.length, 3)
+    await until(`${voterCount} voters`, async () => {
+      const { body } = await device(0).call<StatusBody>('GET', '/v1/status')
+      const voters = body.members.filter((member) => member.role === 'voter' && !member.removed)
+      return voters.length === voterCount
+    })
+  } catch (error) {
+    await close()
+    throw error
   }
   return { devices, device, close }
 }
