@@ -10,6 +10,7 @@ import { list, search, show, tasks } from './commands/read.ts'
 import { restore } from './commands/restore.ts'
 import { service } from './commands/service.ts'
 import { open, serve } from './commands/start.ts'
+import { view } from './commands/view.ts'
 import { add, append, today } from './commands/write.ts'
 
 export const defaultCommand: Command = open
@@ -26,6 +27,7 @@ export const commands: readonly Command[] = [
   edit,
   today,
   tasks,
+  view,
   importNotes,
   exportNotes,
   backup,
