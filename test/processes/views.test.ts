@@ -37,3 +37,46 @@ test.each(cases)('$name', async ({ source, view, this: self, rows, cells = {} })
       expect(row.cells[key], `${key} of ${row.path}`).toEqual(value)
   }
 })
+
+test.each([
+  [{ source: 'filters: pages >' }, /incomplete.*line 1, column 17, in: pages >/],
+  [{ source: 'views: [' }, /valid YAML.*line 1/],
+  [{ source: '', view: 'Other' }, /no view “Other”/],
+  [{ source: 'formulas: {a: formula.a}\nviews: [{order: [formula.a]}]' }, /depends on itself/],
+  [{ source: 'filters: file.name.repeat(1e9)' }, /valueSizeMax/],
+  [{ source: '#'.repeat(100_001) }, /baseLengthMax/],
+])('422 names the cause: %#', async (request, cause) => {
+  expect(await query(request)).toMatchObject({
+    status: 422,
+    body: { type: 'urn:quire:problem:invalid-view', detail: expect.stringMatching(cause) },
+  })
+})
+
+test('an unknown note for `this` is 404, and a request without a source 400', async () => {
+  const id = ids['Novels.md']
+  const other = (id[0] === '0' ? '1' : '0') + id.slice(1)
+  expect((await query({ source: '', this: other })).status).toBe(404)
+  expect((await query({ view: 'Main' })).status).toBe(400)
+})
+
+test('a column that is named like a part of JavaScript is a cell like any other', async () => {
+  const { body } = await query({ source: 'views: [{order: [constructor, toString], limit: 1}]' })
+  expect(body.rows[0].cells).toEqual({ constructor: null, toString: null })
+})
+
+test('a view is the same after a restart', async () => {
+  const source = `filters: file.hasTag("book")
+views: [{order: [file.size, file.embeds, file.backlinks, file.tags, writer, begun]}]`
+  const { body } = await query({ source })
+  expect(body.rows[0].cells).toEqual({
+    'file.size': Buffer.byteLength(files['Books/Amber.md']),
+    'file.embeds': ['[[Cover.svg]]'],
+    'file.backlinks': ['Bookshop/Elm.md'],
+    'file.tags': ['book', 'fiction/crime'],
+    writer: '[[Ines]]',
+    begun: '2024-01-15',
+  })
+  await device.end('SIGTERM')
+  await device.start()
+  expect((await query({ source })).body).toEqual(body)
+})

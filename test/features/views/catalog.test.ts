@@ -1,0 +1,105 @@
+/** The rows of views follow the notes and attachments of a device. */
+import { Readable } from 'node:stream'
+import { afterEach, expect, test } from 'vitest'
+import { applied, Household, value, wait } from '../../app/support/devices.ts'
+import { linksOn, notesOn, run } from '../../app/support/operations.ts'
+
+const house = new Household()
+afterEach(() => house.close())
+
+async function start() {
+  const device = await house.start('Laptop')
+  const create = async (body: string, more = {}) =>
+    applied(await device.notes.create({ body, ...more }, wait)).id
+  const page = (source: string, more = {}) =>
+    run(device, 'views/query', { source, offset: 0, limit: 50, ...more })
+  /** The cells of each row, by its path. */
+  const table = async (filters: string, ...order: string[]) => {
+    const source = JSON.stringify({ filters, views: [{ order }] })
+    const { rows } = value(await run(device, 'POST /v1/views/query', { source }))
+    return Object.fromEntries(rows.map(({ path, cells }) => [path, Object.values(cells)]))
+  }
+  const set = async (id: string, name: string, to: unknown) =>
+    value(await run(device, 'notes/set-property', { id, name, change: { kind: 'set', value: to } }))
+  return { device, create, page, table, set }
+}
+
+test('a view has every change that was saved before it was asked for', async () => {
+  const { device, create, table, set } = await start()
+  const books = () => table('pages', 'pages', 'file.size')
+  expect(await books()).toEqual({})
+  const id = await create('---\npages: 1\n---\nÉmile')
+  expect(await books()).toEqual({ 'Émile.md': [1, 23] })
+  await set(id, 'pages', 20)
+  expect(await books()).toEqual({ 'Émile.md': [20, 24] })
+  value(await device.notes.edit(id, { notebook: 'Shelf' }, wait))
+  value(await linksOn(device).rename(id, 'Nana'))
+  expect(Object.keys(await books())).toEqual(['Shelf/Nana.md'])
+  value(await notesOn(device).trash(id, wait))
+  expect(await books()).toEqual({})
+  value(await notesOn(device).restore(id, wait))
+  expect(Object.keys(await books())).toEqual(['Shelf/Nana.md'])
+})
+
+test('links follow a note that appears later, is renamed, and is deleted', async () => {
+  const { device, create, table, set } = await start()
+  const book = await create('---\nby: "[[Ines]]"\n---\nAmber')
+  const backlinks = () => table('!by', 'file.backlinks')
+  expect(await table('by.asFile()')).toEqual({})
+  const ines = await create('Ines')
+  expect(await table('by.asFile()', 'by')).toEqual({ 'Amber.md': ['[[Ines]]'] })
+  expect(await backlinks()).toEqual({ 'Ines.md': [['Amber.md']] })
+  value(await linksOn(device).rename(ines, 'Inês Lobo'))
+  // The filter still has the former name.
+  expect(await table('by == link("Ines")', 'by')).toEqual({ 'Amber.md': ['[[Inês Lobo]]'] })
+  await set(book, 'by', 'unknown')
+  expect(await backlinks()).toEqual({ 'Inês Lobo.md': [[]] })
+  await set(book, 'by', '[[Inês Lobo]]')
+  value(await notesOn(device).trash(ines, wait))
+  expect(await table('by.asFile()')).toEqual({})
+})
+
+test('the tags beside the text count like those in it, and notes of one name have the paths of an export', async () => {
+  const { create, table } = await start()
+  await create('Plan\n#trip', { tags: ['Work/Q1'] })
+  await create('---\ntags: work\n---\nPlan')
+  expect(await table('tags.contains("work")', 'file.tags')).toEqual({
+    'Plan.md': [['Work/Q1', 'trip']],
+    'Plan (2).md': [['work']],
+  })
+})
+
+test('attachments are rows until they are in the trash, and can be `this`', async () => {
+  const { device, create, page } = await start()
+  const { attachments } = await device.member()
+  await create('Shelf\n![[Books.base]]')
+  const source = 'filters: file == this || file.hasLink(this)'
+  const names = async () =>
+    (await page(source, { this: { file: 'Views/Books.base' } })).rows.map(({ name }) => name)
+  expect(await names()).toEqual([])
+  value(
+    await attachments.put(
+      { source: '', path: 'Views/Books.base' },
+      Readable.from([Buffer.from(source)]),
+    ),
+  )
+  expect(await names()).toEqual(['Books.base', 'Shelf'])
+  value(await attachments.mark(attachments.at('Views/Books.base'), 'trashed'))
+  expect(await names()).toEqual([])
+})
+
+test('the pages of a view add up to its rows, and change with a note', async () => {
+  const { device, create, page, set } = await start()
+  const ids = await Promise.all(
+    [3, 1, 2].map((rank) => create(`---\nrank: ${rank}\n---\nNote ${rank}`)),
+  )
+  const source = 'views: [{order: [rank], sort: [rank]}]'
+  const ranks = async (offset: number) =>
+    (await page(source, { offset, limit: 2 })).rows.map(({ cells }) => cells[0])
+  expect([await ranks(0), await ranks(2), await ranks(4)]).toEqual([[1, 2], [3], []])
+  await set(ids[1], 'rank', 9)
+  expect([await ranks(0), await ranks(2)]).toEqual([[2, 3], [9]])
+  expect(await run(device, 'views/properties', null)).toEqual([
+    { name: 'rank', type: 'number', count: 3 },
+  ])
+})
