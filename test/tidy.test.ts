@@ -160,7 +160,10 @@ const rules: Readonly<Record<string, Rule>> = {
     packages: [],
   },
   'src-shared/daily': { modules: ['src-shared/markdown', 'src-shared/notes'], packages: [] },
-  'src-shared/views/editing': { modules: ['src-shared/markdown'], packages: ['yaml'] },
+  'src-shared/views/editing': {
+    modules: ['src-shared/markdown', 'src-shared/ipc', 'src-shared/views'],
+    packages: ['yaml'],
+  },
   'src-shared/daily/format-time.ts': { modules: ['src-shared/daily'], packages: ['dayjs'] },
   'src-shared/daily/place-values.ts': {
     modules: ['src-shared/markdown', 'src-shared/html'],

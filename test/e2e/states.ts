@@ -35,6 +35,7 @@ import {
 import { manyNotes, someNotes } from './support/sample-library.ts'
 import type { TestDevice } from './support/test-device.ts'
 import { never } from './support/window-proxy.ts'
+import { viewToolbarStates } from './view-toolbar-states.ts'
 import { writingStates } from './writing-states.ts'
 
 const failing = (failure: typeof outdated) =>
@@ -53,6 +54,7 @@ export const states: readonly State[] = [
   { name: 'notes', set: fill },
   { name: 'list', set: fill, pane: 'list' },
   ...listStates,
+  ...viewToolbarStates,
   { name: 'sidebar', set: fill, pane: 'sidebar' },
   { name: 'alone', isAlone: true, set: fill },
   {

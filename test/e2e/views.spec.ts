@@ -1,199 +1,162 @@
-import AxeBuilder from '@axe-core/playwright'
-import { expect, type Page } from '@playwright/test'
-import { test } from './support/page-errors.ts'
-import { type Device, Devices } from './support/real-members.ts'
+/** Where views appear, and making and changing them by mouse. */
+import { expect, type Locator } from '@playwright/test'
+import { baseLengthMax } from '../../src-shared/ipc/views.ts'
+import { test } from './support/editor-page.ts'
+import { books, booksBase, fenced } from './support/sample-books.ts'
 
-/** Backlinks, the graph, today's note, templates and tasks, on a real device. */
+const button = (within: Locator, name: string | RegExp) =>
+  within.getByRole('button', { name, exact: true })
+const count = (view: Locator) => view.locator('.base-count')
 
-test.describe.configure({ mode: 'default' })
-test.use({ viewport: { width: 1440, height: 800 }, reducedMotion: 'reduce' })
+test.beforeEach(({ device }) => device.addAll(books))
 
-const devices = new Devices()
-let device: Device
-const errors: string[] = []
-
-async function api(method: string, path: string, body?: object) {
-  const { origin, hash } = new URL(device.open)
-  const headers = {
-    authorization: `Bearer ${hash.replace('#token=', '')}`,
-    'content-type': 'application/json',
-  }
-  return (
-    await fetch(`${origin}/v1${path}`, { method, headers, body: JSON.stringify(body) })
-  ).json()
-}
-
-const create = async (note: object): Promise<string> => (await api('POST', '/notes', note)).id
-const bodyOf = async (id: string): Promise<string> => (await api('GET', `/notes/${id}`)).body
-const text = (page: Page) => page.locator('.workspace-pane.is-active .cm-content')
-const button = (page: Page, name: string | RegExp) =>
-  page.getByRole('button', { name, exact: true })
-const openId = (page: Page) => new URL(page.url()).hash.replace('#note=', '')
-
-async function pick(page: Page, keys: string | null, typed: string): Promise<void> {
-  if (keys !== null) await page.keyboard.press(keys)
-  await page.getByRole('combobox').fill(typed)
-  await page.keyboard.press('Enter')
-}
-
-async function expectAccessible(page: Page): Promise<void> {
-  for (const colorScheme of ['dark', 'light'] as const) {
-    await page.emulateMedia({ colorScheme })
-    await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme)
-    expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([])
-  }
-}
-
-let walk: string
-
-test.beforeAll(async () => {
-  device = await devices.start('Laptop')
-  await create({
-    title: 'Quince',
-    body: '---\naliases: [Cydonia]\n---\nSee [[Jam]]. #fruit/tree\n',
-  })
-  await create({ title: 'Jam', body: 'Sugar first. Boil the [[Quince]] slowly. Then wait.\n' })
-  walk = await create({ title: 'Walk', body: 'We passed a quince by the wall.\n' })
-})
-
-test.beforeEach(async ({ page }) => {
-  errors.length = 0
-  page.on('pageerror', (error) => errors.push(String(error)))
-  page.on('console', (message) => message.type() === 'error' && errors.push(message.text()))
-  await page.goto(device.open)
-  await expect(text(page)).toBeVisible()
-})
-
-test.afterEach(() => expect(errors).toEqual([]))
-test.afterAll(() => devices.end())
-
-test('an alias opens its note, whose backlinks show their sentences, and a mention is linked by one click', async ({
+test('a view is made from the / menu without any YAML, and makes a note that it shows', async ({
+  editor,
   page,
+  device,
 }) => {
-  await expect(
-    page.getByRole('navigation').getByRole('button', { name: /^(fruit|tree)/ }),
-  ).toHaveCount(2)
-  await page.keyboard.press('ControlOrMeta+p')
-  await page.keyboard.type('cydon')
-  await expect(page.locator('.picker-label').first()).toHaveText('Cydonia → Quince')
-  await page.keyboard.press('Enter')
-  await button(page, '1 backlink').click()
-  await expect(page.locator('.backlink-sentence')).toHaveText(['Boil the Quince slowly.'])
-  await button(page, 'Unlinked mentions').click()
-  await expect(button(page, 'We passed a quince by the wall.')).toBeVisible()
-  await expectAccessible(page)
-  await button(page, 'Link the mention in Walk').click()
-  await expect(button(page, '2 backlinks')).toBeVisible()
+  await editor.open('Shelf\n\n')
+  await editor.enter('End')
+  await page.keyboard.type('/table view')
+  await page.getByRole('option', { name: 'Table view' }).click()
+  const view = page.locator('.base')
+  await expect(count(view)).toHaveText('5 results')
+  const filter = view.getByRole('dialog', { name: 'Filter' })
+  await expect(filter.getByLabel('Property')).toBeFocused()
+  await filter.getByLabel('Property').selectOption('status')
+  await expect(filter.locator('datalist option')).toHaveCount(3)
+  await filter.getByLabel('Value').fill('read')
+  await expect(count(view)).toHaveText('2 results')
+  await expect(filter.getByLabel('Value')).toBeFocused()
+  await button(filter, 'Next').click()
+  await view.getByRole('checkbox', { name: 'author' }).check()
+  await button(view, 'Add formula').click()
+  await view.getByRole('textbox', { name: 'Name' }).fill('next year')
+  await view.getByRole('textbox', { name: 'Formula' }).fill('year + nothing(1)')
+  await expect(view.locator('.base-fault mark')).toHaveText('nothing')
+  await view.getByRole('textbox', { name: 'Formula' }).fill('(year + 1).toString()')
+  await button(view, 'Save').click()
+  await button(view, 'Done').click()
+  await expect(view).toContainText('Frank Herbert')
+  await expect(view).toContainText('1966')
+  await expect(editor.content).not.toContainText('views:')
+  await expect.poll(editor.saved).toContain('      - formula.next year\n')
+  expect(await editor.saved()).toContain('    filters:\n      and:\n        - status == "read"\n')
+
+  await button(view, 'New').click()
+  await expect(view).toHaveCount(0)
+  await page.keyboard.type('Emma')
+  await expect.poll(() => device.text(-1)).toBe('---\nstatus: read\n---\nEmma')
+})
+
+test('a fence in a callout keeps its DOM and its panel while it changes, and Undo takes a change back', async ({
+  editor,
+  page,
+  device,
+}) => {
+  const body = `Above\n\n> [!note]\n${fenced(booksBase, '> ')}\n\nBelow`
+  await editor.open(body)
+  const view = page.locator('.base')
+  await expect(count(view)).toHaveText('4 results')
+  const drawn = await view.elementHandle()
+  await editor.enter('Home')
+  await page.keyboard.type('Far ')
+  await button(view, 'Sort').click()
+  await button(view, 'Add sort').click()
+  await view.getByLabel('Sort by').selectOption('year')
+  const sorted = body.replace(
+    '>       - year\n',
+    '$&>     sort:\n>       - property: year\n>         direction: ASC\n',
+  )
+  await expect.poll(editor.saved).toBe(`Far ${sorted}`)
+  await device.changeElsewhere(editor.id, 0, 4, '')
+  await expect(editor.line('Far')).toHaveCount(0)
+  await expect(view.getByLabel('Sort by')).toBeFocused()
+  expect(await drawn?.evaluate((element) => element.isConnected)).toBe(true)
+  await editor.press('Escape')
+  await expect(button(view, 'Sort 1')).toBeFocused()
+  await editor.press('ControlOrMeta+z', 'ControlOrMeta+z')
+  await expect.poll(editor.saved).toBe(body)
+
+  await button(view, 'Edit YAML').click()
+  await expect(editor.line('plugin: kept')).toBeVisible()
+  await button(view, 'Properties').click()
+  await expect(editor.line('plugin: kept')).toHaveCount(0)
+  await expect(view.getByRole('searchbox')).toBeFocused()
+})
+
+test('changes to a base file are saved together, keep its other bytes, and can be undone', async ({
+  editor,
+  page,
+  device,
+}) => {
+  await editor.open('Shelf\n\n![[Books.base#Read]]\n\n![all](Books.base)\n', {
+    'Books.base': booksBase,
+  })
+  const stored = () => device.call('files/text', { path: 'Books.base' })
+  const [view, other] = [page.locator('.base').first(), page.locator('.base').last()]
+  await expect(count(view)).toHaveText('2 results')
+  await expect(count(other)).toHaveText('4 results')
+  await button(view, 'Sort 1').click()
+  await view.getByLabel('Direction').selectOption('Ascending')
+  await button(view, 'Read').click()
+  await button(view, 'Settings of “Read”').click()
+  await view.getByLabel('Limit').fill('1')
+  await editor.press('Escape')
+  await expect(count(view)).toHaveText('Not saved yet')
+  await expect(count(view)).toHaveText('1 of 2 results')
+  const changed = booksBase.replace('DESC', 'ASC')
+  expect(await stored()).toMatchObject({ text: `${changed}    limit: 1\n` })
+  expect(await device.call('files/list', null)).toHaveLength(2)
+  await button(view, 'Undo').click()
+
+  await editor.press('ControlOrMeta+p')
+  await page.getByRole('combobox', { name: 'Go to note' }).fill('books')
+  await page.getByRole('option', { name: 'Books.base' }).click()
+  const tab = page.locator('.base-page')
+  await expect(count(tab)).toHaveText('4 results')
+  await expect.poll(stored).toMatchObject({ text: changed })
+  await button(tab, 'Search this view').click()
+  await page.keyboard.type('lem')
+  await expect(count(tab)).toHaveText('1 result')
+
+  // Another writer is first, and loses nothing.
+  await button(tab, 'All').click()
+  await button(tab, 'Edit YAML').click()
+  await page.getByRole('textbox', { name: 'YAML' }).fill('filters: year > 2000')
+  const { hash } = (await stored()) as { hash: string }
+  await device.call('files/replace-text', { path: 'Books.base', text: '# theirs', baseHash: hash })
+  await button(page.getByRole('dialog'), 'Save').click()
+  await expect.poll(stored).toMatchObject({ text: 'filters: year > 2000' })
   await expect
-    .poll(() => bodyOf(walk))
-    .toMatch(/^We passed a \[\[(Quince\|)?quince\]\] by the wall/)
-
-  await page.keyboard.press('ControlOrMeta+Shift+B')
-  await expect(text(page)).toBeFocused()
-  await page.keyboard.press('ControlOrMeta+Shift+B')
-  await expect(page.locator('.backlink-sentence')).toHaveCount(2)
-  for (const key of ['Tab', 'Tab', 'Enter']) await page.keyboard.press(key)
-  await expect(text(page)).toContainText('Sugar first.')
-  await page.keyboard.type('ripe ')
-  await expect.poll(() => bodyOf(openId(page))).toContain('Boil the ripe [[Quince]]')
+    .poll(() => device.call('files/bases', null))
+    .toContainEqual(expect.stringContaining('conflict'))
 })
 
-test('the graph opens a clicked note, follows new links, and is also a list', async ({ page }) => {
-  const alone = await create({ title: 'Island', body: 'No links.' })
-  await page.getByRole('option', { name: 'Island' }).click()
-  await button(page, 'Graph of this note').click()
-  const canvas = page.locator('canvas')
-  await expect(page.getByText('1 note, 0 links')).toBeVisible()
-  await expect(canvas).toHaveAttribute('aria-busy', 'false')
-  await expect(canvas).toBeFocused()
-  await expectAccessible(page)
-  // The only node is in the middle, until a key moves it.
-  const { width, height } = await canvas.boundingBox()
-  await page.keyboard.press('ArrowLeft')
-  await canvas.click({ position: { x: width / 2 + 60, y: height / 2 } })
-  await expect(text(page)).toHaveText('No links.')
-  await page.keyboard.press('Alt+ArrowLeft')
-  await api('PUT', `/notes/${alone}`, { body: 'Off to [[Jam]].' })
-  await expect(page.getByText('2 notes, 1 link')).toBeVisible()
-  await page.getByRole('group', { name: 'Depth' }).getByRole('button', { name: '2' }).click()
-  await expect(page.getByText('3 notes, 3 links')).toBeVisible()
-
-  await button(page, 'Graph').first().click()
-  await button(page, 'List').click()
-  await page.getByLabel('Filter the graph').fill('jam')
-  await expect(page.locator('.graph-note')).toHaveText(['Jam'])
-  await button(page, '3 links for Jam').press('Enter')
-  await expectAccessible(page)
-  await page
-    .getByRole('list', { name: 'Jam: Linked from' })
-    .getByRole('button', { name: 'Quince' })
-    .press('Enter')
-  await expect(text(page)).toContainText('See')
-})
-
-test('one key opens today’s note from its template, and other templates are inserted or start a note', async ({
+test('a fault shows its place and spoils no other view, and `this` is the note that has the view', async ({
+  editor,
   page,
+  device,
 }) => {
-  await create({ title: 'Daily', notebook: 'Templates', body: 'Log of {{date}}\n\n' })
-  const body = '---\ntype: meeting\n---\nAgenda of {{title}}: '
-  await create({ title: 'Meeting', notebook: 'Templates', tags: ['work'], body })
-  const date = await page.evaluate(() => new Date().toLocaleDateString('sv'))
-  await page.keyboard.press('ControlOrMeta+Shift+D')
-  await expect(text(page)).toContainText(`Log of ${date}`)
-  await page.keyboard.type('Early. ')
-  const today = openId(page)
-  await expect(page.getByRole('option', { name: /^Meeting/ })).toBeVisible()
-  await expect(page.getByLabel('Title')).toHaveValue(date)
-  await pick(page, 'ControlOrMeta+k', 'insert a template')
-  await pick(page, null, 'meet')
-  await expect(text(page)).toContainText('Agenda')
-  await page.keyboard.type('rye')
-  await expect
-    .poll(() => bodyOf(today))
-    .toBe(`---\ntype: meeting\n---\nLog of ${date}\n\nEarly. Agenda of ${date}: rye`)
-
-  await pick(page, 'ControlOrMeta+k', 'from a template')
-  await pick(page, null, 'meet')
-  await page.getByLabel('Note title').fill('Bakers')
-  await page.keyboard.press('Enter')
-  await expect(text(page)).toContainText('Agenda of Bakers:')
-  expect(await api('GET', `/notes/${openId(page)}`)).toMatchObject({
-    title: 'Bakers',
-    tags: ['work'],
-    notebook: null,
+  await device.add({
+    age: 5,
+    body: `---\nstatus: wanted\n---\n# Wishes\n\n${fenced('filters: status == this.status')}`,
   })
-  await button(page, 'Today').click()
-  await expect.poll(() => openId(page)).toBe(today)
-})
-
-test('tasks are grouped, ticked in place by keys and clicks, and open at their line', async ({
-  page,
-}) => {
-  const id = await create({
-    body: 'Flat\n\n- [ ] Paint\n- [ ] Sign due: 2020-05-01\n- [ ] Move 📅 2999-01-01\n',
+  const parts = [
+    fenced('filters: year > nothing(3)'),
+    '![[Wishes]]',
+    '![[Latin.base]] ![[Long.base]]',
+    fenced('views:\n  - type: map\n    limit: 1'),
+  ]
+  await device.attach('Latin.base', Buffer.from([0xe9]))
+  await editor.open(`Top\n\n${parts.join('\n\n')}\n`, {
+    'Long.base': '#'.repeat(baseLengthMax + 1),
   })
-  const box = (name: string) => page.getByRole('checkbox', { name })
-  await button(page, 'Tasks').click()
-  await expect(page.getByText('3 open tasks')).toBeVisible()
-  for (const key of ['ArrowDown', 'Space']) await page.keyboard.press(key)
-  await expect(page.getByText('2 open tasks')).toBeVisible()
-  await expect.poll(() => bodyOf(id)).toContain('- [x] Paint')
-  await expect(box('Paint')).toBeChecked()
-  await expect(box('Paint')).toBeFocused()
-  await expectAccessible(page)
-  await page.keyboard.press('Space')
-  await expect(page.getByText('3 open tasks')).toBeVisible()
-
-  await button(page, 'By due date').click()
-  await expect(page.locator('.tasks h3')).toHaveText(['Overdue', 'Later', 'No date'])
-  await api('PUT', `/notes/${id}`, {
-    body: (await bodyOf(id)).replace('- [ ] Paint', '- [ ] Ask\n- [ ] Paint'),
-  })
-  await box('Sign').click()
-  await expect.poll(() => bodyOf(id)).toContain('- [ ] Ask\n- [ ] Paint\n- [x] Sign due')
-  await expect(box('Ask')).toBeVisible()
-  await box('Paint').press('Enter')
-  await expect(text(page)).toBeFocused()
-  await page.keyboard.type(' blue')
-  await expect.poll(() => bodyOf(id)).toContain('- [ ] Paint blue\n')
+  await expect(page.locator('.base-notice mark')).toHaveText('nothing')
+  await expect(count(page.locator('.note-embed'))).toHaveText('2 results')
+  await expect(editor.content).toContainText('isn’t UTF-8')
+  await expect(editor.content).toContainText('too large')
+  await expect(editor.content).toContainText('no “map” layout')
+  await button(editor.content, 'Line 1, column 17').click()
+  await editor.expectCursor('year > |nothing')
 })

@@ -1,6 +1,7 @@
 /** Small attachments that the window edits as text, such as bases. */
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import { fromUtf8, toUtf8 } from '../../../src-shared/base/utf8.ts'
+import { addressOf } from '../../../src-shared/files/file.ts'
 import type { FileText } from '../../../src-shared/ipc/files.ts'
 import { baseLengthMax } from '../../../src-shared/ipc/views.ts'
 import type { LocalMember } from '../../core/cluster/local-member.ts'
@@ -22,6 +23,13 @@ export interface NewText {
 
 /** The most bytes that a UTF-16 unit takes in UTF-8. */
 const unitBytesMax = 3
+
+/** The paths of the `.base` files that are not deleted. */
+export function listBases({ attachments }: Parts): readonly string[] {
+  return [...attachments.records()]
+    .filter(({ path, state }) => state === 'active' && /\.base$/i.test(path))
+    .map(addressOf)
+}
 
 export async function readText({ attachments }: Parts, path: string): Promise<FileText> {
   const record = attachments.at(path)

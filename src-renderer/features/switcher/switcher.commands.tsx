@@ -2,9 +2,10 @@ import { useMemo } from 'react'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { FirstRow } from '../../../src-shared/ipc/contract.ts'
-import { pathRank } from '../../../src-shared/links/name-ranking.ts'
+import { pathRank, searchForm } from '../../../src-shared/links/name-ranking.ts'
 import { useCall } from '../../bridge/use-call.ts'
 import type { CommandTable } from '../../commands/commands.ts'
+import { nameOf } from '../../editor/media/file-store.ts'
 import { notesNamed } from '../../notes/browse.ts'
 import { type RankedNote, rankNotes } from '../../notes/note-ranking.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
@@ -74,6 +75,31 @@ function matches(
     .slice(0, max)
 }
 
+const basesMax = 8
+
+/** The `.base` files whose name has the typed text. */
+function useBaseChoices(): (typed: string) => readonly PickerItem[] {
+  const layout = useLayout()
+  const router = useRouter()
+  const { data } = useCall('files/bases', null, { gcTime: Number.POSITIVE_INFINITY })
+  return (typed) => {
+    const wanted = searchForm(typed.trim())
+    const found =
+      wanted === ''
+        ? []
+        : (data ?? []).filter((path) => searchForm(nameOf({ path })).includes(wanted))
+    return found.slice(0, basesMax).map((path) => ({
+      key: path,
+      label: nameOf({ path }),
+      hint: escapeBidi(path.slice(0, Math.max(0, path.lastIndexOf('/')))),
+      run: (event) => {
+        layout.showNotes('main')
+        router.openFile(path, { where: whereFor(event) })
+      },
+    }))
+  }
+}
+
 export function commands({ dialogs }: Services): CommandTable {
   return { 'note.switch': () => dialogs.open(Switcher) }
 }
@@ -83,9 +109,10 @@ function Switcher({ onClose }: DialogProps) {
   const layout = useLayout()
   const router = useRouter()
   const named = useNoteChoices()
+  const bases = useBaseChoices()
   const isLoading = useStore(useNoteStore()).phase === 'loading'
   const choices = (typed: string): readonly PickerItem[] => {
-    const found = named(typed)
+    const found = [...named(typed), ...bases(typed)]
     // Until all notes are known, a new note might duplicate one of them.
     if (typed.trim() === '' || isLoading) return found
     const label = t('New note “{title}”', { title: typed.trim() })

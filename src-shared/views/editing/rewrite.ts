@@ -213,7 +213,7 @@ function entryText(source: Source, entry: Entry, was: unknown, is: unknown, anew
     return around(from, to, insert)
   }
   const end = endOf(source, node)
-  if (node === null || end === 0 || isBlockNode(node)) return anew()
+  if (node === null || end === 0 || isBlockNode(node) || node.tag !== undefined) return anew()
   if (isBlock(was) && isBlock(is))
     return around(node.range[0], end, flowText(source, node, was, is))
   if (!isBlock(is)) return around(node.range[0], end, inlineText(is))

@@ -1,4 +1,5 @@
 /** What the toolbar and the column headings do to a base's data. A column is named by its id, and written as the base spells it. */
+import { columnId } from '../base.ts'
 import type { BaseChange } from './rewrite.ts'
 import { type Fields, fieldOf, fieldsIn, isBlock, itemsIn, keysOf } from './yaml-data.ts'
 
@@ -12,8 +13,7 @@ export interface SortKey {
 
 /** `year` is `note.year`. */
 export function idOf(key: unknown): string {
-  const text = String(key)
-  return /^(?:note|file|formula)\./.test(text) ? text : `note.${text}`
+  return columnId(String(key))
 }
 
 /** How Obsidian writes a column in `order`, `sort` and `groupBy`. */

@@ -1,5 +1,8 @@
 /** YAML as plain data, and plain data as YAML. */
-import { parseDocument, stringify } from 'yaml'
+import { parseDocument, stringify, visit } from 'yaml'
+import { baseLengthMax } from '../../ipc/views.ts'
+import { yamlDepthMax } from '../limits.ts'
+import { isNestedDeeper } from '../yaml-depth.ts'
 
 /** A key whose value is undefined is absent. */
 export type Fields = Readonly<Record<string, unknown>>
@@ -40,14 +43,23 @@ export function isSameData(one: unknown, other: unknown): boolean {
 
 /** Null if the text is not YAML, or not a map. An empty text is an empty map. */
 export function readData(source: string): Fields | null {
+  if (source.length > baseLengthMax || isNestedDeeper(source, yamlDepthMax)) return null
   try {
     const document = parseDocument(source, { logLevel: 'silent' })
     if (document.errors.length > 0) return null
+    // YAML takes the start of `!done` for a tag. A view reads it as the expression that was meant.
+    visit(document, {
+      Scalar: (_key, node) => {
+        const [from = 0, to = 0] = node.range ?? []
+        if (node.tag?.startsWith('!'))
+          node.value = source.slice(source.lastIndexOf(node.tag, from), to).trim()
+      },
+    })
     const data: unknown = document.toJS() ?? {}
     JSON.stringify(data) // throws if an alias stands inside its own anchor
     return isFields(data) ? data : null
   } catch {
-    return null // too many aliases, or nested too deeply
+    return null // too many aliases
   }
 }
 

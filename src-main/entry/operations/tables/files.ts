@@ -11,7 +11,7 @@ import { chosenNotesSchema, noteIdSchema as note } from '../../../../src-shared/
 import { baseLengthMax } from '../../../../src-shared/ipc/views.ts'
 import { mergedBodyBytesMax } from '../../../../src-shared/notes/replicated/limits.ts'
 import type { Result } from '../../../core/requests/errors.ts'
-import { readText, replaceText } from '../../../features/attachments/text-files.ts'
+import { listBases, readText, replaceText } from '../../../features/attachments/text-files.ts'
 import { call, fallible, nothing, route, write } from '../operation.ts'
 import { filePath, flag, invalid, parameter, wait } from '../parameters.ts'
 import { noSuchRoute, ProblemError, unwrap } from '../problem.ts'
@@ -60,6 +60,7 @@ export const fileOperations = [
   call('files/info', namedFile, async ({ path }, { files }) => ({
     file: await files.infoAt(path),
   })),
+  call('files/bases', nothing, async (_, device) => listBases(await device.member())),
   call('files/text', namedFile, async ({ path }, device) => readText(await device.member(), path)),
   // Responds when the new content is durable here, also without a majority.
   fallible('files/replace-text', newText, async (text, device) =>

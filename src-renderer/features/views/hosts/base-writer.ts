@@ -1,6 +1,5 @@
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
-import { baseLengthMax } from '../../../../src-shared/ipc/views.ts'
 import { type BaseChange, rewrite } from '../../../../src-shared/views/editing/rewrite.ts'
 
 /** Changes a base where it is stored: in a fence, or in a file. */
@@ -13,8 +12,7 @@ export interface BaseWriter {
 /** The new YAML, or a message for the user. */
 export function changed(source: string, change: BaseChange): Outcome<string, string> {
   const text = rewrite(source, change)
-  if (text === null) return fail(cannotChange())
-  return text.length > baseLengthMax ? fail(t('This base is too large.')) : ok(text)
+  return text === null ? fail(cannotChange()) : ok(text)
 }
 
 export function cannotChange(): string {

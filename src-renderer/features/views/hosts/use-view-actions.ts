@@ -1,6 +1,4 @@
 import { useMemo, useRef } from 'react'
-import { t } from '../../../../src-shared/i18n/translate.ts'
-import type { ViewDraft } from '../../../../src-shared/ipc/views.ts'
 import type { BaseChange } from '../../../../src-shared/views/editing/rewrite.ts'
 import {
   columnsIn,
@@ -13,9 +11,9 @@ import {
   sortBy,
   type ViewChange,
 } from '../../../../src-shared/views/editing/view-changes.ts'
-import { attempt, errorMessage, useBridge } from '../../../bridge/bridge.ts'
+import { errorMessage, useBridge } from '../../../bridge/bridge.ts'
 import { useNotices } from '../../../ui/announce.ts'
-import { useRouter } from '../../../workspace/router.ts'
+import { useWorkspace } from '../../../workspace/workspace.ts'
 import type { ViewActions } from '../layouts/view-actions.ts'
 import type { View } from '../use-view.ts'
 import type { BaseWriter } from './base-writer.ts'
@@ -29,7 +27,7 @@ export interface FrameActions extends ViewActions {
 
 /** The same object on every render. `index`: the position of the view that is changed. */
 export function useViewActions(view: View, index: number, writer: BaseWriter | null): FrameActions {
-  const [bridge, notices, router] = [useBridge(), useNotices(), useRouter()]
+  const [bridge, notices, workspace] = [useBridge(), useNotices(), useWorkspace()]
   const latest = useRef({ view, index, writer })
   latest.current = { view, index, writer }
   return useMemo(() => {
@@ -46,14 +44,13 @@ export function useViewActions(view: View, index: number, writer: BaseWriter | n
     const create = async (group: number | undefined): Promise<void> => {
       const { request } = latest.current.view
       if (request === null) return
-      const { body, notebook } = (await bridge.call(
-        'views/draft' as never,
-        { ...request, group } as never,
-      )) as ViewDraft
-      const note = { body, title: t('Untitled'), ...(notebook === null ? {} : { notebook }) }
-      const created = await attempt(bridge.call('notes/create', note))
-      if (created.ok) router.openAt(created.value.id, { focus: true })
-      else notices.notify(t('Couldn’t create the note. {reason}', { reason: created.error }))
+      const { body, notebook } = await bridge.call('views/draft', { ...request, group })
+      workspace.openDraft(notebook === null ? null : { notebook })
+      if (body === '') return
+      // The first line below the properties becomes the title.
+      const anchor = /^(?:---\n.*?\n---\n)?[^\n]*/s.exec(body)?.[0].length ?? 0
+      const typed = { changes: { from: 0, insert: body }, selection: { anchor } }
+      workspace.editors.session.get()?.change((state) => state.update(typed))
     }
     return {
       changeBase,
@@ -76,5 +73,5 @@ export function useViewActions(view: View, index: number, writer: BaseWriter | n
           })
       },
     }
-  }, [bridge, notices, router])
+  }, [bridge, notices, workspace])
 }

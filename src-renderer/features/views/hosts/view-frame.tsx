@@ -1,39 +1,27 @@
 import { type KeyboardEvent, type ReactNode, useDeferredValue, useEffect, useState } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
-import type { ViewRequest } from '../../../../src-shared/ipc/views.ts'
 import { classes } from '../../../ui/button.tsx'
 import { matches } from '../../../ui/keys.ts'
 import { ViewBody } from '../layouts/view-body.tsx'
-import { Toolbar } from '../toolbar/toolbar.tsx'
+import { Toolbar, type ToolbarPorts } from '../toolbar/toolbar.tsx'
 import { useView } from '../use-view.ts'
 import type { BaseWriter } from './base-writer.ts'
 import { useViewActions } from './use-view-actions.ts'
 import { Problem } from './view-problems.tsx'
 import './view-frame.css'
 
-export interface ViewFrameProps {
+export interface ViewFrameProps extends ToolbarPorts {
   readonly source: string
   /** Null: the base cannot be changed from here. */
   readonly writer: BaseWriter | null
-  /** What `this` means. */
-  readonly subject: ViewRequest['this']
   /** The name of the view to start with. Empty: the first. */
   readonly firstView?: string
   /** Frames with the same key start with the view that was chosen last. */
   readonly memoryKey: string
   readonly isEmbedded: boolean
-  /** Stands beside the number of results. */
-  readonly status?: string | null
   readonly notice?: ReactNode
-  /** Buttons at the end of the toolbar. */
-  readonly children?: ReactNode
-  /** True once, for a view that the user has just inserted. */
-  readonly takeIsNew?: () => boolean
   /** The first rows, or the reason why there are none, are drawn. */
   readonly onSettled?: () => void
-  /** Returns what is called when the panel closes. */
-  readonly onPanelOpen?: () => () => void
-  readonly onShowSource?: (line?: number, column?: number) => void
 }
 
 /** The editor drops a view that has scrolled far away. */
@@ -81,12 +69,16 @@ export function ViewFrame(props: ViewFrameProps) {
     <div
       className={classes('base', isEmbedded && 'is-embedded')}
       role="group"
+      tabIndex={-1}
       aria-label={t('View: {name}', { name })}
-      aria-busy={!isLoaded}
+      aria-busy={
+        !isLoaded || (error === null && chosen !== undefined && view.request?.view !== chosen)
+      }
     >
       <Toolbar
         {...props}
-        {...{ result, index, actions, search }}
+        {...{ result, index, search }}
+        actions={writer === null ? null : actions}
         onSearch={setSearch}
         onChoose={choose}
         onKeyDown={undoOnKey}

@@ -1,3 +1,4 @@
+import { errorText } from '../../../../src-shared/i18n/fields.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { ViewProblem } from '../../../../src-shared/ipc/views.ts'
 import { Button, classes } from '../../../ui/button.tsx'
@@ -27,12 +28,12 @@ interface ProblemProps {
 }
 
 export function Problem({ problem, isFailure, onShowSource }: ProblemProps) {
-  const { message, line, column, expression } = problem
+  const { line, column, expression } = problem
   const place = t('Line {line}, column {column}', { line, column })
   return (
     <div className={classes('base-notice', isFailure ? 'is-failure' : 'is-problem')} role="status">
       <p>
-        {message}
+        {errorText(problem)}
         {expression === null ? null : <MarkedExpression {...expression} />}
       </p>
       {onShowSource === undefined ? (

@@ -1,31 +1,229 @@
-import type { KeyboardEvent, ReactNode } from 'react'
-import { t } from '../../../../src-shared/i18n/translate.ts'
-import type { ViewResult } from '../../../../src-shared/ipc/views.ts'
+import { ArrowDownUp, ChevronDown, Columns3, Group, ListFilter, Plus, Search } from 'lucide-react'
+import {
+  type KeyboardEvent,
+  type MouseEvent,
+  type ReactNode,
+  useEffect,
+  useMemo,
+  useRef,
+  useState,
+} from 'react'
+import { t, tIn } from '../../../../src-shared/i18n/translate.ts'
+import type { ViewRequest, ViewResult } from '../../../../src-shared/ipc/views.ts'
+import { countFilters } from '../../../../src-shared/views/editing/filter-tree.ts'
+import { groupIn, sortIn, viewsIn } from '../../../../src-shared/views/editing/view-changes.ts'
+import { fieldsIn, readData } from '../../../../src-shared/views/editing/yaml-data.ts'
+import { Button, IconButton } from '../../../ui/button.tsx'
+import { escapeBidi } from '../../../ui/number-format.ts'
+import type { FrameActions } from '../hosts/use-view-actions.ts'
+import { FilterPanel } from './filter-panel.tsx'
+import { PanelButton } from './panel.tsx'
+import { PropertiesPanel } from './properties-panel.tsx'
+import { GroupPanel, SortPanel } from './sort-panel.tsx'
+import { iconOf, ViewsPanel } from './views-panel.tsx'
+import './toolbar.css'
 
-interface ToolbarProps {
-  readonly result: ViewResult | null
-  readonly index: number
+/** What the host of a view adds to its toolbar. */
+export interface ToolbarPorts {
+  /** What `this` means. */
+  readonly subject: ViewRequest['this']
+  /** Stands beside the number of results. */
+  readonly status?: string | null
+  /** Buttons at the end. */
   readonly children?: ReactNode
-  onChoose(index: number): void
-  onSearch(search: string): void
-  onKeyDown(event: KeyboardEvent): void
+  /** True once, for a view that the user has just inserted. */
+  readonly takeIsNew?: () => boolean
+  /** Returns what is called when the panel closes. */
+  readonly onPanelOpen?: () => () => void
+  readonly onShowSource?: (line?: number, column?: number) => void
 }
 
-export function Toolbar({ result, index, onChoose, children }: ToolbarProps) {
+interface ToolbarProps extends ToolbarPorts {
+  readonly source: string
+  readonly result: ViewResult | null
+  readonly index: number
+  /** Null: the base cannot be changed. */
+  readonly actions: FrameActions | null
+  readonly search: string
+  readonly onChoose: (index: number) => void
+  readonly onSearch: (search: string) => void
+  readonly onKeyDown: (event: KeyboardEvent) => void
+}
+
+type PanelName = 'views' | 'sort' | 'group' | 'filter' | 'properties'
+
+const searchLengthMax = 200
+
+/** The panels that a new view leads through. */
+const guidance: Readonly<Partial<Record<PanelName, { question: string; next: PanelName | null }>>> =
+  {
+    group: { question: t('Which property makes the board’s columns?'), next: 'filter' },
+    filter: { question: t('Which notes should this view show?'), next: 'properties' },
+    properties: { question: t('Which properties should it show?'), next: null },
+  }
+
+/** Moving the focus on the press would fold a fence's YAML away, and the button with it from under the pointer. */
+function keepFocus(event: MouseEvent): void {
+  const isInText = document.activeElement?.classList.contains('cm-content') === true
+  if (isInText && (event.target as Element).closest('input, .base-panel') === null)
+    event.preventDefault()
+}
+
+function countText({ total, matching }: ViewResult): string {
+  if (total < matching)
+    return t('{total, number} of {count, plural, one {# result} other {# results}}', {
+      total,
+      count: matching,
+    })
+  return t('{count, plural, one {# result} other {# results}}', { count: total })
+}
+
+export function Toolbar(props: ToolbarProps) {
+  const { source, result, index, actions, subject, search, onSearch, takeIsNew, onPanelOpen } =
+    props
+  const base = useMemo(() => readData(source), [source])
+  const all = base === null ? [] : viewsIn(base).map(fieldsIn)
+  const views =
+    base === null
+      ? (result?.views ?? [])
+      : all.map(({ name, type }, at) => ({
+          name: String(name ?? result?.views[at]?.name ?? ''),
+          type: String(type ?? 'table'),
+        }))
+  const view = all[index]
+  const editing = base && view && actions ? { base, view, result, subject, actions } : null
+
+  const [open, setOpen] = useState<PanelName | null>(null)
+  const [isGuided, setGuided] = useState(false)
+  const [isSearching, setSearching] = useState(false)
+  const searchButton = useRef<HTMLButtonElement>(null)
+  const isBoard = view?.type === 'board'
+  useEffect(() => {
+    if (takeIsNew?.() !== true) return
+    setGuided(true)
+    setOpen(isBoard ? 'group' : 'filter')
+  }, [takeIsNew, isBoard])
+  const isAnyOpen = open !== null
+  useEffect(() => (isAnyOpen ? onPanelOpen?.() : undefined), [isAnyOpen, onPanelOpen])
+
+  const show = (name: PanelName | null): void => {
+    setOpen(name)
+    if (name === null) setGuided(false)
+  }
+  const panel = (name: PanelName, content: ReactNode) => {
+    const step = isGuided ? guidance[name] : undefined
+    return {
+      className: `is-${name}`,
+      isOpen: open === name,
+      onToggle: (isOpen: boolean) => show(isOpen ? name : null),
+      children: (
+        <>
+          {step === undefined ? null : <p className="base-question">{step.question}</p>}
+          {content}
+          {step === undefined ? null : (
+            <div className="base-actions is-closing is-step">
+              <Button variant="main" onClick={() => show(step.next)}>
+                {step.next === null ? t('Done') : t('Next')}
+              </Button>
+            </div>
+          )}
+        </>
+      ),
+    }
+  }
+  const endSearch = (): void => {
+    setSearching(false)
+    onSearch('')
+    searchButton.current?.focus()
+  }
+  const viewsPanel = (
+    <ViewsPanel
+      {...{ views, index, editing }}
+      onChoose={props.onChoose}
+      onClose={() => show(null)}
+      onShowSource={props.onShowSource}
+    />
+  )
   return (
-    <div className="base-toolbar">
-      <select
-        aria-label={t('Views')}
-        value={index}
-        onChange={({ target }) => onChoose(target.selectedIndex)}
-      >
-        {result?.views.map(({ name }, at) => (
-          <option key={name} value={at}>
-            {name}
-          </option>
-        ))}
-      </select>
-      {children}
+    // biome-ignore lint/a11y/noStaticElementInteractions: it only follows the events of its controls
+    <div className="base-toolbar" onKeyDown={props.onKeyDown} onMouseDown={keepFocus}>
+      <div className="base-toolbar-start">
+        <PanelButton
+          label={t('Views')}
+          text={escapeBidi(views[index]?.name || t('Views'))}
+          icon={iconOf(views[index]?.type)}
+          after={<ChevronDown size={13} aria-hidden />}
+          {...panel('views', viewsPanel)}
+        />
+        <span className="base-count" role="status">
+          {props.status ?? (result?.failure === null ? countText(result) : null)}
+        </span>
+      </div>
+      <div className="base-toolbar-end">
+        <IconButton
+          ref={searchButton}
+          label={t('Search this view')}
+          pressed={isSearching}
+          onClick={() => (isSearching ? endSearch() : setSearching(true))}
+        >
+          <Search size={15} aria-hidden />
+        </IconButton>
+        {editing === null ? null : (
+          <>
+            <PanelButton
+              label={t('Sort')}
+              icon={ArrowDownUp}
+              count={sortIn(editing.view).length}
+              {...panel('sort', <SortPanel {...editing} />)}
+            />
+            <PanelButton
+              label={tIn('verb', 'Group')}
+              icon={Group}
+              count={groupIn(editing.view) === null ? 0 : 1}
+              {...panel('group', <GroupPanel {...editing} />)}
+            />
+            <PanelButton
+              label={t('Filter')}
+              icon={ListFilter}
+              count={countFilters(editing.view.filters)}
+              {...panel('filter', <FilterPanel {...editing} />)}
+            />
+            <PanelButton
+              label={t('Properties')}
+              icon={Columns3}
+              {...panel('properties', <PropertiesPanel {...editing} />)}
+            />
+            <button
+              type="button"
+              className="base-button is-new"
+              title={t('New note in this view')}
+              onClick={() => editing.actions.newNote()}
+            >
+              <Plus size={15} aria-hidden />
+              <span className="base-button-text">{t('New')}</span>
+            </button>
+          </>
+        )}
+        {props.children}
+      </div>
+      {isSearching ? (
+        <input
+          className="base-field base-search"
+          type="search"
+          // biome-ignore lint/a11y/noAutofocus: the user has just opened it
+          autoFocus
+          aria-label={t('Search this view')}
+          placeholder={t('Search this view')}
+          maxLength={searchLengthMax}
+          value={search}
+          onChange={({ target }) => onSearch(target.value)}
+          onKeyDown={(event) => {
+            if (event.key !== 'Escape') return
+            event.stopPropagation()
+            endSearch()
+          }}
+        />
+      ) : null}
     </div>
   )
 }

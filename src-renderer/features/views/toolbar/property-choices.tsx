@@ -1,0 +1,110 @@
+import { useMemo } from 'react'
+import { t } from '../../../../src-shared/i18n/translate.ts'
+import type { ValueType } from '../../../../src-shared/ipc/views.ts'
+import { displayNameIn } from '../../../../src-shared/views/editing/view-changes.ts'
+import { fieldsIn, keysOf } from '../../../../src-shared/views/editing/yaml-data.ts'
+import { useCall } from '../../../bridge/use-call.ts'
+import { escapeBidi } from '../../../ui/number-format.ts'
+import type { PanelProps } from './panel-props.ts'
+
+/** Something that can be a column. */
+export interface Choice {
+  readonly id: string
+  readonly title: string
+  readonly type: ValueType
+}
+
+export interface Choices {
+  readonly all: readonly Choice[]
+  /** Also for an id that no note uses. */
+  of(id: string): Choice
+}
+
+const fileChoices: readonly Choice[] = [
+  { id: 'file.name', title: t('Name'), type: 'text' },
+  { id: 'file.folder', title: t('Notebook'), type: 'text' },
+  { id: 'file.tags', title: t('Tags'), type: 'list' },
+  { id: 'file.mtime', title: t('Modified'), type: 'datetime' },
+  { id: 'file.ctime', title: t('Created'), type: 'datetime' },
+  { id: 'file.links', title: t('Links'), type: 'list' },
+  { id: 'file.backlinks', title: t('Backlinks'), type: 'list' },
+  { id: 'file.embeds', title: t('Embeds'), type: 'list' },
+  { id: 'file.path', title: t('Path'), type: 'text' },
+  { id: 'file.ext', title: t('Extension'), type: 'text' },
+  { id: 'file.size', title: t('Size'), type: 'number' },
+]
+
+export function bareName(id: string): string {
+  return id.slice(id.indexOf('.') + 1)
+}
+
+/** The title of a column that the base does not rename. */
+export function usualTitle(id: string): string {
+  return fileChoices.find((choice) => choice.id === id)?.title ?? bareName(id)
+}
+
+/** A file's fields, the base's formulas, and the properties that notes use, the most frequent first. */
+export function useChoices({ base, result }: Pick<PanelProps, 'base' | 'result'>): Choices {
+  const { data: used } = useCall('views/properties', null, { gcTime: Number.POSITIVE_INFINITY })
+  const columns = result?.columns
+  return useMemo(() => {
+    const choice = (id: string, type?: ValueType): Choice => ({
+      id,
+      title: escapeBidi(displayNameIn(base, id) || usualTitle(id)),
+      type: type ?? columns?.find((column) => column.id === id)?.type ?? 'text',
+    })
+    const all = [
+      ...keysOf(fieldsIn(base.formulas)).map((name) => choice(`formula.${name}`)),
+      ...(used ?? []).map(({ name, type }) => choice(`note.${name}`, type)),
+      ...fileChoices.map(({ id, type }) => choice(id, type)),
+    ]
+    const byId = new Map(all.map((each) => [each.id, each]))
+    return { all, of: (id) => byId.get(id) ?? choice(id) }
+  }, [base, used, columns])
+}
+
+interface PropertySelectProps {
+  readonly label: string
+  readonly choices: Choices
+  readonly value: string
+  /** An option before the properties. */
+  readonly first?: { readonly id: string; readonly title: string }
+  readonly except?: readonly string[]
+  /** Takes the focus when it appears. */
+  readonly isFocused?: boolean
+  readonly onChange: (id: string) => void
+}
+
+export function PropertySelect(props: PropertySelectProps) {
+  const { label, choices, value, first, except = [], isFocused, onChange } = props
+  const isListed = value === first?.id || choices.all.some(({ id }) => id === value)
+  const all = isListed ? choices.all : [...choices.all, choices.of(value)]
+  const groups = { 'file.': t('File'), 'formula.': t('Formulas'), 'note.': t('Properties') }
+  return (
+    <select
+      className="base-field"
+      aria-label={label}
+      // biome-ignore lint/a11y/noAutofocus: the user has just added this row
+      autoFocus={isFocused}
+      data-first={isFocused ? '' : undefined}
+      value={value}
+      onChange={({ target }) => onChange(target.value)}
+    >
+      {first === undefined ? null : <option value={first.id}>{first.title}</option>}
+      {Object.entries(groups).map(([prefix, title]) => {
+        const options = all
+          .filter(({ id }) => id.startsWith(prefix) && (id === value || !except.includes(id)))
+          .sort((a, b) => (prefix === 'file.' ? 0 : a.title.localeCompare(b.title)))
+        return options.length === 0 ? null : (
+          <optgroup key={prefix} label={title}>
+            {options.map(({ id, title }) => (
+              <option key={id} value={id}>
+                {title}
+              </option>
+            ))}
+          </optgroup>
+        )
+      })}
+    </select>
+  )
+}

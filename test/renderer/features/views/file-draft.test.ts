@@ -1,0 +1,83 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import {
+  createFileDraft,
+  heldMs,
+  pauseMs,
+  undoStepsMax,
+} from '../../../../src-renderer/features/views/hosts/file-draft.ts'
+import { fail, ok } from '../../../../src-shared/base/outcome.ts'
+
+beforeEach(() => void vi.useFakeTimers())
+afterEach(() => void vi.useRealTimers())
+
+async function opened() {
+  const device = { text: 'a', isFull: false, saves: [] as string[] }
+  const draft = createFileDraft({
+    read: async () => ({ kind: 'text', text: device.text, hash: `#${device.text}` }),
+    replace: async (text, baseHash) => {
+      await new Promise((resolve) => setTimeout(resolve, 10))
+      if (device.isFull) return fail('The disk is full.')
+      device.saves.push(`${baseHash} ${text}`)
+      device.text = text
+      return ok({ hash: `#${text}` })
+    },
+  })
+  await draft.load()
+  return { device, draft }
+}
+
+test('changes are saved together after a pause, and count as unsaved until the device has them', async () => {
+  const { device, draft } = await opened()
+  draft.write('b')
+  await vi.advanceTimersByTimeAsync(pauseMs - 1)
+  draft.write('c')
+  await vi.advanceTimersByTimeAsync(pauseMs)
+  expect(draft.get()).toMatchObject({ isUnsaved: true, file: { text: 'c' } })
+  draft.write('d') // while `c` is under way
+  await vi.advanceTimersByTimeAsync(2 * pauseMs)
+  expect(device.saves).toEqual(['#a c', '#c d'])
+  expect(draft.get().isUnsaved).toBe(false)
+})
+
+test('an open panel puts saving off, but not for ever', async () => {
+  const { device, draft } = await opened()
+  draft.hold()
+  draft.write('b')
+  await vi.advanceTimersByTimeAsync(heldMs - 1)
+  expect(device.saves).toEqual([])
+  await vi.advanceTimersByTimeAsync(20)
+  expect(device.saves).toEqual(['#a b'])
+})
+
+test('a change names the content that it started from, though another has arrived', async () => {
+  const { device, draft } = await opened()
+  draft.write('mine')
+  device.text = 'theirs'
+  await draft.load()
+  await vi.advanceTimersByTimeAsync(2 * pauseMs)
+  expect(device.saves).toEqual(['#a mine'])
+})
+
+test('a failed save says why, and is repeated', async () => {
+  const { device, draft } = await opened()
+  device.isFull = true
+  draft.write('b')
+  await vi.advanceTimersByTimeAsync(pauseMs + 10)
+  expect(draft.get()).toMatchObject({ isUnsaved: true, error: 'The disk is full.' })
+  device.isFull = false
+  await vi.advanceTimersByTimeAsync(pauseMs + 10)
+  expect(draft.get()).toMatchObject({ isUnsaved: false, error: null, file: { text: 'b' } })
+})
+
+test('Undo goes back so many steps, and never over another device’s change', async () => {
+  const { device, draft } = await opened()
+  for (let step = 0; step <= undoStepsMax; step++) draft.write(`${step}`)
+  while (draft.get().canUndo) draft.undo()
+  expect(draft.get().file).toMatchObject({ text: '0' })
+  draft.write('mine')
+  await vi.advanceTimersByTimeAsync(2 * pauseMs)
+  device.text = 'theirs'
+  await draft.load()
+  draft.undo()
+  expect(draft.get()).toMatchObject({ canUndo: false, isUnsaved: false, file: { text: 'theirs' } })
+})
