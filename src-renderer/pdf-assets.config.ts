@@ -25,6 +25,8 @@ export function pdfAssets(): Plugin {
       const { version } = JSON.parse(readFileSync(`${source}package.json`, 'utf8'))
       const scripts = String(version).replaceAll('.', '-')
       copy('legacy/build/pdf.worker.min.mjs', `${scripts}/pdf-worker.js`)
+      // For the device, which extracts text with this, the worker's script and the character maps.
+      copy('legacy/build/pdf.min.mjs', `${scripts}/pdf.js`)
       // The content security policy allows no WebAssembly. The worker itself has the other decoders for scans as scripts.
       copyAll('wasm', /^openjpeg_nowasm_fallback\.js$/, scripts)
       copyAll('cmaps', /\.bcmap$/, 'cmaps')

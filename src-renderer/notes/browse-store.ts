@@ -79,6 +79,7 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
       within,
       limit,
       isCounted,
+      files: true,
     })
     const now = store.get()
     if (now.query !== query || now.filter !== within || limit < limitMin) return
@@ -144,6 +145,12 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
     pause = setTimeout(() => {
       if (timer === undefined && isOpenNoteMissing()) countSoon(searchHits, 0)
     }, renewMs)
+  })
+  // A PDF may have been read, replaced or deleted.
+  bridge.subscribe('files', () => {
+    const { query, found } = store.get()
+    if (timer === undefined && hasQuery(query) && found.unreadFiles !== undefined)
+      countSoon(searchHits, renewMs)
   })
   return {
     get: store.get,

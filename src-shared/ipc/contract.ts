@@ -5,6 +5,7 @@ import type { DeviceId, NoteId } from '../base/ids.ts'
 import type { Cursor } from '../notes/editing/cursors.ts'
 import type { TextStep } from '../notes/editing/document.ts'
 import type { PairingState } from './devices.ts'
+import type { FileHit } from './files.ts'
 import type { LinksChanged } from './links.ts'
 import type { newNote, noteEdit, summaryFields } from './note-schemas.ts'
 import type { Public } from './public-schema.ts'
@@ -56,6 +57,10 @@ export interface SearchHit {
   readonly id: NoteId
   /** One line of context for matches that the title does not show; "" if the title shows them all. */
   readonly excerpt: string
+  /** The linked PDFs that have words of the query. */
+  readonly files?: readonly FileHit[]
+  /** Without them the note is no hit. `excerpt` is then that of the first. */
+  readonly isOnlyInFiles?: true
 }
 
 /** More than a device has notes, so that a window can ask for every hit. */
@@ -70,6 +75,10 @@ export interface SearchResult {
   readonly elsewhere: number
   /** False: the search stopped at its limit or ran out of time, so the counts are lower bounds. */
   readonly isComplete: boolean
+  /** PDFs that meet the query, and that no note links to. */
+  readonly unlinkedFiles?: readonly FileHit[]
+  /** How many PDFs were left out, because they have not arrived or been read yet. */
+  readonly unreadFiles?: number
 }
 
 /** A note that another device has open. */

@@ -27,6 +27,34 @@ export type Thumbnail = Pick<FileInfo, 'hash' | 'type'>
 /** A file and the notes that link to it, including trashed notes. */
 export interface ListedFile extends FileInfo {
   readonly notes: readonly NoteId[]
+  /** Only for a PDF outside the trash. */
+  readonly search?: Searchability
+}
+
+/** Why a PDF's text is missing. `scanned`: it has none. `failed`: the cause lies with this device, and is in its log. */
+export const unreadReasons = [
+  'damaged',
+  'encrypted',
+  'scanned',
+  'too-large',
+  'too-slow',
+  'failed',
+] as const
+export type UnreadReason = (typeof unreadReasons)[number]
+
+/** Whether a search on this device finds the words in a PDF. */
+export type Searchability =
+  | { readonly state: 'pending' | 'searchable' }
+  | { readonly state: 'partial' | 'not-searchable'; readonly reason: UnreadReason }
+
+/** Where a search found its words in a PDF. */
+export interface FileHit {
+  readonly path: string
+  /** From 1. */
+  readonly page: number
+  readonly excerpt: string
+  /** The words in the excerpt that were found, as the page spells them. */
+  readonly match: string
 }
 
 /** The data needed to link to a file that was just added. */

@@ -1,4 +1,5 @@
 import { expect, type Page } from '@playwright/test'
+import { addPdfs } from './pdf-search-states.ts'
 import { test } from './support/device-fixture.ts'
 
 /** Looking for notes in the window. */
@@ -137,4 +138,31 @@ test('the search key moves the focus before the next frame, and a search typed o
   await expect(field(page)).toHaveValue('plum')
   device.proxy.reconnect()
   await expect(page.locator('.note-row mark')).toHaveText('Plum')
+})
+
+test('a search finds words in PDFs, and opens their page by mouse and by keyboard', async ({
+  page,
+  device,
+}) => {
+  await addPdfs(device)
+  await page.goto(device.open)
+  await field(page).fill('deposit')
+  const rows = page.getByRole('option')
+  await expect(rows).toHaveText([
+    /^BankPay the deposit.*lease\.pdf page 3/,
+    /^The flat.*The deposit is three months.*lease\.pdf page 3/,
+    /^Moving inA deposit for each key.*Rules of the house.* page 2\+1/,
+  ])
+  await rows.nth(1).click()
+  await expect(page.locator('.textLayer').getByText('three months of rent')).toBeInViewport()
+  await expect(rows.nth(1)).toHaveAttribute('aria-selected', 'true')
+  await page.getByRole('listbox').press('ArrowDown')
+  await expect(page.locator('.cm-content')).toContainText('Moving in')
+  await page.getByRole('listbox').press('Enter')
+  await expect(page.locator('.textLayer').getByText('for each key')).toBeInViewport()
+
+  await field(page).fill('bicycle')
+  await expect(rows).toHaveCount(0)
+  await page.getByRole('button', { name: /^receipt\.pdf page 1/ }).click()
+  await expect(page.locator('.textLayer').getByText('Received')).toBeInViewport()
 })

@@ -11,6 +11,7 @@ import { activityStates } from './activity-states.ts'
 import { deviceStates } from './device-states.ts'
 import { historyQuestionStates } from './history-question-states.ts'
 import { listStates } from './list-states.ts'
+import { pdfSearchStates } from './pdf-search-states.ts'
 import { settingsStates } from './settings-states.ts'
 import { sidebarStates } from './sidebar-states.ts'
 import {
@@ -55,6 +56,7 @@ export const states: readonly State[] = [
   { name: 'list', set: fill, pane: 'list' },
   ...listStates,
   ...viewToolbarStates,
+  ...pdfSearchStates,
   { name: 'sidebar', set: fill, pane: 'sidebar' },
   { name: 'alone', isAlone: true, set: fill },
   {

@@ -230,6 +230,7 @@ export class CurrentMembership {
       identity,
       addresses: () => listener.addresses,
       beginning,
+      readsPdfs: true,
       isBeside: disk !== this.ports.disk,
       network: (wiring) =>
         new PeerNetwork({ ...wiring, self, listener: memberListener, channel, clock, random, log }),

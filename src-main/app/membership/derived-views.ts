@@ -28,6 +28,7 @@ export function derivedViews(member: FeatureParts): NoteObserver {
     }),
     member.derived,
     member.links.index,
+    cacheObserver({ changed: () => member.pdfs.postpone(), replaced: () => undefined }),
     cacheObserver(member.view.searchIndex),
     cacheObserver({
       changed: (id) => events.notes([id]),

@@ -9,6 +9,7 @@ import { DeletedSearches } from '../../features/history/deleted/searches.ts'
 import { HistoryFetcher } from '../../features/history/history-fetcher.ts'
 import { HistoryView } from '../../features/history/history-view.ts'
 import { createLinks, type Links } from '../../features/links/links.ts'
+import { PdfTexts } from '../../features/pdf-text/pdf-texts.ts'
 import { carriedOf } from '../../features/status/sharing.ts'
 import { lazyViews } from '../../features/views/load-views.ts'
 import { catchUpTicks, type EditingParts } from './editing-parts.ts'
@@ -32,7 +33,12 @@ export function createFeatureParts(parts: EditingParts) {
     notes: () => machine.state.notes,
     isClosed: () => parts.self.isClosed,
   })
-  const attachments = createAttachments(parts)
+  const attachments = createAttachments(parts, () => pdfs.filesChanged())
+  const pdfs: PdfTexts = new PdfTexts({
+    ...{ disk, clock, log, attachments, documents, contents: parts.options.contents },
+    isOn: parts.options.readsPdfs === true && !parts.options.isBeside,
+    changed: () => events.files(),
+  })
   const debounced = new DebouncedStatus({
     clock,
     byIndex,
@@ -67,6 +73,7 @@ export function createFeatureParts(parts: EditingParts) {
     historyView,
     deletedSearches,
     attachments,
+    pdfs,
     debounced,
     derived,
     view,
@@ -92,7 +99,7 @@ function createConfirmedMemory(parts: EditingParts, { holders }: Attachments): C
   })
 }
 
-function createAttachments(parts: EditingParts): Attachments {
+function createAttachments(parts: EditingParts, changed: () => void): Attachments {
   const { options, machine, self, selfId, conditions, peers, replica } = parts
   const { disk, contents, clock, log, events } = options
   const attachments: Attachments = new Attachments({
@@ -113,6 +120,7 @@ function createAttachments(parts: EditingParts): Attachments {
     catchUp: async () => (await replica.read(catchUpTicks)).ok,
     propose: (entry) => replica.propose(entry),
     changed: () => {
+      changed()
       events.files()
       events.status()
       // A note's badge also depends on which devices hold its attachments.

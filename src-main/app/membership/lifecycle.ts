@@ -55,6 +55,7 @@ export class Lifecycle {
     self.isStoreBased = true
     parts.texts.start()
     parts.derived.start()
+    parts.pdfs.start()
     parts.saver.start()
     await Promise.all([attachments.start(), parts.keptNotes.open(), parts.renames.open()])
     if (self.isRemoved) parts.proposer.stop()
@@ -244,6 +245,7 @@ async function closeFiles(parts: FeatureParts): Promise<void> {
     closed('outbox', outbox.close()),
     closed('notes', store.close(storeCloseMs)),
     closed('search cache', parts.derived.close()),
+    closed('text of PDFs', parts.pdfs.close()),
     closed('journal', journal.close()),
   ])
   await closed('mark of the outbox', markUnsent(disk, outbox.sizes().commands))

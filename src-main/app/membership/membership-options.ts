@@ -37,6 +37,8 @@ export interface MemberOptions {
   /** Creates the network; called once. */
   readonly network: (wiring: NetworkWiring) => MemberNetwork
   readonly offload: Offload
+  /** Reading PDFs takes real threads, which the simulator lacks. */
+  readonly readsPdfs?: boolean
   /** Whether presence (open notes and cursors) is sent and shown. */
   readonly isPresenceOn: () => boolean
   readonly events: MemberEvents

@@ -97,6 +97,14 @@ export class Matcher {
     return queue.length === 0 ? isInTime : settle()
   }
 
+  /** For a part of the query's conditions. */
+  async meets(row: Row, conditions: readonly Condition[]): Promise<boolean> {
+    const verdict = this.#verdictOf(row, row.slot(), conditions)
+    if (verdict !== null) return verdict
+    for await (const whole of this.#candidates.read([row.id])) return isFound(whole, conditions)
+    return false
+  }
+
   #verdictOf(row: Row, slot: Slot | null, conditions: readonly Condition[]): Verdict {
     let verdict: Verdict = true
     for (const each of conditions) {

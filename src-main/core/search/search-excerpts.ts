@@ -53,6 +53,11 @@ export function excerptOfTask(
   return null
 }
 
+/** For a page of a file, whose text is no Markdown. */
+export function excerptOfPage(text: string, pattern: RegExp): string {
+  return excerptIn(text, [pattern], (line) => line)
+}
+
 function excerptOfText(note: Searchable, patterns: readonly RegExp[]): string {
   const unnamed = patterns.filter((word) => !word.test(note.title))
   for (const word of new Set([...unnamed, ...patterns])) {

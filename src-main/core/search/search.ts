@@ -1,11 +1,17 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { type SearchResult, searchLimitMax } from '../../../src-shared/ipc/contract.ts'
+import type { Slice } from '../../../src-shared/base/time-slices.ts'
+import {
+  type SearchHit,
+  type SearchResult,
+  searchLimitMax,
+} from '../../../src-shared/ipc/contract.ts'
 import { type Condition, readQuery, wantedTerms } from '../../../src-shared/notes/query.ts'
 import { isInScope, type Scope } from '../../../src-shared/notes/scope.ts'
 import type { SearchTerm } from '../../../src-shared/notes/text-memo.ts'
 import type { Candidates, Row } from './candidates.ts'
-import { Matcher } from './matching.ts'
+import { FileMatches, type SearchedFiles } from './file-matches.ts'
+import { Matcher, type MatchRequest } from './matching.ts'
 import { countOf, type Lookup, type PlaceSet } from './place-sets.ts'
 import { excerptOf, excerptOfTask } from './search-excerpts.ts'
 
@@ -23,6 +29,8 @@ export interface SearchRequest {
   readonly isCounted?: boolean | undefined
   /** Take as long as it must. For a script, which would not ask again. */
   readonly isPatient?: boolean
+  /** Also find the notes that meet the query together with one of these. They come last. */
+  readonly files?: SearchedFiles | null
 }
 
 /**
@@ -31,9 +39,10 @@ export interface SearchRequest {
  */
 export async function search(
   candidates: Candidates,
-  { query, limit, within = { kind: 'all' }, isCounted = false, isPatient = false }: SearchRequest,
+  request: SearchRequest,
   clock: Clock,
 ): Promise<SearchResult> {
+  const { query, limit, within = { kind: 'all' }, isCounted = false, isPatient = false } = request
   const conditions = readQuery(query)
   if (conditions.length === 0) return foundNothing
   const matcher = new Matcher(candidates, conditions, clock)
@@ -41,12 +50,13 @@ export async function search(
   await lookup.prepare(conditions)
   const sets = { passing: await lookup.passing(conditions), named: await lookup.named(conditions) }
   const found: NoteId[] = []
-  let elsewhere = 0
-  const isComplete = await matcher.run(worthReading(candidates, sets, conditions, within), {
+  const elsewhere: NoteId[] = []
+  const matching: MatchRequest = {
     wanted: () => (isCounted ? Number.POSITIVE_INFINITY : limit - found.length),
-    found: (row) => (isInScope(row, within) ? found.push(row.id) : elsewhere++),
+    found: (row) => (isInScope(row, within) ? found : elsewhere).push(row.id),
     budgetMs: isPatient || limit >= searchLimitMax ? Number.POSITIVE_INFINITY : searchBudgetMs,
-  })
+  }
+  const isComplete = await matcher.run(worthReading(candidates, sets, conditions, within), matching)
   const terms = rarestFirst(lookup, wantedTerms(conditions))
   const page = found.slice(0, limit)
   const excerpts = new Map<NoteId, string>()
@@ -59,7 +69,59 @@ export async function search(
   const hits = page
     .filter((id) => candidates.notes.metadata(id) !== null)
     .map((id) => ({ id, excerpt: excerpts.get(id) ?? '' }))
-  return { hits, total: found.length - (page.length - hits.length), elsewhere, isComplete }
+  const total = found.length - (page.length - hits.length)
+  const result = { hits, total, elsewhere: elsewhere.length, isComplete }
+  if (!request.files) return result
+  const deadline = clock.now() + matching.budgetMs
+  let isLate = false
+  const matches = new FileMatches(matcher, conditions, () => {
+    isLate ||= clock.now() >= deadline
+    return !isLate
+  })
+  await matches.prepare(request.files, candidates)
+  const known = new Set([...found, ...elsewhere])
+  const rows = matches.rows().filter((row) => !known.has(row.id) && isSearched(row, within))
+  const merged = await withFiles(result, matches, rows, { limit, within, isCounted }, slice)
+  return {
+    ...merged,
+    isComplete: merged.isComplete && !isLate,
+    unreadFiles: request.files.unread(),
+  }
+}
+
+/** Gives the hits their files, and adds those of `rows` that only a file makes a hit. */
+async function withFiles(
+  result: SearchResult,
+  matches: FileMatches,
+  rows: readonly Row[],
+  { limit, within, isCounted }: { limit: number; within: Scope; isCounted: boolean },
+  slice: Slice,
+): Promise<SearchResult> {
+  let { total, elsewhere, isComplete } = result
+  const hits: SearchHit[] = []
+  for (const hit of result.hits) {
+    const files = await matches.hitsOf(hit.id)
+    hits.push(files.length === 0 ? hit : { ...hit, files })
+  }
+  for (const row of rows) {
+    if (hits.length >= limit && !isCounted) {
+      isComplete = false
+      break
+    }
+    await slice()
+    if (!(await matches.isMatch(row.id))) continue
+    if (!isInScope(row, within)) elsewhere++
+    else if (total++ < limit) {
+      const files = await matches.hitsOf(row.id)
+      hits.push({ id: row.id, excerpt: files[0]?.excerpt ?? '', files, isOnlyInFiles: true })
+    }
+  }
+  const unlinkedFiles = within.kind === 'all' ? await matches.unlinked(limit) : []
+  return { hits, total, elsewhere, isComplete, unlinkedFiles }
+}
+
+function isSearched({ trashed }: Row, within: Scope): boolean {
+  return !trashed || within.kind === 'trash'
 }
 
 /** By the number of notes that may have them. Where the signatures cannot tell, a longer word counts as rarer. */
@@ -79,15 +141,14 @@ function* worthReading(
   conditions: readonly Condition[],
   within: Scope,
 ): Iterable<Row> {
-  const isSearched = ({ trashed }: Row) => !trashed || within.kind === 'trash'
   const named = new Set<NoteId>()
   for (const row of sets.named === null ? [] : candidates.rows(sets.named)) {
     if (!isNamed(row.title, conditions)) continue
     named.add(row.id)
-    if (isSearched(row)) yield row
+    if (isSearched(row, within)) yield row
   }
   for (const row of candidates.rows(sets.passing)) {
-    if (!named.has(row.id) && isSearched(row)) yield row
+    if (!named.has(row.id) && isSearched(row, within)) yield row
   }
 }
 

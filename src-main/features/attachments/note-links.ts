@@ -19,6 +19,8 @@ export const settleLengthMax = 65_536
 interface Links {
   readonly home: LinkHome
   readonly links: readonly string[]
+  /** What the links meant when they were last resolved. A search asks for them at each key. */
+  resolved?: { readonly names: WeakRef<FileNames>; readonly files: readonly FileRecord[] }
 }
 
 /** Tracks the files that each note links to, even while its text is out of memory. Does no work while the group has no files. */
@@ -108,7 +110,13 @@ export class NoteLinks {
       else this.#links.delete(id)
     }
     const found = this.#links.get(id)
-    return found?.links.flatMap((link) => this.#names().find(link, found.home) ?? []) ?? []
+    if (found === undefined) return []
+    const names = this.#names()
+    if (found.resolved?.names.deref() !== names) {
+      const files = found.links.flatMap((link) => names.find(link, found.home) ?? [])
+      found.resolved = { names: new WeakRef(names), files }
+    }
+    return found.resolved.files
   }
 
   scan({ id, body, origin }: Note): void {

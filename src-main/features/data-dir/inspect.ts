@@ -18,6 +18,7 @@ import { scan } from '../../storage/store/scan.ts'
 import { activityDir, activityFile, readActivity } from '../activity/activity-file.ts'
 import { batchFile, readBatches } from '../attachments/carried/stored-additions.ts'
 import { NewerHistory, readHistory } from '../history/storage/history-file.ts'
+import { textDir } from '../pdf-text/text-dir.ts'
 import { readOldOutbox } from '../upgrade/old-outbox.ts'
 import { readSettings, type SettingsError, settingsFile } from './device-settings.ts'
 import {
@@ -47,6 +48,7 @@ export async function checkUp(disk: Disk): Promise<Examination> {
     ...(await guarded('identity', () => membershipFindings(disk))),
     ...(await guarded(settingsFile, () => settingsFindings(disk))),
     ...(await guarded(activityFile, () => activityFindings(disk))),
+    ...(await guarded(textDir, () => pdfTextFindings(disk))),
     ...(await guarded('.', () => topFindings(disk))),
   ]
   return examination(findings, journal.summary)
@@ -213,6 +215,13 @@ async function activityFindings(disk: Disk): Promise<JournalFinding[]> {
   const { isNewer, isDamaged } = await readActivity(disk)
   if (isNewer) return [note(activityFile, activityNewer)]
   return isDamaged ? [note(activityFile, activityDamaged)] : []
+}
+
+/** Never damage: it is a cache. */
+async function pdfTextFindings(disk: Disk): Promise<JournalFinding[]> {
+  const { unusableTexts } = await import('../pdf-text/text-check.ts')
+  const message = 'This cached text of a PDF is unusable. Quire reads the PDF again.'
+  return (await unusableTexts(disk)).map((file) => note(file, message))
 }
 
 const activityNewer = 'A newer version of Quire wrote it. This one does not add to it.'

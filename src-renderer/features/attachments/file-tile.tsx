@@ -18,6 +18,7 @@ import { displayTitle, OpenButton } from '../../workspace/open-button.tsx'
 import { type Where, whereFor } from '../../workspace/open-options.ts'
 import { type Router, useRouter } from '../../workspace/router.ts'
 import { type NoteFiles, useFiles } from './note-files.ts'
+import { SearchMark } from './search-mark.tsx'
 
 interface FileTileProps {
   readonly file: ListedFile
@@ -55,6 +56,7 @@ export function FileTile({ file, versions }: FileTileProps) {
     // biome-ignore lint/a11y/noStaticElementInteractions: the menu repeats the buttons inside.
     <div className={classes('file-tile', file.isTrashed && 'is-deleted')} onContextMenu={openMenu}>
       <Thumbnail file={file} />
+      <SearchMark search={file.search} />
       <b title={nameOf(file)} dir="auto">
         {nameOf(file)}
       </b>

@@ -14,6 +14,7 @@ export function EmptyList() {
   const isSearch = hasQuery(query)
   if (isSearch && query.trim() !== resultQuery)
     return <div className="note-list-empty" role="status" />
+  if (isSearch && found.unlinkedFiles?.length) return null
   const [head, more] = isSearch ? foundNothing(query, filter, found) : emptyMessage(filter)
   return (
     <div className="note-list-empty" role="status">

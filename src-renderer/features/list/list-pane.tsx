@@ -11,6 +11,7 @@ import { Button, IconButton } from '../../ui/button.tsx'
 import { createService } from '../../ui/service.ts'
 import { useSelected, useStore } from '../../ui/store.ts'
 import type { PageProps } from '../../workspace/feature.tsx'
+import { OtherFiles } from './file-hits.tsx'
 import { ListMenu } from './list-menu.tsx'
 import { NoteList } from './note-list.tsx'
 import { useSearches } from './saved-searches.ts'
@@ -45,6 +46,7 @@ export function ListPane({ before }: Pick<PageProps, 'before'>) {
         </div>
       ) : null}
       <NoteList />
+      <OtherFiles />
       <SelectionBar />
     </>
   )

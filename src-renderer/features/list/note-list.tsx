@@ -15,14 +15,16 @@ import { useNoteStore } from '../../notes/notes-store.ts'
 import { usePresence } from '../../session/presence-store.ts'
 import { classes } from '../../ui/button.tsx'
 import { rowForKey } from '../../ui/keys.ts'
-import { useStore } from '../../ui/store.ts'
+import { useSelected, useStore } from '../../ui/store.ts'
 import { useNow } from '../../ui/time.ts'
 import { useLayout } from '../../workspace/layout-store.ts'
 import { whereFor } from '../../workspace/open-options.ts'
 import { useRouter } from '../../workspace/router.ts'
+import { activePage } from '../../workspace/tabs.ts'
 import { useWorkspace } from '../../workspace/workspace.ts'
 import { dateGroups } from './date-groups.ts'
 import { EmptyList } from './empty-list.tsx'
+import { pageInstead } from './file-hits.tsx'
 import { NoteRow } from './note-row.tsx'
 import { usePicking } from './picking.ts'
 import { RowSection } from './row-section.tsx'
@@ -45,10 +47,15 @@ export function NoteList() {
   const router = useRouter()
   const { run } = useCommands()
   const { phase, first, byId } = useStore(useNoteStore())
-  const { filter, query, found, resultQuery, current, draft, sort, isReversed } = useStore(browse)
+  const { filter, query, found, resultQuery, draft, sort, isReversed, ...state } = useStore(browse)
   const open = useStore(usePresence().open)
   const picking = usePicking()
-  const { picked, isPicking, click } = picking
+  const { picked, isPicking, click, opened } = picking
+  const shownFile = useSelected(workspace, (tabs) => {
+    const page = activePage(tabs)
+    return page.kind === 'file' ? page.path : null
+  })
+  const current = hasQuery(query) && opened?.path === shownFile ? opened.id : state.current
   const now = useNow()
   const { hits } = found
   // The first rows can stand in only for the unfiltered list in its usual order.
@@ -146,7 +153,8 @@ export function NoteList() {
       return workspace.detach(where)
     }
     if (picking.key(event, rows)) return
-    if (event.key === 'Delete' && !event.repeat && (isPicking ? picked.size > 0 : at >= 0))
+    const isNoteOpen = at >= 0 && current === state.current
+    if (event.key === 'Delete' && !event.repeat && (isPicking ? picked.size > 0 : isNoteOpen))
       return run(filter.kind === 'trash' ? 'note.purge' : 'note.trash')
     const to = rowForKey(event.key, at, rows.length, pageRows)
     const isEnter = event.key === 'Enter' && at >= 0
@@ -156,6 +164,8 @@ export function NoteList() {
     const row = to === undefined ? undefined : rows[to]
     if (row !== undefined) router.open(row.note.id)
     if (!isEnter) return
+    const page = pageInstead(rows[at]?.hit)
+    if (page !== undefined && current !== null) return picking.openPageOf(current, page)
     layout.reveal('main')
     router.focusText()
   }

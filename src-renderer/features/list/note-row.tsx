@@ -1,8 +1,8 @@
 import { Archive, GitMerge, Pin } from 'lucide-react'
-import { type DragEvent, type MouseEvent, memo, type ReactNode } from 'react'
+import { type DragEvent, type MouseEvent, memo } from 'react'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { matchesOf } from '../../../src-shared/notes/search-matches.ts'
+import type { FileHit } from '../../../src-shared/ipc/files.ts'
 import { Badge } from '../../notes/badge.tsx'
 import type { Row } from '../../notes/browse.ts'
 import { dragNotes, dragOut } from '../../notes/drag-out.ts'
@@ -15,6 +15,8 @@ import { middleButton } from '../../workspace/open-options.ts'
 import { useRouter } from '../../workspace/router.ts'
 import { usePane } from '../../workspace/workspace.ts'
 import { useMenu } from './context-menu.tsx'
+import { pageInstead, RowFiles } from './file-hits.tsx'
+import { highlighted } from './highlighted.tsx'
 import { Thumbnail } from './thumbnail.tsx'
 
 interface NoteRowProps {
@@ -35,7 +37,8 @@ interface NoteRowProps {
   /** 1-based. The list is virtualised, so each row must tell screen readers its position. */
   readonly position: number
   readonly size: number
-  readonly onClick: (event: MouseEvent, id: NoteId) => void
+  /** `page`: a plain click opens this, and not the note. */
+  readonly onClick: (event: MouseEvent, id: NoteId, page?: FileHit) => void
 }
 
 /** Memoised, because a burst of remote edits reorders the rows many times per second. */
@@ -64,7 +67,7 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
       className={classes('note-row', isCurrent && 'is-current', isPicked && 'is-picked')}
       draggable
       onDragStart={drag}
-      onClick={(event) => onClick(event, note.id)}
+      onClick={(event) => onClick(event, note.id, pageInstead(hit))}
       onAuxClick={({ button }) =>
         button === middleButton && router.openAt(note.id, { where: 'tab' })
       }
@@ -97,6 +100,15 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
         <time dateTime={time} title={exactTime(time)}>
           {relativeTime(time, now)}
         </time>
+        {hit?.files === undefined ? null : (
+          <RowFiles
+            files={hit.files}
+            onClick={(event, page) => {
+              event.stopPropagation()
+              onClick(event, note.id, page)
+            }}
+          />
+        )}
         {note.archived && (hit !== null || note.trashed) ? (
           <span className="note-row-archived">
             <Archive size={12} aria-hidden /> {t('Archived')}
@@ -113,14 +125,3 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
     </div>
   )
 })
-
-/** Highlights the search terms in the text. */
-function highlighted(text: string, highlights: readonly RegExp[]): ReactNode[] {
-  const parts: ReactNode[] = []
-  let at = 0
-  for (const { from, to } of matchesOf(highlights, text)) {
-    parts.push(text.slice(at, from), <mark key={from}>{text.slice(from, to)}</mark>)
-    at = to
-  }
-  return [...parts, text.slice(at)]
-}

@@ -1,11 +1,13 @@
-import { type KeyboardEvent, type MouseEvent, useCallback } from 'react'
+import { type KeyboardEvent, type MouseEvent, useCallback, useState } from 'react'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { FileHit } from '../../../src-shared/ipc/files.ts'
 import type { Row } from '../../notes/browse.ts'
 import { useBrowse } from '../../notes/browse-store.ts'
 import { type NoteSelection, useSelection } from '../../notes/selection.ts'
 import { useStore } from '../../ui/store.ts'
 import { useLayout } from '../../workspace/layout-store.ts'
 import { useRouter } from '../../workspace/router.ts'
+import { useOpenPage } from './file-hits.tsx'
 
 /** Multiple selection in the list: Shift selects a range from the open note; Ctrl or Command toggles one note, as does a tap after "Select notes". */
 export function usePicking() {
@@ -16,8 +18,18 @@ export function usePicking() {
   const { picked: store } = selection
   const picked = useStore(store)
   const isPicking = useStore(selection.isSelecting) || picked.size > 0
+  const openPage = useOpenPage()
+  /** The row whose PDF was last opened. It keeps the list's place while the PDF is shown. */
+  const [opened, setOpened] = useState<{ readonly id: NoteId; readonly path: string } | null>(null)
+  const openPageOf = useCallback(
+    (id: NoteId, page: FileHit): void => {
+      setOpened({ id, path: page.path })
+      openPage(page)
+    },
+    [openPage],
+  )
   const click = useCallback(
-    (event: MouseEvent, id: NoteId): void => {
+    (event: MouseEvent, id: NoteId, page?: FileHit): void => {
       const { current } = browse.get()
       const isSelecting = selection.isSelecting.get()
       const pick = (ids: ReadonlySet<NoteId>): void => {
@@ -34,10 +46,11 @@ export function usePicking() {
         return pick(toggled(store.get(), listed, id))
       }
       store.set(new Set())
+      if (page !== undefined) return openPageOf(id, page)
       router.open(id)
       layout.reveal('main')
     },
-    [selection, browse, router, store, layout],
+    [selection, browse, router, store, layout, openPageOf],
   )
   /** Returns whether the key was handled. */
   const key = (event: KeyboardEvent, rows: readonly Row[]): boolean => {
@@ -51,7 +64,7 @@ export function usePicking() {
     event.stopPropagation()
     return true
   }
-  return { picked, isPicking, click, key, clear: () => store.set(new Set()) }
+  return { picked, isPicking, click, key, opened, openPageOf, clear: () => store.set(new Set()) }
 }
 
 async function pickAll({ picked, inList, ensureWholeList }: NoteSelection): Promise<void> {

@@ -6,6 +6,8 @@ import { counted, formatTime, quoted } from '../printable.ts'
 
 export const searchLimitDefault = 100
 const hitsMax = 1_000_000
+/** The longest that a device waits for PDFs that it has not read yet. */
+const filesWaitMs = 60_000
 const tasksMax = 100_000
 
 export const list: Command<{ tag?: string; notebook?: string; trash?: boolean; limit?: string }> = {
@@ -28,7 +30,7 @@ export const list: Command<{ tag?: string; notebook?: string; trash?: boolean; l
   },
 }
 
-export const search: Command<{ limit?: string; all?: boolean }> = {
+export const search: Command<{ limit?: string; all?: boolean; files?: boolean }> = {
   usage: 'search <query...>',
   summary: 'search titles, text and tags',
   details: 'Uses the app’s search syntax. Notes that match by title come first.',
@@ -36,6 +38,7 @@ export const search: Command<{ limit?: string; all?: boolean }> = {
   options: {
     '--limit <count>': `show at most this many (default: ${searchLimitDefault})`,
     '--all': 'show every result',
+    '--files': 'also search the PDFs that notes link to',
   },
   async run(context, words, options) {
     const query = words.join(' ')
@@ -43,21 +46,34 @@ export const search: Command<{ limit?: string; all?: boolean }> = {
     const limit = options.all ? hitsMax : parseLimit(options.limit, searchLimitDefault)
     // The device refuses a query that is too long. One far beyond that would not even fit the request.
     const request = { query: query.slice(0, 1_200), limit: Math.min(limit, hitsMax) }
-    const { notes, hasMore } = await readOr(context, { notes: [], hasMore: false }, (api) =>
-      api.call('GET /v1/search', request),
+    const inFiles = options.files ? { files: true, wait: filesWaitMs } : {}
+    const found = await readOr(context, { notes: [], hasMore: false }, (api) =>
+      api.call('GET /v1/search', { ...request, ...inFiles }),
     )
+    const { notes, hasMore, unlinkedFiles = [], pendingFiles = 0 } = found
     const { out } = context
     const rows = notes.flatMap((note) => {
       const row = rowOf(context, note)
-      if (!out.isTerminal) return [[...row, note.excerpt]]
-      return note.excerpt === '' ? [row] : [row, [' '.repeat(8), note.excerpt]]
+      const { excerpt, files = [] } = note
+      const [first] = files
+      const place = options.files ? [first?.path ?? '', String(first?.page ?? '')] : []
+      if (!out.isTerminal) return [[...row, excerpt, ...place]]
+      const own = excerpt === '' || excerpt === first?.excerpt ? [] : [excerpt]
+      return [row, ...[...own, ...files.map(fileLine)].map((line) => [' '.repeat(8), line])]
     })
     out.table(notes, rows)
-    if (notes.length === 0) emptyNotice(context, `No results for ${quoted(query)}.`)
+    for (const file of unlinkedFiles) out.notice(`Not used in any note: ${fileLine(file)}`)
+    if (notes.length + unlinkedFiles.length === 0)
+      emptyNotice(context, `No results for ${quoted(query)}.`)
+    if (pendingFiles > 0) out.notice(`Not searchable yet: ${counted(pendingFiles, 'PDF')}.`)
     if (hasMore && options.limit === undefined) {
       out.notice(`Showing the first ${counted(notes.length, 'result')}. Add --all for the rest.`)
     }
   },
+}
+
+function fileLine(hit: { path: string; page: number; excerpt: string }): string {
+  return `${hit.path}, page ${hit.page}: ${hit.excerpt}`
 }
 
 export const show: Command<{ raw?: boolean }> = {

@@ -4,13 +4,15 @@ import { z } from 'zod'
 import { isNoteId } from '../../../../src-shared/base/ids.ts'
 import { stateFrom } from '../../../../src-shared/files/codec.ts'
 import { fileBytesMax, filePathLengthMax } from '../../../../src-shared/files/file.ts'
-import type { FileInfo } from '../../../../src-shared/ipc/files.ts'
+import { type FileInfo, unreadReasons } from '../../../../src-shared/ipc/files.ts'
 import { linksPerRequestMax } from '../../../../src-shared/ipc/links.ts'
 import { object, string, strings } from '../../../../src-shared/ipc/public-schema.ts'
 import { chosenNotesSchema, noteIdSchema as note } from '../../../../src-shared/ipc/schemas.ts'
 import { baseLengthMax } from '../../../../src-shared/ipc/views.ts'
 import { mergedBodyBytesMax } from '../../../../src-shared/notes/replicated/limits.ts'
+import type { Device } from '../../../app/device/device.ts'
 import type { Result } from '../../../core/requests/errors.ts'
+import type { ListFiles } from '../../../features/attachments/file-api.ts'
 import { listBases, readText, replaceText } from '../../../features/attachments/text-files.ts'
 import { call, fallible, nothing, route, write } from '../operation.ts'
 import { filePath, flag, invalid, parameter, wait } from '../parameters.ts'
@@ -44,16 +46,27 @@ const linkingNote = parameter({ type: 'string' }, (id, name) =>
 
 const marked = async (marking: Result<FileInfo>) => publicFile(unwrap(await marking))
 
+const searchability = z.object({
+  state: z.enum(['pending', 'searchable', 'partial', 'not-searchable']),
+  reason: z.enum(unreadReasons).optional(),
+})
+
+async function listed(device: Device, filter: ListFiles) {
+  return (await device.member()).pdfs.described(await device.files.list(filter))
+}
+
 export const fileOperations = [
   // The largest first.
-  call('files/list', nothing, async (_, { files }) =>
-    (await files.list({ note: null, unused: null })).toSorted((a, b) => b.size - a.size),
+  call('files/list', nothing, async (_, device) =>
+    (await listed(device, { note: null, unused: null })).toSorted((a, b) => b.size - a.size),
   ),
   route('GET /v1/files', 'List attachments', {
     params: { note: linkingNote, unused: flag },
-    output: object(() => ({ files: z.array(z.object({ ...fileFields, notes: strings })) })),
-    run: async (filter, { files }) => ({
-      files: (await files.list(filter)).map((each) => ({ ...publicFile(each), notes: each.notes })),
+    output: object(() => ({
+      files: z.array(z.object({ ...fileFields, notes: strings, search: searchability.optional() })),
+    })),
+    run: async (filter, device) => ({
+      files: (await listed(device, filter)).map((each) => ({ ...each, ...publicFile(each) })),
     }),
   }),
   // `file` is null if there is none at this path.

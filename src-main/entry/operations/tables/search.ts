@@ -14,9 +14,10 @@ import {
 } from '../../../../src-shared/ipc/public-schema.ts'
 import { queryLengthMax } from '../../../../src-shared/notes/query.ts'
 import { notebookLengthMax, tagLengthMax } from '../../../../src-shared/notes/replicated/limits.ts'
+import { waitMsMax } from '../../../core/requests/wait.ts'
 import { matchNotes, similarNotes } from '../note-lookup.ts'
 import { call, route } from '../operation.ts'
-import { integer, invalid, parameter, required } from '../parameters.ts'
+import { flag, integer, invalid, parameter, required } from '../parameters.ts'
 import { ProblemError } from '../problem.ts'
 
 const search = z.strictObject({
@@ -29,6 +30,8 @@ const search = z.strictObject({
   limit: int.min(1).max(searchLimitMax),
   /** Also count the matches beyond `limit`, which takes longer. */
   isCounted: boolean.optional(),
+  /** Also search the PDFs that have been read. */
+  files: boolean.optional(),
 })
 const query = parameter({ type: 'string', maxLength: queryLengthMax }, (text) => {
   if ((text ?? '').length <= queryLengthMax) return text ?? ''
@@ -48,30 +51,55 @@ const brief = {
 }
 const briefNotes = z.array(named('BriefNote', () => brief))
 
+const fileHits = z.array(named('FileHit', () => ({ path: string, page: int, excerpt: string })))
+
+/** How long a search with `files` waits for PDFs that are not read yet, in ms. */
+export const filesWaitMsDefault = 20_000
+
 export const searchOperations = [
-  call('notes/search', search, (request, { notes }) => notes.search(request)),
+  call('notes/search', search, async ({ files, ...request }, device) =>
+    device.notes.search({
+      ...request,
+      files: files ? await (await device.member()).pdfs.forSearch(0) : null,
+    }),
+  ),
   call('notes/suggest', search.pick({ query: true, within: true }), (request, { notes }) =>
     notes.suggest(request),
   ),
   route('GET /v1/search', 'Search notes, title matches first', {
-    params: { query, limit: integer(1, searchLimitMax, 100) },
+    params: {
+      query,
+      limit: integer(1, searchLimitMax, 100),
+      files: flag,
+      wait: integer(0, waitMsMax, filesWaitMsDefault),
+    },
     output: object(() => ({
-      notes: z.array(z.object({ ...brief, excerpt: string })),
+      notes: z.array(z.object({ ...brief, excerpt: string, files: fileHits.optional() })),
       hasMore: boolean,
+      unlinkedFiles: fileHits.optional(),
+      pendingFiles: int.optional(),
     })),
-    run: async ({ query, limit }, device) => {
+    run: async ({ query, limit, files }, device, { wait }) => {
       const request = { query, limit: Math.min(limit + 1, searchLimitMax) }
-      const { hits, isComplete } = await device.notes.search({
+      const {
+        hits,
+        isComplete,
+        unlinkedFiles = [],
+        unreadFiles = 0,
+      } = await device.notes.search({
         ...request,
         within: { kind: 'all' },
         isPatient: true,
+        files: files ? await (await device.member()).pdfs.forSearch(wait.ms) : null,
       })
       const { view } = await device.member()
-      const found = hits.slice(0, limit).flatMap(({ id, excerpt }) => {
+      const found = hits.slice(0, limit).flatMap(({ id, excerpt, files: inFiles = [] }) => {
         const note = view.summary(id)
-        return note ? [{ ...note, excerpt }] : []
+        return note ? [{ ...note, excerpt, ...(files && { files: inFiles }) }] : []
       })
-      return { notes: found, hasMore: hits.length > limit || !isComplete }
+      const hasMore = hits.length > limit || !isComplete || unlinkedFiles.length > limit
+      const aboutFiles = { unlinkedFiles: unlinkedFiles.slice(0, limit), pendingFiles: unreadFiles }
+      return { notes: found, hasMore, ...(files && aboutFiles) }
     },
   }),
   route('GET /v1/lookup', 'Find the notes that a title or an id names', {

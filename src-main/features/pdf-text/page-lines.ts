@@ -1,0 +1,72 @@
+/** Puts the pieces of text on a page into lines, in reading order. */
+
+/** The fields of pdf.js's `TextItem` that are needed here. */
+export interface TextPiece {
+  readonly str: string
+  readonly hasEOL: boolean
+  /** The last two numbers are its place. */
+  readonly transform: readonly number[]
+  readonly width: number
+  readonly height: number
+}
+
+/** A stretch of a line without a wide gap. */
+interface Run {
+  readonly x: number
+  text: string
+}
+
+/** In font heights. A space between words is narrower, even in a justified line. */
+const gutterMin = 1
+/** In points. The lines of a column start this close to each other, the indent of a paragraph included. */
+const indentMax = 24
+const columnLinesMin = 3
+/** Shorter runs are the cells of a table, which is read by rows. */
+const columnLengthMin = 16
+
+/**
+ * Most programs draw one column after the other, and that order is kept. Columns that are drawn across, line by line, are taken
+ * apart.
+ */
+export function linesOf(pieces: readonly TextPiece[]): string[] {
+  const lines: string[] = []
+  let block: Run[][] = []
+  const endBlock = (): void => {
+    for (const line of readingOrder(block)) lines.push(line)
+    block = []
+  }
+  for (const row of rowsOf(pieces)) {
+    const first = block[0] ?? row
+    const isAligned = (run: Run, at: number) => Math.abs(run.x - (first[at] as Run).x) <= indentMax
+    if (row.length !== first.length || !row.every(isAligned)) endBlock()
+    block.push(row)
+  }
+  endBlock()
+  return lines
+}
+
+function readingOrder(block: readonly (readonly Run[])[]): string[] {
+  const columns = (block[0] ?? []).map((_, at) => block.map((row) => (row[at] as Run).text))
+  const isProse = (column: string[]) => column.join('').length >= columnLengthMin * column.length
+  return block.length >= columnLinesMin && columns.every(isProse)
+    ? columns.flat()
+    : block.map((row) => row.map(({ text }) => text).join(' '))
+}
+
+function* rowsOf(pieces: readonly TextPiece[]): Iterable<Run[]> {
+  let row: Run[] = []
+  let end = 0
+  for (const { str, hasEOL, transform, width, height } of pieces) {
+    const [x = 0] = transform.slice(4)
+    const isBlank = str.trim() === ''
+    const last = row.at(-1)
+    if (last !== undefined && (isBlank || x - end <= gutterMin * height)) last.text += str
+    else if (!isBlank) row.push({ x, text: str })
+    if (!isBlank) end = x + width
+    if (hasEOL && row.length > 0) {
+      yield row
+      row = []
+    }
+  }
+  if (row.length > 0) yield row
+}

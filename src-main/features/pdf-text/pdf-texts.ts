@@ -1,0 +1,164 @@
+import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
+import type { FileInfo, Searchability } from '../../../src-shared/ipc/files.ts'
+import type { SearchedFiles } from '../../core/search/file-matches.ts'
+import type { Contents } from '../attachments/storage/contents.ts'
+import { type PdfLimits, pdfLimits } from './limits.ts'
+import type { LinkPorts } from './searched-pdfs.ts'
+import type { CachePorts, Pdf, TextCache } from './text-cache.ts'
+import { keepOnly } from './text-dir.ts'
+
+export interface PdfTextsPorts extends LinkPorts, Pick<CachePorts, 'disk' | 'clock' | 'changed'> {
+  readonly contents: Pick<Contents, 'read' | 'stream' | 'hashes'>
+  readonly log: { warn(line: string): void }
+  /** False in the simulator, and for a membership that is made ready beside the current one. */
+  readonly isOn: boolean
+  /** Lowered only in tests. */
+  readonly limits?: PdfLimits
+}
+
+/** In ms: nothing is done this soon after a start, or after a change of the files. */
+export const startDelayMs = 3_000
+export const changeDelayMs = 500
+/** Reading begins when no note has changed for `idleMs`, or when they have been changing for `busyMsMax`. */
+export const idleMs = 1_000
+export const busyMsMax = 30_000
+/** A removal that the disk refused is tried again after this long. */
+export const retryMs = 30_000
+
+/** The text of a device's PDFs. The code that reads and searches them is loaded when there is one. */
+export class PdfTexts {
+  readonly #ports: PdfTextsPorts
+  #pdfs: ReadonlyMap<string, Pdf> | null = null
+  #cache: Promise<TextCache> | null = null
+  #following: Promise<void> = Promise.resolve()
+  #stopTimer: (() => void) | null = null
+  #isRunning = false
+  #isClosed = false
+  #busy = { from: 0, to: 0 }
+
+  constructor(ports: PdfTextsPorts) {
+    this.#ports = ports
+  }
+
+  start(): void {
+    this.#isRunning = this.#ports.isOn && !this.#isClosed
+    this.#followSoon(startDelayMs)
+  }
+
+  /** Call when names have changed, or bytes have arrived. */
+  filesChanged(): void {
+    this.#pdfs = null
+    this.#followSoon(changeDelayMs)
+  }
+
+  /** Call when a note has changed. */
+  postpone(): void {
+    const now = this.#ports.clock.now()
+    if (now > this.#busy.to) this.#busy.from = now
+    this.#busy.to = now + idleMs
+  }
+
+  /** Waits up to `waitMs` for the PDFs that are not read yet. Null: there are no PDFs. */
+  async forSearch(waitMs: number): Promise<SearchedFiles | null> {
+    const cache = await this.#current()
+    if (cache === null) return null
+    if (waitMs > 0) await cache.finish(waitMs)
+    const { searchedPdfs } = await import('./searched-pdfs.ts')
+    return searchedPdfs(this.#ports, cache, this.#all())
+  }
+
+  /** Adds `search` to the PDFs outside the trash. */
+  async described<File extends FileInfo>(
+    files: readonly File[],
+  ): Promise<(File & { readonly search?: Searchability })[]> {
+    const cache = await this.#current()
+    return files.map((file) => {
+      if (cache === null || file.isTrashed || !isPdf(file)) return file
+      const head = cache.get(file.hash)?.head
+      if (head === undefined) return { ...file, search: { state: 'pending' } }
+      if (head.reason === null) return { ...file, search: { state: 'searchable' } }
+      const state = head.index === null ? 'not-searchable' : 'partial'
+      return { ...file, search: { state, reason: head.reason } }
+    })
+  }
+
+  /** A command may purge a file and end at once, so the texts of deleted files are removed here too [P13]. */
+  async close(): Promise<void> {
+    const wasRunning = this.#isRunning
+    this.#isRunning = false
+    this.#isClosed = true
+    this.#stopTimer?.()
+    await this.#following
+    await (await this.#cache?.catch(() => null))?.close()
+    if (wasRunning) await keepOnly(this.#ports.disk, () => this.#all())
+  }
+
+  #all(): ReadonlyMap<string, Pdf> {
+    this.#pdfs ??= pdfsAmong(this.#ports.attachments.records())
+    return this.#pdfs
+  }
+
+  #followSoon(delayMs: number): void {
+    if (!this.#isRunning) return
+    this.#stopTimer ??= this.#ports.clock.after(delayMs, () => {
+      this.#stopTimer = null
+      this.#following = this.#following.then(() => this.#follow())
+    })
+  }
+
+  async #follow(): Promise<void> {
+    try {
+      await this.#current()
+      await keepOnly(this.#ports.disk, () => this.#all())
+    } catch (error) {
+      this.#warn(String(error))
+      this.#followSoon(retryMs)
+    }
+  }
+
+  /** Null: it is not needed, or its code cannot be loaded, as after an update. Notes are searched all the same. */
+  async #current(): Promise<TextCache | null> {
+    if (!this.#ports.isOn || this.#isClosed) return null
+    if (this.#cache === null && this.#all().size === 0) return null
+    this.#cache ??= this.#load()
+    const cache = await this.#cache.catch(() => null)
+    await cache?.refresh()
+    return cache
+  }
+
+  async #load(): Promise<TextCache> {
+    const { clock, contents, limits = pdfLimits } = this.#ports
+    const loading = Promise.all([import('./text-cache.ts'), contents.hashes()])
+    loading.catch((error: unknown) => this.#warn(String(error)))
+    const [{ TextCache }, here] = await loading
+    return new TextCache({
+      ...this.#ports,
+      limits,
+      warn: (line) => this.#warn(line),
+      pdfs: () => this.#all(),
+      isHere: (hash) => here.has(hash),
+      busyMs: () => Math.min(this.#busy.to, this.#busy.from + busyMsMax) - clock.now(),
+    })
+  }
+
+  #warn(line: string): void {
+    this.#ports.log.warn(`app: the text of PDFs: ${line}`)
+  }
+}
+
+/** A file that only has the name counts too: its header may come late, and otherwise the user should learn that it is damaged. */
+function isPdf({ type, path }: Pick<FileRecord, 'type' | 'path'>): boolean {
+  return type === 'application/pdf' || /\.pdf$/i.test(path)
+}
+
+function pdfsAmong(records: Iterable<FileRecord>): ReadonlyMap<string, Pdf> {
+  const pdfs = new Map<string, Pdf & { readonly paths: string[] }>()
+  for (const record of records) {
+    if (!isPdf(record)) continue
+    const { hash, size } = record
+    const pdf = pdfs.get(hash) ?? { hash, size, paths: [] }
+    if (record.state === 'active') pdf.paths.push(addressOf(record))
+    pdfs.set(hash, pdf)
+  }
+  return pdfs
+}

@@ -1,0 +1,215 @@
+import { ConditionWaiter } from '../../../src-shared/base/condition-waiter.ts'
+import type { Disk } from '../../storage/disk/disk.ts'
+import { removeIfThere, writeAll } from '../../storage/disk/durable.ts'
+import { type Extracted, type ExtractionPorts, extract } from './extraction.ts'
+import { PdfReader, type ReaderPorts } from './reader.ts'
+import { StoredText } from './stored-text.ts'
+import { encodeText, type Head } from './text-codec.ts'
+import { textDir, textFileOf } from './text-dir.ts'
+
+export interface Pdf {
+  readonly hash: string
+  readonly size: number
+  /** Of its names outside the trash. */
+  readonly paths: readonly string[]
+}
+
+export interface CachePorts extends ReaderPorts, ExtractionPorts {
+  readonly disk: Disk
+  /** By hash. The same object until the files change. */
+  pdfs(): ReadonlyMap<string, Pdf>
+  isHere(hash: string): boolean
+  /** How long it is until the device counts as idle, in ms. */
+  busyMs(): number
+  /** A PDF was read. */
+  changed(): void
+}
+
+/** Once a PDF has taken this long, the others go on in a second thread [P11]. */
+export const overtakeMs = 2_000
+export const threadsMax = 2
+/** A PDF during which the process ended this often is given up [P14]. */
+export const attemptsMax = 3
+/** The machine may have been busy, so a PDF that ran out of time is read once more, after the next start. */
+export const slowAttemptsMax = 2
+/** Texts that the disk does not take stay in memory, up to this many bytes in all. */
+export const heldBytesMax = 64 * 1024 * 1024
+/** A search waits for the bytes of a PDF until its name has been known for this long. */
+export const arrivalMsMax = 5_000
+
+interface Job {
+  readonly began: number
+  readonly abort: AbortController
+  readonly done: Promise<void>
+}
+
+const failure: Extracted = { pages: 0, reason: 'failed', text: null }
+
+/** The texts of the PDFs: finds those on disk, and reads the other PDFs, the smallest first. */
+export class TextCache {
+  readonly #ports: CachePorts
+  readonly #reader: PdfReader
+  readonly #conditions: ConditionWaiter
+  readonly #texts = new Map<string, StoredText>()
+  /** The PDFs that are still to be read, with the attempts so far and the time at which they were first seen. */
+  readonly #unread = new Map<string, { readonly attempts: number; readonly since: number }>()
+  readonly #jobs = new Map<string, Job>()
+  #refreshing: Promise<void> = Promise.resolve()
+  #waiting = 0
+  #stopTimer: () => void = () => undefined
+  #isClosed = false
+
+  constructor(ports: CachePorts) {
+    this.#ports = ports
+    this.#reader = new PdfReader(ports)
+    this.#conditions = new ConditionWaiter(ports.clock)
+  }
+
+  /** Undefined: not read yet. */
+  get(hash: string): StoredText | undefined {
+    const text = this.#texts.get(hash)
+    return text?.isBroken ? undefined : text
+  }
+
+  /** Follows the files. When it resolves, nothing is being written for a PDF that is gone. */
+  refresh(): Promise<void> {
+    this.#refreshing = this.#refreshing.then(() => this.#refresh())
+    return this.#refreshing
+  }
+
+  /** Reads without waiting for idle time, until all PDFs are read or the time is over. */
+  async finish(ms: number): Promise<void> {
+    const { clock } = this.#ports
+    const deadline = clock.now() + ms
+    this.#waiting++
+    this.#schedule()
+    // In steps, because the wait for missing bytes ends without an event.
+    while (!this.#isClosed && this.#isWorthWaiting() && clock.now() < deadline) {
+      const stepMs = Math.min(deadline - clock.now(), 500)
+      await this.#conditions.until(() => !this.#isWorthWaiting(), stepMs)
+      await this.refresh()
+    }
+    this.#waiting--
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true
+    this.#stopTimer()
+    this.#conditions.close()
+    await this.#refreshing
+    await this.#stop([...this.#jobs.values()])
+    await this.#reader.rest()
+  }
+
+  async #refresh(): Promise<void> {
+    const { disk, clock } = this.#ports
+    const pdfs = this.#ports.pdfs()
+    await this.#stop([...this.#jobs].flatMap(([hash, job]) => (pdfs.has(hash) ? [] : job)))
+    for (const known of [this.#texts, this.#unread])
+      for (const hash of known.keys()) if (!pdfs.has(hash)) known.delete(hash)
+    for (const hash of pdfs.keys()) {
+      if (this.#isClosed) return
+      if (this.get(hash) !== undefined || this.#unread.has(hash)) continue
+      const text = this.#texts.delete(hash) ? null : await StoredText.open(disk, hash)
+      if (text !== null && isFinal(text.head)) this.#texts.set(hash, text)
+      else this.#unread.set(hash, { attempts: text?.head.attempts ?? 0, since: clock.now() })
+    }
+    this.#schedule()
+  }
+
+  async #stop(jobs: readonly Job[]): Promise<void> {
+    for (const { abort } of jobs) abort.abort()
+    await Promise.all(jobs.map(({ done }) => done))
+  }
+
+  /** The unread PDFs outside the trash. */
+  #due(): Pdf[] {
+    const pdfs = this.#ports.pdfs()
+    return [...this.#unread.keys()]
+      .flatMap((hash) => pdfs.get(hash) ?? [])
+      .filter(({ paths }) => paths.length > 0)
+  }
+
+  #isWorthWaiting(): boolean {
+    const { clock, isHere } = this.#ports
+    const isNew = (hash: string) =>
+      clock.now() - (this.#unread.get(hash)?.since ?? 0) < arrivalMsMax
+    return this.#due().some(({ hash }) => isHere(hash) || isNew(hash))
+  }
+
+  #schedule(): void {
+    const { clock, isHere, busyMs } = this.#ports
+    this.#stopTimer()
+    if (this.#isClosed || this.#jobs.size >= threadsMax) return
+    const [next] = this.#due()
+      .filter(({ hash }) => isHere(hash) && !this.#jobs.has(hash))
+      .sort((a, b) => a.size - b.size)
+    if (next === undefined) return void this.#reader.rest()
+    const delayMs = Math.max(
+      this.#waiting > 0 ? 0 : busyMs(),
+      ...Array.from(this.#jobs.values(), ({ began }) => began + overtakeMs - clock.now()),
+    )
+    if (delayMs > 0) {
+      this.#stopTimer = clock.after(delayMs, () => this.#schedule())
+      return
+    }
+    const abort = new AbortController()
+    const done = this.#read(next, abort.signal).finally(() => {
+      this.#jobs.delete(next.hash)
+      this.#conditions.check()
+      this.#schedule()
+    })
+    this.#jobs.set(next.hash, { began: clock.now(), abort, done })
+    this.#stopTimer = clock.after(overtakeMs, () => this.#schedule())
+  }
+
+  async #read(pdf: Pdf, signal: AbortSignal): Promise<void> {
+    const { hash } = pdf
+    const before = this.#unread.get(hash)?.attempts ?? 0
+    const unfinished = (attempts: number) =>
+      encodeText(hash, { pages: 0, reason: 'failed', attempts }, null)
+    await this.#write(hash, unfinished(before + 1))
+    const extracted = await extract(this.#ports, this.#reader, pdf, signal).catch(
+      (error: unknown) => {
+        if (!signal.aborted) this.#ports.warn(`cannot read ${hash}: ${String(error)}`)
+        return failure
+      },
+    )
+    // None of these is the PDF's fault, so the attempt does not count.
+    if (signal.aborted || extracted === null || extracted.reason === 'failed')
+      await this.#write(hash, unfinished(before))
+    if (signal.aborted || (extracted === null && !this.#ports.isHere(hash))) return
+    const { text, ...reading } = extracted ?? failure
+    const bytes = encodeText(hash, { ...reading, attempts: before + 1 }, text)
+    const stored = reading.reason === 'failed' ? null : await this.#write(hash, bytes)
+    const held = [...this.#texts.values()].reduce((sum, each) => sum + each.heldBytes, bytes.length)
+    this.#texts.set(
+      hash,
+      stored ?? StoredText.inMemory(hash, held <= heldBytesMax ? bytes : unfinished(before)),
+    )
+    this.#unread.delete(hash)
+    this.#ports.changed()
+  }
+
+  /** Nothing is synced: what a crash leaves of a file fails a checksum. Null: the disk did not take it. */
+  async #write(hash: string, bytes: Uint8Array): Promise<StoredText | null> {
+    const { disk, warn } = this.#ports
+    const file = textFileOf(hash)
+    try {
+      await disk.makeDir(textDir)
+      await removeIfThere(disk, file)
+      await writeAll(disk, file, 0, bytes)
+      return await StoredText.open(disk, hash)
+    } catch (error) {
+      warn(`cannot store a text: ${String(error)}`)
+      // On a full disk the notes need the room.
+      await removeIfThere(disk, file).catch(() => undefined)
+      return null
+    }
+  }
+}
+
+function isFinal({ reason, attempts }: Head): boolean {
+  if (reason === 'too-slow') return attempts >= slowAttemptsMax
+  return reason !== 'failed' || attempts >= attemptsMax
+}

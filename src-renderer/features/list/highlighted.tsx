@@ -1,0 +1,13 @@
+import type { ReactNode } from 'react'
+import { matchesOf } from '../../../src-shared/notes/search-matches.ts'
+
+/** Highlights the search terms in the text. */
+export function highlighted(text: string, highlights: readonly RegExp[]): ReactNode[] {
+  const parts: ReactNode[] = []
+  let at = 0
+  for (const { from, to } of matchesOf(highlights, text)) {
+    parts.push(text.slice(at, from), <mark key={from}>{text.slice(from, to)}</mark>)
+    at = to
+  }
+  return [...parts, text.slice(at)]
+}

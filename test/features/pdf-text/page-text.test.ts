@@ -1,0 +1,34 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { pageTextOf, readingsOf } from '../../../src-main/features/pdf-text/page-text.ts'
+
+test.each([
+  [['The oﬃce ﬂoor'], ['The office floor']],
+  [
+    ['respon-', 'sibility'],
+    ['responsibility', 'respon-sibility'],
+  ],
+  [
+    ['respon\u00ad', 'sibi\u00adlity'],
+    ['responsibility', 'respon-sibility'],
+  ],
+  [['from 2024‐', '05 -', 'or not'], ['from 2024-05 - or not']],
+  [['每⽉五', '⽇，', '⻓ 期 PDF'], ['每月五日，长期 PDF']],
+  [['Z¨ urich, caf´e, don´t'], ['Zürich, café, don´t']],
+  [['a\u0000b\t c ', '', ' 5 m²'], ['a b c 5 m²']],
+])('%j is read as %j', (lines, readings) => {
+  expect(readingsOf(pageTextOf(lines))).toEqual(readings)
+})
+
+test('every reading is one line with the letters and digits of the page, in their order', () => {
+  const line = fc.string({ unit: fc.constantFrom(...'ab7é房- \u00ad\n.') })
+  const letters = (text: string) => text.replace(/[^\p{L}\p{N}]/gu, '')
+  fc.assert(
+    fc.property(fc.array(line), (lines) => {
+      for (const reading of readingsOf(pageTextOf(lines))) {
+        expect(letters(reading)).toBe(letters(lines.join('')))
+        expect(reading).not.toMatch(/[\n\u00ad]/)
+      }
+    }),
+  )
+})

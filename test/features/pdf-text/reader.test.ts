@@ -1,0 +1,113 @@
+/** Reading PDFs in real threads, and each limit. */
+import { afterAll, expect, test } from 'vitest'
+import { type PdfLimits, pdfLimits } from '../../../src-main/features/pdf-text/limits.ts'
+import { readingsOf } from '../../../src-main/features/pdf-text/page-text.ts'
+import { PdfReader } from '../../../src-main/features/pdf-text/reader.ts'
+import { ManualClock } from '../../network/net/manual-clock.ts'
+import { pdfOf, samplePdf } from '../../support/sample-pdfs.ts'
+import { bomb, placed } from './support.ts'
+
+const readers: PdfReader[] = []
+afterAll(() => Promise.all(readers.map((reader) => reader.rest())))
+
+function readerWith(limits: Partial<PdfLimits> = {}, clock = new ManualClock()) {
+  const warn = (line: string) => expect.unreachable(line)
+  const reader = new PdfReader({ clock, limits: { ...pdfLimits, ...limits }, warn })
+  readers.push(reader)
+  return async (bytes: Uint8Array, onPage: () => void = () => undefined) => {
+    const texts: string[] = []
+    const take = (text: string): void => {
+      texts.push(readingsOf(text)[0] ?? '')
+      onPage()
+    }
+    const reading = await reader.read(new Uint8Array(bytes), take, new AbortController().signal)
+    return { ...reading, texts }
+  }
+}
+
+const read = readerWith()
+const mebibyte = 2 ** 20
+
+test.each(['chromium', 'ghostscript', 'restricted'] as const)(
+  '%s: ligatures, columns and broken words come out as they are read',
+  async (name) => {
+    const { texts, reason } = await read(samplePdf(name))
+    expect(reason).toBeNull()
+    expect(texts[0]).toContain('certificate affirms a flawless workflow')
+    expect(texts[1]).toContain(
+      'keeps the path clear of leaves until the landlord returns in spring',
+    )
+    expect(texts[1]).toContain('the full responsibility for the well-known lighthouse.')
+  },
+)
+
+test('columns that are drawn line by line are taken apart, and a table is read by rows', async () => {
+  const across = (rows: string[][]) =>
+    placed(
+      rows.flatMap((row, y) => row.map((text, x) => [56 + 250 * x, 780 - 14 * y, text] as const)),
+    )
+  const prose = [
+    ['The tenant waters the garden', 'The landlord paints the shed'],
+    ['every week and keeps the path', 'in spring and then repairs the'],
+    ['clear of leaves in autumn.', 'fence along the old road.'],
+  ]
+  const table = [
+    ['Rent', '900'],
+    ['Heating', '80'],
+    ['Water', '25'],
+  ]
+  expect((await read(pdfOf([across(prose), across(table)]))).texts).toEqual([
+    [0, 1].flatMap((x) => prose.map((row) => row[x])).join(' '),
+    'Rent 900 Heating 80 Water 25',
+  ])
+})
+
+test('an unreadable file names its reason, and the thread serves the next one', async () => {
+  expect(await read(samplePdf('encrypted'))).toMatchObject({ reason: 'encrypted', texts: [] })
+  for (const bytes of [samplePdf('damaged'), Buffer.from('%PDF-1.4\n'), Buffer.alloc(0)])
+    expect(await read(bytes)).toMatchObject({ reason: 'damaged', texts: [] })
+  expect(await read(pdfOf(['Plums']))).toEqual({ pages: 1, reason: null, texts: ['Plums'] })
+})
+
+test('a script in a PDF does not run', async () => {
+  const script = '/OpenAction << /S /JavaScript /JS (for(;;);) >>'
+  expect(await read(pdfOf(['Plums'], script))).toMatchObject({ reason: null, texts: ['Plums'] })
+})
+
+test('pages and text are read up to their limits, and what is beyond makes the file too large', async () => {
+  const limited = readerWith({ pagesMax: 3, pageLengthMax: 8, textLengthMax: 16 })
+  const cases = [
+    [['a', 'b', 'c'], ['a', 'b', 'c'], null],
+    [['a', 'b', 'c', 'd'], ['a', 'b', 'c'], 'too-large'],
+    [['12345678', '12345678'], ['12345678', '12345678'], null],
+    [['123456789', 'next'], ['12345678', 'next'], 'too-large'],
+    [['12345678', '12345678', 'x'], ['12345678', '12345678'], 'too-large'],
+  ] as const
+  for (const [pages, texts, reason] of cases)
+    expect(await limited(pdfOf(pages))).toMatchObject({ texts, reason })
+})
+
+test('[P11] a page that exhausts the buffers or the heap ends its thread; earlier pages and other files are read', async () => {
+  const limited = readerWith({ bufferBytesMax: 48 * mebibyte, heapBytesMax: 160 * mebibyte })
+  const manyArrays = bomb(12 * mebibyte, '[]', '[', '] TJ')
+  expect(await limited(pdfOf(['First', bomb(mebibyte)]))).toMatchObject({ reason: null })
+  for (const page of [bomb(49 * mebibyte), manyArrays])
+    expect(await limited(pdfOf(['First', page]))).toEqual({
+      pages: 2,
+      reason: 'too-large',
+      texts: ['First'],
+    })
+  expect((await limited(pdfOf(['Plums']))).texts).toEqual(['Plums'])
+})
+
+test.each([
+  ['one step', { stepMsMax: 100 }, 100],
+  ['the file', { stepMsMax: 100, totalMsMax: 50 }, 50],
+] as const)('[P11] reading ends when %s has used up its time', async (_, limits, ms) => {
+  const clock = new ManualClock()
+  const limited = readerWith(limits, clock)
+  const pdf = pdfOf(['First', bomb(mebibyte, 'q Q ')])
+  const reading = await limited(pdf, () => queueMicrotask(() => clock.advance(ms)))
+  expect(reading).toEqual({ pages: 2, reason: 'too-slow', texts: ['First'] })
+  expect(await limited(pdfOf(['Plums']))).toMatchObject({ reason: null, texts: ['Plums'] })
+})
