@@ -1,3 +1,4 @@
+import { readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import react from '@vitejs/plugin-react'
 import {
@@ -15,7 +16,7 @@ export default defineConfig({
   root: here,
   // Relative, because the same files are served from an ephemeral port and from Electron's own scheme.
   base: './',
-  plugins: [react(), markdownChunk(), preloadStart(), katexWoff2Only(), pdfAssets()],
+  plugins: [react(), markdownChunk(), preloadStart(), katexWoff2Only(), pdfAssets(), iconShapes()],
   // The server replaces this with a fresh nonce for every page, as the content security policy requires.
   html: { cspNonce: '__CSP_NONCE__' },
   build: {
@@ -92,6 +93,35 @@ function preloadStart(): Plugin {
           link(file, { rel: 'preload', as: 'style' }),
         ),
       ])
+    },
+  }
+}
+
+/**
+ * The shapes of all of Lucide's icons by name, for a view's `icon()`. The library's own table would put every icon into the start,
+ * or make a file of each.
+ */
+function iconShapes(): Plugin {
+  const folder = `${here}../node_modules/lucide-react/dist/esm/icons/`
+  const shapeIn = (file: string): string => {
+    const source = readFileSync(folder + file, 'utf8')
+    const renamed = /export \{ default \} from '\.\/(.+)'/.exec(source)?.[1]
+    if (renamed !== undefined) return shapeIn(renamed)
+    const shape = /\bnode: (\[\[.*\]\]|\[\n[\s\S]*?\n {2}\])/.exec(source)?.[1]
+    if (shape === undefined) throw new Error(`no shape in ${file}`)
+    return shape.replace(/,\s*key: "\w+"/g, '')
+  }
+  return {
+    name: 'icon-shapes',
+    resolveId: { filter: { id: /^virtual:icon-shapes$/ }, handler: (id) => `\0${id}` },
+    load: {
+      filter: { id: /virtual:icon-shapes$/ },
+      handler: () => {
+        const entries = readdirSync(folder)
+          .filter((file) => file.endsWith('.mjs') && file !== 'index.mjs')
+          .map((file) => `['${file.slice(0, -'.mjs'.length)}', ${shapeIn(file)}]`)
+        return `export const shapes = new Map([${entries.join(',')}])`
+      },
     },
   }
 }

@@ -111,6 +111,7 @@ const windowRules = Object.fromEntries([
   windowRule('markdown', ['@codemirror/state', '@lezer/common', 'dompurify']),
   windowRule('editor/preview', ['@codemirror/*', '@lezer/*', 'lucide-react', 'katex', 'mermaid']),
   windowRule('editor/vim', ['@codemirror/*', '@replit/codemirror-vim']),
+  windowRule('features/views/cells', [...editorPackages, 'virtual:icon-shapes']),
   windowRule('features/graph', [...windowPackages, 'd3-force']),
 ])
 

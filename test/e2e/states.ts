@@ -36,6 +36,7 @@ import {
 import { manyNotes, someNotes } from './support/sample-library.ts'
 import type { TestDevice } from './support/test-device.ts'
 import { never } from './support/window-proxy.ts'
+import { viewLayoutStates } from './view-layout-states.ts'
 import { viewToolbarStates } from './view-toolbar-states.ts'
 import { writingStates } from './writing-states.ts'
 
@@ -55,6 +56,7 @@ export const states: readonly State[] = [
   { name: 'notes', set: fill },
   { name: 'list', set: fill, pane: 'list' },
   ...listStates,
+  ...viewLayoutStates,
   ...viewToolbarStates,
   ...pdfSearchStates,
   { name: 'sidebar', set: fill, pane: 'sidebar' },

@@ -38,8 +38,19 @@ export class Views {
     this.#catalog = new Catalog(ports)
   }
 
-  async page(request: ViewRequest, offset: number, limit: number): Promise<ViewResult> {
-    return this.#finish(pageOf(await this.#kept(request), offset, limit))
+  /** `locate`: the id of a note whose position is wanted. */
+  async page(
+    request: ViewRequest,
+    offset: number,
+    limit: number,
+    locate?: string,
+  ): Promise<ViewResult> {
+    const view = await this.#kept(request)
+    const page = await this.#finish(pageOf(view, offset, limit))
+    if (locate === undefined) return page
+    const files = view.found?.selection.files ?? []
+    const located = files.findIndex(({ target }) => target.kind === 'note' && target.id === locate)
+    return { ...page, located }
   }
 
   /** `group`: a position among the view's groups. */

@@ -55,15 +55,18 @@ export function createFileStore(bridge: WindowBridge): FilesView {
       lookup.emit()
     },
     requested: new Set(),
-    webUrl: async (address) => {
-      // If the call fails, the picture fails to load, which the user is told.
-      await bridge.call('files/want', { address }).catch(() => null)
-      return `${bridge.filesAt}web?address=${encodeURIComponent(address)}`
-    },
+    webUrl: (address) => webUrl(bridge, address),
     saveFromWeb: (note, address) => attempt(bridge.call('files/keep', { note, address })),
     add: (note, file) => upload(bridge, note, file),
     opens: (file) => bridge.opensFile(file),
   }
+}
+
+/** See `FilesView`. */
+export async function webUrl(bridge: WindowBridge, address: string): Promise<string> {
+  // If the call fails, the picture fails to load, which the user is told.
+  await bridge.call('files/want', { address }).catch(() => null)
+  return `${bridge.filesAt}web?address=${encodeURIComponent(address)}`
 }
 
 /** The name to show, or to offer for a saved copy. */

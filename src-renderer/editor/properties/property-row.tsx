@@ -25,7 +25,7 @@ import { ListField } from './list-field.tsx'
 import { type EditError, type EditProperty, editorOf } from './panel-actions.ts'
 import { setPanel } from './properties-state.ts'
 import { CheckboxField, DateField, type FieldProps, TextField } from './scalar-fields.tsx'
-import { SuggestingBox } from './suggestions.tsx'
+import { SuggestingBox, suggestingIn } from './suggestions.tsx'
 import { isLink } from './value-link.tsx'
 
 interface TypeEntry {
@@ -120,8 +120,7 @@ export function PropertyRow({ view, property, rename, report }: PropertyRowProps
         onDone={rename}
       />
       <SuggestingBox
-        view={view}
-        property={name}
+        {...suggestingIn(view, name)}
         onFocusChange={(hasFocus) => setTypingIn(hasFocus ? type : null)}
       >
         {Field === null || type === null ? (
@@ -172,7 +171,7 @@ export function NameField({ view, name, isReadOnly, onDone }: NameFieldProps) {
     else field.closest('.property')?.querySelector<HTMLElement>('[data-stop]')?.focus()
   }
   return (
-    <SuggestingBox view={view} property={null}>
+    <SuggestingBox {...suggestingIn(view, null)}>
       <input
         className="property-input property-name"
         aria-label={

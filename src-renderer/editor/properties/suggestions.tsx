@@ -39,11 +39,25 @@ interface Offer {
 }
 
 interface SuggestingProps {
-  readonly view: EditorView
+  readonly source: Suggester | undefined
+  readonly note: NoteId | null
+  /** The names or values that the note has already. */
+  readonly taken: () => readonly string[]
   /** The property whose value is in the box. Null: the box holds a name. */
   readonly property: string | null
   readonly onFocusChange?: (hasFocus: boolean) => void
   readonly children: ReactNode
+}
+
+/** For a box of the properties panel. */
+export function suggestingIn(view: EditorView, property: string | null) {
+  const taken = (): readonly string[] => {
+    const list = view.state.field(propertiesField).properties?.list ?? []
+    return property === null
+      ? list.map(({ name }) => name)
+      : list.filter(({ name }) => name === property).flatMap(textsOf)
+  }
+  return { source: view.state.facet(suggester), note: noteOf(view.state), taken, property }
 }
 
 /** Those that contain the typed text, without the ones that the note has. Those that begin with it come first. */
@@ -58,7 +72,8 @@ function matching(used: readonly string[], typed: string, taken: readonly string
 }
 
 /** The box of a property's name or value, with the suggestions for whichever field in it is being typed in. */
-export function SuggestingBox({ view, property, onFocusChange, children }: SuggestingProps) {
+export function SuggestingBox(props: SuggestingProps) {
+  const { source, note, taken, property, onFocusChange, children } = props
   const id = useId()
   const [offer, setOffer] = useState<Offer | null>(null)
   const requests = useRef(0)
@@ -73,26 +88,16 @@ export function SuggestingBox({ view, property, onFocusChange, children }: Sugge
   const used = useRef<Promise<readonly string[]> | null>(null)
   const suggestUsed = async (source: Suggester, typed: string): Promise<readonly Suggestion[]> => {
     if (property?.toLowerCase() === 'tags') return source.tags(typed)
-    used.current ??=
-      property === null ? source.names() : source.values(property, noteOf(view.state))
-    const all = await used.current
-    const list = view.state.field(propertiesField).properties?.list ?? []
-    const taken =
-      property === null
-        ? list.map(({ name }) => name)
-        : list.filter(({ name }) => name === property).flatMap(textsOf)
-    return matching(all, typed, taken)
+    used.current ??= property === null ? source.names() : source.values(property, note)
+    return matching(await used.current, typed, taken())
   }
   const suggest = async (field: Field): Promise<void> => {
-    const source = view.state.facet(suggester)
     const name = property === null ? undefined : /^\[\[([^[\]|#]*)$/.exec(field.value)?.[1]
     const isText = field.type.startsWith('text') && field.inputMode !== 'decimal'
     if (source === undefined || !isText || field.value.trim() === '') return show(null)
     const request = ++requests.current
     const found =
-      name === undefined
-        ? suggestUsed(source, field.value.trim())
-        : source.notes(name, noteOf(view.state))
+      name === undefined ? suggestUsed(source, field.value.trim()) : source.notes(name, note)
     // Without the device there is nothing to suggest, and typing goes on.
     const options = await found.catch(() => [])
     if (request !== requests.current) return

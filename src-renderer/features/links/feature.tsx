@@ -3,6 +3,7 @@ import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { backlinksPanel } from '../../editor/view-settings.ts'
 import { useStore } from '../../ui/store.ts'
 import type { Feature } from '../../workspace/feature.tsx'
+import { provideLinkActions } from '../../workspace/link-actions.ts'
 import type { Services } from '../../workspace/services.ts'
 import { BacklinksButtons, BacklinksPanel } from './backlinks.tsx'
 import { LinkDialog } from './link-dialog.tsx'
@@ -17,20 +18,21 @@ export function linksFeature(services: Services): Feature {
     if (panel === null) workspace.focus()
     else panel.focus()
   }
+  const { editor, actions } = noteLinks(bridge, {
+    notices,
+    sessions,
+    summary: (id) => store.get().byId.get(id),
+    openAt: router.openAt,
+    openOutside: (address) => dialogs.open((props) => <LinkDialog {...props} address={address} />),
+    showTag: (tag) => {
+      browse.search('')
+      browse.show({ kind: 'tag', tag })
+    },
+  })
   return {
     commands: { 'go.backlinks': toggleBacklinks },
-    editor: noteLinks(bridge, {
-      notices,
-      sessions,
-      summary: (id) => store.get().byId.get(id),
-      openAt: router.openAt,
-      openOutside: (address) =>
-        dialogs.open((props) => <LinkDialog {...props} address={address} />),
-      showTag: (tag) => {
-        browse.search('')
-        browse.show({ kind: 'tag', tag })
-      },
-    }),
+    editor,
+    providers: [provideLinkActions(actions)],
     slots: {
       belowText: Backlinks,
       footerStart: ({ note }) => (note.trashed ? null : <BacklinksButtons id={note.id} />),

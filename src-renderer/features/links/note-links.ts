@@ -11,18 +11,19 @@ import { labelSource } from '../../../src-shared/links/link-spelling.ts'
 import { errorMessage, unlessLost, type WindowBridge } from '../../bridge/bridge.ts'
 import { linkPorts } from '../../editor/preview/link-ports.ts'
 import { requestRedraw } from '../../editor/preview/revealing.ts'
+import { propertySuggester } from '../../editor/properties/property-suggester.ts'
 import { suggester } from '../../editor/properties/suggestions.tsx'
 import { announceRename } from '../../notes/rename-notice.ts'
 import { noteOf } from '../../session/note-of.ts'
 import type { Sessions } from '../../session/sessions.ts'
 import { when } from '../../ui/store.ts'
+import type { LinkActions } from '../../workspace/link-actions.ts'
 import { droppedNotes } from './dropped-notes.ts'
 import { createFollowing, type FollowingPorts } from './following.ts'
 import { hoverPreview } from './hover-preview.ts'
 import { isIn, linkCompletion } from './link-completion.ts'
 import { createLinkStore } from './link-store.ts'
 import { NoteEmbed } from './note-embed.ts'
-import { propertySuggester } from './property-suggester.ts'
 import { titleLine } from './title-line.ts'
 import './links.css'
 
@@ -31,7 +32,10 @@ export interface NoteLinksPorts extends FollowingPorts {
   showTag(tag: string): void
 }
 
-export function noteLinks(bridge: WindowBridge, ports: NoteLinksPorts): Extension {
+export function noteLinks(
+  bridge: WindowBridge,
+  ports: NoteLinksPorts,
+): { readonly editor: Extension; readonly actions: LinkActions } {
   const { notices, summary } = ports
   const store = createLinkStore(bridge)
   const following = createFollowing(bridge, store, ports)
@@ -68,7 +72,7 @@ export function noteLinks(bridge: WindowBridge, ports: NoteLinksPorts): Extensio
     notices.notify(t('Copied a link to this block.'))
   }
 
-  return [
+  const editor = [
     linkPorts.of({
       openNote: (link, view, event) => following.follow(noteOf(view.state), link, event),
       isMissing: (link, state) => link.name !== '' && store.target(noteOf(state), link) === null,
@@ -109,6 +113,7 @@ export function noteLinks(bridge: WindowBridge, ports: NoteLinksPorts): Extensio
       return `[${selected === '' || selected.includes('\n') ? title : selected}](${noteLink(id)})`
     }),
   ]
+  return { editor, actions: { ...following, showTag: ports.showTag } }
 }
 
 /** Resolves when the device has all that was typed into the note. */

@@ -5,7 +5,7 @@ import { linksGapMs } from '../../bridge/queries.ts'
 import { useStore } from '../../ui/store.ts'
 import { createViewPages, pageRows, type ViewPages } from './view-pages.ts'
 
-export interface View extends Pick<ViewPages, 'need' | 'refresh' | 'hold'> {
+export interface View extends Pick<ViewPages, 'need' | 'refresh' | 'hold' | 'follow'> {
   /** What `result` answers. */
   readonly request: ViewRequest | null
   /** Null until the first response. The previous one stays while a changed request is under way. */
@@ -21,10 +21,7 @@ export interface View extends Pick<ViewPages, 'need' | 'refresh' | 'hold'> {
 /** A view as the device evaluates it, kept up to date. The object changes only if what it shows does. */
 export function useView(request: ViewRequest): View {
   const bridge = useBridge()
-  const pages = useMemo(
-    () => createViewPages((page) => bridge.call('views/query' as never, page as never)),
-    [bridge],
-  )
+  const pages = useMemo(() => createViewPages((page) => bridge.call('views/query', page)), [bridge])
   const asked = JSON.stringify(request)
   useEffect(
     () => whenConnected(bridge, () => pages.show(JSON.parse(asked))),
@@ -61,6 +58,7 @@ export function useView(request: ViewRequest): View {
       need: pages.need,
       refresh: pages.refresh,
       hold: pages.hold,
+      follow: pages.follow,
     }),
     [loaded, pages],
   )

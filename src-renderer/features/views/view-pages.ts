@@ -23,9 +23,13 @@ export interface ViewPages extends Readable<Loaded> {
   refresh(): Promise<void>
   /** Keeps the rows where they are until the returned function is called, as while a cell is edited. */
   hold(): () => void
+  /** Keeps this note's row loaded wherever a refresh moves it, so that a cursor can go with it. */
+  follow(id: string | null): void
 }
 
-type Query = (request: ViewRequest & { offset: number; limit: number }) => Promise<ViewResult>
+type Query = (
+  request: ViewRequest & { offset: number; limit: number; locate?: string },
+) => Promise<ViewResult>
 
 /** The old value if the new one equals it, so that React skips what has not changed. */
 function unlessEqual<T>(old: T | undefined, next: T): T {
@@ -42,7 +46,7 @@ function withPages(old: Loaded, request: ViewRequest, answers: Map<number, ViewR
     isSame &&= before?.length === rows.length && rows.every((row, at) => row === before[at])
     pages.set(page, rows)
   }
-  const first = answers.get(0) as ViewResult
+  const { located, ...first } = answers.get(0) as ViewResult
   const columns = unlessEqual(old.result?.columns, first.columns)
   const result = unlessEqual(old.result ?? undefined, { ...first, columns })
   return isSame && result === old.result ? old : { request, result, pages, error: null }
@@ -55,6 +59,7 @@ export function createViewPages(query: Query): ViewPages {
   let isOutdated = false
   let isLoading = false
   let holds = 0
+  let followed: string | null = null
   let waiting: (() => void)[] = []
   /** The loaded pages that the latest refresh has confirmed. */
   let fresh = new Set<number>()
@@ -67,9 +72,16 @@ export function createViewPages(query: Query): ViewPages {
     return [...pages]
   }
   const fetchPages = async (asked: ViewRequest, pages: readonly number[]) => {
+    const locate = followed === null ? {} : { locate: followed }
     const fetchPage = async (page: number) =>
-      [page, await query({ ...asked, offset: page * pageRows, limit: pageRows })] as const
-    return new Map(await Promise.all(pages.map(fetchPage)))
+      [
+        page,
+        await query({ ...asked, ...locate, offset: page * pageRows, limit: pageRows }),
+      ] as const
+    const answers = new Map(await Promise.all(pages.map(fetchPage)))
+    const page = Math.floor((answers.get(0)?.located ?? -1) / pageRows)
+    if (page >= 0 && !answers.has(page)) answers.set(...(await fetchPage(page)))
+    return answers
   }
   const reload = async (asked: ViewRequest): Promise<void> => {
     const answered = waiting
@@ -136,6 +148,9 @@ export function createViewPages(query: Query): ViewPages {
       needs.add(range)
       void load()
       return () => void needs.delete(range)
+    },
+    follow: (id) => {
+      followed = id
     },
     hold: () => {
       holds += 1

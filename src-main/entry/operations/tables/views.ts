@@ -24,7 +24,11 @@ const request = z.strictObject({
     .optional(),
   search: string.max(queryLengthMax).optional(),
 })
-const page = request.extend({ offset: count, limit: count.max(rowsPerRequestMax) })
+const page = request.extend({
+  offset: count,
+  limit: count.max(rowsPerRequestMax),
+  locate: string.optional(),
+})
 const draft = request.extend({ group: count.optional() })
 
 const plainView = object(() => {
@@ -48,7 +52,7 @@ const viewsOf = async (device: Device) => (await device.member()).views()
 
 export const viewOperations = [
   call('views/query', page, async (request, device) =>
-    (await viewsOf(device)).page(request, request.offset, request.limit),
+    (await viewsOf(device)).page(request, request.offset, request.limit, request.locate),
   ),
   call('views/draft', draft, async (request, device) =>
     (await viewsOf(device)).draft(request, request.group),

@@ -1,4 +1,5 @@
 import { useMemo, useRef } from 'react'
+import { setProperty } from '../../../../src-shared/properties/set-property.ts'
 import type { BaseChange } from '../../../../src-shared/views/editing/rewrite.ts'
 import {
   columnsIn,
@@ -41,10 +42,15 @@ export function useViewActions(view: View, index: number, writer: BaseWriter | n
       changeView((fields) => setColumns(change(columnsIn(fields, shown)))(fields))
     }
     let isCreating = false
-    const create = async (group: number | undefined): Promise<void> => {
+    const create = async (
+      ...[group, property]: Parameters<ViewActions['newNote']>
+    ): Promise<void> => {
       const { request } = latest.current.view
       if (request === null) return
-      const { body, notebook } = await bridge.call('views/draft', { ...request, group })
+      const { body: plain, notebook } = await bridge.call('views/draft', { ...request, group })
+      const set =
+        property && setProperty(plain, property.name, { kind: 'set', value: property.value })
+      const body = set?.ok ? set.value.text : plain
       workspace.openDraft(notebook === null ? null : { notebook })
       if (body === '') return
       // The first line below the properties becomes the title.
@@ -63,10 +69,10 @@ export function useViewActions(view: View, index: number, writer: BaseWriter | n
       hideColumn: (id) => changeColumns((ids) => ids.filter((each) => each !== id)),
       groupBy: (id) => changeView(setGroup(id === null ? null : { id, direction: 'ASC' })),
       summarize: (id, name) => changeView(setSummary(id, name)),
-      newNote: (group) => {
+      newNote: (group, property) => {
         if (isCreating) return // a double click makes one note
         isCreating = true
-        void create(group)
+        void create(group, property)
           .catch((error: unknown) => notices.notify(errorMessage(error)))
           .finally(() => {
             isCreating = false

@@ -1,3 +1,5 @@
+import type { PropertyValue } from '../../../../src-shared/properties/property-change.ts'
+
 /** What a layout asks of the frame around it, which edits the base. A `columnId` is a `ViewColumn`'s `id`. */
 export interface ViewActions {
   /** Null: no longer by this column. */
@@ -8,6 +10,6 @@ export interface ViewActions {
   hideColumn(columnId: string): void
   groupBy(columnId: string | null): void
   summarize(columnId: string, name: string | null): void
-  /** `groupIndex` is a position in the result's `groups`. Without it, the note gets no group's value. */
-  newNote(groupIndex?: number): void
+  /** `groupIndex` is a position in the result's `groups`. `property` is for the value of a group that has no rows. */
+  newNote(groupIndex?: number, property?: { name: string; value: PropertyValue }): void
 }

@@ -1,7 +1,16 @@
+import type { KeyboardEvent, SyntheticEvent } from 'react'
+import { t } from '../../../../src-shared/i18n/translate.ts'
+import { useNotices } from '../../../ui/announce.ts'
+import { classes } from '../../../ui/button.tsx'
+import { matches } from '../../../ui/keys.ts'
+import { provideCellPorts, useNewCellPorts } from '../cells/cell-ports.ts'
+import { useCellWrites } from '../cells/use-cell-writes.ts'
 import type { View } from '../use-view.ts'
+import { Board } from './board.tsx'
+import { Cards, List } from './item-grid.tsx'
+import { Table } from './table.tsx'
 import type { ViewActions } from './view-actions.ts'
-
-export type { ViewActions }
+import './view-body.css'
 
 export interface ViewBodyProps {
   readonly view: View
@@ -11,30 +20,52 @@ export interface ViewBodyProps {
   readonly actions: ViewActions | null
 }
 
-/**
- * A view's rows in its layout, or its empty state; nothing while it loads or has failed. It takes the window's services and the
- * features' providers by their hooks, so a widget renders it through a portal of the window's React tree.
- */
-export function ViewBody({ view: { result } }: ViewBodyProps) {
+const layouts = { table: Table, cards: Cards, list: List, board: Board }
+
+function isInField({ target }: SyntheticEvent): boolean {
+  return (target as Element).matches('input, textarea')
+}
+
+/** A view's rows in its layout, or its empty state; nothing while it loads or has failed. */
+export function ViewBody({ view, isEmbedded, actions }: ViewBodyProps) {
+  const notices = useNotices()
+  const ports = useNewCellPorts()
+  const writes = useCellWrites(view)
+  const { result, request } = view
   if (result === null || result.failure !== null) return null
-  return (
-    <table>
-      <thead>
-        <tr>
-          {result.columns.map(({ id, title }) => (
-            <th key={id}>{title}</th>
-          ))}
-        </tr>
-      </thead>
-      <tbody>
-        {result.rows.map(({ path, cells }) => (
-          <tr key={path}>
-            {result.columns.map(({ id }, at) => (
-              <td key={id}>{JSON.stringify(cells[at])}</td>
-            ))}
-          </tr>
-        ))}
-      </tbody>
-    </table>
+
+  /** What a layout has no use for must not edit, rename or delete the note around it either. */
+  const keepKey = (event: KeyboardEvent): void => {
+    if (isInField(event) || event.defaultPrevented) return
+    const { key, nativeEvent, repeat } = event
+    const isUndo = matches('CmdOrCtrl+Z', nativeEvent)
+    if (isUndo && !repeat) void notices.undo()
+    const isEditing = ['A', 'Y', 'Shift+Z'].some((each) =>
+      matches(`CmdOrCtrl+${each}`, nativeEvent),
+    )
+    if (isUndo || isEditing || /^(?:Backspace|Delete|F2)$/.test(key)) event.preventDefault()
+  }
+  const isUngrouped = result.layout === 'board' && result.groupBy === null
+  const shown = isUngrouped ? { ...result, layout: 'cards' as const } : result
+  const Layout = layouts[shown.layout]
+  const isEmpty = result.total === 0
+  return provideCellPorts(ports)(
+    // biome-ignore lint/a11y/noStaticElementInteractions: the keys come from the layout
+    <div
+      className={classes('rows', isEmbedded && 'is-embedded', isEmpty && 'is-empty')}
+      onKeyDown={keepKey}
+    >
+      {isUngrouped ? (
+        <p className="rows-hint">{t('Group this view to show it as a board.')}</p>
+      ) : null}
+      {isEmpty && (Layout === Cards || Layout === List) ? null : (
+        <Layout key={result.index} {...{ view, actions, writes }} result={shown} />
+      )}
+      {isEmpty ? (
+        <p className="rows-empty">
+          {request?.search ? t('No notes match your search.') : t('No notes match this view.')}
+        </p>
+      ) : null}
+    </div>,
   )
 }

@@ -1,6 +1,6 @@
 import { searchForm } from '../../../src-shared/links/name-ranking.ts'
 import type { WindowBridge } from '../../bridge/bridge.ts'
-import { type Suggester, suggestionsMax } from '../../editor/properties/suggestions.tsx'
+import { type Suggester, suggestionsMax } from './suggestions.tsx'
 
 /** Notes, tags, and the names and values that other properties have. */
 export function propertySuggester(bridge: Pick<WindowBridge, 'call'>): Suggester {

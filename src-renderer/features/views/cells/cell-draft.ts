@@ -1,0 +1,131 @@
+/**
+ * What is typed into a cell, and the change to the note's property that it means.
+ *
+ * Invariant: a draft that was not changed means no change, and neither does a cell that is pasted onto itself.
+ */
+
+import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { t } from '../../../../src-shared/i18n/translate.ts'
+import type { Cell, ValueType, ViewColumn } from '../../../../src-shared/ipc/views.ts'
+import type { PropertyChange } from '../../../../src-shared/properties/property-change.ts'
+import { dateTypeOf } from '../../../../src-shared/properties/property-model.ts'
+import { cellText, isEmpty, isList } from './cell-text.ts'
+
+export interface Draft {
+  readonly type: ValueType
+  /** In a list, the item that is being added. */
+  readonly text: string
+  readonly items: readonly string[]
+}
+
+export interface CellChange {
+  readonly change: PropertyChange
+  /** Stands in the cell until the device has evaluated the view again. */
+  readonly shown: Cell
+}
+
+/** As a property holds it. Null: it is no single value. */
+function writtenText(cell: Cell): string | null {
+  if (cell === null || typeof cell !== 'object') return String(cell ?? '')
+  if (isList(cell)) return null
+  if (cell.kind === 'date') return cell.text.replace(/(T\d\d:\d\d):00$/, '$1')
+  if (cell.kind === 'link') return cell.written
+  return cell.kind === 'tag' ? cell.name : null
+}
+
+function typeOf(cell: Cell, usual: ValueType): ValueType {
+  if (isList(cell)) return 'list'
+  if (isEmpty(cell)) return usual
+  if (typeof cell === 'boolean') return 'checkbox'
+  if (typeof cell === 'number') return 'number'
+  if (typeof cell === 'object' && cell?.kind === 'date')
+    return cell.text.includes('T') ? 'datetime' : 'date'
+  return usual === 'list' ? 'list' : 'text'
+}
+
+/** Null for a value that only its note can edit, such as a nested one. */
+export function draftOf(cell: Cell, column: Pick<ViewColumn, 'type'>): Draft | null {
+  const type = typeOf(cell, column.type)
+  const texts = (isList(cell) ? cell : [cell]).map(writtenText)
+  if (!texts.every((text) => text !== null)) return null
+  if (type === 'list') return { type, text: '', items: texts.filter(Boolean) }
+  return { type, text: texts[0] ?? '', items: [] }
+}
+
+/** With the item that is still in the field. */
+export function itemsOf({ items, text }: Draft): readonly string[] {
+  const last = text.trim()
+  return last === '' || items.includes(last) ? items : [...items, last]
+}
+
+/** A number that would lose digits or its leading zeros stays a text. */
+function numberIn(text: string): number | null {
+  const isPlain = /^[-+]?(?:(?:0|[1-9]\d*)(?:\.\d+)?|\.\d+)$/.test(text)
+  return isPlain && text.replace(/\D/g, '').length <= 15 ? Number(text) : null
+}
+
+function scalarChange(cell: Cell, usual: ValueType, draft: Draft): Outcome<CellChange, string> {
+  const text = draft.text.trim()
+  const set = (value: string | number | boolean | null, shown: Cell = value) =>
+    ok({ change: { kind: 'set', value }, shown } as const)
+  if (text === '') return set(null)
+  const isBoolean = /^(?:true|false)$/i.test(text)
+  if (draft.type === 'checkbox')
+    return isBoolean ? set(text.toLowerCase() === 'true') : fail(t('Enter “true” or “false”.'))
+  if (draft.type === 'date' || draft.type === 'datetime') {
+    if (dateTypeOf(text) === null) return fail(t('Enter a date such as 2024-01-15.'))
+    return set(text, { kind: 'date', text })
+  }
+  // As in the properties panel, what is typed into an empty value decides its type.
+  const number = numberIn(text)
+  const isNumeric = draft.type === 'number' || usual === 'number'
+  if (number !== null && (isNumeric || (isEmpty(cell) && String(number) === text)))
+    return set(number)
+  return set(isBoolean && isEmpty(cell) ? text.toLowerCase() === 'true' : text)
+}
+
+/** Null: the property stays as it is. An error says why the draft is no value of its type. */
+export function changeOf(
+  cell: Cell,
+  column: Pick<ViewColumn, 'type'>,
+  draft: Draft,
+): Outcome<CellChange | null, string> {
+  const before = draftOf(cell, column)
+  if (draft.type !== 'list') {
+    // A field turns CR LF into LF.
+    const [old, typed] = [before?.text, draft.text].map((text) => text?.replace(/\r\n?/g, '\n'))
+    return old?.trim() === typed?.trim() ? ok(null) : scalarChange(cell, column.type, draft)
+  }
+  const [old, items] = [before?.items ?? [], itemsOf(draft)]
+  const add = [...new Set(items)].filter((item) => !old.includes(item))
+  const remove = [...new Set(old)].filter((item) => !items.includes(item))
+  if (add.length + remove.length === 0) return ok(null)
+  const kept = (isList(cell) ? cell : [cell]).filter((each) =>
+    items.includes(writtenText(each) ?? ''),
+  )
+  return ok({ change: { kind: 'items', add, remove }, shown: [...kept, ...add] })
+}
+
+/** Commas inside a link do not part items. */
+function splitAtCommas(text: string): string[] {
+  return text.match(/(?:\[\[[^[\]]*\]\]|[^,])+/g) ?? []
+}
+
+/** For the clipboard. A list whose items hold commas has a line for each. */
+export function copiedText(cell: Cell): string {
+  const draft = draftOf(cell, { type: 'text' })
+  if (draft === null) return cellText(cell)
+  if (draft.type !== 'list') return draft.text
+  const joined = draft.items.join(', ')
+  const isClear = splitAtCommas(joined).join('\n') === draft.items.join('\n ')
+  return isClear ? joined : `${draft.items.join('\n')}\n`
+}
+
+/** The draft in which this text has replaced the whole value. */
+export function pastedDraft(before: Draft, text: string): Draft {
+  if (before.type !== 'list') return { ...before, text }
+  if (text === copiedText(before.items) || (before.items.length === 1 && text === before.items[0]))
+    return before
+  const parts = text.includes('\n') ? text.split('\n') : splitAtCommas(text)
+  return { type: 'list', text: '', items: parts.map((part) => part.trim()).filter(Boolean) }
+}

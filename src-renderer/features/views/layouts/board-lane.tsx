@@ -1,0 +1,130 @@
+import { Ellipsis, Plus } from 'lucide-react'
+import { type PointerEvent, useCallback, useRef } from 'react'
+import { t } from '../../../../src-shared/i18n/translate.ts'
+import { Button, IconButton } from '../../../ui/button.tsx'
+import { formatNumber } from '../../../ui/number-format.ts'
+import { whereForLink } from '../../../workspace/open-options.ts'
+import { useCellPorts } from '../cells/cell-ports.ts'
+import { rowKey } from '../cells/cell-text.ts'
+import { CardContent } from './card.tsx'
+import { GroupValue, groupName } from './group-line.tsx'
+import type { Lane } from './lanes.ts'
+import type { LayoutProps } from './layout-props.ts'
+import type { BoardModel, BoardPlace } from './use-board.ts'
+import { useWindow } from './use-window.ts'
+
+interface BoardLaneProps extends LayoutProps {
+  readonly board: BoardModel
+  readonly at: number
+  /** The id of the text that explains the keys. */
+  readonly helpId: string
+  readonly onPress: (press: PointerEvent<HTMLElement>, place: BoardPlace) => void
+  readonly onMenu: (card: Element, place: BoardPlace, point?: React.MouseEvent) => void
+}
+
+/** Of its cards and its button, only the one at the board's cursor is a tab stop. */
+export function BoardLane(props: BoardLaneProps) {
+  const { view, result, actions, board, at, helpId, onPress, onMenu } = props
+  const { columns, options, groupBy } = result
+  const { open } = useCellPorts()
+  const { value, written, group } = board.lanes[at] as Lane
+  const cards = board.cards[at] ?? []
+  const cursor = board.cursor.lane === at ? board.cursor.card : -1
+  const scroller = useRef<HTMLDivElement>(null)
+  const { items, height, measure } = useWindow(view, {
+    scroller,
+    count: cards.length,
+    estimate: () => 8 + 42 * Math.max(1, columns.length - 1),
+    // biome-ignore lint/correctness/useExhaustiveDependencies: `cards` changes with the view's rows
+    keyOf: useCallback(
+      (index: number) => {
+        const row = board.rowOf(cards[index])
+        return row === undefined ? String(index) : rowKey(row)
+      },
+      [cards],
+    ),
+    kept: [cursor],
+    rowsIn: (index) => [cards[index]].filter((card) => typeof card === 'number'),
+  })
+  const name = groupName(value)
+  const newNote = (): void => {
+    const property = groupBy?.property ?? null
+    if (group !== null) actions?.newNote(group)
+    else if (property === null || written === undefined || written === null) actions?.newNote()
+    else actions?.newNote(undefined, { name: property, value: written })
+  }
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: it is no part of a form
+    <div className="lane" role="group" aria-label={name}>
+      <div className="lane-head">
+        <GroupValue value={value} />
+        <span className="rows-count">{formatNumber(cards.length)}</span>
+      </div>
+      <div ref={scroller} className="lane-cards" tabIndex={-1}>
+        <ul className="rows-window" style={{ height }}>
+          {items.map(({ key, index, start, size }) => {
+            const row = board.rowOf(cards[index])
+            const place = { lane: at, card: index }
+            const follow = (event: React.MouseEvent): void => {
+              if (row && event.button < 2) open(row.target, whereForLink(event.nativeEvent))
+            }
+            return (
+              <li
+                key={key}
+                ref={measure}
+                className="rows-line"
+                aria-posinset={index + 1}
+                aria-setsize={cards.length}
+                data-index={index}
+                style={{ top: start, height: row ? undefined : size }}
+              >
+                {/* biome-ignore lint/a11y/useKeyWithClickEvents: the board has the keys */}
+                <article
+                  className="card"
+                  aria-label={row?.name || t('Untitled')}
+                  aria-describedby={board.canMove(row) ? helpId : undefined}
+                  aria-busy={row === undefined || undefined}
+                  tabIndex={index === cursor ? 0 : -1}
+                  onFocus={() => board.moveCursor(place)}
+                  onPointerDown={(press) => onPress(press, place)}
+                  onClick={follow}
+                  onAuxClick={follow}
+                  onContextMenu={(event) => {
+                    event.preventDefault()
+                    onMenu(event.currentTarget, place, event)
+                  }}
+                >
+                  {row && <CardContent {...{ row, columns, options }} without={groupBy?.id} />}
+                  <IconButton
+                    className="card-menu"
+                    label={t('Actions for “{name}”', { name: row?.name ?? '' })}
+                    aria-haspopup="menu"
+                    tabIndex={-1}
+                    onClick={(event) => {
+                      event.stopPropagation()
+                      onMenu(event.currentTarget, place)
+                    }}
+                  >
+                    <Ellipsis size={15} aria-hidden />
+                  </IconButton>
+                </article>
+              </li>
+            )
+          })}
+        </ul>
+      </div>
+      <Button
+        variant="quiet"
+        className="lane-new"
+        aria-label={t('New note in “{group}”', { group: name })}
+        blocked={actions === null ? t('This view can’t be changed here.') : null}
+        tabIndex={cursor === cards.length ? 0 : -1}
+        onFocus={() => board.moveCursor({ lane: at, card: cards.length })}
+        onClick={newNote}
+      >
+        <Plus size={14} aria-hidden />
+        {t('New')}
+      </Button>
+    </div>
+  )
+}

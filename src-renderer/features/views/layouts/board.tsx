@@ -1,0 +1,165 @@
+import {
+  type KeyboardEvent,
+  type MouseEvent,
+  type PointerEvent,
+  useId,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from 'react'
+import { t } from '../../../../src-shared/i18n/translate.ts'
+import type { ViewRow } from '../../../../src-shared/ipc/views.ts'
+import { ShowMore } from '../../../ui/button.tsx'
+import { rowForKey } from '../../../ui/keys.ts'
+import type { MenuItem } from '../../../ui/menu-items.ts'
+import { whereFor } from '../../../workspace/open-options.ts'
+import { useCellPorts } from '../cells/cell-ports.ts'
+import { useCellEditing } from '../cells/use-cell-editing.tsx'
+import { BoardLane } from './board-lane.tsx'
+import { dragCard } from './card-drag.ts'
+import { groupName } from './group-line.tsx'
+import type { LayoutProps } from './layout-props.ts'
+import { isMenuKey, linkItems, openingItems, showSections } from './row-menu.ts'
+import { type BoardPlace, useBoard } from './use-board.ts'
+import './board.css'
+
+/** More lanes are drawn on request, so many at a time. */
+export const lanesShownMax = 30
+const pageCards = 5
+
+export function Board(props: LayoutProps) {
+  const { view, result, writes } = props
+  const { groupBy } = result
+  const ports = useCellPorts()
+  const board = useBoard(props)
+  const editing = useCellEditing(view, writes)
+  const { lanes, cards, cursor } = board
+  const helpId = useId()
+  const element = useRef<HTMLDivElement>(null)
+  const [asked, setAsked] = useState(lanesShownMax)
+  const shown = Math.max(asked, cursor.lane + 1)
+
+  const stop = () => element.current?.querySelector<HTMLElement>('.lane [tabindex="0"]') ?? null
+  // Read before React changes the page: a card that moves to another lane is a new element.
+  const hadFocus = document.activeElement?.closest('.lane')?.parentElement === element.current
+  const isToFocus = useRef(false)
+  isToFocus.current ||= hadFocus && element.current !== null
+  useLayoutEffect(() => {
+    const wanted = stop()
+    if (!isToFocus.current || wanted === null) return
+    isToFocus.current = false
+    const { activeElement } = document
+    const isElsewhere = activeElement !== document.body && !element.current?.contains(activeElement)
+    if (isElsewhere || wanted.contains(activeElement) || activeElement?.matches('.lane-cards'))
+      return
+    wanted.focus({ preventScroll: true })
+    wanted.scrollIntoView({ block: 'nearest', inline: 'nearest' })
+  })
+
+  // A moved card waits at the top of its lane, until the rows say where it belongs.
+  const wasMoving = useRef(false)
+  useLayoutEffect(() => {
+    const card = stop()
+    if (wasMoving.current && card?.matches(':focus'))
+      card.scrollIntoView({ block: 'nearest', inline: 'nearest' })
+    wasMoving.current = board.isMoving
+  })
+
+  const accepts = (from: number, to: number): boolean =>
+    to !== from && lanes[to]?.written !== undefined
+  const moveItems = (row: ViewRow, { lane: from }: BoardPlace): MenuItem[] => {
+    const within = element.current
+    if (!board.canMove(row) || groupBy === null || within === null) return []
+    const items = lanes.slice(0, shown).flatMap(({ value }, to): MenuItem[] => {
+      const label = t('Move to “{group}”', { group: groupName(value) })
+      return accepts(from, to) ? [{ label, run: () => void board.moveCard(row, to) }] : []
+    })
+    const editable = editing.editable(row, groupBy, lanes[from]?.value ?? null)
+    if (editable === null || editable.isCheckbox) return items
+    const left = (step: number | null) => step === null || stop()?.focus({ preventScroll: true })
+    const anchor = () => stop()?.querySelector('.card-title') ?? null
+    const run = () => editable.edit({ within, anchor, left }, true)
+    return [...items, { label: t('New value…'), run }]
+  }
+  const showMenu = (near: Element, place: BoardPlace, point?: MouseEvent): void => {
+    const row = board.rowAt(place)
+    if (row === undefined) return
+    board.moveCursor(place)
+    const links = linkItems(near.closest('.card') ?? near, row)
+    showSections(near, [moveItems(row, place), openingItems(ports, row), links], point)
+  }
+  const press = (event: PointerEvent<HTMLElement>, place: BoardPlace): void => {
+    const row = board.rowAt(place)
+    if (!board.canMove(row) || element.current === null) return
+    dragCard(event, {
+      board: element.current,
+      card: event.currentTarget,
+      hold: view.hold,
+      accepts: (to) => accepts(place.lane, to),
+      drop: (to) => void board.moveCard(row, to),
+    })
+  }
+  /** Returns whether the key was used. */
+  const runKey = (event: KeyboardEvent): boolean => {
+    const { key, shiftKey, altKey, ctrlKey, metaKey } = event
+    const target = event.target as Element
+    const row = board.rowAt(cursor)
+    const step = key === 'ArrowRight' ? 1 : key === 'ArrowLeft' ? -1 : 0
+    const down = rowForKey(key, cursor.card, (cards[cursor.lane]?.length ?? 0) + 1, pageCards)
+    if (target.closest('.lane') === null) return false
+    if (key === 'Enter' && target.matches('.card')) {
+      if (row !== undefined) ports.open(row.target, whereFor(event))
+    } else if (isMenuKey(event) || (key === ' ' && target.matches('.card')))
+      showMenu(target, cursor)
+    else if (altKey || ctrlKey || metaKey) return false
+    else if (down !== undefined) board.moveCursor({ ...cursor, card: down })
+    else if (step === 0) return false
+    else if (shiftKey) {
+      let to = cursor.lane + step
+      while (lanes[to] !== undefined && !accepts(cursor.lane, to)) to += step
+      if (board.canMove(row)) void board.moveCard(row, to)
+    } else {
+      const lane = cursor.lane + step
+      const count = cards[lane]?.length
+      if (count !== undefined)
+        board.moveCursor({ lane, card: Math.max(0, Math.min(cursor.card, count - 1)) })
+    }
+    return true
+  }
+  return (
+    <>
+      {groupBy?.property === null ? (
+        <p className="rows-hint">
+          {t('Cards can’t be moved, because “{name}” isn’t a property that can be set.', {
+            name: groupBy.title,
+          })}
+        </p>
+      ) : null}
+      <p id={helpId} hidden>
+        {t('Shift with the left or right arrow moves the card. Space opens its menu.')}
+      </p>
+      {/* biome-ignore lint/a11y/noStaticElementInteractions: the keys come from its cards */}
+      <div
+        ref={element}
+        className="rows-scroller rows-board"
+        onKeyDown={(event) => {
+          if (!runKey(event)) return
+          event.preventDefault()
+          event.stopPropagation()
+        }}
+      >
+        {lanes.slice(0, shown).map(({ key }, at) => (
+          <BoardLane
+            key={key}
+            {...props}
+            {...{ board, at, helpId }}
+            onPress={press}
+            onMenu={showMenu}
+          />
+        ))}
+        <ShowMore count={lanes.length - shown} onClick={() => setAsked(shown + lanesShownMax)} />
+      </div>
+      {editing.editor}
+    </>
+  )
+}

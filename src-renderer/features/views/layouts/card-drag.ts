@@ -1,0 +1,56 @@
+import type { PointerEvent } from 'react'
+import { dragFrom, scrollNearEdge } from './drag.ts'
+
+interface CardDrag {
+  readonly board: HTMLElement
+  readonly card: HTMLElement
+  /** Keeps the cards in place, until the returned function is called. */
+  hold(): () => void
+  accepts(lane: number): boolean
+  drop(lane: number): void
+}
+
+/** A copy of the card follows the pointer, and the lane under it is marked. */
+export function dragCard(
+  press: PointerEvent,
+  { board, card, hold, accepts, drop }: CardDrag,
+): void {
+  // A finger scrolls, and has the menu.
+  if (press.pointerType === 'touch') return
+  dragFrom(press, () => {
+    const release = hold()
+    const { left, top, width } = card.getBoundingClientRect()
+    const copy = card.cloneNode(true) as HTMLElement
+    copy.classList.add('is-dragged')
+    copy.inert = true
+    copy.style.width = `${width}px`
+    document.body.append(copy)
+    card.dataset.lifted = ''
+    const lanes = [...board.querySelectorAll<HTMLElement>('.lane')]
+    let target = -1
+    const mark = (lane: number): void => {
+      target = lane
+      for (const [at, each] of lanes.entries()) each.toggleAttribute('data-target', at === lane)
+    }
+    return {
+      move: (x, y) => {
+        copy.style.translate = `${left + x - press.clientX}px ${top + y - press.clientY}px`
+        const area = board.getBoundingClientRect()
+        if (y < area.top || y > area.bottom) return mark(-1)
+        scrollNearEdge(board, x)
+        const under = lanes.findIndex((lane) => {
+          const box = lane.getBoundingClientRect()
+          return x >= Math.max(box.left, area.left) - 6 && x <= Math.min(box.right, area.right) + 6
+        })
+        mark(under >= 0 && accepts(under) ? under : -1)
+      },
+      end: (isDropped) => {
+        if (isDropped && target >= 0) drop(target)
+        mark(-1)
+        copy.remove()
+        delete card.dataset.lifted
+        release()
+      },
+    }
+  })
+}

@@ -1,0 +1,70 @@
+import type { PointerEvent as ReactPointerEvent } from 'react'
+
+export interface Drag {
+  /** Called on every frame, so that a box can scroll under a pointer that rests. */
+  move(x: number, y: number): void
+  /** Not dropped: Escape has cancelled it. */
+  end(isDropped: boolean): void
+}
+
+/** In CSS pixels. Up to this distance, a press is a click. */
+const dragDistanceMin = 4
+const scrollEdge = 48
+
+/** Calls `begin` if the press turns into a drag. The click that would follow it is dropped. */
+export function dragFrom(press: ReactPointerEvent, begin: () => Drag): void {
+  if (press.button !== 0) return
+  const { clientX: startX, clientY: startY } = press
+  const listening = new AbortController()
+  const options = { signal: listening.signal, capture: true }
+  let [x, y, frame] = [startX, startY, 0]
+  let drag: Drag | null = null
+  let isOver = false
+  const everyFrame = (): void => {
+    drag?.move(x, y)
+    frame = requestAnimationFrame(everyFrame)
+  }
+  const finish = (isDropped: boolean): void => {
+    if (isOver) return
+    isOver = true
+    cancelAnimationFrame(frame)
+    if (isDropped) drag?.move(x, y)
+    drag?.end(isDropped)
+  }
+  const moved = (event: PointerEvent): void => {
+    ;[x, y] = [event.clientX, event.clientY]
+    if (isOver || drag !== null || Math.hypot(x - startX, y - startY) < dragDistanceMin) return
+    drag = begin()
+    everyFrame()
+  }
+  const released = ({ type }: PointerEvent): void => {
+    finish(type === 'pointerup')
+    // The click comes in the same task as the release.
+    setTimeout(() => listening.abort())
+  }
+  const swallow = (event: Event): void => {
+    event.preventDefault()
+    event.stopPropagation()
+  }
+  addEventListener('pointermove', moved, options)
+  addEventListener('pointerup', released, options)
+  addEventListener('pointercancel', released, options)
+  addEventListener('pointerdown', () => isOver && listening.abort(), options)
+  addEventListener('click', (event) => drag !== null && swallow(event), options)
+  addEventListener(
+    'keydown',
+    (event) => {
+      if (event.key !== 'Escape' || drag === null || isOver) return
+      swallow(event)
+      finish(false)
+    },
+    options,
+  )
+}
+
+/** Scrolls a box sideways by one frame's step, if the pointer is near its edge. */
+export function scrollNearEdge(box: Element, x: number): void {
+  const { left, right } = box.getBoundingClientRect()
+  const depth = Math.min(0, x - left - scrollEdge) + Math.max(0, x - right + scrollEdge)
+  box.scrollLeft += Math.max(-scrollEdge, Math.min(scrollEdge, depth)) / 4
+}

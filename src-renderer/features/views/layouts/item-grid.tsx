@@ -1,0 +1,162 @@
+/** Cards and lists: grids in which a cell is a whole row of the view, and opens it. */
+
+import {
+  type CSSProperties,
+  type KeyboardEvent,
+  type MouseEvent,
+  type ReactNode,
+  useLayoutEffect,
+  useState,
+} from 'react'
+import type { ViewRow } from '../../../../src-shared/ipc/views.ts'
+import { classes } from '../../../ui/button.tsx'
+import { whereFor, whereForLink } from '../../../workspace/open-options.ts'
+import { useCellPorts } from '../cells/cell-ports.ts'
+import { CardContent } from './card.tsx'
+import { GroupCell, groupItems } from './group-line.tsx'
+import type { LayoutProps } from './layout-props.ts'
+import type { Line } from './lines.ts'
+import { ListItemContent } from './list-item.tsx'
+import { isMenuKey, linkItems, openingItems, showSections } from './row-menu.ts'
+import { type Grid, useGrid } from './use-grid.ts'
+
+/** In CSS pixels, as in card.css. */
+const cardGap = 12
+
+export function Cards(props: LayoutProps) {
+  const { view, result } = props
+  const { columns, options } = result
+  const [width, setWidth] = useState(0)
+  // Cards may be a little narrower than asked, rather than much wider.
+  const perLine = Math.max(1, Math.round((width + cardGap) / (options.cardSize + cardGap)))
+  const cover = options.image === null ? 0 : options.cardSize * options.imageAspectRatio
+  const rowHeight = Math.round(cover + 42 * columns.length + cardGap)
+  const grid = useGrid({ view, result, perLine, rowHeight })
+  useLayoutEffect(() => {
+    const box = grid.element.current
+    if (box === null) return
+    // With the scroll bar, which would otherwise come and go with the number of columns.
+    const measure = (): void => setWidth(box.offsetWidth)
+    const resizes = new ResizeObserver(measure)
+    resizes.observe(box)
+    measure()
+    return () => resizes.disconnect()
+  }, [grid.element])
+  return (
+    <ItemGrid {...props} grid={grid} perLine={perLine} className="card">
+      {(row) => <CardContent {...{ row, columns, options }} />}
+    </ItemGrid>
+  )
+}
+
+export function List(props: LayoutProps) {
+  const { view, result } = props
+  const { columns, options, groups } = result
+  const rowHeight = 8 + 20 * (options.indentProperties ? columns.length : 1)
+  const grid = useGrid({ view, result, perLine: 1, rowHeight })
+  const numberOf = (index: number): number =>
+    index + 1 - (groups.findLast(({ offset }) => offset <= index)?.offset ?? 0)
+  return (
+    <ItemGrid {...props} grid={grid} perLine={1} className="list-entry">
+      {(row, index) => <ListItemContent {...{ row, columns, options }} number={numberOf(index)} />}
+    </ItemGrid>
+  )
+}
+
+interface ItemGridProps extends LayoutProps {
+  readonly grid: Grid
+  readonly perLine: number
+  /** Of an item. */
+  readonly className: string
+  readonly children: (row: ViewRow, index: number) => ReactNode
+}
+
+function ItemGrid({ view, result, actions, grid, perLine, className, children }: ItemGridProps) {
+  const ports = useCellPorts()
+  const { cursor, row } = grid
+  const showMenu = (point?: MouseEvent): void => {
+    const near = grid.cellAt(cursor)
+    if (near === null) return
+    const sections = row ? [openingItems(ports, row), linkItems(near, row)] : []
+    showSections(near, [groupItems(grid, actions), ...sections], point)
+  }
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (isMenuKey(event)) showMenu()
+    else if (event.key === 'Enter' && row !== undefined) ports.open(row.target, whereFor(event))
+    else if (!grid.handleKey(event)) return
+    event.preventDefault()
+    event.stopPropagation()
+  }
+  const open = (event: MouseEvent): void => {
+    const place = grid.placeOf(event)
+    const clicked = place === null || event.button > 1 ? undefined : grid.rowAt(place)
+    if (clicked !== undefined) ports.open(clicked.target, whereForLink(event.nativeEvent))
+  }
+  const itemsOf = (
+    { from, count }: Extract<Line, { kind: 'rows' }>,
+    line: number,
+    height: number,
+  ) =>
+    Array.from({ length: count }, (_, column) => {
+      const shown = view.rowAt(from + column)
+      const id = grid.cellId({ line, column })
+      return (
+        // biome-ignore lint/a11y: the grid has the focus and the keys
+        <div
+          key={id}
+          id={id}
+          role="gridcell"
+          aria-busy={shown === undefined || undefined}
+          className={classes(className, id === grid.cellId(cursor) && 'is-cursor')}
+          // A line that loads keeps its height.
+          style={shown ? undefined : { height: height - (className === 'card' ? cardGap : 0) }}
+        >
+          {shown && children(shown, from + column)}
+        </div>
+      )
+    })
+  return (
+    // biome-ignore lint/a11y: `grid.props` has its role
+    <div
+      {...grid.props}
+      className={`rows-scroller rows-${result.layout}`}
+      aria-readonly
+      onKeyDown={onKeyDown}
+      onClick={open}
+      onAuxClick={open}
+      onContextMenu={(event) => {
+        event.preventDefault()
+        if (grid.placeOf(event) !== null) showMenu(event)
+      }}
+    >
+      {/* biome-ignore lint/a11y/useSemanticElements: a table's layout cannot place rows freely */}
+      <div
+        role="rowgroup"
+        className="rows-window"
+        style={{ height: grid.height, '--per-line': perLine } as CSSProperties}
+      >
+        {grid.items.map(({ key, index, start, size }) => {
+          const line = grid.lines[index] as Line
+          return (
+            // biome-ignore lint/a11y: the grid has the focus
+            <div
+              key={key}
+              ref={grid.measure}
+              role="row"
+              aria-rowindex={index + 1}
+              data-index={index}
+              className={`rows-line is-${line.kind}`}
+              style={{ top: start }}
+            >
+              {line.kind === 'rows' ? (
+                itemsOf(line, index, size)
+              ) : (
+                <GroupCell {...{ grid, result, actions }} at={index} />
+              )}
+            </div>
+          )
+        })}
+      </div>
+    </div>
+  )
+}

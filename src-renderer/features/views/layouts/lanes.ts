@@ -1,0 +1,73 @@
+/** The columns of a board, called lanes to tell them from a view's columns. */
+
+import type { Cell, ViewGroup, ViewResult, ViewRow } from '../../../../src-shared/ipc/views.ts'
+import { groupKey } from './lines.ts'
+
+export interface Lane extends Pick<ViewGroup, 'value' | 'offset' | 'count'> {
+  readonly key: string
+  /** Undefined: no card can be moved here. */
+  readonly written: ViewGroup['written']
+  /** Its position in the result's groups. Null: it has no rows. */
+  readonly group: number | null
+}
+
+const noValue = groupKey(null)
+
+function emptyLane(value: Cell, written: Lane['written']): Lane {
+  return { key: groupKey(value), value, written, group: null, offset: 0, count: 0 }
+}
+
+/**
+ * A lane for each group, one for no value, and both of a checkbox. A lane of `before` whose last card has left stays behind its
+ * former neighbour.
+ */
+export function lanesOf(
+  { groups, groupBy }: Pick<ViewResult, 'groups' | 'groupBy'>,
+  before: readonly Lane[],
+): readonly Lane[] {
+  const lanes = groups.map(({ value, written, offset, count }, group): Lane => {
+    const key = groupKey(value)
+    return { key, value, written: key === noValue ? null : written, group, offset, count }
+  })
+  const keys = new Set(lanes.map(({ key }) => key))
+  const add = (lane: Lane, at: number): void => {
+    if (!keys.has(lane.key)) lanes.splice(at, 0, lane)
+    keys.add(lane.key)
+  }
+  add(emptyLane(null, null), lanes.length)
+  for (const [at, { key, value, written }] of before.entries()) {
+    if (keys.has(key)) continue
+    const neighbour = before[at - 1]?.key
+    add(emptyLane(value, written), lanes.findIndex((lane) => lane.key === neighbour) + 1)
+  }
+  if (groupBy?.type === 'checkbox') {
+    add(emptyLane(false, false), 0)
+    add(emptyLane(true, true), lanes.findIndex(({ value }) => value === false) + 1)
+  }
+  return lanes
+}
+
+/** A card that was moved, until the view's rows show it. */
+export interface Move {
+  readonly row: ViewRow
+  /** The key of its new lane. */
+  readonly to: string
+}
+
+/** A position among the view's rows, or a row that has been moved here. */
+export type Card = number | ViewRow
+
+/** `indexOf`: where the view has a row now; -1 if it is not loaded. */
+export function cardsIn(
+  { key, offset, count }: Lane,
+  moves: readonly Move[],
+  indexOf: (row: ViewRow) => number,
+): readonly Card[] {
+  const placed = moves.map((move) => ({ ...move, index: indexOf(move.row) }))
+  const arrived = placed.filter(
+    ({ to, index }) => to === key && (index < offset || index >= offset + count),
+  )
+  const gone = new Set(placed.filter(({ to }) => to !== key).map(({ index }) => index))
+  const own = Array.from({ length: count }, (_, at) => offset + at)
+  return [...arrived.map(({ row }) => row), ...own.filter((index) => !gone.has(index))]
+}

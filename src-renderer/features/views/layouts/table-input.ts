@@ -1,0 +1,145 @@
+/** What keys, clicks and the clipboard do in a table. */
+
+import { type KeyboardEvent, type MouseEvent, useEffect, useRef } from 'react'
+import { t } from '../../../../src-shared/i18n/translate.ts'
+import { useNotices } from '../../../ui/announce.ts'
+import { isTypedWithAltGr } from '../../../ui/keys.ts'
+import type { MenuItem } from '../../../ui/menu-items.ts'
+import { whereFor } from '../../../workspace/open-options.ts'
+import { copiedText } from '../cells/cell-draft.ts'
+import { useCellPorts } from '../cells/cell-ports.ts'
+import { rowKey } from '../cells/cell-text.ts'
+import { cellKey } from '../cells/cell-writes.ts'
+import { type CellEditing, unsavedIn } from '../cells/use-cell-editing.tsx'
+import { showColumnMenu, showSummaryMenu } from './column-menu.ts'
+import { groupItems } from './group-line.tsx'
+import type { LayoutProps } from './layout-props.ts'
+import { isMenuKey, linkItems, openingItems, showSections } from './row-menu.ts'
+import type { Grid } from './use-grid.ts'
+
+function isTyping(event: KeyboardEvent): boolean {
+  const { key, ctrlKey, metaKey, nativeEvent } = event
+  const isCharacter = [...key].length === 1 || key === 'Dead' || key === 'Process'
+  return isCharacter && (!(ctrlKey || metaKey) || isTypedWithAltGr(nativeEvent))
+}
+
+export function useTableInput(
+  grid: Grid,
+  { result, actions, writes }: LayoutProps,
+  editing: CellEditing,
+) {
+  const ports = useCellPorts()
+  const notices = useNotices()
+  const { cursor, line, row } = grid
+  const column = result.columns[cursor.column]
+  const stored = row?.cells[cursor.column] ?? null
+  const waiting = row && column && unsavedIn(editing.unsaved, row, column)
+  const shown = waiting === undefined ? stored : waiting.shown
+  const editable = row && column ? editing.editable(row, column, stored) : null
+
+  const edit = (isReplacing = false): void => {
+    const within = grid.element.current
+    if (editable === null || within === null) return
+    // Ticking off one row after another must not scroll away with each.
+    if (editable.isCheckbox) return editable.toggle()
+    grid.expectMove()
+    grid.reveal()
+    // A refresh that was under way, or a change of the base, may still move the row.
+    const anchor = () => within.querySelector('.table-cell.is-cursor')
+    const left = (step: number | null): void => {
+      if (step === null) return
+      within.focus({ preventScroll: true })
+      const { grid, result } = latest.current
+      const next = grid.cursor.line * result.columns.length + grid.cursor.column + step
+      const place = {
+        line: Math.floor(next / result.columns.length),
+        column: next % result.columns.length,
+      }
+      grid.moveTo(grid.lines[place.line]?.kind === 'rows' ? place : grid.cursor)
+    }
+    editable.edit({ within, anchor, left }, isReplacing)
+  }
+  const showMenu = (point?: MouseEvent): void => {
+    const near = grid.cellAt(cursor)
+    if (near === null || line === undefined) return
+    if (line.kind === 'group') return showSections(near, [groupItems(grid, actions)], point)
+    if (line.kind !== 'rows') {
+      const show = line.kind === 'head' ? showColumnMenu : showSummaryMenu
+      if (actions !== null) show({ near, result, at: cursor.column, actions })
+      return
+    }
+    if (row === undefined) return
+    const copy = () => void navigator.clipboard.writeText(copiedText(shown)).catch(() => undefined)
+    const cellItems: MenuItem[] = [
+      { label: t('Edit'), isDisabled: editable === null, run: () => edit() },
+      { label: t('Copy'), run: copy },
+      { label: t('Clear'), isDisabled: editable === null, run: () => editable?.replace('') },
+    ]
+    showSections(near, [cellItems, openingItems(ports, row), linkItems(near, row)], point)
+  }
+  /** Returns whether the key was used. */
+  const runKey = (event: KeyboardEvent): boolean => {
+    const { key, altKey, ctrlKey, metaKey, shiftKey } = event
+    if (grid.handleKey(event)) return true
+    if (isMenuKey(event) || (row === undefined && (key === 'Enter' || key === ' '))) showMenu()
+    else if (row === undefined) return false
+    else if (key === 'Enter') {
+      const link = grid.cellAt(cursor)?.querySelector<HTMLElement>('[data-action]')
+      if (ctrlKey || metaKey || shiftKey) ports.open(row.target, whereFor(event))
+      else if (editable !== null && !altKey) edit()
+      else if (link) link.click()
+      else ports.open(row.target, 'here')
+    } else if (key === 'F2' || key === ' ') edit()
+    else if (key === 'Escape') return writes.discard(cellKey(rowKey(row), column?.property ?? ''))
+    else if ((key === 'Delete' || key === 'Backspace') && !event.repeat) editable?.replace('')
+    else return false
+    return true
+  }
+
+  const transfer = (event: ClipboardEvent): void => {
+    if (row === undefined) return
+    if (event.type !== 'paste') event.clipboardData?.setData('text/plain', copiedText(shown))
+    const text = event.type === 'paste' ? event.clipboardData?.getData('text/plain') : ''
+    if (event.type === 'copy' || (event.type === 'paste' && !text)) return
+    if (editable === null) notices.notify(t('This cell can’t be edited.'))
+    else editable.replace(text ?? '')
+  }
+  const latest = useRef({ grid, result, transfer })
+  latest.current = { grid, result, transfer }
+  useEffect(() => {
+    // The browser sends these events to where the selection is, which may be the text around the view.
+    const listener = (event: ClipboardEvent): void => {
+      if (document.activeElement !== latest.current.grid.element.current) return
+      event.preventDefault()
+      event.stopPropagation()
+      latest.current.transfer(event)
+    }
+    const listening = new AbortController()
+    for (const type of ['copy', 'cut', 'paste'] as const)
+      addEventListener(type, listener, { capture: true, signal: listening.signal })
+    return () => listening.abort()
+  }, [])
+
+  const isOnCursor = (event: MouseEvent): boolean => {
+    const place = grid.placeOf(event)
+    return place?.line === cursor.line && place.column === cursor.column
+  }
+  return {
+    onKeyDown: (event: KeyboardEvent): void => {
+      if (runKey(event)) event.preventDefault()
+      else if (isTyping(event) && editable?.isCheckbox === false) edit(true)
+      else return
+      event.stopPropagation()
+    },
+    onClick: (event: MouseEvent): void => {
+      if (!isOnCursor(event) || line?.kind === 'group') return
+      if (line?.kind !== 'rows') showMenu()
+      // A click beside a checkbox only puts the cursor there.
+      else if (!editable?.isCheckbox || (event.target as Element).closest('.cell-checkbox')) edit()
+    },
+    onContextMenu: (event: MouseEvent): void => {
+      event.preventDefault()
+      if (isOnCursor(event)) showMenu(event)
+    },
+  }
+}

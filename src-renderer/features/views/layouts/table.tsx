@@ -1,0 +1,86 @@
+import type { CSSProperties, ReactNode } from 'react'
+import { useCellEditing } from '../cells/use-cell-editing.tsx'
+import { useColumnWidths } from './column-widths.ts'
+import { GroupCell } from './group-line.tsx'
+import type { LayoutProps } from './layout-props.ts'
+import type { Line } from './lines.ts'
+import { RowCells, SummaryCells } from './table-cells.tsx'
+import { HeadCells } from './table-head.tsx'
+import { useTableInput } from './table-input.ts'
+import { useGrid } from './use-grid.ts'
+import './table.css'
+
+const textLines = { short: 1, medium: 2, tall: 4, extra: 7 }
+
+export function Table(props: LayoutProps) {
+  const { view, result, actions, writes } = props
+  const { columns } = result
+  const lines = textLines[result.options.rowHeight]
+  // As in table.css.
+  const grid = useGrid({ view, result, perLine: null, rowHeight: 22 * lines + 11 })
+  const editing = useCellEditing(view, writes)
+  const input = useTableInput(grid, props, editing)
+  const { widths, preview } = useColumnWidths(result)
+
+  const cellsOf = (line: Line, at: number): ReactNode => {
+    const shared = {
+      columns,
+      idStart: grid.cellId({ line: at, column: 0 }).slice(0, -1),
+      cursor: grid.cursor.line === at ? grid.cursor.column : -1,
+    }
+    switch (line.kind) {
+      case 'head':
+        return <HeadCells {...{ grid, result, actions }} onPreview={preview} />
+      case 'group':
+        return <GroupCell {...{ grid, at, result, actions }} />
+      case 'rows':
+        return <RowCells {...shared} row={view.rowAt(line.from)} unsaved={editing.unsaved} />
+      case 'summary':
+        return <SummaryCells {...shared} summaries={result.groups[line.group]?.summaries ?? []} />
+      case 'foot':
+        return <SummaryCells {...shared} summaries={result.summaries} />
+    }
+  }
+  // The last column takes the room that is left.
+  const tracks = widths.map((px, at) =>
+    at < widths.length - 1 ? `${px}px` : `minmax(${px}px, 1fr)`,
+  )
+  const style = {
+    height: grid.height,
+    minWidth: widths.reduce((sum, px) => sum + px, 0),
+    '--columns': tracks.join(' '),
+    '--row-lines': lines,
+  } as CSSProperties
+  return (
+    <>
+      <div
+        {...grid.props}
+        {...input}
+        className={`rows-scroller rows-table is-${result.options.rowHeight}`}
+      >
+        {/* biome-ignore lint/a11y/useSemanticElements: a table's layout cannot place rows freely */}
+        <div role="rowgroup" className="rows-window" style={style}>
+          {grid.items.map(({ key, index, start }) => {
+            const line = grid.lines[index] as Line
+            const isSticky = line.kind === 'head' || line.kind === 'foot'
+            return (
+              // biome-ignore lint/a11y: the grid has the focus
+              <div
+                key={key}
+                ref={grid.measure}
+                role="row"
+                aria-rowindex={index + 1}
+                data-index={index}
+                className={`rows-line is-${line.kind}`}
+                style={isSticky ? undefined : { top: start }}
+              >
+                {cellsOf(line, index)}
+              </div>
+            )
+          })}
+        </div>
+      </div>
+      {editing.editor}
+    </>
+  )
+}

@@ -1,0 +1,98 @@
+/** A board's lanes with their cards, the card that has the cursor, and moving one. */
+
+import { useLayoutEffect, useMemo, useRef, useState } from 'react'
+import { t } from '../../../../src-shared/i18n/translate.ts'
+import type { ViewRow } from '../../../../src-shared/ipc/views.ts'
+import { rowKey } from '../cells/cell-text.ts'
+import { groupName } from './group-line.tsx'
+import { type Card, cardsIn, type Lane, lanesOf, type Move } from './lanes.ts'
+import type { LayoutProps } from './layout-props.ts'
+
+export interface BoardPlace {
+  readonly lane: number
+  readonly card: number
+}
+
+export type BoardModel = ReturnType<typeof useBoard>
+
+export function useBoard({ view, result, writes }: LayoutProps) {
+  // Lanes are remembered only while the same rows are asked for: a filter or a search may well take them away.
+  const known = useRef({ request: view.request, lanes: [] as readonly Lane[] })
+  const { request } = view
+  const lanes = useMemo(() => {
+    const next = lanesOf(result, known.current.request === request ? known.current.lanes : [])
+    known.current = { request, lanes: next }
+    return next
+  }, [result, request])
+  const [moves, setMoves] = useState<readonly Move[]>([])
+  const cards = useMemo(() => {
+    const places = new Map(
+      moves.map(({ row }) => [row, view.indexOf((each) => rowKey(each) === rowKey(row))]),
+    )
+    return lanes.map((lane) => cardsIn(lane, moves, (row) => places.get(row) ?? -1))
+  }, [lanes, moves, view])
+  const rowOf = (card: Card | undefined): ViewRow | undefined =>
+    typeof card === 'number' ? view.rowAt(card) : card
+  const rowAt = ({ lane, card }: BoardPlace) => rowOf(cards[lane]?.[card])
+
+  const [held, setHeld] = useState<BoardPlace & { key: string | null }>({
+    lane: 0,
+    card: 0,
+    key: null,
+  })
+  const isUsed = useRef(false)
+  const cursor = useMemo((): BoardPlace => {
+    const index = held.key === null ? -1 : view.indexOf((row) => rowKey(row) === held.key)
+    const isHeld = (card: Card) =>
+      typeof card === 'number' ? card === index : rowKey(card) === held.key
+    const lane = held.key === null ? -1 : cards.findIndex((each) => each.some(isHeld))
+    if (lane >= 0) return { lane, card: cards[lane]?.findIndex(isHeld) ?? 0 }
+    const near = Math.min(held.lane, cards.length - 1)
+    // One place further down is the lane's own button.
+    return { lane: near, card: Math.min(held.card, cards[near]?.length ?? 0) }
+  }, [held, cards, view])
+  // A card that has left the view hands the cursor to its neighbour.
+  const current = rowAt(cursor)
+  const key = current === undefined ? null : rowKey(current)
+  if (isUsed.current && key !== held.key) setHeld({ ...cursor, key })
+  const moveCursor = (place: BoardPlace): void => {
+    isUsed.current = true
+    const row = rowAt(place)
+    setHeld({ ...place, key: row === undefined ? null : rowKey(row) })
+  }
+
+  const { follow } = view
+  useLayoutEffect(() => follow(held.key), [follow, held.key])
+
+  const property = result.groupBy?.property ?? null
+  const canMove = (row: ViewRow | undefined): row is ViewRow =>
+    property !== null && row?.target.kind === 'note'
+  const moveCard = async (row: ViewRow, to: number): Promise<void> => {
+    const lane = lanes[to]
+    if (property === null || row.target.kind !== 'note' || lane?.written === undefined) return
+    const move = { row, to: lane.key }
+    isUsed.current = true
+    setMoves((old) => [...old.filter((each) => rowKey(each.row) !== rowKey(row)), move])
+    setHeld({ lane: to, card: 0, key: rowKey(row) })
+    await writes.write({
+      id: row.target.id,
+      property,
+      change: { kind: 'set', value: lane.written },
+      shown: lane.value,
+      draft: null,
+      done: t('Moved “{name}” to “{group}”.', { name: row.name, group: groupName(lane.value) }),
+    })
+    setMoves((old) => old.filter((each) => each !== move))
+  }
+  return {
+    lanes,
+    cards,
+    cursor,
+    rowOf,
+    rowAt,
+    moveCursor,
+    canMove,
+    moveCard,
+    isMoving: moves.length > 0,
+  }
+}

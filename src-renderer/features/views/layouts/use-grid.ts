@@ -1,0 +1,172 @@
+/**
+ * What the table, the cards and the list share: lines, the window on them, and a cursor. The grid itself has the focus and names
+ * the cursor's cell as its active descendant, so it is one tab stop however its rows come and go.
+ */
+
+import {
+  type KeyboardEvent,
+  type MouseEvent,
+  useCallback,
+  useId,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+} from 'react'
+import type { ViewResult, ViewRow } from '../../../../src-shared/ipc/views.ts'
+import { rowKey } from '../cells/cell-text.ts'
+import type { View } from '../use-view.ts'
+import { groupKey, type Line, lineOfRow, linesOf, type Place, placeAfter } from './lines.ts'
+import { useWindow } from './use-window.ts'
+
+interface GridOptions {
+  readonly view: View
+  readonly result: ViewResult
+  /** Null for a table, whose line holds the cells of one row. */
+  readonly perLine: number | null
+  /** Of a line of rows, in CSS pixels. */
+  readonly rowHeight: number
+}
+
+interface Cursor extends Place {
+  /** The row that it follows to another line. */
+  readonly key: string | null
+}
+
+const heights = { head: 32, foot: 32, summary: 32, group: 40 }
+
+export type Grid = ReturnType<typeof useGrid>
+
+export function useGrid({ view, result, perLine, rowHeight }: GridOptions) {
+  const id = useId()
+  const element = useRef<HTMLDivElement>(null)
+  const [collapsed, setCollapsed] = useState<ReadonlySet<string>>(new Set())
+  const lines = useMemo(
+    () => linesOf(result, collapsed, perLine ?? 1),
+    [result, collapsed, perLine],
+  )
+  const columnsIn = (at: number): number => {
+    const line = lines[at]
+    if (line === undefined || line.kind === 'group') return 1
+    return perLine !== null && line.kind === 'rows' ? line.count : result.columns.length
+  }
+  const rowAt = ({ line: at, column }: Place): ViewRow | undefined => {
+    const line = lines[at]
+    if (line?.kind !== 'rows') return undefined
+    return view.rowAt(line.from + Math.min(column, line.count - 1))
+  }
+
+  const [held, setHeld] = useState<Cursor>({ line: 0, column: 0, key: null })
+  const wanted = useMemo((): Place => {
+    const index = held.key === null ? -1 : view.indexOf((row) => rowKey(row) === held.key)
+    const at = index < 0 ? -1 : lineOfRow(lines, index)
+    const line = lines[at]
+    if (line?.kind !== 'rows') return { ...held, line: Math.min(held.line, lines.length - 1) }
+    return { line: at, column: perLine === null ? held.column : index - line.from }
+  }, [held, view, lines, perLine])
+  const cursor = { ...wanted, column: Math.min(wanted.column, columnsIn(wanted.line) - 1) }
+  const row = rowAt(cursor)
+  const key = row === undefined ? null : rowKey(row)
+  const isUsed = useRef(false)
+  if (isUsed.current && (key !== held.key || wanted.line !== held.line)) setHeld({ ...wanted, key })
+
+  const { follow } = view
+  useLayoutEffect(() => follow(held.key), [follow, held.key])
+
+  const cellId = ({ line, column }: Place): string => `${id}-${line}-${column}`
+  const cellAt = (place: Place): HTMLElement | null => document.getElementById(cellId(place))
+  const edited = useRef<Cursor | null>(null)
+  const isToReveal = useRef(false)
+  const moveTo = (place: Place, isRevealed = true): void => {
+    const there = rowAt(place)
+    isUsed.current = true
+    isToReveal.current = isRevealed
+    setHeld({ ...place, key: there === undefined ? null : rowKey(there) })
+  }
+  const reveal = (): void => cellAt(cursor)?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
+  useLayoutEffect(() => {
+    // An edit may sort its row elsewhere.
+    const hasMoved = edited.current !== null && edited.current.line !== cursor.line
+    const isAfterEdit =
+      hasMoved && edited.current?.key === key && element.current?.matches(':focus')
+    if (isToReveal.current || isAfterEdit) reveal()
+    if (hasMoved) edited.current = null
+    isToReveal.current = false
+  })
+
+  const drawn = useWindow(view, {
+    scroller: element,
+    count: lines.length,
+    estimate: (at) => {
+      const kind = lines[at]?.kind ?? 'rows'
+      return kind === 'rows' ? rowHeight : heights[kind]
+    },
+    keyOf: useCallback((at: number) => `${lines[at]?.kind} ${rowHeight} ${at}`, [lines, rowHeight]),
+    kept: perLine === null ? [0, cursor.line, lines.length - 1] : [cursor.line],
+    rowsIn: (at) => {
+      const line = lines[at]
+      return line?.kind === 'rows' ? [line.from, line.from + line.count - 1] : []
+    },
+  })
+
+  const toggleGroup = (group: number): void => {
+    const next = new Set(collapsed)
+    const name = groupKey(result.groups[group]?.value ?? null)
+    if (!next.delete(name)) next.add(name)
+    setCollapsed(next)
+  }
+  const line: Line | undefined = lines[cursor.line]
+  /** Moves the cursor, and folds a group. Returns whether the key was one of these. */
+  const handleKey = (event: KeyboardEvent): boolean => {
+    const { key, altKey, ctrlKey, metaKey } = event
+    if (altKey || (key.startsWith('Page') && (ctrlKey || metaKey))) return false
+    if (line?.kind === 'group') {
+      const opposite = line.isCollapsed ? 'ArrowRight' : 'ArrowLeft'
+      if (key === 'Enter' || key === ' ' || key === opposite) toggleGroup(line.group)
+      if (/^(?:Enter| |ArrowLeft|ArrowRight)$/.test(key)) return true
+    }
+    const size = { lines: lines.length, pageLines: drawn.pageItems, columnsIn }
+    const next = placeAfter(key, ctrlKey || metaKey, wanted, size)
+    if (next !== null) moveTo(next)
+    return next !== null
+  }
+  const placeOf = ({ target }: MouseEvent): Place | null => {
+    const cell = (target as Element).closest(`[id^="${id}-"]`)
+    const [line, column] = cell?.id.split('-').slice(-2).map(Number) ?? []
+    return line === undefined || column === undefined ? null : { line, column }
+  }
+  return {
+    ...drawn,
+    element,
+    lines,
+    cursor,
+    /** The line and the row of the cursor. */
+    line,
+    row,
+    cellId,
+    cellAt,
+    placeOf,
+    rowAt,
+    moveTo,
+    reveal,
+    /** Scrolls along if the cursor's row moves next. */
+    expectMove: (): void => {
+      edited.current = { ...cursor, key }
+    },
+    toggleGroup,
+    handleKey,
+    /** For the element that scrolls. */
+    props: {
+      ref: element,
+      role: 'grid',
+      tabIndex: 0,
+      'aria-label': result.views[result.index]?.name,
+      'aria-rowcount': lines.length,
+      'aria-activedescendant': drawn.items.length > 0 ? cellId(cursor) : undefined,
+      onMouseDown: (event: MouseEvent): void => {
+        const place = placeOf(event)
+        if (place !== null) moveTo(place, false)
+      },
+    },
+  }
+}
