@@ -112,6 +112,7 @@ const windowRules = Object.fromEntries([
   windowRule('editor/preview', ['@codemirror/*', '@lezer/*', 'lucide-react', 'katex', 'mermaid']),
   windowRule('editor/vim', ['@codemirror/*', '@replit/codemirror-vim']),
   windowRule('features/views/cells', [...editorPackages, 'virtual:icon-shapes']),
+  windowRule('features/pdf', [...editorPackages, 'pdfjs-dist']),
   windowRule('features/graph', [...windowPackages, 'd3-force']),
 ])
 

@@ -11,9 +11,11 @@ import { historyFeature } from '../features/history/feature.ts'
 import { originsButton } from '../features/history/open-origins.tsx'
 import { importFeature } from '../features/import/feature.tsx'
 import { linksFeature } from '../features/links/feature.tsx'
+import { confirmAddress } from '../features/links/link-dialog.tsx'
 import { listFeature } from '../features/list/feature.ts'
 import { noteFeature } from '../features/note/feature.ts'
 import { outlineFeature } from '../features/outline/feature.ts'
+import { pdfViewer } from '../features/pdf/viewer.tsx'
 import { settingsFeature } from '../features/settings/feature.tsx'
 import { tasksFeature } from '../features/tasks/feature.ts'
 import { baseViewer, viewsFeature } from '../features/views/feature.tsx'
@@ -30,7 +32,10 @@ const commandFiles = import.meta.glob<(services: Services) => CommandTable>(
 /** Their order is that of their editor extensions, and of their parts in a slot. */
 export function createFeatures(services: Services): readonly Feature[] {
   /** The kinds of attachment that open in a tab and embed in a note. */
-  const viewers: readonly FileViewer[] = [baseViewer]
+  const viewers: readonly FileViewer[] = [
+    baseViewer,
+    pdfViewer(services, (address) => confirmAddress(services.dialogs, address)),
+  ]
   const attachments = attachmentsFeature(services, viewers)
   const { attach } = attachments
   const features: readonly Feature[] = [

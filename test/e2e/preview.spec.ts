@@ -163,7 +163,7 @@ test('a picture is selected by the arrow keys and shows its source on Enter; oth
     'a.base': 'views: []',
   }
   const body =
-    'Press ![[icon.svg]] then go\n\n![[a.pdf#page=3]]\n![[a.base]]\n<p align="center"><img src="icon.svg" alt="inner"></p>\n\n![Big|300](big one.svg)'
+    'Press ![[icon.svg]] then go\n\n[[a.pdf#page=3]]\n![[a.base]]\n<p align="center"><img src="icon.svg" alt="inner"></p>\n\n![Big|300](big one.svg)'
   await editor.open(body, files)
   const [icon, big] = [
     page.getByRole('img', { name: 'icon.svg' }),
@@ -173,7 +173,7 @@ test('a picture is selected by the arrow keys and shows its source on Enter; oth
   await expect(big).toHaveJSProperty('width', 300)
   await expect(page.getByRole('img', { name: 'inner' })).toHaveJSProperty('naturalWidth', 16)
   expect((await editor.boxOf('then')).y).toBe((await editor.boxOf('Press')).y)
-  await expect(page.locator('.file-card').first()).toContainText('a.pdfPage 3')
+  await expect(page.locator('.file-card').first()).toContainText('Page 3 · 5 bytes')
   const saving = page.waitForEvent('download')
   await page.getByRole('button', { name: 'Save a.base' }).click()
   expect((await saving).suggestedFilename()).toBe('a.base')

@@ -12,6 +12,7 @@ import { deviceStates } from './device-states.ts'
 import { historyQuestionStates } from './history-question-states.ts'
 import { listStates } from './list-states.ts'
 import { pdfSearchStates } from './pdf-search-states.ts'
+import { pdfStates } from './pdf-states.ts'
 import { settingsStates } from './settings-states.ts'
 import { sidebarStates } from './sidebar-states.ts'
 import {
@@ -59,6 +60,7 @@ export const states: readonly State[] = [
   ...viewLayoutStates,
   ...viewToolbarStates,
   ...pdfSearchStates,
+  ...pdfStates,
   { name: 'sidebar', set: fill, pane: 'sidebar' },
   { name: 'alone', isAlone: true, set: fill },
   {

@@ -162,13 +162,9 @@ test('a link to an attachment opens it from a property, the text and an embed, a
   const downloading = page.waitForEvent('download')
   await property('data.xyz').click()
   expect((await downloading).suggestedFilename()).toBe('data.xyz')
-  // A PDF opens in a tab or is saved, depending on the browser.
-  const handedOver = new Promise((resolve) => {
-    context.once('page', resolve)
-    page.once('download', resolve)
-  })
   await embed.getByText('paper.pdf').click()
-  await handedOver
+  await expect(page.getByRole('heading', { name: 'paper.pdf' })).toBeVisible()
+  await page.getByRole('button', { name: 'Go back' }).click()
   await property('lost.pdf').click()
   await expect(page.getByText('Couldn’t find the attachment “lost.pdf”.')).toBeVisible()
   await expect(page.getByLabel('Title', { exact: true })).toHaveValue('Book')

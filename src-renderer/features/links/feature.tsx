@@ -6,7 +6,7 @@ import type { Feature } from '../../workspace/feature.tsx'
 import { provideLinkActions } from '../../workspace/link-actions.ts'
 import type { Services } from '../../workspace/services.ts'
 import { BacklinksButtons, BacklinksPanel } from './backlinks.tsx'
-import { LinkDialog } from './link-dialog.tsx'
+import { confirmAddress } from './link-dialog.tsx'
 import { noteLinks } from './note-links.ts'
 
 export function linksFeature(services: Services): Feature {
@@ -23,7 +23,7 @@ export function linksFeature(services: Services): Feature {
     sessions,
     summary: (id) => store.get().byId.get(id),
     openAt: router.openAt,
-    openOutside: (address) => dialogs.open((props) => <LinkDialog {...props} address={address} />),
+    openOutside: (address) => confirmAddress(dialogs, address),
     showTag: (tag) => {
       browse.search('')
       browse.show({ kind: 'tag', tag })

@@ -3,10 +3,15 @@ import { useBridge } from '../../bridge/bridge.ts'
 import { destination, safeLink } from '../../markdown/safe-link.ts'
 import { Confirm } from '../../ui/confirm.tsx'
 import type { DialogProps } from '../../ui/dialog.tsx'
+import type { Dialogs } from '../../ui/dialogs.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
 
 /** Asks before an address is opened in another program. */
-export function LinkDialog({ address, onClose }: DialogProps & { readonly address: string }) {
+export function confirmAddress(dialogs: Dialogs, address: string): void {
+  dialogs.open((props) => <LinkDialog {...props} address={address} />)
+}
+
+function LinkDialog({ address, onClose }: DialogProps & { readonly address: string }) {
   const bridge = useBridge()
   const url = safeLink(address)
   if (url === null) {

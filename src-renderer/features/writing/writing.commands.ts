@@ -1,6 +1,7 @@
 import { unfoldAll } from '@codemirror/language'
 import { openSearchPanel } from '@codemirror/search'
 import type { EditorView } from '@codemirror/view'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Command, CommandTable } from '../../commands/commands.ts'
 import { openReplace } from '../../editor/find/find-panel.tsx'
 import { foldAll, toggleFold } from '../../editor/folding/fold-ranges.ts'
@@ -34,7 +35,11 @@ export function commands({ workspace }: Services): CommandTable {
   return {
     'edit.undo': alsoInField('undo', undoWithGroups),
     'edit.redo': alsoInField('redo', redoWithGroups),
-    'find.here': inEditor(openSearchPanel),
+    'find.here': {
+      run: () => (isInPdf() ? workspace.request.set('find.here') : inEditor(openSearchPanel)()),
+      label: () => (isInPdf() ? t('Find in this PDF') : t('Find in this note')),
+      needsNothing: isInPdf,
+    },
     'find.replace': inEditor(openReplace),
     'line.up': inEditor(asOneUndoStep(moveUp)),
     'line.down': inEditor(asOneUndoStep(moveDown)),
@@ -64,6 +69,11 @@ export function commands({ workspace }: Services): CommandTable {
     'fold.all': inEditor(foldAll),
     'fold.none': inEditor(unfoldAll),
   }
+}
+
+/** The PDF's page has its own find bar. */
+function isInPdf(): boolean {
+  return document.querySelector('.workspace-pane.is-active [data-pdf-page]') !== null
 }
 
 function isInField(): boolean {

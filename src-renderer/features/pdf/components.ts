@@ -1,0 +1,139 @@
+/** The parts of pdf.js's own viewer, adapted to a window with several of them. */
+// The viewer's script finds the library in a global that this import sets.
+import 'pdfjs-dist/legacy/build/pdf.mjs'
+import type { PDFDocumentProxy, PDFPageProxy } from 'pdfjs-dist/legacy/build/pdf.mjs'
+import {
+  EventBus,
+  FindState,
+  PDFFindController,
+  PDFLinkService,
+  PDFViewer,
+} from 'pdfjs-dist/legacy/web/pdf_viewer.mjs'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { escapeBidi } from '../../ui/number-format.ts'
+import { assetsAt } from './open-document.ts'
+
+/** A larger page is drawn coarsely, and sharply only where it is visible. pdf.js keeps about ten pages. */
+const canvasPixelsMax = 2 ** 23
+/** `AnnotationMode.ENABLE`: forms are shown as they were filled in, since changes would be saved nowhere. */
+const readOnlyAnnotations = 1
+/** `AnnotationEditorType.DISABLE`. */
+const noEditors = -1
+
+export interface Components {
+  readonly viewer: PDFViewer
+  readonly events: EventBus
+  readonly links: PDFLinkService
+}
+
+export interface ComponentPorts {
+  openAddress(address: string): void
+  /** A link is about to move the view to this page. */
+  onJump(page: number): void
+}
+
+/** `scroller` has one child, for the pages. */
+export function createComponents(
+  scroller: HTMLDivElement,
+  ports: ComponentPorts,
+  signal: AbortSignal,
+): Components {
+  const events = new EventBus()
+  const links = new PDFLinkService({ eventBus: events, ignoreDestinationZoom: true })
+  links.addLinkAttributes = (link, address) => {
+    link.href = '#'
+    link.title = escapeBidi(address)
+    link.addEventListener('click', () => ports.openAddress(address))
+  }
+  links.setHistory({
+    pushCurrentPosition: () => undefined,
+    push: ({ pageNumber }: { pageNumber: number }) => ports.onJump(pageNumber),
+    pushPage: ports.onJump,
+    back: () => undefined,
+    forward: () => undefined,
+  })
+  // No link may navigate the window, or open a copy of it.
+  const stay = (event: Event): void => {
+    if ((event.target as Element).closest?.('a')) event.preventDefault()
+  }
+  for (const type of ['click', 'auxclick', 'dragstart'])
+    scroller.addEventListener(type, stay, { signal })
+  const nothing = (): void => undefined
+  const viewer = new PDFViewer({
+    container: scroller,
+    eventBus: events,
+    linkService: links,
+    findController: new Finder({ eventBus: events, linkService: links }),
+    annotationMode: readOnlyAnnotations,
+    annotationEditorMode: noEditors,
+    imageResourcesPath: `${assetsAt}images/`,
+    maxCanvasPixels: canvasPixelsMax,
+    // `labelPages` writes the few texts, from the app's catalog.
+    l10n: { pause: nothing, resume: nothing, translate: nothing },
+    abortSignal: signal,
+  } as unknown as ConstructorParameters<typeof PDFViewer>[0])
+  links.setViewer(viewer)
+  labelPages(viewer, events)
+  return { viewer, events, links }
+}
+
+export function isSearching(state: number): boolean {
+  return state === FindState.PENDING
+}
+
+class Finder extends PDFFindController {
+  /** pdf.js joins a word that is divided at a line's end only after `-`, but Chromium writes a typographic hyphen. */
+  override setDocument(pdf: PDFDocumentProxy): void {
+    const getPage = async (number: number): Promise<Pick<PDFPageProxy, 'getTextContent'>> => ({
+      getTextContent: async (options) => {
+        const content = await (await pdf.getPage(number)).getTextContent(options)
+        for (const item of content.items)
+          if ('str' in item) item.str = item.str.replace(/[\u00ad\u2010]$/, '-')
+        return content
+      },
+    })
+    super.setDocument(pdf && ({ getPage } as PDFDocumentProxy))
+  }
+
+  /** pdf.js's own would also scroll the note around an embed. */
+  override scrollMatchIntoView(
+    match: Parameters<PDFFindController['scrollMatchIntoView']>[0],
+  ): void {
+    const { element } = match
+    const scrollIntoView = (): void => {
+      const scroller = element?.closest('.pdf-scroller')
+      if (!scroller) return
+      const [frame, box] = [scroller.getBoundingClientRect(), element.getBoundingClientRect()]
+      const isBeside = box.left < frame.left || box.right > frame.right
+      scroller.scrollBy(
+        isBeside ? box.left - frame.left - frame.width / 3 : 0,
+        box.top - frame.top - frame.height / 3,
+      )
+    }
+    super.scrollMatchIntoView({ ...match, element: element && ({ scrollIntoView } as HTMLElement) })
+  }
+}
+
+interface PageEvent {
+  readonly source: { readonly div: HTMLElement }
+}
+
+function labelPages(viewer: PDFViewer, events: EventBus): void {
+  events.on('pagesinit', () => {
+    for (let page = 1; page <= viewer.pagesCount; page += 1) {
+      const { div } = viewer.getPageView(page - 1) as PageEvent['source']
+      div.role = 'group' // not a thousand landmarks
+      div.ariaLabel = t('Page {page}', { page })
+    }
+  })
+  // Before pdf.js's own listeners, one of which moves the focus here whenever a linked page is drawn again.
+  events._on('textlayerrendered', ({ source }: PageEvent) =>
+    source.div.querySelector('.textLayer')?.removeAttribute('tabindex'),
+  )
+  events.on('annotationlayerrendered', ({ source }: PageEvent) => {
+    for (const link of source.div.querySelectorAll<HTMLElement>('.annotationLayer a'))
+      link.title ||= t('Link within this PDF')
+    for (const icon of source.div.querySelectorAll('.annotationLayer img'))
+      icon.setAttribute('alt', t('Comment'))
+  })
+}

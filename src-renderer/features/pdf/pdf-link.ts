@@ -1,0 +1,29 @@
+/** What a link or a search says about a PDF. */
+
+/** The height of an embed's pages, in CSS pixels. */
+export const embedHeights = { min: 120, usual: 480, max: 2_000 } as const
+
+export interface PdfLink {
+  readonly page: number | undefined
+  readonly height: number
+}
+
+/** Reads `page=3&height=400`. Other parameters, and values that are no positive numbers, are ignored. */
+export function parseFragment(fragment: string): PdfLink {
+  const numberOf = (name: string): number | undefined =>
+    Number(
+      new RegExp(`(?:^|[#&])\\s*${name}=(\\d{1,9})(?:px)?\\s*(?:$|[#&])`, 'i').exec(fragment)?.[1],
+    ) || undefined
+  const { min, usual, max } = embedHeights
+  return {
+    page: numberOf('page'),
+    height: Math.min(max, Math.max(min, numberOf('height') ?? usual)),
+  }
+}
+
+/** The words and quoted phrases of a search. Each is highlighted by itself. */
+export function termsOf(search: string): string[] {
+  return Array.from(search.matchAll(/"([^"]*)"|[^\s"]+/g), ([word, phrase]) =>
+    (phrase ?? word).trim(),
+  ).filter((term) => term !== '')
+}

@@ -1,0 +1,291 @@
+import { readFileSync } from 'node:fs'
+import { expect, type Locator, type Page } from '@playwright/test'
+import { value } from '../app/support/devices.ts'
+import { samplePdf } from '../support/sample-pdfs.ts'
+import { command } from './state-actions.ts'
+import { type EditorPage, test } from './support/editor-page.ts'
+import { manualPdf, scansPdf } from './support/handmade-pdfs.ts'
+import type { TestDevice } from './support/test-device.ts'
+
+test.use({ actionTimeout: 20_000, permissions: ['clipboard-read', 'clipboard-write'] })
+
+const pageField = (within: Page | Locator) => within.getByLabel(/^Page, of/)
+const sheet = (within: Page | Locator, number: number) =>
+  within.getByRole('group', { name: `Page ${number}`, exact: true })
+const count = (page: Page) => page.locator('.find-count')
+const clipboard = (page: Page) => page.evaluate(() => navigator.clipboard.readText())
+
+async function openWith(editor: EditorPage, body: string, files: Record<string, Buffer>) {
+  for (const [path, bytes] of Object.entries(files)) await editor.device.attach(path, bytes)
+  await editor.open(body)
+}
+
+async function find(page: Page, words: string, result: string): Promise<void> {
+  await page.keyboard.press('ControlOrMeta+f')
+  await page.getByLabel('Find in this PDF').fill(words)
+  await expect(count(page)).toHaveText(result, { timeout: 60_000 })
+  await expect(page.locator('.highlight.selected').first()).toBeInViewport()
+}
+
+async function goToPage(within: Page | Locator, number: number): Promise<void> {
+  await pageField(within).fill(String(number))
+  await pageField(within).press('Enter')
+}
+
+/** The share of dark pixels in the left and in the right half of a page. */
+function inkOf(page: Locator): Promise<number[]> {
+  return page
+    .locator('canvas')
+    .first()
+    .evaluate((canvas: HTMLCanvasElement) => {
+      const half = Math.floor(canvas.width / 2)
+      const copy = new OffscreenCanvas(canvas.width, canvas.height).getContext('2d')
+      copy.drawImage(canvas, 0, 0)
+      return [0, half].map((left) => {
+        const { data } = copy.getImageData(left, 0, half, canvas.height)
+        return (
+          data.filter((red, at) => at % 4 === 0 && red < 128 && data[at + 3] > 0).length /
+          (data.length / 4)
+        )
+      })
+    })
+}
+
+async function replace(device: TestDevice, path: string, bytes: Buffer): Promise<void> {
+  value(await device.api.files.put(path, [bytes], { ms: 10_000 }, true))
+}
+
+for (const maker of ['chromium', 'ghostscript'] as const) {
+  test(`a PDF from ${maker} is drawn, copied and searched, with ligatures, columns and 1,000 pages`, async ({
+    editor,
+    page,
+  }) => {
+    const files = { 'lease.pdf': samplePdf(maker), 'ledger.pdf': samplePdf(`${maker}-1000`) }
+    await openWith(
+      editor,
+      'See [[lease.pdf]] and [[ledger.pdf#page=500|the ledger]].\n\nEnd',
+      files,
+    )
+    expect(page.workers()).toEqual([])
+    await editor.click('lease.pdf')
+    const line = await sheet(page, 1).getByText(/certi/).boundingBox()
+    const { x } = await sheet(page, 1)
+      .getByText(/^The o/)
+      .first()
+      .boundingBox()
+    await page.mouse.move(x + 1, line.y + line.height / 2)
+    await page.mouse.down()
+    await page.mouse.move(x + 400, line.y + line.height / 2, { steps: 4 })
+    await page.mouse.up()
+    await editor.press('ControlOrMeta+c')
+    await expect.poll(() => clipboard(page)).toContain('official certificate')
+    expect((await inkOf(sheet(page, 1)))[0]).toBeGreaterThan(0)
+    await find(page, 'official certificate', '1 of 1')
+    await find(page, 'cafe zurich', '1 of 1')
+    await find(page, 'until the landlord returns', '1 of 1')
+    await find(page, 'responsibility', '1 of 1')
+    await expect(pageField(page)).toHaveValue('2')
+    await editor.press('Escape')
+    await expect(page.locator('.highlight')).toHaveCount(0)
+    await editor.press('ControlOrMeta+a', 'ControlOrMeta+c')
+    await expect.poll(() => clipboard(page)).toMatch(/^(?!.*Quire).*Zürich.*three months of rent/s)
+
+    await editor.press('Alt+ArrowLeft')
+    await expect(editor.content).toBeVisible()
+    await editor.click('the ledger')
+    await expect(sheet(page, 500).getByText('Ledger entry 500')).toBeInViewport()
+    await find(page, 'zeppelin', '1 of 1')
+    await expect(pageField(page)).toHaveValue('777')
+    await find(page, 'entry 77', '9 of 11')
+    await editor.press('Enter')
+    await expect(count(page)).toHaveText('10 of 11')
+    await editor.press('Shift+Enter', 'Escape')
+    for (let number = 100; number <= 1_000; number += 100) {
+      await goToPage(page, number)
+      await expect(sheet(page, number).getByText(`Ledger entry ${number}`)).toBeInViewport()
+    }
+    expect(await page.locator('.pdfViewer canvas').count()).toBeLessThanOrEqual(15)
+  })
+}
+
+test('Chinese is drawn and found with and without an embedded font, and scans are decoded', async ({
+  editor,
+  page,
+}) => {
+  const files = {
+    'a.pdf': samplePdf('chromium'),
+    'b.pdf': samplePdf('reportlab-chinese'),
+    'c.pdf': scansPdf(),
+  }
+  await openWith(editor, '[[a.pdf]] [[b.pdf]] [[c.pdf]]\n\nEnd', files)
+  for (const [name, number] of [
+    ['a.pdf', 4],
+    ['b.pdf', 2],
+  ] as const) {
+    await editor.click(name)
+    await expect(pageField(page)).toBeVisible()
+    await find(page, '每月五日之前支付房租', '1 of 1')
+    await expect.poll(async () => (await inkOf(sheet(page, number)))[0]).toBeGreaterThan(0)
+    await editor.press('Alt+ArrowLeft')
+    await expect(editor.content).toBeVisible()
+  }
+  await editor.click('c.pdf')
+  for (const number of [1, 2, 3]) {
+    await goToPage(page, number)
+    await expect
+      .poll(async () => (await inkOf(sheet(page, number))).map(Math.round))
+      .toEqual([1, 0])
+  }
+  const script = await page.request.get(page.workers()[0].url())
+  expect(script.headers()['content-security-policy']).toBe(
+    "default-src 'none'; script-src 'self'; connect-src 'self'",
+  )
+})
+
+test('a tab follows links and the outline, zooms, and keeps its page through Back and a reload', async ({
+  editor,
+  page,
+}) => {
+  await openWith(editor, 'The [manual](manual.pdf)\n\nEnd', { 'manual.pdf': manualPdf() })
+  await editor.content.getByRole('link', { name: 'manual' }).click({ button: 'middle' })
+  await expect(page.getByRole('tab', { selected: true })).toHaveText('manual.pdf')
+  await expect(page.getByRole('document', { name: 'manual.pdf' })).toBeFocused()
+  await page.getByRole('link', { name: 'https://kettle.example/help' }).click()
+  await expect(page.getByRole('dialog', { name: 'Open this link?' })).toContainText(
+    'kettle.example',
+  )
+  await editor.press('Escape')
+  await page.getByRole('link', { name: 'See the warranty' }).click()
+  await expect(pageField(page)).toHaveValue('3')
+  await editor.press('Alt+ArrowLeft')
+  await expect(pageField(page)).toHaveValue('1')
+  await page.getByRole('button', { name: 'Outline', exact: true }).click()
+  await page.getByRole('button', { name: 'Sections of Use' }).click()
+  await page.getByRole('button', { name: 'Descaling' }).click()
+  await expect(pageField(page)).toHaveValue('2')
+  await page.getByRole('button', { name: 'Outline', exact: true }).click()
+
+  const scale = page.locator('.pdf-scale')
+  await page.getByRole('button', { name: 'Fit width' }).click()
+  await page.getByRole('button', { name: 'Fit width' }).click()
+  await expect(scale).toHaveText('100%')
+  await editor.press('ControlOrMeta+=')
+  await expect(scale).toHaveText('110%')
+  await page.getByRole('button', { name: 'Zoom out' }).click()
+  await page.getByRole('document', { name: '.pdf' }).hover()
+  await page.keyboard.down('Control')
+  await page.mouse.wheel(0, -100)
+  await page.keyboard.up('Control')
+  await expect(scale).toHaveText('120%')
+  await goToPage(page, 3)
+  await page.getByRole('tab', { name: 'Sample' }).click()
+  await page.getByRole('tab', { name: 'manual.pdf' }).click()
+  await expect(scale).toHaveText('120%')
+  await page.reload()
+  await expect(sheet(page, 3).getByText('Two years')).toBeInViewport()
+  await command(page, 'Find in this PDF')
+  await expect(page.getByLabel('Find in this PDF')).toBeFocused()
+  const saving = page.waitForEvent('download')
+  await page.getByRole('button', { name: 'Save…' }).click()
+  expect(readFileSync(await (await saving).path())).toEqual(manualPdf())
+})
+
+test('an embed keeps its place while the note is edited, leaves the wheel to the note, and is exported as a picture', async ({
+  editor,
+  page,
+}) => {
+  const body = `Above\n\n![[lease.pdf#page=3&height=300]]\n\n![](lease.pdf#page=2)\n\n${'More\n\n'.repeat(400)}End`
+  await openWith(editor, body, { 'lease.pdf': samplePdf('chromium') })
+  const [embed, second] = [page.locator('quire-pdf').first(), page.locator('quire-pdf').nth(1)]
+  const pages = embed.getByRole('document')
+  const scrollOf = (box: Locator) => box.evaluate((element) => element.scrollTop)
+  await expect(embed.getByText('The deposit is three months')).toBeInViewport()
+  await expect(pageField(second)).toHaveValue('2')
+  await expect(pages).toHaveJSProperty('clientHeight', 300)
+  expect(page.workers()).toHaveLength(1)
+  const linked = await scrollOf(pages)
+  const top = (await embed.boundingBox()).y
+  await pages.hover()
+  await page.mouse.wheel(0, 40)
+  await expect.poll(async () => (await embed.boundingBox()).y).toBe(top - 40)
+  expect(await scrollOf(pages)).toBe(linked)
+
+  await embed.getByText('The deposit is three months').click({ clickCount: 3 })
+  await editor.press('ControlOrMeta+c', 'x', 'Backspace', 'Enter')
+  await expect.poll(() => clipboard(page)).toContain('three months of rent')
+  await page.mouse.wheel(0, 50)
+  await expect.poll(() => scrollOf(pages)).toBeGreaterThan(linked + 49)
+  await find(page, 'cafe', '1 of 1')
+  expect((await embed.boundingBox()).y).toBe(top - 40)
+  await editor.press('Escape', 'Escape')
+  await expect(editor.content).toBeFocused()
+
+  const [scrolled, canvas] = [
+    await scrollOf(pages),
+    await sheet(embed, 1).locator('canvas').elementHandle(),
+  ]
+  await editor.press('ControlOrMeta+Home')
+  await page.keyboard.type('One\nTwo ')
+  await editor.device.changeElsewhere(editor.id, 0, 0, 'Far\n')
+  await expect.poll(editor.saved).toBe(`Far\nOne\nTwo ${body}`)
+  await embed.getByRole('button', { name: 'Edit link' }).click()
+  await expect(editor.line('![[lease.pdf#page=3')).toBeVisible()
+  await editor.press('Home', 'Enter', 'ArrowUp')
+  expect(await canvas.evaluate((element) => element.isConnected)).toBe(true)
+  expect(Math.abs((await scrollOf(pages)) - scrolled)).toBeLessThan(3)
+  await editor.press('ControlOrMeta+End')
+  await expect(page.locator('quire-pdf')).toHaveCount(0)
+  await editor.press('ControlOrMeta+Home')
+  await expect(pageField(embed)).toHaveValue('1')
+
+  const saving = page.waitForEvent('download')
+  await command(page, 'Save as HTML')
+  const html = readFileSync(await (await saving).path(), 'utf8')
+  expect(
+    html
+      .match(/<img alt="" src="data:image\/jpeg[^>]+><small>[^<]+/g)
+      .map((each) => each.split('<small>')[1]),
+  ).toEqual(['lease.pdf, page 3 of 4', 'lease.pdf, page 2 of 4'])
+  await embed
+    .getByRole('button', { name: 'Open lease.pdf' })
+    .click({ modifiers: ['ControlOrMeta'] })
+  await expect(pageField(page.getByRole('region', { name: 'Second pane' }))).toHaveValue('1')
+})
+
+test('a tab asks for a password, and follows a file that arrives, is replaced, damaged and deleted', async ({
+  editor,
+  page,
+  device,
+}) => {
+  await device.attach('lease.pdf', samplePdf('encrypted'))
+  const file = await device.api.files.infoAt('lease.pdf')
+  device.proxy.responses['files/info'] = () => ({
+    file: { ...file, isHere: false, on: ['Desktop'] },
+  })
+  await editor.open('Nothing')
+  await command(page, 'Attachments')
+  await page.getByRole('button', { name: 'Open lease.pdf' }).click()
+  await expect(page.getByText('Syncing from Desktop…')).toBeVisible()
+  delete device.proxy.responses['files/info']
+  await device.attach('other.txt', 'causes an event')
+  await page.getByLabel('Password').fill('wrong')
+  await editor.press('Enter')
+  await expect(page.getByText('That password is wrong.')).toBeVisible()
+  await page.keyboard.type('secret\n')
+  await expect(sheet(page, 1)).toContainText('Zürich')
+  await expect(page.getByRole('document', { name: '.pdf' })).toBeFocused()
+  expect(await page.evaluate(() => JSON.stringify([localStorage, sessionStorage]))).not.toContain(
+    'secret',
+  )
+
+  await goToPage(page, 3)
+  await replace(device, 'lease.pdf', manualPdf())
+  await expect(sheet(page, 3).getByText('Two years')).toBeInViewport()
+  value(await device.api.files.mark('lease.pdf', 'trashed'))
+  await expect(page.getByText('This file was deleted.')).toBeVisible()
+  await page.getByRole('button', { name: 'Restore' }).click()
+  await expect(pageField(page)).toHaveValue('3')
+  await replace(device, 'lease.pdf', samplePdf('damaged'))
+  await expect(page.getByText('This PDF is damaged and can’t be shown.')).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Save…' })).toBeVisible()
+})
