@@ -160,10 +160,10 @@ test('a picture is selected by the arrow keys and shows its source on Enter; oth
     'icon.svg': svgPicture(16, 16),
     'big one.svg': svgPicture(600, 200),
     'a.pdf': '%PDF-',
-    'a.base': 'views: []',
+    'a.canvas': '{}',
   }
   const body =
-    'Press ![[icon.svg]] then go\n\n[[a.pdf#page=3]]\n![[a.base]]\n<p align="center"><img src="icon.svg" alt="inner"></p>\n\n![Big|300](big one.svg)'
+    'Press ![[icon.svg]] then go\n\n[[a.pdf#page=3]]\n![[a.canvas]]\n<p align="center"><img src="icon.svg" alt="inner"></p>\n\n![Big|300](big one.svg)'
   await editor.open(body, files)
   const [icon, big] = [
     page.getByRole('img', { name: 'icon.svg' }),
@@ -175,8 +175,8 @@ test('a picture is selected by the arrow keys and shows its source on Enter; oth
   expect((await editor.boxOf('then')).y).toBe((await editor.boxOf('Press')).y)
   await expect(page.locator('.file-card').first()).toContainText('Page 3 · 5 bytes')
   const saving = page.waitForEvent('download')
-  await page.getByRole('button', { name: 'Save a.base' }).click()
-  expect((await saving).suggestedFilename()).toBe('a.base')
+  await page.getByRole('button', { name: 'Save a.canvas' }).click()
+  expect((await saving).suggestedFilename()).toBe('a.canvas')
   await page.emulateMedia({ colorScheme: 'dark' })
   await expect(big).toHaveCSS('background-color', 'rgb(233, 229, 220)')
 
