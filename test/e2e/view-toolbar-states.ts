@@ -15,7 +15,8 @@ const pressing =
   async (page: Page) => {
     await reveal(page, 'main')
     await page.locator('.base[aria-busy="false"]').first().waitFor()
-    for (const name of names) await page.getByRole('button', { name, exact: true }).first().click()
+    for (const name of names)
+      await page.locator('.base').getByRole('button', { name, exact: true }).first().click()
   }
 
 const embedded = (name: string, go: NonNullable<State['go']>): State => ({

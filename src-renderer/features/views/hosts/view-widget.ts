@@ -1,5 +1,5 @@
 import type { Extension } from '@codemirror/state'
-import { type EditorView, WidgetType } from '@codemirror/view'
+import { Decoration, type EditorView, WidgetType } from '@codemirror/view'
 import { baseDrawer, isBaseFence } from '../../../editor/preview/bases.ts'
 import { codeOf } from '../../../editor/preview/code-text.ts'
 import { construct } from '../../../editor/preview/construct.ts'
@@ -69,8 +69,10 @@ export const baseFences: Extension = [
       const [source, fence] = [codeOf(draw.text, node), fenceIdAt(draw.state, node.from)]
       const origin = { kind: 'fence', source, fence } as const
       const widget = new ViewWidget({ origin, note: noteOf(draw.state) })
-      if (draw.isRevealed(node.from, node.to)) draw.below(node, widget)
-      else draw.replace(node, widget)
+      if (!draw.isRevealed(node.from, node.to)) return draw.replace(node, widget)
+      // A block also in a quote or a list: the line of the closing mark has a fixed height.
+      const below = Decoration.widget({ widget, block: true, side: 1 })
+      return draw.add(below, draw.state.doc.lineAt(node.to).to)
     },
   }),
   baseDrawer.of((source, note) => viewElement({ origin: { kind: 'quoted', source }, note }, null)),

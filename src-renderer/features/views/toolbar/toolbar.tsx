@@ -1,4 +1,4 @@
-import { ArrowDownUp, ChevronDown, Columns3, Group, ListFilter, Plus, Search } from 'lucide-react'
+import { ArrowDownUp, ChevronDown, Columns3, Layers2, ListFilter, Plus, Search } from 'lucide-react'
 import {
   type KeyboardEvent,
   type MouseEvent,
@@ -178,7 +178,7 @@ export function Toolbar(props: ToolbarProps) {
             />
             <PanelButton
               label={tIn('verb', 'Group')}
-              icon={Group}
+              icon={Layers2}
               count={groupIn(editing.view) === null ? 0 : 1}
               {...panel('group', <GroupPanel {...editing} />)}
             />
