@@ -3,7 +3,6 @@
  * `firstSearches` is the first pass after the device has been idle, through the window's socket and through the API.
  */
 import { on, once } from 'node:events'
-import { setTimeout } from 'node:timers/promises'
 import { WebSocket } from 'ws'
 import {
   tokenProtocolPrefix,
@@ -15,7 +14,7 @@ import type { SearchResult } from '../../src-shared/ipc/contract.ts'
 import { type HeadlessDevice, startGroup } from '../support/headless-device.ts'
 import { rounded, statsOf } from './editing/stats.ts'
 import { builds, forEachOf, inTurns } from './speed/turns.ts'
-import { cpuMsOf } from './speed/usage.ts'
+import { untilIdle } from './speed/usage.ts'
 import { filesWritten, importVault, vaultZip } from './speed/vault.ts'
 
 const queries = [
@@ -56,18 +55,6 @@ async function firstSearches(device: HeadlessDevice) {
     times.push(performance.now() - begun)
   }
   return { idleAfterMs, window, api: { ...statsOf(times), p95Ms: p95Of(times) } }
-}
-
-/** Waits for three seconds in which the device hardly uses the processor. Returns how long it worked before. */
-async function untilIdle(device: HeadlessDevice): Promise<number> {
-  const begun = performance.now()
-  for (let used = cpuMsOf([device.pid]); ; ) {
-    const waited = performance.now() - begun
-    await setTimeout(3_000)
-    const before = used
-    used = cpuMsOf([device.pid])
-    if (used - before < 60) return Math.round(waited)
-  }
 }
 
 function p95Of(times: readonly number[]): number {

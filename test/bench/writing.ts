@@ -3,18 +3,15 @@
  * of scrolling through a note full of pictures, tables and formulas.
  */
 import { fileURLToPath } from 'node:url'
-import { type Browser, chromium, type Page } from '@playwright/test'
+import { chromium, type Page } from '@playwright/test'
 import { build, type Rolldown } from 'vite'
 import { findChromium } from '../e2e/support/chromium.ts'
 import { type HeadlessDevice, startGroup } from '../support/headless-device.ts'
 import { statsOf } from './editing/stats.ts'
 import { inTurns, timesOf } from './speed/turns.ts'
 import { illustrated, picture, pictureCount, proseOf } from './writing/texts.ts'
+import { idle, inPage, type Meter, openNote, typing } from './writing/typing.ts'
 
-const viewport = { width: 1440, height: 900 }
-const typed = 'the loaf came out well and we ate half of it warm '
-/** Between two keys, in ms: a quick typist. */
-const pauseMs = 60
 /** Pixels for each frame: a fast turn of the wheel. */
 const scrollStep = 120
 
@@ -59,13 +56,6 @@ async function openBare(page: Page, script: string, text: string, isMarkdown: bo
   await page.evaluate(`showEditor(${JSON.stringify(text)}, ${isMarkdown})`)
 }
 
-/** The window opens the newest note. */
-async function openNote(page: Page, device: HeadlessDevice, body: string): Promise<void> {
-  await device.call('POST', '/v1/notes', { body })
-  await page.goto(device.ready.open)
-  await page.locator('.cm-line').first().waitFor()
-}
-
 async function addPictures(device: HeadlessDevice): Promise<void> {
   const headers = {
     authorization: `Bearer ${device.apiFile().token}`,
@@ -80,46 +70,6 @@ async function addPictures(device: HeadlessDevice): Promise<void> {
     })
     if (!response.ok) throw new Error(`picture ${at} was refused: ${await response.text()}`)
   }
-}
-
-/** The processor time that the page's thread has used, in ms. */
-type Meter = () => Promise<number>
-
-async function inPage<T>(
-  browser: Browser,
-  open: (page: Page) => Promise<void>,
-  measure: (page: Page, usedMs: Meter) => Promise<T>,
-): Promise<T> {
-  const page = await browser.newPage({ viewport })
-  try {
-    await open(page)
-    const session = await page.context().newCDPSession(page)
-    await session.send('Performance.enable', { timeDomain: 'threadTicks' })
-    return await measure(page, async () => {
-      const { metrics } = await session.send('Performance.getMetrics')
-      return 1_000 * (metrics.find(({ name }) => name === 'TaskDuration')?.value ?? 0)
-    })
-  } finally {
-    await page.close()
-  }
-}
-
-/** Until the parser has reached the cursor. */
-async function idle(page: Page, usedMs: Meter): Promise<void> {
-  for (let before = Number.NEGATIVE_INFINITY; (await usedMs()) - before > 15; ) {
-    before = await usedMs()
-    await page.waitForTimeout(1_000)
-  }
-}
-
-async function typing(page: Page, usedMs: Meter): Promise<{ keyMs: number }> {
-  await page.locator('.cm-content').press('Control+End')
-  await idle(page, usedMs)
-  // The first keys find code that was never run.
-  await page.keyboard.type(typed, { delay: pauseMs / 2 })
-  const before = await usedMs()
-  await page.keyboard.type(typed, { delay: pauseMs })
-  return { keyMs: ((await usedMs()) - before) / typed.length }
 }
 
 async function scrolling(page: Page, usedMs: Meter): Promise<object> {

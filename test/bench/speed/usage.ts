@@ -66,3 +66,15 @@ function machine(): { busyMs: number; allMs: number } {
   const allMs = ms.reduce((sum, each) => sum + each)
   return { busyMs: allMs - idle - waiting, allMs }
 }
+
+/** Waits for three seconds in which the device hardly uses the processor. Returns how long it worked before. */
+export async function untilIdle(device: { readonly pid: number }): Promise<number> {
+  const begun = performance.now()
+  for (let used = cpuMsOf([device.pid]); ; ) {
+    const waited = performance.now() - begun
+    await wait(3_000)
+    const before = used
+    used = cpuMsOf([device.pid])
+    if (used - before < 60) return Math.round(waited)
+  }
+}
