@@ -33,7 +33,7 @@ const commandFiles = import.meta.glob<(services: Services) => CommandTable>(
 export function createFeatures(services: Services): readonly Feature[] {
   /** The kinds of attachment that open in a tab and embed in a note. */
   const viewers: readonly FileViewer[] = [
-    baseViewer,
+    baseViewer(services),
     pdfViewer(services, (address) => confirmAddress(services.dialogs, address)),
   ]
   const attachments = attachmentsFeature(services, viewers)

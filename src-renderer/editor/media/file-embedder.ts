@@ -10,8 +10,14 @@ export interface FileEmbedder {
   /** Called on every redraw, so the widget's `eq` decides whether its DOM stays. Null: the card is drawn. */
   embed(embed: FileEmbed): WidgetType | null
   /** What stands for the embed on paper and in an HTML file. Null: a link. */
-  print?(embed: Pick<FileEmbed, 'file' | 'fragment' | 'note'>): Promise<Node | null>
+  print?(
+    embed: Pick<FileEmbed, 'file' | 'fragment' | 'note'>,
+    picture: PrintPicture,
+  ): Promise<Node | null>
 }
+
+/** The picture with this `FileInfo` path, for paper or an HTML file. Null: it cannot be included. */
+export type PrintPicture = (path: string) => Promise<Node | null>
 
 export interface FileEmbed {
   /** Its bytes are on this device, and it is not deleted. */

@@ -3,6 +3,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import { errorMessage } from '../../bridge/bridge.ts'
 import type { CommandTable } from '../../commands/commands.ts'
 import { embedderOf } from '../../editor/media/embedded-files.ts'
+import { basePrinter } from '../../editor/preview/bases.ts'
 import { listed } from '../../ui/number-format.ts'
 import type { Services } from '../../workspace/services.ts'
 import type { PaperFormat } from './paper.ts'
@@ -22,6 +23,7 @@ export function commands(services: Services): CommandTable {
           bridge,
           notices,
           embedderOf: (file) => embedderOf(session.state, file),
+          printBase: session.state.facet(basePrinter),
         }),
       )
       .catch((error) => notices.notify(errorMessage(error)))

@@ -3,6 +3,7 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { type FileEmbedder, fragmentOf } from '../../editor/media/file-embedder.ts'
+import type { PrintBase } from '../../editor/preview/bases.ts'
 import { renderMarkdown } from '../../editor/preview/render-markdown.ts'
 import { element } from '../../editor/preview/widgets.ts'
 import { propertyList } from '../../editor/properties/property-list.ts'
@@ -20,6 +21,8 @@ export interface PagePorts {
   /** The note, or the part of it, that a link refers to. */
   findNote(from: NoteId, link: MarkdownLink): Promise<NoteText | null>
   embedderOf(file: FileInfo): FileEmbedder | undefined
+  readonly printBase: PrintBase | undefined
+  fileAt(path: string): Promise<FileInfo | null>
   /** An address for an `img`; null if the picture cannot be read. */
   pictureSource(file: FileInfo): Promise<string | null>
 }
@@ -38,7 +41,10 @@ export async function notePage(note: NoteText, title: string, ports: PagePorts):
   const missing: string[] = []
   let embedded = 0
 
-  const picture = async (file: FileInfo, { alt, width }: Embed): Promise<Node | null> => {
+  const picture = async (
+    file: FileInfo,
+    { alt, width }: Pick<Embed, 'alt' | 'width'>,
+  ): Promise<Node | null> => {
     const image = element('img')
     image.alt = alt
     if (width !== null) image.width = width
@@ -50,6 +56,12 @@ export async function notePage(note: NoteText, title: string, ports: PagePorts):
       missing.push(file.path.slice(file.path.lastIndexOf('/') + 1))
       return null
     }
+  }
+
+  const pictureAt = async (path: string): Promise<Node | null> => {
+    const file = await ports.fileAt(path)
+    const alt = path.slice(path.lastIndexOf('/') + 1)
+    return file?.type.startsWith('image/') ? picture(file, { alt, width: null }) : null
   }
 
   /** `above` are the texts that embed this one. */
@@ -64,7 +76,9 @@ export async function notePage(note: NoteText, title: string, ports: PagePorts):
       if (file?.type.startsWith('image/')) return picture(file, requested)
       if (file !== null) {
         const embedder = file.isHere && !file.isTrashed ? ports.embedderOf(file) : undefined
-        return embedder?.print?.({ file, fragment: fragmentOf(written), note: id }) ?? null
+        return (
+          embedder?.print?.({ file, fragment: fragmentOf(written), note: id }, pictureAt) ?? null
+        )
       }
       if (link === null || above.length >= embedDepthMax || ++embedded > embeddedNotesMax)
         return null
@@ -74,8 +88,16 @@ export async function notePage(note: NoteText, title: string, ports: PagePorts):
       inner.classList.add('page-embed')
       return inner
     }
-    const rendered = renderMarkdown(text, { embed, isDocument: true })
-    await rendered.ready
+    const views: Promise<void>[] = []
+    const base = (source: string): Node | undefined => {
+      const place = element('div', '')
+      const view = ports.printBase?.(source, id, pictureAt)
+      if (view === undefined) return undefined
+      views.push(view.then((printed) => place.append(printed)))
+      return place
+    }
+    const rendered = renderMarkdown(text, { embed, base, isDocument: true })
+    await Promise.all([rendered.ready, ...views])
     if (above.length > 0) unlinkAnchors(rendered.element)
     return rendered.element
   }

@@ -14,11 +14,12 @@ import { listed } from '../../ui/number-format.ts'
 import { htmlFile } from './html-file.ts'
 import { type NoteText, notePage, type PagePorts } from './note-page.ts'
 import './page.css'
+import './page-views.css'
 import './print.css'
 
 export type PaperFormat = 'print' | 'pdf' | 'html'
 
-export interface PaperPorts extends Pick<PagePorts, 'embedderOf'> {
+export interface PaperPorts extends Pick<PagePorts, 'embedderOf' | 'printBase'> {
   readonly bridge: Pick<WindowBridge, 'call' | 'filesAt' | 'readFile' | 'saveHtml' | 'savePdf'>
   readonly notices: Notices
 }
@@ -27,7 +28,7 @@ export interface PaperPorts extends Pick<PagePorts, 'embedderOf'> {
 export const inlinedBytesMax = 100 * 1024 * 1024
 const namedMax = 3
 
-function pagePorts({ bridge, embedderOf }: PaperPorts, format: PaperFormat): PagePorts {
+function pagePorts({ bridge, embedderOf, printBase }: PaperPorts, format: PaperFormat): PagePorts {
   let inlined = 0
   const inline = async (file: FileInfo): Promise<string | null> => {
     if (inlined + file.size > inlinedBytesMax) return null
@@ -39,6 +40,8 @@ function pagePorts({ bridge, embedderOf }: PaperPorts, format: PaperFormat): Pag
     findFile: async (note, link) =>
       (await bridge.call('files/look', { note, links: [link] }))[0] ?? null,
     embedderOf,
+    printBase,
+    fileAt: async (path) => (await bridge.call('files/info', { path })).file,
     findNote: (from, link) => findNote(bridge, from, link),
     pictureSource: async (file) => (format === 'html' ? inline(file) : bridge.filesAt + file.hash),
   }

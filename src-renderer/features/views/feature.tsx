@@ -2,6 +2,7 @@ import { Kanban, LayoutGrid, Table2 } from 'lucide-react'
 import { lazy, Suspense } from 'react'
 import { msg } from '../../../src-shared/i18n/translate.ts'
 import { slashEntries } from '../../editor/formatting/slash-menu.ts'
+import { basePrinter } from '../../editor/preview/bases.ts'
 import { useStore } from '../../ui/store.ts'
 import type { Feature } from '../../workspace/feature.tsx'
 import type { FileViewer } from '../../workspace/file-viewer.ts'
@@ -13,9 +14,10 @@ import { baseFences, ViewWidget } from './hosts/view-widget.ts'
 
 const Portals = lazy(async () => ({ default: (await import('./hosts/portals.tsx')).Portals }))
 const BasePage = lazy(async () => ({ default: (await import('./hosts/base-page.tsx')).BasePage }))
+const loadPrinting = () => import('./printed-view.ts')
 
 /** `.base` files, embedded and in a tab. */
-export const baseViewer: FileViewer = {
+export const baseViewer = ({ bridge }: Services): FileViewer => ({
   shows: ({ path }) => /\.base$/i.test(path),
   embed: ({ file: { path }, found, fragment, note }) =>
     new ViewWidget({
@@ -23,10 +25,16 @@ export const baseViewer: FileViewer = {
       note,
     }),
   placeOf: (fragment) => (fragment === '' ? {} : { view: fragment }),
+  print: async ({ file: { path }, fragment, note }, picture) => {
+    const file = await bridge.call('files/text', { path })
+    if (file.kind !== 'text') return null
+    const view = fragment.trim() || undefined
+    return (await loadPrinting()).printedView(bridge, { source: file.text, view, note }, picture)
+  },
   Page: BasePage,
-}
+})
 
-export function viewsFeature({ workspace }: Services): Feature {
+export function viewsFeature({ bridge, workspace }: Services): Feature {
   const inserting = (layout: Parameters<typeof insertView>[0]) => (): void => {
     const view = workspace.editors.editor.get()
     view?.focus()
@@ -41,6 +49,9 @@ export function viewsFeature({ workspace }: Services): Feature {
     },
     editor: [
       baseFences,
+      basePrinter.of(async (source, note, picture) =>
+        (await loadPrinting()).printedView(bridge, { source, note }, picture),
+      ),
       slashEntries.of([
         { label: msg('Table view'), icon: Table2, run: insertView('table'), also },
         {

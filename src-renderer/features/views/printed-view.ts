@@ -1,0 +1,196 @@
+/** A view on paper and in an HTML file: all of its rows, as plain elements. `features/export/page.css` has their look. */
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { errorText } from '../../../src-shared/i18n/fields.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type {
+  Cell,
+  Summary,
+  ViewRequest,
+  ViewResult,
+  ViewRow,
+} from '../../../src-shared/ipc/views.ts'
+import type { WindowBridge } from '../../bridge/bridge.ts'
+import type { PrintPicture } from '../../editor/media/file-embedder.ts'
+import { element } from '../../markdown/element.ts'
+import { sanitizeHtml } from '../../markdown/sanitize.ts'
+import { cellText, isEmpty, isList } from './cells/cell-text.ts'
+import { summaryLabel } from './layouts/column-menu.ts'
+import { printedRows } from './printed-rows.ts'
+
+interface Printing {
+  readonly view: ViewResult
+  /** The node for a cell, which may fill in later. */
+  draw(cell: Cell): Node | string
+}
+
+export async function printedView(
+  bridge: Pick<WindowBridge, 'call'>,
+  { note, ...base }: Pick<ViewRequest, 'source' | 'view'> & { readonly note: NoteId | null },
+  picture: PrintPicture,
+): Promise<HTMLElement> {
+  const view = await printedRows(bridge, { ...base, this: note === null ? undefined : { note } })
+  if (view.failure !== null) return element('div', 'page-view', remark(errorText(view.failure)))
+  const { rows } = view
+  const pending: Promise<unknown>[] = []
+  const printing: Printing = { view, draw: (cell) => drawCell(cell, picture, pending) }
+  const sections = view.groupBy === null ? [{ ...view, title: null, rows }] : groupsOf(view, rows)
+  const content =
+    view.layout === 'table'
+      ? [table(printing, sections)]
+      : sections.map(({ title, rows }) =>
+          element(
+            'section',
+            '',
+            title === null ? [] : element('h4', '', title),
+            items(printing, rows),
+          ),
+        )
+  await Promise.allSettled(pending)
+  const count = t('{count, plural, one {# result} other {# results}}', { count: view.total })
+  const more = view.total - rows.length
+  return element(
+    'div',
+    'page-view',
+    element(
+      'div',
+      'page-view-name',
+      element('b', '', view.views[view.index]?.name ?? ''),
+      ' ',
+      count,
+    ),
+    rows.length === 0 ? [] : element('div', `page-view-rows is-${view.layout}`, content),
+    more > 0 ? remark(t('{count, number} more', { count: more })) : [],
+  )
+}
+
+function remark(text: string): HTMLElement {
+  return element('div', 'page-view-name', text)
+}
+
+interface Section {
+  readonly title: string | null
+  readonly rows: readonly ViewRow[]
+  readonly summaries: readonly Summary[]
+}
+
+function groupsOf({ groups }: ViewResult, rows: readonly ViewRow[]): readonly Section[] {
+  return groups
+    .filter(({ offset }) => offset < rows.length)
+    .map(({ value, offset, count, summaries }) => ({
+      title: `${isEmpty(value) ? t('No value') : cellText(value)} (${count})`,
+      rows: rows.slice(offset, offset + count),
+      summaries,
+    }))
+}
+
+function table({ view, draw }: Printing, sections: readonly Section[]): HTMLElement {
+  const cell = (tag: 'th' | 'td', at: number, ...content: (Node | string)[]) => {
+    const made = element(tag, '', content)
+    if (view.columns[at]?.type === 'number') made.setAttribute('align', 'right')
+    return made
+  }
+  const summaryRow = (summaries: readonly Summary[]) => {
+    const cells = summaries.map((each, at) =>
+      each === null
+        ? cell('td', at)
+        : cell('td', at, element('small', '', summaryLabel(each.name)), ' ', draw(each.value)),
+    )
+    return summaries.some((each) => each !== null)
+      ? [element('tr', 'page-view-summary', cells)]
+      : []
+  }
+  const heading = (title: string) =>
+    element('tr', '', Object.assign(element('th', '', title), { colSpan: view.columns.length }))
+  const head = element(
+    'tr',
+    '',
+    view.columns.map(({ title }, at) => cell('th', at, title)),
+  )
+  const bodies = sections.map(({ title, rows, summaries }) =>
+    element(
+      'tbody',
+      '',
+      title === null ? [] : heading(title),
+      rows.map(({ cells }) =>
+        element(
+          'tr',
+          '',
+          cells.map((each, at) => cell('td', at, draw(each))),
+        ),
+      ),
+      summaryRow(summaries),
+    ),
+  )
+  const overall = view.groupBy === null ? [] : summaryRow(view.summaries)
+  const totals = overall.length === 0 ? [] : element('tbody', '', heading(t('All groups')), overall)
+  return element('table', '', element('thead', '', head), bodies, totals)
+}
+
+function items({ view, draw }: Printing, rows: readonly ViewRow[]): HTMLElement {
+  const { markers, separator, imageFit, imageAspectRatio } = view.options
+  const filled = ({ cells }: ViewRow) =>
+    view.columns.flatMap((column, at) => {
+      const cell = cells[at] ?? null
+      return isEmpty(cell) ? [] : { column, value: draw(cell) }
+    })
+  if (view.layout === 'list') {
+    const lines = rows.map((row) =>
+      element(
+        'li',
+        '',
+        filled(row).flatMap(({ value }, at) => (at === 0 ? [value] : [separator, value])),
+      ),
+    )
+    return element(markers === 'number' ? 'ol' : 'ul', `is-${markers}`, lines)
+  }
+  const cover = ({ image }: ViewRow): HTMLElement[] => {
+    if (image === null || (typeof image !== 'string' && image.target === null)) return []
+    const box = element(
+      'div',
+      `page-card-cover is-${imageFit}`,
+      typeof image === 'string' ? [] : draw(image),
+    )
+    box.style.aspectRatio = String(1 / imageAspectRatio)
+    if (typeof image === 'string') box.style.backgroundColor = image
+    return [box]
+  }
+  const cards = rows.map((row) => {
+    const fields = filled(row).map(({ column, value }) =>
+      column.id === 'file.name'
+        ? element('div', '', element('b', '', value))
+        : element('div', '', element('small', '', column.title), ' ', value),
+    )
+    return element('div', 'page-card', cover(row), fields)
+  })
+  return element('div', 'page-cards', cards)
+}
+
+function drawCell(cell: Cell, picture: PrintPicture, pending: Promise<unknown>[]): Node | string {
+  const later = (content: Promise<Node | null>): Node => {
+    const place = element('span', '', cellText(cell))
+    pending.push(content.then((node) => node && place.replaceChildren(node)))
+    return place
+  }
+  if (typeof cell === 'boolean') return cell ? '☑' : '☐'
+  if (typeof cell !== 'object' || cell === null) return cellText(cell)
+  if (isList(cell)) {
+    const parts = cell
+      .filter((item) => !isEmpty(item))
+      .map((item) => drawCell(item, picture, pending))
+    return element(
+      'span',
+      '',
+      parts.flatMap((part, at) => (at === 0 ? [part] : [', ', part])),
+    )
+  }
+  if (cell.kind === 'tag') return `#${cell.name}`
+  if (cell.kind === 'date') return element('time', '', cellText(cell))
+  if (cell.kind === 'html') return later(sanitizeHtml(cell.html).then(withoutPictures))
+  const isPicture = cell.kind === 'image' && cell.target?.kind === 'file'
+  return isPicture ? later(picture(cell.target.path)) : cellText(cell)
+}
+
+function withoutPictures(html: DocumentFragment): DocumentFragment {
+  for (const image of html.querySelectorAll('img')) image.replaceWith(image.alt)
+  return html
+}
