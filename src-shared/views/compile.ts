@@ -1,5 +1,6 @@
 /** Turns expressions into functions. No text ever becomes JavaScript: the functions are closures over the table's rows. */
 import { message } from '../i18n/message.ts'
+import { isConstant, once } from './constants.ts'
 import { scaled } from './dates.ts'
 import { areEqual } from './equality.ts'
 import { type Expression, parseExpression, tooDeep } from './expression.ts'
@@ -12,7 +13,7 @@ import { calculate } from './operators.ts'
 import { compare } from './ordering.ts'
 import { compilePattern } from './patterns.ts'
 import type { Evaluate, Scope } from './scope.ts'
-import { entryOf, is, isTruthy, typeOf, type Value } from './values.ts'
+import { entryOf, interned, is, isTruthy, typeOf, type Value } from './values.ts'
 
 type Of<Kind> = Extract<Expression, { kind: Kind }>
 
@@ -61,7 +62,10 @@ export class Compiler {
     const { source } = context
     try {
       this.#reach(context.depth, node.at)
-      const evaluate = this.#node(node, context)
+      const made = this.#node(node, context)
+      // These cannot fail, and whatever uses them pays.
+      if (node.kind === 'literal' || node.kind === 'name') return made
+      const evaluate = isConstant(node) ? once(made) : made
       return (scope) => {
         try {
           scope.budget.spend(1)
@@ -209,7 +213,8 @@ function remembered(name: string, evaluate: Evaluate): Evaluate {
   }
 }
 
-function property(name: string): Evaluate {
+function property(written: string): Evaluate {
+  const name = interned(written)
   return ({ file }) => (file === null ? null : (entryOf(file.properties, name) ?? null))
 }
 

@@ -1,5 +1,5 @@
 /** When two values are the same. */
-import { folded, isUnderTag } from '../notes/scope.ts'
+import { folded } from '../notes/scope.ts'
 import { readDate, totalMs } from './dates.ts'
 import { readNumber, textOf } from './text.ts'
 import { is, isList, linkNamed, readLink, type Value, type Vault } from './values.ts'
@@ -47,11 +47,32 @@ export function tagName(value: Value): string {
   return text.startsWith('#') ? text.slice(1) : text
 }
 
+/** Whether a tag or a notebook is `parent` itself or nested in it. */
+export function isWithin(name: string, parent: string): boolean {
+  if (name === parent) return true
+  const inner = quicklyFolded(name)
+  const outer = quicklyFolded(parent)
+  return inner.startsWith(outer) && (inner.length === outer.length || inner[outer.length] === '/')
+}
+
+/** A vault has few tags and notebooks, and a filter folds them for every row. */
+const foldedNames = new Map<string, string>()
+const foldedNamesMax = 4_096
+const foldedLengthMax = 200
+
+function quicklyFolded(name: string): string {
+  const known = foldedNames.get(name)
+  if (known !== undefined) return known
+  if (foldedNames.size >= foldedNamesMax) foldedNames.clear()
+  if (name.length <= foldedLengthMax) foldedNames.set(name, folded(name))
+  return folded(name)
+}
+
 /** As `areEqual`, but a tag counts for those that it is nested in, and nothing has null. */
 export function hasItem(vault: Vault, list: readonly Value[], wanted: Value): boolean {
   if (wanted === null) return false
   return list.some((item) =>
-    is(item, 'tag') ? isUnderTag(item.text, tagName(wanted)) : areEqual(vault, item, wanted),
+    is(item, 'tag') ? isWithin(item.text, tagName(wanted)) : areEqual(vault, item, wanted),
   )
 }
 

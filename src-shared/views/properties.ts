@@ -7,7 +7,7 @@ import type { ValueType } from '../ipc/views.ts'
 import { frontMatterOf, namesIn } from '../markdown/front-matter.ts'
 import { readDate } from './dates.ts'
 import { readNumber } from './text.ts'
-import { entryOf, is, isList, readLink, type Value, type VaultFile } from './values.ts'
+import { entryOf, interned, is, isList, readLink, type Value, type VaultFile } from './values.ts'
 import { isNestedDeeper } from './yaml-depth.ts'
 
 /** A value that nests deeper stays text. */
@@ -19,7 +19,7 @@ export function readProperties(text: string, file: VaultFile | null): Map<string
   if (matter === null) return properties
   const names = namesIn(matter)
   matter.fields.forEach(({ head, lines }, at) => {
-    const name = names[at] ?? ''
+    const name = interned(names[at] ?? '')
     if (!properties.has(name)) properties.set(name, readField(head, lines.slice(1), file))
   })
   return properties

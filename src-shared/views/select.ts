@@ -1,12 +1,13 @@
 /** Finds a view's rows: filter, search, sort, limit, then groups and summaries. */
 import { searchForm } from '../links/name-ranking.ts'
+import { keepBest } from '../notes/list-order.ts'
 import { keyOf } from './equality.ts'
 import { Fault } from './faults.ts'
 import { compareKeys, type SortKey, sortKeyOf } from './ordering.ts'
 import type { Column, Plan, SortColumn } from './plan.ts'
 import type { Run, Work } from './run.ts'
 import { labelOf } from './text.ts'
-import { isEmpty, isList, type Value, type VaultFile } from './values.ts'
+import { is, isEmpty, isList, type Value, type VaultFile } from './values.ts'
 
 export interface Rows {
   readonly files: readonly VaultFile[]
@@ -43,7 +44,7 @@ export function* select(plan: Plan, run: Run, search = ''): Work<Selection> {
   }
   // A filter that fits no file at all is wrong, and not just the files.
   if (failure !== null && !hasPassed) throw failure
-  const files = inOrder(found, keys, plan.sort).slice(0, plan.view.limit ?? undefined)
+  const files = inOrder(found, keys, plan)
   const groups = plan.groupBy === null ? [] : yield* grouped(plan, run, plan.groupBy, files)
   return {
     files: plan.groupBy === null ? files : groups.flatMap((group) => group.files),
@@ -64,30 +65,42 @@ function keyMaker(run: Run, column: Column): () => SortKey {
   const known = new Map<string, SortKey>()
   return () => {
     const value = cellValue(run, column)
-    if (typeof value !== 'string') return sortKeyOf(value)
-    if (!known.has(value)) known.set(value, sortKeyOf(value))
-    return known.get(value) ?? null
+    const only = isList(value) && value.length === 1 ? (value[0] ?? null) : value
+    const text = is(only, 'link') ? labelOf(only) : only
+    if (typeof text !== 'string') return sortKeyOf(text)
+    if (!known.has(text)) known.set(text, sortKeyOf(text))
+    return known.get(text) ?? null
   }
 }
 
-/** The sort is stable, so ties stay in the order of their names. */
+/** Up to this limit it is quicker to keep the first rows than to sort all. */
+const keptMax = 200
+
+/** Ties stay in the order of their names. */
 function inOrder(
   files: readonly VaultFile[],
   keys: readonly SortKey[],
-  sort: readonly SortColumn[],
+  { sort, view: { limit } }: Plan,
 ): readonly VaultFile[] {
   const width = sort.length
-  if (width === 0) return files
+  if (width === 0) return files.slice(0, limit ?? undefined)
   const directions = sort.map(({ isDescending }) => isDescending)
-  const positions = files.map((_, at) => at)
-  positions.sort((a, b) => {
+  const compare = (a: number, b: number): number => {
     for (let at = 0; at < width; at++) {
-      const [one = null, other = null] = [keys[a * width + at], keys[b * width + at]]
+      const one = keys[a * width + at] ?? null
+      const other = keys[b * width + at] ?? null
       if (one !== other) return compareKeys(one, other, directions[at])
     }
-    return 0
-  })
-  return positions.map((at) => files[at] as VaultFile)
+    return a - b
+  }
+  const positions: number[] = []
+  if (limit !== null && limit <= keptMax)
+    files.forEach((_, at) => void keepBest(positions, at, limit, compare))
+  else files.forEach((_, at) => void positions.push(at))
+  return positions
+    .sort(compare)
+    .slice(0, limit ?? undefined)
+    .map((at) => files[at] as VaultFile)
 }
 
 function hasWords(plan: Plan, run: Run, file: VaultFile, words: readonly string[]): boolean {

@@ -55,6 +55,8 @@ export interface VaultFile {
   /** `naturalKey` of the name. */
   readonly nameKey: string
   readonly folder: string
+  /** The folder in the vault that it came from, if that was imported into a notebook and the note is still there. */
+  readonly vaultFolder: string | null
   readonly ext: string
   /** In bytes. */
   readonly size: number
@@ -106,6 +108,11 @@ export function isTruthy(value: Value): boolean {
 /** The result of a division by zero is empty. */
 export function finite(number: number): number | null {
   return Number.isFinite(number) ? number + 0 : null
+}
+
+/** V8 keeps one copy of each key of an object. A `Map` finds such a string without comparing its characters. */
+export function interned(name: string): string {
+  return Object.keys({ [name]: null })[0] ?? name
 }
 
 /** Undefined: there is no such key. The exact name goes before one in another case. */

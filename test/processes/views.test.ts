@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { rawZip } from '../features/export/raw-zip.ts'
 import { idsByPath, importVault } from '../shared/links/vault.ts'
 import { HeadlessDevice } from '../support/headless-device.ts'
 
@@ -79,4 +80,21 @@ views: [{order: [file.size, file.embeds, file.backlinks, file.tags, writer, begu
   await device.end('SIGTERM')
   await device.start()
   expect((await query({ source })).body).toEqual(body)
+})
+
+test('a vault that is imported into a notebook keeps the names of its folders', async () => {
+  const body = rawZip([{ name: 'Films/Old/Metropolis.md', data: 'Silent.' }])
+  const headers = {
+    authorization: `Bearer ${device.apiFile().token}`,
+    'content-type': 'application/zip',
+  }
+  await device.call('POST', '/v1/import?source=Second&notebook=Archive', undefined, {
+    body,
+    headers,
+  })
+  for (const [folder, count] of Object.entries({ Films: 1, 'Archive/Films': 1, Old: 0 }))
+    expect(
+      (await query({ source: `filters: file.inFolder("${folder}")` })).body.total,
+      folder,
+    ).toBe(count)
 })

@@ -51,6 +51,11 @@ export class CatalogFile implements VaultFile {
     this.target = target
   }
 
+  get vaultFolder(): string | null {
+    const origin = this.place?.home.folder ?? ''
+    return this.folder.length > origin.length && this.folder.endsWith(`/${origin}`) ? origin : null
+  }
+
   get links(): readonly Link[] {
     this.#links ??= this.#unpack(this.#packedLinks)
     return this.#links

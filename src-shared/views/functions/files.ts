@@ -1,6 +1,5 @@
 /** The functions of files and links. */
-import { isInNotebook } from '../../notes/scope.ts'
-import { areEqual, hasItem } from '../equality.ts'
+import { areEqual, hasItem, isWithin } from '../equality.ts'
 import type { Scope } from '../scope.ts'
 import { entryOf, is, type Link, type Value, type VaultFile } from '../values.ts'
 import { linkTo } from './global.ts'
@@ -19,9 +18,10 @@ export const fileFunctions: Rows<VaultFile> = {
       return hasItem(vault, tags, tag)
     }),
   ),
-  inFolder: row(1, 1, ({ folder }, [given = null]) => {
+  inFolder: row(1, 1, ({ folder, vaultFolder }, [given = null]) => {
     const within = textIn(given).replace(/^\/|\/$/g, '')
-    return given !== null && (within === '' || isInNotebook(folder, within))
+    const isInVault = vaultFolder !== null && isWithin(vaultFolder, within)
+    return given !== null && (within === '' || isInVault || isWithin(folder, within))
   }),
 }
 

@@ -52,6 +52,7 @@ export function textIn(value: Value | undefined): string {
 
 /** Real bases pass a list where the help has several arguments. Nulls are left out. */
 export function spread(args: readonly Value[]): readonly Value[] {
+  if (!args.some((arg) => arg === null || isList(arg))) return args
   const items: Value[] = []
   for (const arg of args) {
     if (!isList(arg)) items.push(arg)
@@ -63,7 +64,8 @@ export function spread(args: readonly Value[]): readonly Value[] {
 /** A text names a file as a link in the row's note would. */
 export function linkIn(value: NonNullable<Value>, scope: Scope): Link | VaultFile {
   if (is(value, 'link') || is(value, 'file')) return value
-  const [text, from] = [textOf(value), scope.file ?? scope.self]
+  const text = textOf(value)
+  const from = scope.file ?? scope.self
   const link = readLink(text, from)
   if (link !== null) return link
   return (text.includes('#') ? readLink(`[[${text}]]`, from) : null) ?? linkNamed(text, from)

@@ -61,7 +61,8 @@ test('the cells of a response hold at their edge', () => {
   ])
 })
 
-const letters = (count: number) => `"a".repeat(${count}).split("")`
+/** They depend on the row, so they are made anew each time. */
+const letters = (count: number) => `file.name.repeat(${count}).split("")`
 
 test.each([
   [`${letters(999)}.map(${letters(999)}.map(${letters(999)}.length).length)`, 'rowStepsMax'],
@@ -84,7 +85,7 @@ test.each([
 })
 
 test('rows that are each within their steps end at those of the view', () => {
-  expect(limitOf({ filters: '"four".repeat(200000).isEmpty()' }, many)).toBe('viewStepsMax')
+  expect(limitOf({ filters: 'file.ext.repeat(400000).isEmpty()' }, many)).toBe('viewStepsMax')
 })
 
 test('formulas that use each other twice run once, and a long chain of them is too deep', () => {

@@ -15,6 +15,7 @@ export function environmentOf(texts: Record<string, string>, self?: string) {
       target: isNote ? { kind: 'note', id: path } : { kind: 'file', path, hash: '', type: text },
       ...{ path, name, nameKey: naturalKey(name), ext: path.split('.').at(-1), size: text.length },
       folder: path.split('/').slice(0, -1).join('/'),
+      vaultFolder: null,
       createdAt: '2024-01-01T12:00:00.000Z',
       updatedAt: '2024-02-01T12:00:00.000Z',
       tags: [...text.matchAll(/ #([\w/]+)/g)].map(([, tag]) => ({ kind: 'tag', text: tag })),

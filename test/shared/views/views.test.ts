@@ -84,6 +84,25 @@ test('the limit comes before groups and summaries, and the total counts beyond i
   })
 })
 
+test('a limit keeps the first rows of the whole order', () => {
+  const ranks = fc.array(fc.constantFrom('1', '2', 'a', ''), { maxLength: 12 })
+  fc.assert(
+    fc.property(
+      ranks,
+      fc.integer({ min: 1, max: 13 }),
+      fc.constantFrom('ASC', 'DESC'),
+      (all, limit, direction) => {
+        const vault = environmentOf(
+          Object.fromEntries(all.map((rank, n) => [`${n}.md`, note(`rank: ${rank}`)])),
+        )
+        const sort = [{ property: 'rank', direction }]
+        const whole = names(shown(vault, { views: [{ sort }] }))
+        expect(names(shown(vault, { views: [{ sort, limit }] }))).toEqual(whole.slice(0, limit))
+      },
+    ),
+  )
+})
+
 test('a search looks at the names and the cells that are shown', () => {
   const found = (search: string) =>
     names(shown(environment, books({ order: ['state'] }), { search }))
