@@ -18,6 +18,7 @@ import { createInterface } from 'node:readline'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { until } from '../../support/headless-device.ts'
+import { samplePdf } from '../../support/sample-pdfs.ts'
 
 const root = resolve(import.meta.dirname, '../../..')
 const folder = mkdtempSync(join(tmpdir(), 'quire-package-'))
@@ -111,6 +112,14 @@ test('notes are added, found, edited, imported and exported in the default direc
   // With pipefail, this also checks that a closed pipe is no error.
   expect(await sh('quire show Long | head -n 1')).toBe('\ufffd[31mA long line.\n')
   expect(await sh('quire doctor')).toContain('No problems found')
+})
+
+test('the package searches PDFs, with its character maps and without a canvas', async () => {
+  mkdirSync(join(folder, 'papers'))
+  writeFileSync(join(folder, 'papers/Lease.md'), '![[lease.pdf]]')
+  writeFileSync(join(folder, 'papers/lease.pdf'), samplePdf('reportlab-chinese'))
+  await sh('quire import papers --data-dir pdfs')
+  expect(await sh('quire search --files 房租 --data-dir pdfs | cut -f4,7')).toBe('Lease\t2\n')
 })
 
 test('two devices start, pair and sync; a tunnel’s Host is served; SIGHUP ends them cleanly', async () => {
