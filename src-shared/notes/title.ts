@@ -53,7 +53,18 @@ export function preview(text: string, title: string | null, path: string | null 
   return readHead(text, title, path).preview
 }
 
+/** A `base` fence, also in a quote or a list. */
+const baseFence = /^[> \t-]*```base\r?\n[^`]*(?:`(?!``)[^`]*)*```$/gm
+
+/** The YAML of a view is no part of the preview. */
 function readHead(text: string, given: string | null, path: string | null): Head {
+  const head = headOfWords(text, given, path)
+  const scanned = text.slice(0, scanLengthMax)
+  if (!scanned.includes('```base')) return head
+  return { ...head, preview: headOfWords(scanned.replace(baseFence, ''), head.title, path).preview }
+}
+
+function headOfWords(text: string, given: string | null, path: string | null): Head {
   const matter = frontMatterOf(text)
   const start = matter?.end ?? 0
   let title = given ?? namedTitle(matter, path)

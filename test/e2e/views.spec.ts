@@ -59,8 +59,17 @@ test('a fence in a callout keeps its DOM and its panel while it changes, and Und
   const view = page.locator('.base')
   await expect(count(view)).toHaveText('4 results')
   const drawn = await view.elementHandle()
+  await expect(view).toContainText('Piranesi')
   await editor.enter('Home')
+  const mutations = await view.evaluateHandle((element) => {
+    const seen: string[] = []
+    const observer = new MutationObserver((all) => seen.push(...all.map(({ type }) => type)))
+    observer.observe(element, { subtree: true, childList: true, attributes: true })
+    return seen
+  })
   await page.keyboard.type('Far ')
+  await expect.poll(editor.saved).toBe(`Far ${body}`)
+  expect(await mutations.jsonValue()).toEqual([])
   await button(view, 'Sort').click()
   await button(view, 'Add sort').click()
   await view.getByLabel('Sort by').selectOption('year')

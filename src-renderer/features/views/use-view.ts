@@ -3,6 +3,7 @@ import type { ViewRequest, ViewResult, ViewRow } from '../../../src-shared/ipc/v
 import { errorMessage, useBridge, whenConnected } from '../../bridge/bridge.ts'
 import { linksGapMs } from '../../bridge/queries.ts'
 import { useStore } from '../../ui/store.ts'
+import { withUsualTitles } from './column-titles.ts'
 import { createViewPages, pageRows, type ViewPages } from './view-pages.ts'
 
 export interface View extends Pick<ViewPages, 'need' | 'refresh' | 'hold' | 'follow'> {
@@ -42,10 +43,11 @@ export function useView(request: ViewRequest): View {
     }
   }, [bridge, pages])
   const loaded = useStore(pages)
+  const result = useMemo(() => loaded.result && withUsualTitles(loaded.result), [loaded.result])
   return useMemo(
     () => ({
       request: loaded.request,
-      result: loaded.result,
+      result,
       error: loaded.error === null ? null : errorMessage(loaded.error),
       rowAt: (index) => loaded.pages.get(Math.floor(index / pageRows))?.[index % pageRows],
       indexOf: (isWanted) => {
@@ -60,6 +62,6 @@ export function useView(request: ViewRequest): View {
       hold: pages.hold,
       follow: pages.follow,
     }),
-    [loaded, pages],
+    [loaded, result, pages],
   )
 }

@@ -15,6 +15,11 @@ test('a title is the one in front matter, else the name of the file, else the fi
   expect(derivedTitle('---\ntitle:\n---\nfirst')).toBe('first')
 })
 
+test('a preview leaves out the YAML of a view', () => {
+  expect(preview('# Shelf\n\n```base\nviews: []\n```\nRead more.', null)).toBe('Read more.')
+  expect(preview('# Shelf\n\n> ```base\n> views: []\n> ```\n', null)).toBe('')
+})
+
 test('a preview starts after front matter, and after a heading that repeats the title', () => {
   const text = '---\ntitle: Plan\n---\n\n# Plan\n\nGo.'
   expect(preview(text, null, 'x.md')).toBe('Go.')

@@ -1,6 +1,8 @@
 import type { Command } from '@codemirror/view'
 import { t } from '../../../../src-shared/i18n/translate.ts'
+import { derivedTitle } from '../../../../src-shared/notes/title.ts'
 import { insertBlock } from '../../../editor/formatting/block-commands.ts'
+import { ownTitleOf } from '../../../editor/title/title-place.ts'
 import { fenceIdAt } from './fence-ids.ts'
 
 /** The fences whose view has yet to lead the user through its filter and columns. */
@@ -9,8 +11,7 @@ export const newFences = new Set<number>()
 type NewLayout = 'table' | 'cards' | 'board'
 
 /** All notes, without the attachments. */
-function fenceOf(layout: NewLayout): string {
-  const name = { table: t('Table'), cards: t('Cards'), board: t('Board') }[layout]
+function fenceOf(layout: NewLayout, name: string): string {
   const grouping = ['    groupBy:', '      property: status', '      direction: ASC']
   return [
     '```base',
@@ -31,9 +32,17 @@ function fenceOf(layout: NewLayout): string {
 
 /** The cursor ends below the fence, so that its YAML does not show. */
 export function insertView(layout: NewLayout): Command {
-  return (view) =>
-    insertBlock(`${fenceOf(layout)}\n‸`)({
-      state: view.state,
+  return (view) => {
+    const { state } = view
+    const name = { table: t('Table'), cards: t('Cards'), board: t('Board') }[layout]
+    // The note would take its title from the YAML.
+    const before = state.sliceDoc(0, state.selection.main.to)
+    const heading =
+      !ownTitleOf(state) && derivedTitle(before) === '' && !/[^\n]$/.test(before)
+        ? `# ${name}\n\n`
+        : ''
+    return insertBlock(`${heading}${fenceOf(layout, name)}\n‸`)({
+      state,
       dispatch: (transaction) => {
         transaction.changes.iterChanges((_from, _to, start, _end, inserted) => {
           const from = start + inserted.toString().indexOf('```')
@@ -42,4 +51,5 @@ export function insertView(layout: NewLayout): Command {
         view.dispatch(transaction)
       },
     })
+  }
 }

@@ -11,7 +11,12 @@ import './view-element.css'
 /** Where a view's YAML is. */
 export type Origin =
   /** In the note that `editor` shows. `fence` is its id there. */
-  | { readonly kind: 'fence'; readonly source: string; readonly fence: number }
+  | {
+      readonly kind: 'fence'
+      readonly source: string
+      readonly fence: number
+      readonly isLocked: boolean
+    }
   /** In the fence of an embedded note, which is not edited from here. */
   | { readonly kind: 'quoted'; readonly source: string }
   /** `hasLink`: the link is in the editor's own text. */

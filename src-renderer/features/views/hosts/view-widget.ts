@@ -3,6 +3,7 @@ import { Decoration, type EditorView, WidgetType } from '@codemirror/view'
 import { baseDrawer, isBaseFence } from '../../../editor/preview/bases.ts'
 import { codeOf } from '../../../editor/preview/code-text.ts'
 import { construct } from '../../../editor/preview/construct.ts'
+import { isLocked } from '../../../editor/preview/mode.ts'
 import { noteOf } from '../../../session/note-of.ts'
 import { fenceIdAt, fenceIds } from './fence-ids.ts'
 import { heightKeyOf, mountOf, type Origin, type Placement, viewElement } from './view-element.ts'
@@ -23,7 +24,10 @@ export class ViewWidget extends WidgetType {
     return (
       mine.note === theirs.note &&
       isSameView(mine.origin, theirs.origin) &&
-      sourceOf(mine.origin) === sourceOf(theirs.origin)
+      (mine.origin.kind !== 'fence' ||
+        theirs.origin.kind !== 'fence' ||
+        (mine.origin.source === theirs.origin.source &&
+          mine.origin.isLocked === theirs.origin.isLocked))
     )
   }
 
@@ -55,10 +59,6 @@ function isSameView(one: Origin, other: Origin): boolean {
   )
 }
 
-function sourceOf(origin: Origin): string | null {
-  return origin.kind === 'file' ? null : origin.source
-}
-
 /** Draws a `base` fence as its views: instead of the YAML, or below it while the cursor is there. */
 export const baseFences: Extension = [
   fenceIds,
@@ -67,7 +67,7 @@ export const baseFences: Extension = [
     block: (node, draw) => {
       if (!isBaseFence(node, draw.text)) return
       const [source, fence] = [codeOf(draw.text, node), fenceIdAt(draw.state, node.from)]
-      const origin = { kind: 'fence', source, fence } as const
+      const origin = { kind: 'fence', source, fence, isLocked: isLocked(draw.state) } as const
       const widget = new ViewWidget({ origin, note: noteOf(draw.state) })
       if (!draw.isRevealed(node.from, node.to)) return draw.replace(node, widget)
       // A block also in a quote or a list: the line of the closing mark has a fixed height.

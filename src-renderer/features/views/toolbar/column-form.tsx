@@ -10,10 +10,10 @@ import {
 } from '../../../../src-shared/views/editing/view-changes.ts'
 import { fieldOf, fieldsIn, inlineText } from '../../../../src-shared/views/editing/yaml-data.ts'
 import { Button } from '../../../ui/button.tsx'
+import { bareName, usualTitle } from '../column-titles.ts'
 import { Action } from './controls.tsx'
 import { ExpressionCheck } from './expression-check.tsx'
 import type { PanelProps } from './panel-props.ts'
-import { bareName, usualTitle } from './property-choices.tsx'
 
 interface ColumnFormProps extends PanelProps {
   /** Empty: a new formula. */

@@ -11,8 +11,9 @@ import {
 } from '../../../../src-shared/views/editing/conditions.ts'
 import { useCall } from '../../../bridge/use-call.ts'
 import { useNoteStore } from '../../../notes/notes-store.ts'
+import { bareName } from '../column-titles.ts'
 import { Field, Select } from './controls.tsx'
-import { bareName, type Choices, PropertySelect } from './property-choices.tsx'
+import { type Choices, PropertySelect } from './property-choices.tsx'
 
 const labels: Readonly<Record<Operator, string>> = {
   isNote: t('is a note'),

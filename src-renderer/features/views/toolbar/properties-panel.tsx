@@ -3,10 +3,11 @@ import { useState } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { columnsIn } from '../../../../src-shared/views/editing/view-changes.ts'
 import { classes, IconButton } from '../../../ui/button.tsx'
+import { bareName, type Choice } from '../column-titles.ts'
 import { ColumnForm } from './column-form.tsx'
 import { Action } from './controls.tsx'
 import type { PanelProps } from './panel-props.ts'
-import { bareName, type Choice, useChoices } from './property-choices.tsx'
+import { useChoices } from './property-choices.tsx'
 
 /** More are found by the search. */
 const listedMax = 100

@@ -5,42 +5,13 @@ import { displayNameIn } from '../../../../src-shared/views/editing/view-changes
 import { fieldsIn, keysOf } from '../../../../src-shared/views/editing/yaml-data.ts'
 import { useCall } from '../../../bridge/use-call.ts'
 import { escapeBidi } from '../../../ui/number-format.ts'
+import { type Choice, fileChoices, usualTitle } from '../column-titles.ts'
 import type { PanelProps } from './panel-props.ts'
-
-/** Something that can be a column. */
-export interface Choice {
-  readonly id: string
-  readonly title: string
-  readonly type: ValueType
-}
 
 export interface Choices {
   readonly all: readonly Choice[]
   /** Also for an id that no note uses. */
   of(id: string): Choice
-}
-
-const fileChoices: readonly Choice[] = [
-  { id: 'file.name', title: t('Name'), type: 'text' },
-  { id: 'file.folder', title: t('Notebook'), type: 'text' },
-  { id: 'file.tags', title: t('Tags'), type: 'list' },
-  { id: 'file.mtime', title: t('Modified'), type: 'datetime' },
-  { id: 'file.ctime', title: t('Created'), type: 'datetime' },
-  { id: 'file.links', title: t('Links'), type: 'list' },
-  { id: 'file.backlinks', title: t('Backlinks'), type: 'list' },
-  { id: 'file.embeds', title: t('Embeds'), type: 'list' },
-  { id: 'file.path', title: t('Path'), type: 'text' },
-  { id: 'file.ext', title: t('Extension'), type: 'text' },
-  { id: 'file.size', title: t('Size'), type: 'number' },
-]
-
-export function bareName(id: string): string {
-  return id.slice(id.indexOf('.') + 1)
-}
-
-/** The title of a column that the base does not rename. */
-export function usualTitle(id: string): string {
-  return fileChoices.find((choice) => choice.id === id)?.title ?? bareName(id)
 }
 
 /** A file's fields, the base's formulas, and the properties that notes use, the most frequent first. */

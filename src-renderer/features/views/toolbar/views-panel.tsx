@@ -22,7 +22,7 @@ import {
   setOption,
 } from '../../../../src-shared/views/editing/view-changes.ts'
 import type { Fields } from '../../../../src-shared/views/editing/yaml-data.ts'
-import { useNotices } from '../../../ui/announce.ts'
+import { undoAction, useNotices } from '../../../ui/announce.ts'
 import { IconButton } from '../../../ui/button.tsx'
 import { escapeBidi } from '../../../ui/number-format.ts'
 import { Action, Field, Setting } from './controls.tsx'
@@ -72,7 +72,8 @@ export function ViewsPanel({
       if (!actions.changeBase(removeView(index))) return
       onChoose(Math.max(0, index - 1))
       setInSettings(false)
-      notices.notify(t('Deleted the view “{name}”.', { name }))
+      const restore = undoAction(() => void actions.changeBase(insertView(index, view)))
+      notices.notify(t('Deleted the view “{name}”.', { name }), restore)
     }
     return (
       <div key={index} className="base-form">
