@@ -3,14 +3,26 @@ import { fileURLToPath } from 'node:url'
 import type { Plugin } from 'vite'
 
 const source = fileURLToPath(new URL('../node_modules/pdfjs-dist/', import.meta.url))
+const { version } = JSON.parse(readFileSync(`${source}package.json`, 'utf8'))
+const scripts = String(version).replaceAll('.', '-')
+const library = 'pdfjs-dist/legacy/build/pdf.mjs'
 
 /**
- * Copies the files that pdf.js requests by name into `pdfjs/`. Browsers keep
- * assets for good, so the scripts lie in a folder that is named by the version.
+ * Copies the files that pdf.js requests by name into `pdfjs/`. Browsers keep assets for good, so the scripts lie in a folder
+ * that is named by the version.
  */
 export function pdfAssets(): Plugin {
   return {
     name: 'pdf-assets',
+    // The window imports the copy that the device needs anyway.
+    config: () => ({
+      build: {
+        rolldownOptions: {
+          external: [library],
+          output: { paths: { [library]: `../pdfjs/${scripts}/pdf.js` } },
+        },
+      },
+    }),
     generateBundle() {
       const copy = (from: string, to: string): void =>
         void this.emitFile({
@@ -22,10 +34,8 @@ export function pdfAssets(): Plugin {
         for (const name of readdirSync(source + from))
           if (names.test(name)) copy(`${from}/${name}`, `${to}/${name}`)
       }
-      const { version } = JSON.parse(readFileSync(`${source}package.json`, 'utf8'))
-      const scripts = String(version).replaceAll('.', '-')
       copy('legacy/build/pdf.worker.min.mjs', `${scripts}/pdf-worker.js`)
-      // For the device, which extracts text with this, the worker's script and the character maps.
+      // The device extracts text with this, the worker's script and the character maps.
       copy('legacy/build/pdf.min.mjs', `${scripts}/pdf.js`)
       // The content security policy allows no WebAssembly. The worker itself has the other decoders for scans as scripts.
       copyAll('wasm', /^openjpeg_nowasm_fallback\.js$/, scripts)

@@ -70,7 +70,7 @@ export function createComponents(
     maxCanvasPixels: canvasPixelsMax,
     // `labelPages` writes the few texts, from the app's catalog.
     l10n: { pause: nothing, resume: nothing, translate: nothing },
-    abortSignal: signal,
+    // No `abortSignal`: the first viewer's would also end the handling of selections that all of them share.
   } as unknown as ConstructorParameters<typeof PDFViewer>[0])
   links.setViewer(viewer)
   labelPages(viewer, events)
