@@ -11,7 +11,7 @@ test.use({ actionTimeout: 20_000, permissions: ['clipboard-read', 'clipboard-wri
 
 const pageField = (within: Page | Locator) => within.getByLabel(/^Page, of/)
 const sheet = (within: Page | Locator, number: number) =>
-  within.getByRole('group', { name: `Page ${number}`, exact: true })
+  within.locator(`[role="group"][aria-label="Page ${number}"]`)
 const count = (page: Page) => page.locator('.find-count')
 const clipboard = (page: Page) => page.evaluate(() => navigator.clipboard.readText())
 

@@ -24,7 +24,7 @@ function page(content: number, entries = '', resources = font): string {
 
 function lines(...texts: readonly string[]): string {
   return stream(
-    `BT /F1 18 Tf 40 TL 56 780 Td ${texts.map((text) => `(${text}) Tj T*`).join(' ')} ET`,
+    `BT /F1 18 Tf 80 TL 56 780 Td ${texts.map((text) => `(${text}) Tj T*`).join(' ')} ET`,
   )
 }
 
@@ -33,8 +33,8 @@ export function manualPdf(): Buffer {
   const link = (top: number, target: string): string =>
     `<< /Subtype /Link /Border [0 0 0] /Rect [56 ${top - 24} 250 ${top}] ${target} >>`
   const annotations = [
-    link(758, '/Dest [5 0 R /Fit]'),
-    link(718, '/A << /S /URI /URI (https://kettle.example/help) >>'),
+    link(718, '/Dest [5 0 R /Fit]'),
+    link(638, '/A << /S /URI /URI (https://kettle.example/help) >>'),
     '<< /Subtype /Text /Name /Comment /Rect [400 770 424 794] /T (Ada) /Contents (Ask about the filter.) >>',
   ]
   return pdfOfObjects([

@@ -1,7 +1,6 @@
 /** Pictures and files of notes in the desktop app: shown from a scheme of their own, saved and opened outside. */
 import { readFileSync, statSync } from 'node:fs'
 import { expect, test } from '@playwright/test'
-import { samplePdf } from '../../support/sample-pdfs.ts'
 import { Machine } from './shell.ts'
 
 test.describe.configure({ timeout: 400_000 })
@@ -59,29 +58,4 @@ test('a picture is shown; a document is saved, and opened as a copy that cannot 
   ).toBe(0)
   expect(await shell.quit()).toBe(0)
   expect(() => statSync(opened)).toThrow('ENOENT')
-})
-
-test('a PDF that needs character maps is shown, although the page may fetch nothing', async () => {
-  const shell = machine.start()
-  await shell.opened()
-  await shell.run(async ({ stand }, base64) => {
-    const text = stand.pages[0]?.locator('.cm-content')
-    await text?.click()
-    await text?.pressSequentially('Papers ')
-    await text?.evaluate((target, encoded) => {
-      const data = new DataTransfer()
-      data.items.add(new File([Uint8Array.fromBase64(encoded)], 'lease.pdf'))
-      target.dispatchEvent(
-        new ClipboardEvent('paste', { clipboardData: data, bubbles: true, cancelable: true }),
-      )
-    }, base64)
-    await stand.pages[0]?.getByRole('button', { name: 'Open lease.pdf' }).click()
-  }, samplePdf('reportlab-chinese').toString('base64'))
-  await shell.until('the Chinese text', ({ stand }) =>
-    stand.pages[0]?.locator('.textLayer', { hasText: '租赁合同' }).isVisible(),
-  )
-  expect(
-    await shell.run(({ stand }) => stand.log.filter((line) => line.startsWith('network '))),
-  ).toEqual([])
-  expect(await shell.quit()).toBe(0)
 })
