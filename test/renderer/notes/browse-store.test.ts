@@ -39,11 +39,12 @@ function browsing() {
       hits,
       total: isCounted ? all : hits.length,
       elsewhere: 0,
+      unreadFiles: device.unreadFiles,
       isComplete: isCounted && !device.isSlow,
     }
   }
-  const subscribe = (_name: string, changed: typeof device.changed) =>
-    Object.assign(device, { changed })
+  const subscribe = (name: string, changed: typeof device.changed) =>
+    Object.assign(device, name === 'files' ? { filesChanged: changed } : { changed })
   const connection = createStore({ kind: 'open' })
   const browse = createBrowseStore({ call, subscribe, connection } as unknown as WindowBridge)
   return { requests, browse, device, found: () => browse.get().found }
@@ -160,3 +161,20 @@ test.each([
   await vi.advanceTimersByTimeAsync(settledMs)
   expect(requests).toEqual(renewed)
 })
+
+test.each([
+  [1, ['count milk']],
+  [undefined, []],
+])(
+  'a change of the files renews a search only if there are PDFs (unread: %s)',
+  async (unreadFiles, renewed) => {
+    const { requests, browse, device } = browsing()
+    Object.assign(device, { unreadFiles })
+    browse.search('milk')
+    await vi.advanceTimersByTimeAsync(settledMs)
+    requests.length = 0
+    device.filesChanged()
+    await vi.advanceTimersByTimeAsync(settledMs)
+    expect(requests).toEqual(renewed)
+  },
+)
