@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, type Locator, type Page } from '@playwright/test'
+import { pdfBytesMax } from '../../src-renderer/features/pdf/documents.ts'
 import { value } from '../app/support/devices.ts'
 import { samplePdf } from '../support/sample-pdfs.ts'
 import { command } from './state-actions.ts'
@@ -266,8 +267,16 @@ test('a tab asks for a password, and follows a file that arrives, is replaced, d
   await command(page, 'Attachments')
   await page.getByRole('button', { name: 'Open lease.pdf' }).click()
   await expect(page.getByText('Syncing from Desktop…')).toBeVisible()
+  const claimSize = async (size: number): Promise<void> => {
+    device.proxy.responses['files/info'] = () => ({ file: { ...file, size } })
+    await device.attach(`${size}.txt`, 'causes an event')
+  }
+  await claimSize(pdfBytesMax + 1)
+  await expect(page.getByText('Quire shows PDFs of up to 256 MB.')).toBeVisible()
+  await claimSize(pdfBytesMax)
+  await page.reload()
+  await expect(page.getByLabel('Password')).toBeVisible()
   delete device.proxy.responses['files/info']
-  await device.attach('other.txt', 'causes an event')
   await page.getByLabel('Password').fill('wrong')
   await editor.press('Enter')
   await expect(page.getByText('That password is wrong.')).toBeVisible()

@@ -7,7 +7,7 @@ import { type ComponentPorts, createComponents, isSearching } from './components
 export type Zoom = number | 'auto' | 'page-width'
 
 const zoomSteps = [0.25, 0.33, 0.5, 0.67, 0.75, 0.9, 1, 1.1, 1.25, 1.5, 1.75, 2, 2.5, 3, 4, 5]
-export const zoomRange = { min: 0.25, max: 5 } as const
+const zoomRange = { min: 0.25, max: 5 } as const
 /** While the wheel turns, pages are stretched, and drawn again after this pause, in ms. */
 const redrawDelayMs = 250
 
@@ -107,6 +107,11 @@ export function createReader(
     hasPages = true
     goTo(position)
   })
+  // Until now, every page was taken to be as wide as the first.
+  events.on(
+    'pagesloaded',
+    () => isPlaced && isVisible() && typeof zoom === 'string' && setZoom(zoom),
+  )
   events.on('updateviewarea', ({ location }: { location: Location }) => {
     if (!isPlaced || !isVisible()) return
     position = { page: location.pageNumber, corner: [location.left, location.top], zoom }
