@@ -41,7 +41,7 @@ export const viewLayoutStates: readonly State[] = [
   shelfState('editing', shelf(['type: table', 'order: [file.name, genres]']), async (page) => {
     await page.getByRole('gridcell', { name: 'Fantasy' }).click()
     await page.keyboard.type('o')
-    await page.getByRole('option', { name: 'Utopia' }).waitFor()
+    await page.getByRole('option', { name: 'Utopia', exact: true }).waitFor()
   }),
   shelfState('empty', shelf([...table, 'filters: year > 3000'])),
   shelfState(

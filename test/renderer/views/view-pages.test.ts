@@ -7,10 +7,15 @@ async function setUp() {
     names: Array.from({ length: 5 * pageRows }, (_, at) => `Note ${at}`),
     isLost: false,
   }
-  const pages = createViewPages(async ({ offset, limit }) => {
+  const pages = createViewPages(async ({ offset, limit, locate = '' }) => {
     if (device.isLost) throw new Error('lost')
     const rows = device.names.slice(offset, offset + limit).map((path) => ({ path }))
-    return { columns: [], rows, total: device.names.length } as unknown as ViewResult
+    return {
+      columns: [],
+      rows,
+      total: device.names.length,
+      located: device.names.indexOf(locate),
+    } as unknown as ViewResult
   })
   pages.show({ source: '' })
   await pages.refresh()
@@ -27,6 +32,14 @@ test('only the first page and the needed ones are loaded, and a refresh replaces
   device.names.shift()
   await pages.refresh()
   expect(seen).toEqual([['Note 1', `Note ${3 * pageRows + 1}`]])
+})
+
+test('the page of a followed note is loaded wherever it goes', async () => {
+  const { device, pages } = await setUp()
+  pages.follow('Note 0')
+  device.names.reverse()
+  await pages.refresh()
+  expect(pages.get().pages.get(4)?.at(-1)?.path).toBe('Note 0')
 })
 
 test('a refresh that changes nothing tells nobody', async () => {

@@ -16,6 +16,7 @@ import { whereFor } from '../../../workspace/open-options.ts'
 import { useCellPorts } from '../cells/cell-ports.ts'
 import { useCellEditing } from '../cells/use-cell-editing.tsx'
 import { BoardLane } from './board-lane.tsx'
+import { bringIntoView } from './bring-into-view.ts'
 import { dragCard } from './card-drag.ts'
 import { groupName } from './group-line.tsx'
 import type { LayoutProps } from './layout-props.ts'
@@ -53,15 +54,14 @@ export function Board(props: LayoutProps) {
     if (isElsewhere || wanted.contains(activeElement) || activeElement?.matches('.lane-cards'))
       return
     wanted.focus({ preventScroll: true })
-    wanted.scrollIntoView({ block: 'nearest', inline: 'nearest' })
+    bringIntoView(wanted)
   })
 
   // A moved card waits at the top of its lane, until the rows say where it belongs.
   const wasMoving = useRef(false)
   useLayoutEffect(() => {
     const card = stop()
-    if (wasMoving.current && card?.matches(':focus'))
-      card.scrollIntoView({ block: 'nearest', inline: 'nearest' })
+    if (wasMoving.current && card?.matches(':focus')) bringIntoView(card)
     wasMoving.current = board.isMoving
   })
 

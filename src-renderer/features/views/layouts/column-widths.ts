@@ -41,7 +41,7 @@ interface Resized {
 }
 
 /** A column without a width in the base is fitted to its first rows once, so that edits do not move the columns. */
-export function useColumnWidths({ columns, rows }: ViewResult) {
+export function useColumnWidths({ columns, rows, summaries }: ViewResult) {
   const fitted = useRef(new Map<string, number>())
   const [resized, setResized] = useState<ReadonlyMap<string, Resized>>(new Map())
   const current = [...resized].filter(([id, { stored }]) =>
@@ -58,7 +58,9 @@ export function useColumnWidths({ columns, rows }: ViewResult) {
         rows.map(({ cells }) => cells[at] ?? null),
       )
     if (rows.length > 0) fitted.current.set(column.id, width)
-    return width
+    const summary = summaries[at] ?? null
+    // Its label and its figure, with room for that to grow.
+    return summary === null ? width : Math.max(width, widthOf(summary.name) + 90)
   })
   /** Shows a width until the base has it. Null: the former one. */
   const preview = ({ id, width }: ViewColumn, px: number | null): void =>

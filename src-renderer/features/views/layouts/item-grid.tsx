@@ -36,7 +36,7 @@ export function Cards(props: LayoutProps) {
     const box = grid.element.current
     if (box === null) return
     // With the scroll bar, which would otherwise come and go with the number of columns.
-    const measure = (): void => setWidth(box.offsetWidth)
+    const measure = (): void => setWidth((old) => box.offsetWidth || old)
     const resizes = new ResizeObserver(measure)
     resizes.observe(box)
     measure()

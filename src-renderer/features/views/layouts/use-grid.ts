@@ -13,9 +13,11 @@ import {
   useRef,
   useState,
 } from 'react'
+import { flushSync } from 'react-dom'
 import type { ViewResult, ViewRow } from '../../../../src-shared/ipc/views.ts'
 import { rowKey } from '../cells/cell-text.ts'
 import type { View } from '../use-view.ts'
+import { bringIntoView } from './bring-into-view.ts'
 import { groupKey, type Line, lineOfRow, linesOf, type Place, placeAfter } from './lines.ts'
 import { useWindow } from './use-window.ts'
 
@@ -83,7 +85,7 @@ export function useGrid({ view, result, perLine, rowHeight }: GridOptions) {
     isToReveal.current = isRevealed
     setHeld({ ...place, key: there === undefined ? null : rowKey(there) })
   }
-  const reveal = (): void => cellAt(cursor)?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
+  const reveal = (): void => bringIntoView(cellAt(cursor))
   useLayoutEffect(() => {
     // An edit may sort its row elsewhere.
     const hasMoved = edited.current !== null && edited.current.line !== cursor.line
@@ -166,6 +168,11 @@ export function useGrid({ view, result, perLine, rowHeight }: GridOptions) {
       onMouseDown: (event: MouseEvent): void => {
         const place = placeOf(event)
         if (place !== null) moveTo(place, false)
+      },
+      // A finger's long press comes without a `mousedown`.
+      onContextMenuCapture: (event: MouseEvent): void => {
+        const place = placeOf(event)
+        if (place !== null) flushSync(() => moveTo(place, false))
       },
     },
   }

@@ -1,4 +1,9 @@
-import { defaultRangeExtractor, type Range, useVirtualizer } from '@tanstack/react-virtual'
+import {
+  defaultRangeExtractor,
+  measureElement,
+  type Range,
+  useVirtualizer,
+} from '@tanstack/react-virtual'
 import { type RefObject, useCallback, useEffect } from 'react'
 import type { View } from '../use-view.ts'
 import { pageRows } from '../view-pages.ts'
@@ -33,7 +38,15 @@ export function useWindow({ need }: View, options: WindowOptions) {
     getScrollElement: () => scroller.current,
     estimateSize: estimate,
     getItemKey: keyOf,
+    // In a hidden pane everything has no height, and a box that has shrunk to that would never draw an item again.
+    measureElement: (element, entry, instance) => {
+      const index = instance.indexFromElement(element)
+      const size = measureElement(element, entry, instance)
+      return size || instance.measurementsCache[index]?.size || estimate(index)
+    },
     overscan: 4,
+    // So that the kept items are there in the first render.
+    initialRect: { width: 1, height: 1 },
     rangeExtractor,
     useFlushSync: false,
   })

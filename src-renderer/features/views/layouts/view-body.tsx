@@ -40,8 +40,8 @@ export function ViewBody({ view, isEmbedded, actions }: ViewBodyProps) {
     const { key, nativeEvent, repeat } = event
     const isUndo = matches('CmdOrCtrl+Z', nativeEvent)
     if (isUndo && !repeat) void notices.undo()
-    const isEditing = ['A', 'Y', 'Shift+Z'].some((each) =>
-      matches(`CmdOrCtrl+${each}`, nativeEvent),
+    const isEditing = ['A', 'Y', 'Shift+Z', ...(result.layout === 'table' ? [] : ['V', 'X'])].some(
+      (each) => matches(`CmdOrCtrl+${each}`, nativeEvent),
     )
     if (isUndo || isEditing || /^(?:Backspace|Delete|F2)$/.test(key)) event.preventDefault()
   }

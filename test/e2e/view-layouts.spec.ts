@@ -1,0 +1,177 @@
+import { expect, type Page } from '@playwright/test'
+import { reveal } from './state-actions.ts'
+import { expectAccessible, press, test } from './support/open-note.ts'
+import { library, shelf } from './support/sample-views.ts'
+import type { TestDevice } from './support/test-device.ts'
+
+const rowOf = (page: Page, name: string) => page.getByRole('row').filter({ hasText: name })
+const cellOf = (page: Page, name: string, column: number) =>
+  rowOf(page, name).getByRole('gridcell').nth(column)
+const field = (page: Page) => page.locator('.cell-editor .property-input')
+const notice = (page: Page) => page.locator('.notice')
+const setProperty = (device: TestDevice, id: string, name: string, value: unknown) =>
+  device.call('notes/set-property', { id, name, change: { kind: 'set', value } })
+
+test('cells of each type are edited by keyboard, and no key reaches the note around them', async ({
+  page,
+  device,
+  note,
+}) => {
+  const [, dune, earthsea] = await device.addAll(library)
+  const before = await device.text(earthsea)
+  const body = shelf(['type: table', 'order: [file.name, year, genres, owned, started, author]'])
+  await note.open(body)
+  await expect(page.getByRole('row')).toHaveCount(6)
+  await expectAccessible(page)
+  await page.getByRole('grid').focus()
+  await press(page, 'ArrowDown', 'ArrowDown', 'x', 'Backspace', 'ControlOrMeta+a', 'ArrowRight')
+  await press(page, 'Enter', 'Enter', 'F2', '9', 'Escape')
+  await page.keyboard.type('1969')
+  await press(page, 'Tab')
+  await page.keyboard.type('Magic')
+  await press(page, 'Enter', 'Tab', 'Space')
+  await press(page, 'ArrowRight', 'Enter')
+  await field(page).fill('2024-02-29')
+  await press(page, 'Tab')
+  await page.keyboard.type('[[Middlem')
+  await page.getByRole('option', { name: 'Middlemarch', exact: true }).waitFor()
+  await press(page, 'Enter')
+  const edited = before
+    .replace('1968', '1969')
+    .replace('Fantasy', 'Fantasy\n  - Magic')
+    .replace('false', 'true')
+    .replace('2023-11-20', '2024-02-29')
+    .replace('Ursula Le Guin', 'Middlemarch')
+  await expect.poll(() => device.text(earthsea)).toBe(edited)
+
+  await press(page, 'ControlOrMeta+c', 'ArrowUp', 'ControlOrMeta+v')
+  await expect.poll(() => device.text(dune)).toContain('author: "[[Middlemarch]]"')
+  await press(page, 'Delete')
+  await expect.poll(() => device.text(dune)).toContain('author:\n')
+  await expect(cellOf(page, 'Dune', 5)).not.toHaveAttribute('aria-busy')
+  await press(page, 'ControlOrMeta+z')
+  await expect(cellOf(page, 'Dune', 5)).toHaveText('Middlemarch')
+  expect(await note.text()).toBe(body)
+  await press(page, 'Alt+Enter')
+  await expect(page.getByLabel('year', { exact: true })).toHaveValue('1871')
+})
+
+test('typed text survives a new order and scrolling, and stays in its cell if it cannot be saved', async ({
+  page,
+  device,
+  note,
+}) => {
+  const books = Array.from({ length: 230 }, (_, at) => ({
+    title: `Volume ${at + 1}`,
+    body: `---\ntags: [book]\nyear: ${1701 + at}\n---\n`,
+  }))
+  const [first, second] = await device.addAll(books)
+  await note.open(
+    shelf([
+      'type: table',
+      'order: [file.name, year, remark]',
+      'sort: [{property: year, direction: ASC}]',
+    ]),
+  )
+  await cellOf(page, '1701', 2).click()
+  expect(await page.getByRole('row').count()).toBeLessThan(40)
+  await page.keyboard.type('Water')
+  await setProperty(device, first, 'year', 1999)
+  await page.getByRole('grid').evaluate((grid) => grid.scrollTo(0, 4000))
+  await expect(rowOf(page, 'Volume 125')).toBeVisible()
+  await expect(page.locator('.cell-editor-owner')).toBeVisible()
+  // Enter ends the composition, and not the edit.
+  const input = await page.context().newCDPSession(page)
+  await input.send('Input.imeSetComposition', { text: 'shui', selectionStart: 4, selectionEnd: 4 })
+  await input.send('Input.dispatchKeyEvent', {
+    type: 'rawKeyDown',
+    key: 'Enter',
+    windowsVirtualKeyCode: 229,
+  })
+  await input.send('Input.insertText', { text: '水' })
+  await page.keyboard.type(' damage\n')
+  await expect.poll(() => device.text(first)).toContain('year: 1999\nremark: Water水 damage\n')
+  // The cursor has followed its row to the end.
+  await expect(rowOf(page, '1999').locator('.is-cursor')).toHaveText('Water水 damage')
+
+  await press(page, 'ControlOrMeta+Home', 'ArrowDown', 'End')
+  await expect(cellOf(page, '1702', 2)).toHaveClass(/is-cursor/)
+  await page.keyboard.type('Signed')
+  const at = (await device.text(second)).indexOf('year')
+  await device.changeElsewhere(second, at, at, 'remark: {by: Ines}\n')
+  await press(page, 'Enter')
+  await expect(notice(page)).toContainText('Couldn’t save “Signed”. “remark” has a nested value.')
+  await expect(cellOf(page, '1702', 2)).toHaveAttribute('aria-invalid', 'true')
+  await expect(cellOf(page, '1702', 2)).toHaveText('Signed')
+  await press(page, 'Escape')
+  await expect(cellOf(page, '1702', 2)).toHaveText('by: Ines')
+})
+
+test('columns are sorted, summarized, resized and moved from their headings, and groups collapse', async ({
+  page,
+  device,
+  note,
+}) => {
+  await device.addAll(library)
+  await note.open(shelf(['type: table', 'order: [file.name, year, status]']))
+  const heading = (name: string) => page.getByRole('columnheader', { name })
+  const choose = (name: string) => page.getByRole('menu').getByText(name, { exact: true }).click()
+  await heading('year').click()
+  await choose('Sort descending')
+  await expect(page.getByRole('row').nth(1)).toContainText('三体')
+  await press(page, 'Enter')
+  await choose('Summarize…')
+  await choose('Maximum')
+  await expect(page.getByRole('row').last()).toHaveText('Maximum2008')
+  await heading('year').locator('.table-resizer').dragTo(heading('status'))
+  await expect.poll(note.text).toContain('columnSize')
+  await heading('status').dragTo(page.getByRole('columnheader').first())
+  await expect(page.getByRole('columnheader').first()).toHaveText('status')
+  await heading('status').click()
+  await choose('Group by this column')
+  await page.locator('.rows-group', { hasText: 'Finished' }).click()
+  await expect(rowOf(page, 'Earthsea')).toHaveCount(0)
+  await press(page, 'ArrowRight')
+  await expect(rowOf(page, 'Earthsea')).toHaveCount(1)
+  // The rows come back with a pane that was hidden.
+  await page.setViewportSize({ width: 420, height: 800 })
+  await reveal(page, 'list')
+  await expect(page.locator('.rows-line')).toHaveCount(0)
+  await reveal(page, 'main')
+  await expect(rowOf(page, 'Earthsea')).toBeVisible()
+})
+
+test('a card moves by mouse, keyboard and menu, keeps the focus, and leaves its column standing', async ({
+  page,
+  device,
+  note,
+}) => {
+  await page.setViewportSize({ width: 1440, height: 900 })
+  const [, dune, , middlemarch] = await device.addAll(library)
+  await note.open(
+    shelf(['type: board', 'order: [file.name]', 'groupBy: {property: status, direction: ASC}']),
+  )
+  const lane = (name: string) => page.getByRole('group', { name, exact: true })
+  const card = (within: string, name: string) => lane(within).getByRole('article', { name })
+  await card('Planned', 'Middlemarch').dragTo(lane('Finished'))
+  await expect(notice(page)).toContainText('Moved “Middlemarch” to “Finished”.')
+  expect(await device.text(middlemarch)).toContain('status: Finished')
+  await expect(card('Finished', 'Middlemarch')).toBeFocused()
+  await expectAccessible(page)
+  await expect(lane('Planned').getByRole('article')).toHaveCount(0)
+  await press(page, 'Shift+ArrowRight', 'Shift+ArrowRight', 'Shift+ArrowRight')
+  await expect.poll(() => device.text(middlemarch)).toContain('status:\n')
+  await expect(card('No value', 'Middlemarch')).toBeFocused()
+  await expect(notice(page)).toContainText('to “No value”')
+  await press(page, 'ControlOrMeta+z')
+  await expect(card('Reading', 'Middlemarch')).toBeFocused()
+
+  await press(page, 'ArrowUp', 'Space')
+  await page.getByRole('menuitem', { name: 'New value…' }).click()
+  await page.keyboard.type('Lent\n')
+  await expect(card('Lent', 'Dune')).toBeFocused()
+  expect(await device.text(dune)).toContain('status: Lent')
+  await lane('Planned').getByRole('button', { name: 'New note' }).click()
+  await page.keyboard.type('Emma')
+  await expect.poll(() => device.text(-1)).toContain('status: Planned')
+})
