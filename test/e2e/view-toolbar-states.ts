@@ -48,7 +48,10 @@ export const viewToolbarStates: readonly State[] = [
   embedded('switcher', pressing('Read')),
   embedded('settings', pressing('Read', 'Settings of “Read”', 'Cards')),
   embedded('yaml', pressing('Read', 'Edit YAML')),
-  embedded('tab', pressing('Open Books.base')),
+  embedded('tab', async (page) => {
+    await pressing('Open Books.base')(page)
+    await page.locator('.base-page').getByText('Dune').waitFor()
+  }),
   embedded('formula', async (page) => {
     await pressing('Properties', 'Add formula')(page)
     await page.getByRole('textbox', { name: 'Formula' }).fill('2026 - year.rund()')

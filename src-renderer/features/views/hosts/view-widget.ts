@@ -64,6 +64,18 @@ export const baseFences: Extension = [
   fenceIds,
   construct.of({
     nodes: ['FencedCode'],
+    // In a quote or a list the view stands in the fence's first line, which is then no code.
+    inline: (node, draw) => {
+      if (
+        node.parent?.type.isTop ||
+        draw.isRevealed(node.from, node.to) ||
+        !isBaseFence(node, draw.text)
+      )
+        return
+      draw.eachLine(node.from, node.from, ({ classes }) => {
+        for (const name of classes) if (/^md-(?:code|fence)/.test(name)) classes.delete(name)
+      })
+    },
     block: (node, draw) => {
       if (!isBaseFence(node, draw.text)) return
       const [source, fence] = [codeOf(draw.text, node), fenceIdAt(draw.state, node.from)]

@@ -13,7 +13,7 @@ import type { ViewRequest, ViewResult } from '../../../../src-shared/ipc/views.t
 import { countFilters } from '../../../../src-shared/views/editing/filter-tree.ts'
 import { groupIn, sortIn, viewsIn } from '../../../../src-shared/views/editing/view-changes.ts'
 import { fieldsIn, readData } from '../../../../src-shared/views/editing/yaml-data.ts'
-import { Button, IconButton } from '../../../ui/button.tsx'
+import { Button, classes, IconButton } from '../../../ui/button.tsx'
 import { escapeBidi } from '../../../ui/number-format.ts'
 import type { FrameActions } from '../hosts/use-view-actions.ts'
 import { FilterPanel } from './filter-panel.tsx'
@@ -146,7 +146,11 @@ export function Toolbar(props: ToolbarProps) {
   )
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: it only follows the events of its controls
-    <div className="base-toolbar" onKeyDown={props.onKeyDown} onMouseDown={keepFocus}>
+    <div
+      className={classes('base-toolbar', editing !== null && 'is-editable')}
+      onKeyDown={props.onKeyDown}
+      onMouseDown={keepFocus}
+    >
       <div className="base-toolbar-start">
         <PanelButton
           label={t('Views')}
