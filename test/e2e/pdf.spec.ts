@@ -298,3 +298,22 @@ test('a tab asks for a password, and follows a file that arrives, is replaced, d
   await expect(page.getByText('This PDF is damaged and can’t be shown.')).toBeVisible()
   await expect(page.getByRole('button', { name: 'Save…' })).toBeVisible()
 })
+
+test('a search result opens its page with the words highlighted, also in a PDF that is open', async ({
+  editor,
+  page,
+  device,
+}) => {
+  await openWith(editor, 'Signed: [[lease.pdf]]', { 'lease.pdf': samplePdf('chromium') })
+  await (await device.api.member()).pdfs.forSearch(60_000)
+  for (const [word, number] of [
+    ['deposit', '3'],
+    ['tenant', '2'],
+  ] as const) {
+    await page.getByLabel('Search all notes').fill(word)
+    await page.locator('.file-hit-page', { hasText: number }).click()
+    await expect(page.locator('.highlight.selected')).toHaveText(word, { ignoreCase: true })
+    await expect(page.locator('.highlight.selected')).toBeInViewport()
+    await expect(pageField(page)).toHaveValue(number)
+  }
+})
