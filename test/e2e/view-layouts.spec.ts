@@ -175,3 +175,21 @@ test('a card moves by mouse, keyboard and menu, keeps the focus, and leaves its 
   await page.keyboard.type('Emma')
   await expect.poll(() => device.text(-1)).toContain('status: Planned')
 })
+
+test('a card’s links work as in a note, and its image from the web waits to be asked for', async ({
+  page,
+  device,
+  note,
+}) => {
+  await device.addAll(library)
+  await note.open(shelf(['type: cards', 'order: [file.name, author]', 'image: note.cover']))
+  const grid = page.getByRole('grid')
+  await expect(grid.getByRole('button', { name: 'Show images from example.org' })).toBeVisible()
+  await expect(grid.locator('img')).toHaveCount(0)
+  await grid.getByRole('link', { name: 'Ursula Le Guin' }).first().hover()
+  await expect(page.getByRole('tooltip')).toContainText('anarchists')
+  await grid.getByRole('link', { name: 'Frank Herbert' }).click({ modifiers: ['ControlOrMeta'] })
+  await expect.poll(async () => (await device.note(-1))?.title).toBe('Frank Herbert')
+  await expect(page.locator('.cm-content')).toHaveCount(2)
+  await expect(grid.locator('.is-missing')).toHaveCount(0)
+})

@@ -16,7 +16,7 @@ export function CellImage({ image }: { readonly image: Extract<Cell, { kind: 'im
   if (target?.kind === 'file' && mediaKindOf(target.type) === 'picture')
     return <Picture key={target.hash} url={filesAt + target.hash} name={source} />
   if (target === null && isOnWeb(source)) return <WebPicture key={source} address={source} />
-  return <NoPicture name={source} />
+  return source === '' ? null : <NoPicture name={source} />
 }
 
 function NoPicture({ name }: { readonly name: string }) {

@@ -129,8 +129,13 @@ export function useGrid({ view, result, perLine, rowHeight }: GridOptions) {
     }
     const size = { lines: lines.length, pageLines: drawn.pageItems, columnsIn }
     const next = placeAfter(key, ctrlKey || metaKey, wanted, size)
-    if (next !== null) moveTo(next)
-    return next !== null
+    if (next === null) return false
+    // The head and the foot are always in sight, and would leave the rows where they are.
+    const kind = next.line === cursor.line ? null : lines[next.line]?.kind
+    if (kind === 'head' || kind === 'foot')
+      element.current?.scrollTo({ top: kind === 'head' ? 0 : drawn.height })
+    moveTo(next)
+    return true
   }
   const placeOf = ({ target }: MouseEvent): Place | null => {
     const cell = (target as Element).closest(`[id^="${id}-"]`)
