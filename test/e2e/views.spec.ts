@@ -3,6 +3,7 @@ import { expect, type Locator } from '@playwright/test'
 import { baseLengthMax } from '../../src-shared/ipc/views.ts'
 import { test } from './support/editor-page.ts'
 import { books, booksBase, fenced } from './support/sample-books.ts'
+import { never } from './support/window-proxy.ts'
 
 const button = (within: Locator, name: string | RegExp) =>
   within.getByRole('button', { name, exact: true })
@@ -168,4 +169,13 @@ test('a fault shows its place and spoils no other view, and `this` is the note t
   await expect(editor.content).toContainText('no “map” layout')
   await button(editor.content, 'Line 1, column 17').click()
   await editor.expectCursor('year > |nothing')
+  await editor.enter('Home')
+
+  // After a reload, a view has its room before it has its rows.
+  const last = page.locator('quire-view').last()
+  const height = (await last.boundingBox())?.height
+  device.proxy.responses['views/query'] = never
+  await page.reload()
+  await expect(last.locator('.base')).toHaveAttribute('aria-busy', 'true')
+  expect((await last.boundingBox())?.height).toBeCloseTo(height ?? 0, 0)
 })

@@ -5,11 +5,9 @@ const storageKey = 'quire.view-heights'
 const heightsMax = 300
 /** Of a view that was never measured, in CSS pixels. */
 const usualHeight = 160
-const storeDelayMs = 2_000
 
 /** By a hash of the key, which holds a note's text. The most recent comes last. */
 let heights: Map<number, number> | undefined
-let timer: ReturnType<typeof setTimeout> | undefined
 
 function all(): Map<number, number> {
   const isPair = (pair: unknown): pair is [number, number] =>
@@ -33,9 +31,8 @@ export function rememberHeight(key: string, height: number): void {
   known.delete(hash)
   known.set(hash, height)
   if (known.size > heightsMax) known.delete(known.keys().next().value ?? hash)
-  clearTimeout(timer)
-  timer = setTimeout(
-    () => tryToStore(localStorage, storageKey, JSON.stringify([...known])),
-    storeDelayMs,
-  )
 }
+
+addEventListener('pagehide', () => {
+  if (heights !== undefined) tryToStore(localStorage, storageKey, JSON.stringify([...heights]))
+})
