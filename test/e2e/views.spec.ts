@@ -179,3 +179,45 @@ test('a fault shows its place and spoils no other view, and `this` is the note t
   await expect(last.locator('.base')).toHaveAttribute('aria-busy', 'true')
   expect((await last.boundingBox())?.height).toBeCloseTo(height ?? 0, 0)
 })
+
+test('views are added, renamed, duplicated and deleted, and filters nest', async ({
+  editor,
+  page,
+}) => {
+  const body = `Shelf\n\n${fenced(booksBase)}\n`
+  await editor.open(body)
+  const view = page.locator('.base')
+  const name = view.getByRole('textbox', { name: 'Name' })
+  await button(view, 'All').click()
+  await button(view, 'Add view').click()
+  await expect(name).toBeFocused()
+  await page.keyboard.type('Old: #1')
+  await button(view, 'List').click()
+  await button(view, 'Duplicate').click()
+  await expect(name).toHaveValue('Old: #1 2')
+  await button(view, 'Delete').click()
+
+  await button(view, 'Filter').click()
+  await button(view, 'Add filter group').click()
+  const group = view.getByRole('group', { name: 'Any of these is true' })
+  await group.getByLabel('Property').selectOption('year')
+  await group.getByLabel('Condition').selectOption('is less than')
+  await group.getByLabel('Value').fill('1962')
+  await button(group, 'Add filter').click()
+  await button(group, 'Edit as an expression').last().click()
+  await group.getByRole('textbox', { name: 'Expression' }).fill('year % 10 == 0')
+  await editor.press('Escape')
+  await expect(count(view)).toHaveText('2 results')
+  const added = `  - type: list
+    name: "Old: #1"
+    filters:
+      and:
+        - or:
+            - year < 1962
+            - year % 10 == 0
+    order:
+      - file.name
+      - author
+      - year`
+  await expect.poll(editor.saved).toBe(body.replace('DESC', `DESC\n${added}`))
+})
