@@ -28,20 +28,31 @@ export function useView(request: ViewRequest): View {
     () => whenConnected(bridge, () => pages.show(JSON.parse(asked))),
     [bridge, pages, asked],
   )
+  const own = request.this !== undefined && 'note' in request.this ? request.this.note : null
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined
+    let typing: ReturnType<typeof setTimeout> | undefined
     const outdate = (): void => {
       timer ??= setTimeout(() => {
         timer = undefined
         void pages.refresh()
       }, linksGapMs)
     }
-    const subscriptions = [bridge.subscribe('links', outdate), bridge.subscribe('files', outdate)]
+    const subscriptions = [
+      bridge.subscribe('links', ({ names, notes }) => {
+        if (names || notes.length !== 1 || notes[0] !== own) return outdate()
+        // Typing beside a view seldom changes it, so the view waits for a pause.
+        clearTimeout(typing)
+        typing = setTimeout(outdate, linksGapMs)
+      }),
+      bridge.subscribe('files', outdate),
+    ]
     return () => {
       clearTimeout(timer)
+      clearTimeout(typing)
       for (const unsubscribe of subscriptions) unsubscribe()
     }
-  }, [bridge, pages])
+  }, [bridge, pages, own])
   const loaded = useStore(pages)
   const result = useMemo(() => loaded.result && withUsualTitles(loaded.result), [loaded.result])
   return useMemo(
