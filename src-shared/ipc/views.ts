@@ -141,6 +141,8 @@ export interface ViewResult {
   readonly summaries: readonly Summary[]
   /** The position of the note that the request's `locate` names; -1 if it is not among the rows. */
   readonly located?: number
+  /** Of the base's own summaries. */
+  readonly summaryNames: readonly string[]
   /** Why the view has no rows: bad YAML, a bad filter, an unknown view, or a limit. */
   readonly failure: ViewProblem | null
   /** What spoils only some cells or rows, such as a bad formula. Each cause once. */

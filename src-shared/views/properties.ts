@@ -99,9 +99,9 @@ function readYaml(head: string, more: readonly string[], file: VaultFile | null)
   return convert(document.get('value', true))
 }
 
-/** Null for an empty value, which says nothing of the type. */
+/** Null for an empty value or a template's placeholder, which say nothing of the type. */
 export function valueTypeOf(value: Value): ValueType | null {
-  if (value === null || value === '') return null
+  if (value === null || (typeof value === 'string' && /^(?:$|\{\{|<%)/.test(value))) return null
   if (isList(value)) return 'list'
   if (is(value, 'date')) return value.hasTime ? 'datetime' : 'date'
   return typeof value === 'number' ? 'number' : typeof value === 'boolean' ? 'checkbox' : 'text'

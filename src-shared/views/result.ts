@@ -23,7 +23,7 @@ export interface OpenView {
 const nothing: ViewResult = {
   ...{ views: [], index: -1, layout: 'table', options: optionsOf(), columns: [], groupBy: null },
   ...{ groups: [], sort: [], rows: [], total: 0, matching: 0, summaries: [] },
-  ...{ failure: null, problems: [] },
+  ...{ summaryNames: [], failure: null, problems: [] },
 }
 
 export function* openView(
@@ -42,6 +42,7 @@ export function* openView(
     if (view === undefined) throw noSuchView(wanted)
     const sort = view.sort.map(({ id, isDescending }) => ({ id, isDescending }))
     head = { ...head, layout: view.layout, options: view.options, sort }
+    head = { ...head, summaryNames: [...base.summaries.keys()] }
     const plan = planView(base, view)
     const run = new Run(environment, plan.faults)
     const selection = yield* select(plan, run, search)

@@ -1,4 +1,5 @@
 import { expect, type Page } from '@playwright/test'
+import { lanesShownMax } from '../../src-renderer/features/views/layouts/lanes.ts'
 import { reveal } from './state-actions.ts'
 import { expectAccessible, press, test } from './support/open-note.ts'
 import { library, shelf } from './support/sample-views.ts'
@@ -192,4 +193,17 @@ test('a card’s links work as in a note, and its image from the web waits to be
   await expect.poll(async () => (await device.note(-1))?.title).toBe('Frank Herbert')
   await expect(page.locator('.cm-content')).toHaveCount(2)
   await expect(grid.locator('.is-missing')).toHaveCount(0)
+})
+
+test('a board draws columns beyond its limit on request', async ({ page, device, note }) => {
+  const book = (n: number) => ({ body: `---\ntags: [book]\nyear: ${n}\n---\nBook ${n}`, age: 60 })
+  // One column is for the notes without a value.
+  await device.addAll(Array.from({ length: lanesShownMax - 1 }, (_, n) => book(n)))
+  await note.open(shelf(['type: board', 'groupBy: year']))
+  const more = page.getByRole('button', { name: 'Show more (1)' })
+  await expect(page.locator('.lane')).toHaveCount(lanesShownMax)
+  await expect(more).toHaveCount(0)
+  await device.add(book(lanesShownMax))
+  await more.click()
+  await expect(page.locator('.lane')).toHaveCount(lanesShownMax + 1)
 })

@@ -103,6 +103,18 @@ test('a limit keeps the first rows of the whole order', () => {
   )
 })
 
+test('a column has the type of its values, whatever the templates say', () => {
+  const vault = environmentOf({
+    'A.md': note('due: 2024-01-01'),
+    'T.md': note('due: {{date}}'),
+    'U.md': note('due: <% today %>'),
+  })
+  expect(shown(vault, { summaries: { Own: '1' }, views: [{ order: ['due'] }] })).toMatchObject({
+    columns: [{ type: 'date' }],
+    summaryNames: ['Own'],
+  })
+})
+
 test('a search looks at the names and the cells that are shown', () => {
   const found = (search: string) =>
     names(shown(environment, books({ order: ['state'] }), { search }))

@@ -19,13 +19,12 @@ import { BoardLane } from './board-lane.tsx'
 import { bringIntoView } from './bring-into-view.ts'
 import { dragCard } from './card-drag.ts'
 import { groupName } from './group-line.tsx'
+import { lanesShownMax } from './lanes.ts'
 import type { LayoutProps } from './layout-props.ts'
 import { isMenuKey, linkItems, openingItems, showSections } from './row-menu.ts'
 import { type BoardPlace, useBoard } from './use-board.ts'
 import './board.css'
 
-/** More lanes are drawn on request, so many at a time. */
-export const lanesShownMax = 30
 const pageCards = 5
 
 export function Board(props: LayoutProps) {

@@ -58,7 +58,9 @@ export function showSummaryMenu({ near, result, at, actions }: ColumnMenu): void
   })
   const general = ['Filled', 'Empty', 'Unique']
   const offered = [null, ...summariesOf[type], ...general]
-  const other = offered.includes(current) ? [] : [current]
+  const other = [...new Set([...result.summaryNames, current])].filter(
+    (name) => !offered.includes(name),
+  )
   showSections(
     near,
     [[null], summariesOf[type], general, other].map((names) => names.map(item)),

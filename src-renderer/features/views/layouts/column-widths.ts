@@ -7,6 +7,8 @@ export const columnWidthMin = 56
 export const columnWidthMax = 1_200
 const fittedMin = 84
 const fittedMax = 260
+/** If the table has room to spare. */
+const roomyMax = 560
 const characterWidth = 7
 
 export function clampWidth(px: number): number {
@@ -31,7 +33,7 @@ function fittedWidth({ title, type }: ViewColumn, cells: readonly Cell[]): numbe
     .filter(Boolean)
     .sort((a, b) => a - b)
   const usual = widths[Math.floor(widths.length * 0.9)] ?? (type === 'number' ? 0 : 100)
-  return Math.min(fittedMax, Math.max(fittedMin, widthOf(title) + 58, usual + 24))
+  return Math.min(roomyMax, Math.max(fittedMin, widthOf(title) + 58, usual + 24))
 }
 
 interface Resized {
@@ -48,9 +50,9 @@ export function useColumnWidths({ columns, rows, summaries }: ViewResult) {
     columns.some((column) => column.id === id && column.width === stored),
   )
   if (current.length < resized.size) setResized(new Map(current))
-  const widths = columns.map((column, at) => {
+  const widths = columns.map((column, at): { least: number; most: number } => {
     const chosen = resized.get(column.id)?.px ?? column.width
-    if (chosen !== null) return clampWidth(chosen)
+    if (chosen !== null) return { least: clampWidth(chosen), most: clampWidth(chosen) }
     const width =
       fitted.current.get(column.id) ??
       fittedWidth(
@@ -60,7 +62,11 @@ export function useColumnWidths({ columns, rows, summaries }: ViewResult) {
     if (rows.length > 0) fitted.current.set(column.id, width)
     const summary = summaries[at] ?? null
     // Its label and its figure, with room for that to grow.
-    return summary === null ? width : Math.max(width, widthOf(summary.name) + 90)
+    const least = Math.max(
+      Math.min(width, fittedMax),
+      summary === null ? 0 : widthOf(summary.name) + 90,
+    )
+    return { least, most: Math.max(least, width) }
   })
   /** Shows a width until the base has it. Null: the former one. */
   const preview = ({ id, width }: ViewColumn, px: number | null): void =>

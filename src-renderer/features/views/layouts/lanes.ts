@@ -71,3 +71,6 @@ export function cardsIn(
   const own = Array.from({ length: count }, (_, at) => offset + at)
   return [...arrived.map(({ row }) => row), ...own.filter((index) => !gone.has(index))]
 }
+
+/** More lanes are drawn on request, so many at a time. */
+export const lanesShownMax = 30

@@ -42,12 +42,12 @@ export function Table(props: LayoutProps) {
     }
   }
   // The last column takes the room that is left.
-  const tracks = widths.map((px, at) =>
-    at < widths.length - 1 ? `${px}px` : `minmax(${px}px, 1fr)`,
+  const tracks = widths.map(
+    ({ least, most }, at) => `minmax(${least}px, ${at < widths.length - 1 ? `${most}px` : '1fr'})`,
   )
   const style = {
     height: grid.height,
-    minWidth: widths.reduce((sum, px) => sum + px, 0),
+    minWidth: widths.reduce((sum, { least }) => sum + least, 0),
     '--columns': tracks.join(' '),
     '--row-lines': lines,
   } as CSSProperties
