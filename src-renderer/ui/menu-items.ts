@@ -1,5 +1,11 @@
+import type { ReactNode } from 'react'
+
 export interface MenuItem {
   readonly label: string
+  /** Needed where two items may have the same label. */
+  readonly key?: string
+  /** A second line. */
+  readonly detail?: ReactNode
   readonly keys?: string | null
   /** Present if the items are alternatives. */
   readonly isChecked?: boolean

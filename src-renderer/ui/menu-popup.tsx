@@ -46,7 +46,7 @@ export function MenuPopup({ label, at, items, onClose }: MenuProps) {
                 </p>
               )}
               {items.map((item) => (
-                <Fragment key={item.label}>
+                <Fragment key={item.key ?? item.label}>
                   {item.startsGroup ? <Menu.Separator className="menu-separator" /> : null}
                   <Menu.Item
                     className="menu-item"
@@ -63,7 +63,16 @@ export function MenuPopup({ label, at, items, onClose }: MenuProps) {
                       item.run()
                     }}
                   >
-                    {item.label}
+                    {item.detail === undefined ? (
+                      item.label
+                    ) : (
+                      <span className="menu-lines">
+                        <span>{item.label}</span>{' '}
+                        <span className="menu-detail" dir="auto">
+                          {item.detail}
+                        </span>
+                      </span>
+                    )}
                     {item.isChecked || item.isOn ? <Check size={15} aria-hidden /> : null}
                     {item.keys ? <kbd>{item.keys}</kbd> : null}
                   </Menu.Item>

@@ -79,6 +79,8 @@ export interface SearchResult {
   readonly unlinkedFiles?: readonly FileHit[]
   /** How many PDFs were left out, because they have not arrived or been read yet. */
   readonly unreadFiles?: number
+  /** How many PDFs could not be read, or only in part. */
+  readonly unsearchableFiles?: number
 }
 
 /** A note that another device has open. */

@@ -52,6 +52,7 @@ export interface FileHit {
   readonly path: string
   /** From 1. */
   readonly page: number
+  /** "" if only the file's name has the words. */
   readonly excerpt: string
   /** The words in the excerpt that were found, as the page spells them. */
   readonly match: string

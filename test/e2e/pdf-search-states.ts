@@ -36,6 +36,25 @@ export const pdfSearchStates: readonly State[] = [
     },
   },
   {
+    name: 'pdfs-of-a-note',
+    set,
+    pane: 'list',
+    go: async (page) => {
+      await page.getByLabel('Search all notes').fill('deposit')
+      await page.locator('.file-hit-more').click()
+      await page.getByRole('menuitem').first().waitFor()
+    },
+  },
+  {
+    name: 'pdfs-nothing-found',
+    set,
+    pane: 'list',
+    go: async (page) => {
+      await page.getByLabel('Search all notes').fill('zebra')
+      await page.getByText('Show in Attachments').waitFor()
+    },
+  },
+  {
     name: 'pdfs-not-searchable',
     set,
     go: async (page) => {

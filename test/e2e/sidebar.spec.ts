@@ -106,6 +106,8 @@ test('an attachment shows its picture and its notes, and is deleted for good onl
   await tile('receipt.pdf').getByRole('button', { name: 'Delete permanently…' }).click()
   await expect(page.getByRole('dialog')).toContainText('is used in 1 note')
   await page.getByRole('dialog').getByRole('button', { name: 'Delete permanently' }).click()
+  await expect(page.getByText('No deleted files')).toBeVisible()
+  await page.getByLabel('Filter by file or note name').fill('coast')
   await expect(page.getByText('No matching files')).toBeVisible()
 })
 

@@ -65,7 +65,8 @@ async function photographBase(path: string): Promise<number> {
 try {
   await page.goto(device.open)
   await page.locator('.cm-content').waitFor()
-  const bases = (await device.call('files/bases', null)) as readonly string[]
+  const paths = (await device.call('files/openable', null)) as readonly string[]
+  const bases = paths.filter((path) => /\.base$/i.test(path))
   let [views, notes] = [0, 0]
   for (const path of bases) views += await photographBase(path)
   for (const { id, title } of await device.notes()) {

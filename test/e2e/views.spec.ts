@@ -139,7 +139,7 @@ test('changes to a base file are saved together, keep its other bytes, and can b
   await button(page.getByRole('dialog'), 'Save').click()
   await expect.poll(stored).toMatchObject({ text: 'filters: year > 2000' })
   await expect
-    .poll(() => device.call('files/bases', null))
+    .poll(() => device.call('files/openable', null))
     .toContainEqual(expect.stringContaining('conflict'))
 })
 

@@ -3,7 +3,12 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { Slice } from '../../../src-shared/base/time-slices.ts'
 import type { FileHit } from '../../../src-shared/ipc/files.ts'
 import { nameOf } from '../../../src-shared/notes/file-path.ts'
-import { type Condition, isFound, noFields } from '../../../src-shared/notes/query.ts'
+import {
+  type Condition,
+  isFound,
+  noFields,
+  type Searchable,
+} from '../../../src-shared/notes/query.ts'
 import type { Candidates, Row, SearchMetadata } from './candidates.ts'
 import type { Matcher } from './matching.ts'
 import { excerptOfPage } from './search-excerpts.ts'
@@ -15,6 +20,8 @@ export interface FileQuery {
   /** The words and phrases that count in a file, and those of them that are wanted. */
   readonly terms: ReadonlySet<string>
   readonly wanted: ReadonlySet<string>
+  /** Whether the file's name meets the query. */
+  isNamed(path: string): boolean
   readonly slice: Slice
   /** False: the search has used up its time, and takes no answer from now on. */
   isInTime(): boolean
@@ -35,12 +42,14 @@ export interface SearchedFile {
 }
 
 export interface SearchedFiles {
-  /** By path: the files that may have a wanted term. */
+  /** By path: the files that may have a wanted term, and those that the query names. */
   find(query: FileQuery): Promise<ReadonlyMap<string, SearchedFile>>
   /** The paths of the files that the note links to. Reads no text. */
   linkedFrom(id: NoteId, origin: () => SearchMetadata['origin']): readonly string[]
   /** How many files cannot be searched yet. */
   unread(): number
+  /** How many files have text that no search finds, such as scans. */
+  unsearchable(): number
 }
 
 /** One query on the files. */
@@ -57,12 +66,19 @@ export class FileMatches {
     this.#matcher = matcher
     this.#conditions = conditions
     const [terms, wanted] = [termsOf(conditions, false), termsOf(conditions, true)]
-    this.#query = { terms: new Set(terms), wanted: new Set(wanted), slice: matcher.slice, isInTime }
+    const isNamed = (path: string) => isFoundByName(path, conditions)
+    this.#query = {
+      terms: new Set(terms),
+      wanted: new Set(wanted),
+      isNamed,
+      slice: matcher.slice,
+      isInTime,
+    }
   }
 
   /** Call first. */
   async prepare(files: SearchedFiles, candidates: Candidates): Promise<void> {
-    if (this.#query.wanted.size > 0) this.#found = await files.find(this.#query)
+    this.#found = await files.find(this.#query)
     if (this.#found.size === 0) return
     for (const [position, id] of candidates.order.ids.entries()) {
       const linked = files.linkedFrom(id, () => candidates.notes.metadata(id)?.origin ?? null)
@@ -90,17 +106,21 @@ export class FileMatches {
     return (await Promise.all(paths.map((path) => this.#hit(path)))).flat()
   }
 
-  /** The files that meet the query alone and that no note links to, not even one in the trash. By path. */
+  /** The files that meet the query alone, by text or name, and that no note links to, not even one in the trash. By path. */
   async unlinked(limit: number): Promise<readonly FileHit[]> {
     const linked = new Set([...this.#linking.values()].flatMap(({ paths }) => paths))
     const hits: FileHit[] = []
     for (const path of [...this.#found.keys()].filter((each) => !linked.has(each)).sort()) {
       if (hits.length >= limit) break
-      const rest = await this.#restAfter(path)
-      const name = nameOf(path)
-      const notebook = path === name ? null : path.slice(0, -name.length - 1)
-      const file = { ...noFields, title: name, fileName: name, notebook, text: '' }
-      if (rest !== null && isFound(file, rest)) hits.push(...(await this.#hit(path)))
+      const isNamed = this.#query.isNamed(path)
+      const rest = isNamed
+        ? assuming(this.#conditions, await this.#termsIn(path))
+        : await this.#restAfter(path)
+      if (rest === null || !isFound(fieldsOf(path), rest)) continue
+      const [hit] = await this.#hit(path)
+      if (hit !== undefined) hits.push(hit)
+      else if (isNamed && this.#query.isInTime())
+        hits.push({ path, page: 1, excerpt: '', match: '' })
     }
     return hits
   }
@@ -142,6 +162,18 @@ export class FileMatches {
     const match = pattern.exec(text)?.[0] ?? ''
     return [{ path, page, excerpt: excerptOfPage(text, pattern), match }]
   }
+}
+
+function fieldsOf(path: string): Searchable {
+  const name = nameOf(path)
+  const notebook = path === name ? null : path.slice(0, -name.length - 1)
+  return { ...noFields, title: name, fileName: name, notebook, text: '' }
+}
+
+/** False for a query that any name would meet, such as `-draft`. */
+function isFoundByName(path: string, conditions: readonly Condition[]): boolean {
+  const file = fieldsOf(path)
+  return isFound(file, conditions) && !isFound({ ...file, title: '', fileName: '' }, conditions)
 }
 
 /** Not those in `line:`, `task:` or `content:`, which are about the note's own text. */

@@ -86,6 +86,7 @@ export async function search(
     ...merged,
     isComplete: merged.isComplete && !isLate,
     unreadFiles: request.files.unread(),
+    unsearchableFiles: request.files.unsearchable(),
   }
 }
 

@@ -24,10 +24,11 @@ export interface NewText {
 /** The most bytes that a UTF-16 unit takes in UTF-8. */
 const unitBytesMax = 3
 
-/** The paths of the `.base` files that are not deleted. */
-export function listBases({ attachments }: Parts): readonly string[] {
+/** The paths of the files that open in a tab and are not deleted: bases and PDFs. */
+export function listOpenable({ attachments }: Parts): readonly string[] {
   return [...attachments.records()]
-    .filter(({ path, state }) => state === 'active' && /\.base$/i.test(path))
+    .filter(({ state }) => state === 'active')
+    .filter(({ path, type }) => type === 'application/pdf' || /\.(base|pdf)$/i.test(path))
     .map(addressOf)
 }
 

@@ -17,6 +17,8 @@ export interface LinkPorts {
 /** By document, which is replaced at each edit. */
 const pendingLinks = new WeakMap<object, { names: FileNames; files: readonly FileRecord[] }>()
 
+const withoutText: SearchedFile = { terms: async () => new Set(), bestPage: async () => null }
+
 /** The PDFs outside the trash, as a search sees them. */
 export function searchedPdfs(
   ports: LinkPorts,
@@ -26,14 +28,20 @@ export function searchedPdfs(
   const pdfs = [...all.values()].filter(({ paths }) => paths.length > 0)
   return {
     unread: () => pdfs.filter(({ hash }) => cache.get(hash) === undefined).length,
+    unsearchable: () =>
+      pdfs.reduce(
+        (sum, { hash, paths }) => sum + (cache.get(hash)?.head.reason ? paths.length : 0),
+        0,
+      ),
     linkedFrom: (id, origin) => filesOf(ports, id, origin).map(addressOf),
     find: async (query) => {
       const match = matcherFor(query)
       const found = new Map<string, SearchedFile>()
       for (const { hash, paths } of pdfs) {
         const text = cache.get(hash)
-        const file = text === undefined ? null : await match(text)
-        if (file !== null) for (const path of paths) found.set(path, file)
+        const named = paths.filter(query.isNamed)
+        const file = text === undefined ? null : await match(text, named.length > 0)
+        for (const path of file === null ? named : paths) found.set(path, file ?? withoutText)
         await query.slice()
       }
       while (found.size > 0 && !ports.attachments.links.settle()) await query.slice()

@@ -20,8 +20,10 @@ interface Term {
   readonly isWanted: boolean
 }
 
-/** Returns a function that gives null for a PDF that has none of the wanted terms. */
-export function matcherFor(query: FileQuery): (text: StoredText) => Promise<SearchedFile | null> {
+/** Returns a function that gives null for a PDF that has none of the wanted terms, unless it `isNamed`: its other terms may still rule it out. */
+export function matcherFor(
+  query: FileQuery,
+): (text: StoredText, isNamed: boolean) => Promise<SearchedFile | null> {
   const terms = [...query.terms].map((text): Term => {
     const plain = withPlainLetters(text)
     return {
@@ -35,13 +37,14 @@ export function matcherFor(query: FileQuery): (text: StoredText) => Promise<Sear
       isWanted: query.wanted.has(text),
     }
   })
-  return async (text) => {
+  return async (text, isNamed) => {
+    if (!isNamed && query.wanted.size === 0) return null
     const index = await text.index()
     if (index === null) return null
     const sets = new Map(terms.map((term) => [term, pagesWith(index, term)]))
     for (const [term, set] of sets) if (countOf(set) === 0) sets.delete(term)
     const mayMatch = [...sets.keys()].some(({ isWanted }) => isWanted)
-    return mayMatch ? new TextMatch(text, index, sets, query) : null
+    return mayMatch || isNamed ? new TextMatch(text, index, sets, query) : null
   }
 }
 

@@ -5,21 +5,27 @@ import { mediaKindOf } from '../../../src-shared/files/media.ts'
 import { currentLocale } from '../../../src-shared/i18n/translate.ts'
 import type { ListedFile } from '../../../src-shared/ipc/files.ts'
 import { nameOf } from '../../editor/media/file-store.ts'
+import type { FileFilter } from '../../notes/attachment-filter.ts'
+
+function isPdf({ type, path }: ListedFile): boolean {
+  return type === 'application/pdf' || /\.pdf$/i.test(path)
+}
+
+/** Also a PDF of which only a part was read. */
+export function isUnsearchable({ search }: ListedFile): boolean {
+  return search !== undefined && 'reason' in search
+}
 
 /** All but `trash` leave out deleted files. */
 const choices = {
   all: () => true,
   pictures: ({ type }) => mediaKindOf(type) === 'picture',
-  others: ({ type }) => mediaKindOf(type) !== 'picture',
+  pdfs: isPdf,
+  others: (file) => mediaKindOf(file.type) !== 'picture' && !isPdf(file),
+  unsearchable: isUnsearchable,
   unused: ({ notes }) => notes.length === 0,
   trash: () => true,
-} satisfies Record<string, (file: ListedFile) => boolean>
-
-export interface FileFilter {
-  readonly choice: keyof typeof choices
-  /** A part of the file's name, or of the title of a note that uses it. */
-  readonly query: string
-}
+} satisfies Record<FileFilter['choice'], (file: ListedFile) => boolean>
 
 export function filterFiles(
   files: readonly ListedFile[],

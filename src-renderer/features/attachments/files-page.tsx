@@ -5,18 +5,17 @@ import type { ListedFile } from '../../../src-shared/ipc/files.ts'
 import { useBridge } from '../../bridge/bridge.ts'
 import { useCall, useQueries } from '../../bridge/use-call.ts'
 import { formatSize } from '../../editor/media/file-widget.ts'
+import { attachmentFilter, type FileFilter } from '../../notes/attachment-filter.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
 import { MenuButton } from '../../ui/menu-button.tsx'
 import { Segments } from '../../ui/segments.tsx'
-import { createStore, useStore } from '../../ui/store.ts'
+import { useStore } from '../../ui/store.ts'
 import { createStoredChoice } from '../../ui/stored.ts'
 import { useWorkspace } from '../../workspace/workspace.ts'
-import { type FileFilter, filterFiles, sortFiles } from './file-filter.ts'
+import { filterFiles, isUnsearchable, sortFiles } from './file-filter.ts'
 import { FileGrid } from './file-grid.tsx'
 import './files-page.css'
 
-/** Outlives the page, so that Back from a note finds the files as they were. */
-const lastFilter = createStore<FileFilter>({ choice: 'all', query: '' })
 const order = createStoredChoice('quire.files-by', ['size', 'name'])
 /** The least time between two refreshes while notes are being edited, in ms. */
 const usesGapMs = 2_000
@@ -25,7 +24,7 @@ const usesGapMs = 2_000
 export function FilesPage({ before }: { readonly before: ReactNode }) {
   const workspace = useWorkspace()
   const { byId } = useStore(useNoteStore())
-  const filter = useStore(lastFilter)
+  const filter = useStore(attachmentFilter)
   const by = useStore(order)
   const { data: files, error } = useCall('files/list', null, { follows: { event: 'files' } })
   const pastUses = useCall('files/past', null, { enabled: filter.choice === 'unused' }).data
@@ -37,6 +36,7 @@ export function FilesPage({ before }: { readonly before: ReactNode }) {
   )
   // The page's code is loaded on first use, so it may arrive after the workspace has tried to focus it.
   useEffect(() => workspace.focusIfRequested(), [workspace])
+  const hasUnsearchable = filter.choice === 'unsearchable' || sorted.some(isUnsearchable)
   const sortItem = (to: typeof by, label: string) => ({
     label,
     isChecked: by === to,
@@ -65,26 +65,28 @@ export function FilesPage({ before }: { readonly before: ReactNode }) {
           options={{
             all: t('All'),
             pictures: t('Images'),
+            pdfs: t('PDFs'),
             others: t('Other files'),
+            ...(hasUnsearchable && { unsearchable: t('Not searchable') }),
             unused: t('Unused'),
             trash: t('Deleted'),
           }}
           value={filter.choice}
-          onChange={(choice) => lastFilter.merge({ choice })}
+          onChange={(choice) => attachmentFilter.merge({ choice })}
         />
         <input
           type="search"
           aria-label={t('Filter by file or note name')}
           placeholder={t('File or note name')}
           value={filter.query}
-          onChange={({ target }) => lastFilter.merge({ query: target.value })}
+          onChange={({ target }) => attachmentFilter.merge({ query: target.value })}
         />
       </div>
       <FileGrid
         files={visible}
         listKey={JSON.stringify([filter, by])}
         pastUses={pastUses ?? {}}
-        empty={files === null ? null : <NoFiles hasAny={files.length > 0} />}
+        empty={files === null ? null : <NoFiles hasAny={files.length > 0} filter={filter} />}
       />
     </>
   )
@@ -109,11 +111,24 @@ function useRefreshedUses(): void {
   }, [bridge, refresh])
 }
 
-function NoFiles({ hasAny }: { readonly hasAny: boolean }) {
+const nothingChosen: Readonly<Record<FileFilter['choice'], () => string>> = {
+  all: () => t('No attachments yet'),
+  pictures: () => t('No images'),
+  pdfs: () => t('No PDFs'),
+  others: () => t('No other files'),
+  unsearchable: () => t('No PDFs that can’t be searched'),
+  unused: () => t('No unused files'),
+  trash: () => t('No deleted files'),
+}
+
+function NoFiles({ hasAny, filter }: { readonly hasAny: boolean; readonly filter: FileFilter }) {
+  const isTyped = hasAny && filter.query.trim() !== ''
   return (
     <div className="page-empty">
-      <p>{hasAny ? t('No matching files') : t('No attachments yet')}</p>
-      {hasAny ? null : <p>{t('Paste or drop a file into a note to attach it.')}</p>}
+      <p>{isTyped ? t('No matching files') : nothingChosen[filter.choice]()}</p>
+      {hasAny || filter.choice === 'trash' ? null : (
+        <p>{t('Paste or drop a file into a note to attach it.')}</p>
+      )}
     </div>
   )
 }

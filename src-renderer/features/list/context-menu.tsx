@@ -9,7 +9,9 @@ import { createService } from '../../ui/service.ts'
 import { type Store, useSelected, useStore } from '../../ui/store.ts'
 
 export interface MenuRequest {
-  readonly about: 'note' | 'notebook' | 'tag' | 'search' | 'trash'
+  readonly about: 'note' | 'notebook' | 'tag' | 'search' | 'trash' | 'pdfs'
+  /** Shown before the commands: the PDFs in which a search found its words. */
+  readonly pdfs?: readonly MenuItem[]
   readonly x: number
   readonly y: number
 }
@@ -33,6 +35,7 @@ const about: Readonly<Record<MenuRequest['about'], readonly (readonly CommandId[
   tag: [['tag.rename', 'list.export'], ['tag.remove']],
   search: [['search.rename', 'search.remove']],
   trash: [['trash.empty']],
+  pdfs: [],
 }
 
 /** Commands that act on a single note; hidden when several are selected. */
@@ -87,11 +90,15 @@ export function ContextMenu() {
   if (menu === null) return null
   const isSeveral = menu.about === 'note' && picked.size > 1
   const label = t('{count, plural, one {# note} other {# notes}}', { count: picked.size })
+  const pdfs = isSeveral ? [] : (menu.pdfs ?? [])
+  const commands = itemsAbout(menu.about).map((item, at) =>
+    at === 0 ? { ...item, startsGroup: pdfs.length > 0 } : item,
+  )
   return (
     <Menu
       label={isSeveral ? label : null}
       at={menu}
-      items={itemsAbout(menu.about)}
+      items={[...pdfs, ...commands]}
       onClose={() => opened.set(null)}
     />
   )

@@ -8,6 +8,7 @@ import { escapeBidi } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { FindDeletedButton } from './find-deleted-button.tsx'
 import { SearchSuggestion } from './search-suggestion.tsx'
+import { UnsearchablePdfs } from './unsearchable-pdfs.tsx'
 
 export function EmptyList() {
   const { filter, query, resultQuery, found } = useStore(useBrowse())
@@ -22,6 +23,9 @@ export function EmptyList() {
       <p>{more}</p>
       {isSearch && found.elsewhere === 0 ? <SearchSuggestion key={resultQuery} /> : null}
       {isSearch && found.elsewhere === 0 ? <FindDeletedButton /> : null}
+      {isSearch && found.elsewhere === 0 ? (
+        <UnsearchablePdfs count={found.unsearchableFiles ?? 0} />
+      ) : null}
     </div>
   )
 }

@@ -1,12 +1,14 @@
 /** Where a search found its words in PDFs. */
 import { FileText } from 'lucide-react'
-import { type MouseEvent, useMemo } from 'react'
+import { type KeyboardEvent, type MouseEvent, useMemo } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { SearchHit } from '../../../src-shared/ipc/contract.ts'
 import type { FileHit } from '../../../src-shared/ipc/files.ts'
 import { nameOf } from '../../../src-shared/notes/file-path.ts'
 import { highlightPatterns, readQuery } from '../../../src-shared/notes/query.ts'
 import { useBrowse } from '../../notes/browse-store.ts'
+import { rowForKey } from '../../ui/keys.ts'
+import type { MenuItem } from '../../ui/menu-items.ts'
 import { escapeBidi, formatNumber } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { useLayout } from '../../workspace/layout-store.ts'
@@ -20,13 +22,18 @@ export function pageInstead(hit: SearchHit | null | undefined): FileHit | undefi
   return hit?.isOnlyInFiles ? hit.files?.[0] : undefined
 }
 
+function isByName({ excerpt }: FileHit): boolean {
+  return excerpt === ''
+}
+
 export function useOpenPage(): (hit: FileHit, where?: Where) => void {
   const router = useRouter()
   const layout = useLayout()
   return useMemo(
     () =>
-      ({ path, page, match }, where = 'here') => {
-        router.openFile(path, { page, find: match, where })
+      (hit, where = 'here') => {
+        const place = isByName(hit) ? {} : { page: hit.page, find: hit.match }
+        router.openFile(hit.path, { ...place, where })
         layout.reveal('main')
       },
     [router, layout],
@@ -38,31 +45,69 @@ function Place({ hit }: { readonly hit: FileHit }) {
     <>
       <FileText size={12} aria-hidden />
       <bdi className="file-hit-name">{escapeBidi(nameOf(hit.path))}</bdi>{' '}
-      <span className="file-hit-page">{t('page {page, number}', { page: hit.page })}</span>
+      {isByName(hit) ? null : (
+        <span className="file-hit-page">{t('page {page, number}', { page: hit.page })}</span>
+      )}
     </>
   )
+}
+
+function placeOf({ path, page }: FileHit): string {
+  return `${escapeBidi(nameOf(path))}, ${t('page {page, number}', { page })}`
+}
+
+/** A menu item for each of a note's PDFs that have the words. */
+export function pdfItems(
+  files: readonly FileHit[],
+  highlights: readonly RegExp[],
+  open: (hit: FileHit) => void,
+): readonly MenuItem[] {
+  return files.map((hit) => ({
+    key: `pdf:${hit.path}`,
+    label: placeOf(hit),
+    detail: highlighted(escapeBidi(hit.excerpt), highlights),
+    run: () => open(hit),
+  }))
 }
 
 interface RowFilesProps {
   readonly files: readonly FileHit[]
   readonly onClick: (event: MouseEvent, hit: FileHit) => void
+  readonly onShowAll: (below: DOMRect) => void
 }
 
-/** In a note's row: the first of its PDFs that have the words. */
-export function RowFiles({ files, onClick }: RowFilesProps) {
+/** In a note's row: the first of its PDFs that have the words, and a way to the others. */
+export function RowFiles({ files, onClick, onShowAll }: RowFilesProps) {
   const [first] = files
   if (first === undefined) return null
-  const places = files.map(
-    ({ path, page }) => `${escapeBidi(nameOf(path))}, ${t('page {page, number}', { page })}`,
-  )
+  const click = (event: MouseEvent): void => {
+    const more = (event.target as Element).closest('.file-hit-more')
+    if (more === null) onClick(event, first)
+    else onShowAll(more.getBoundingClientRect())
+    event.stopPropagation()
+  }
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the list has the keys, as a listbox does.
     // biome-ignore lint/a11y/noStaticElementInteractions: an option of a listbox can hold no button.
-    <span className="file-hit" title={places.join('\n')} onClick={(event) => onClick(event, first)}>
+    <span className="file-hit" title={placeOf(first)} onClick={click}>
       <Place hit={first} />
-      {files.length > 1 ? <span>+{formatNumber(files.length - 1)}</span> : null}
+      {files.length > 1 ? (
+        <span className="file-hit-more" title={files.map(placeOf).join('\n')}>
+          +{formatNumber(files.length - 1)}
+        </span>
+      ) : null}
     </span>
   )
+}
+
+function moveFocus(event: KeyboardEvent<HTMLButtonElement>): void {
+  if (event.ctrlKey || event.metaKey || event.altKey) return
+  const buttons = [...(event.currentTarget.parentElement?.querySelectorAll('button') ?? [])]
+  const at = buttons.indexOf(event.currentTarget)
+  const to = rowForKey(event.key, at, buttons.length)
+  if (to === undefined) return
+  event.preventDefault()
+  buttons[to]?.focus()
 }
 
 /** Below the list: the PDFs that no note links to, and how many were not searched. */
@@ -78,13 +123,20 @@ export function OtherFiles() {
         <section className="other-files" aria-label={title}>
           <h3>{title}</h3>
           {unlinkedFiles.map((hit) => (
-            <button key={hit.path} type="button" onClick={(event) => open(hit, whereFor(event))}>
+            <button
+              key={hit.path}
+              type="button"
+              onClick={(event) => open(hit, whereFor(event))}
+              onKeyDown={moveFocus}
+            >
               <span className="file-hit">
                 <Place hit={hit} />
               </span>{' '}
-              <span className="note-row-preview" dir="auto">
-                {highlighted(escapeBidi(hit.excerpt), patterns)}
-              </span>
+              {isByName(hit) ? null : (
+                <span className="note-row-preview" dir="auto">
+                  {highlighted(escapeBidi(hit.excerpt), patterns)}
+                </span>
+              )}
             </button>
           ))}
         </section>

@@ -64,9 +64,10 @@ function SearchField() {
       : t('Search all notes, starting in “{place}”', { place: titleOf(filter) })
   const box = useRef<HTMLDivElement>(null)
   const openFirst = (): void => {
-    const list = box.current?.parentElement?.querySelector<HTMLElement>('[role="listbox"]')
-    list?.focus()
-    list?.querySelector<HTMLElement>('.note-row')?.click()
+    const find = (selector: string) =>
+      box.current?.parentElement?.querySelector<HTMLElement>(selector)
+    find('[role="listbox"], .other-files button')?.focus()
+    find('.note-row, .other-files button')?.click()
   }
   const begin = (start: string): void => {
     browse.search(start)

@@ -1,6 +1,7 @@
 import {
   type CSSProperties,
   type KeyboardEvent,
+  type MouseEvent as ReactMouseEvent,
   useEffect,
   useLayoutEffect,
   useMemo,
@@ -33,6 +34,7 @@ import './note-list.css'
 
 /** The value of aria-setsize for an unknown size. */
 const unknownSize = -1
+const rightButton = 2
 /** How far Page Up and Page Down move. */
 const pageRows = 8
 /** The list loads more hits this many rows before its end. */
@@ -186,6 +188,7 @@ export function NoteList() {
         position={index + 1}
         size={isEarly ? unknownSize : rows.length}
         onClick={click}
+        onOpenPage={picking.openPageOf}
       />
     )
   }
@@ -208,6 +211,7 @@ export function NoteList() {
       aria-busy={isEarly}
       aria-activedescendant={isDrawn ? rowId(current) : undefined}
       onKeyDown={move}
+      onContextMenu={(event) => passMenuKey(event, current)}
     >
       {isFresh ? <FreshRow /> : null}
       <div className="note-list-all" role="presentation" style={{ height: virtual.getTotalSize() }}>
@@ -221,6 +225,15 @@ export function NoteList() {
 
 function rowId(id: string | null): string {
   return `note-${id}`
+}
+
+/** The menu key reaches the list, which has the focus, and is meant for its current row. */
+function passMenuKey(event: ReactMouseEvent, current: string | null): void {
+  const row = document.getElementById(rowId(current))
+  if (row === null || event.target !== event.currentTarget || event.button === rightButton) return
+  event.preventDefault()
+  const { left: clientX, bottom: clientY } = row.getBoundingClientRect()
+  row.dispatchEvent(new MouseEvent('contextmenu', { bubbles: true, clientX, clientY }))
 }
 
 function FreshRow() {

@@ -15,7 +15,7 @@ import { middleButton } from '../../workspace/open-options.ts'
 import { useRouter } from '../../workspace/router.ts'
 import { usePane } from '../../workspace/workspace.ts'
 import { useMenu } from './context-menu.tsx'
-import { pageInstead, RowFiles } from './file-hits.tsx'
+import { pageInstead, pdfItems, RowFiles } from './file-hits.tsx'
 import { highlighted } from './highlighted.tsx'
 import { Thumbnail } from './thumbnail.tsx'
 
@@ -39,6 +39,7 @@ interface NoteRowProps {
   readonly size: number
   /** `page`: a plain click opens this, and not the note. */
   readonly onClick: (event: MouseEvent, id: NoteId, page?: FileHit) => void
+  readonly onOpenPage: (id: NoteId, page: FileHit) => void
 }
 
 /** Memoised, because a burst of remote edits reorders the rows many times per second. */
@@ -50,6 +51,8 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
   const router = useRouter()
   const menu = useMenu()
   const pane = usePane()
+  const pdfs = () =>
+    pdfItems(hit?.files ?? [], highlights, (page) => props.onOpenPage(note.id, page))
   const drag = (event: DragEvent): void => {
     dragNotes(event.dataTransfer, isPicked ? selection.chosen() : [note.id])
     const session = pane.session.get()
@@ -74,7 +77,7 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
       onContextMenu={(event) => {
         event.preventDefault()
         if (!isPicked) router.open(note.id)
-        menu.set({ about: 'note', x: event.clientX, y: event.clientY })
+        menu.set({ about: 'note', pdfs: pdfs(), x: event.clientX, y: event.clientY })
       }}
     >
       <span className="note-row-head">
@@ -103,10 +106,10 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
         {hit?.files === undefined ? null : (
           <RowFiles
             files={hit.files}
-            onClick={(event, page) => {
-              event.stopPropagation()
-              onClick(event, note.id, page)
-            }}
+            onClick={(event, page) => onClick(event, note.id, page)}
+            onShowAll={({ left, bottom }) =>
+              menu.set({ about: 'pdfs', pdfs: pdfs(), x: left, y: bottom })
+            }
           />
         )}
         {note.archived && (hit !== null || note.trashed) ? (

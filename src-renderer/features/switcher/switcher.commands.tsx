@@ -75,20 +75,25 @@ function matches(
     .slice(0, max)
 }
 
-const basesMax = 8
+const filesMax = 8
 
-/** The `.base` files whose name has the typed text. */
-function useBaseChoices(): (typed: string) => readonly PickerItem[] {
+/** The bases and PDFs whose name has the typed words, the shortest name first. */
+function useFileChoices(): (typed: string) => readonly PickerItem[] {
   const layout = useLayout()
   const router = useRouter()
-  const { data } = useCall('files/bases', null, { gcTime: Number.POSITIVE_INFINITY })
+  const { data } = useCall('files/openable', null, { gcTime: Number.POSITIVE_INFINITY })
+  const files = useMemo(
+    () =>
+      (data ?? [])
+        .map((path) => ({ path, name: searchForm(nameOf({ path })) }))
+        .sort((a, b) => a.name.length - b.name.length),
+    [data],
+  )
   return (typed) => {
-    const wanted = searchForm(typed.trim())
-    const found =
-      wanted === ''
-        ? []
-        : (data ?? []).filter((path) => searchForm(nameOf({ path })).includes(wanted))
-    return found.slice(0, basesMax).map((path) => ({
+    if (typed.trim() === '') return []
+    const words = searchForm(typed.trim()).split(/\s+/)
+    const found = files.filter(({ name }) => words.every((word) => name.includes(word)))
+    return found.slice(0, filesMax).map(({ path }) => ({
       key: path,
       label: nameOf({ path }),
       hint: escapeBidi(path.slice(0, Math.max(0, path.lastIndexOf('/')))),
@@ -109,10 +114,10 @@ function Switcher({ onClose }: DialogProps) {
   const layout = useLayout()
   const router = useRouter()
   const named = useNoteChoices()
-  const bases = useBaseChoices()
+  const files = useFileChoices()
   const isLoading = useStore(useNoteStore()).phase === 'loading'
   const choices = (typed: string): readonly PickerItem[] => {
-    const found = [...named(typed), ...bases(typed)]
+    const found = [...named(typed), ...files(typed)]
     // Until all notes are known, a new note might duplicate one of them.
     if (typed.trim() === '' || isLoading) return found
     const label = t('New note “{title}”', { title: typed.trim() })

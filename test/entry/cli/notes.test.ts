@@ -18,6 +18,7 @@ import { publishChannel } from '../../../src-main/entry/serve/private-channel.ts
 import { bodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { applied, Household, until, wait } from '../../app/support/devices.ts'
 import { notesOn } from '../../app/support/operations.ts'
+import { pdfOf } from '../../support/sample-pdfs.ts'
 import { quire, type RunOptions } from './support.ts'
 
 let house = new Household()
@@ -151,6 +152,35 @@ test('bad input and unclear names change nothing, and piped text is kept', async
     expect.stringContaining('--all'),
   ])
   expect(await json('search', 'same', '--all')).toHaveLength(searchLimitDefault + 1)
+})
+
+test('on a terminal, `search --files` puts each PDF on a line under its note', async () => {
+  const { run, json, device } = await running()
+  const pdfs = {
+    'lease.pdf': ['The rent.', 'A deposit is due.'],
+    'keys.pdf': ['No deposit for keys.'],
+    'loose.pdf': ['The deposit came back.'],
+    'deposit.pdf': [''],
+  }
+  for (const [path, pages] of Object.entries(pdfs))
+    await device.files.put(path, [pdfOf(pages)], wait)
+  await json('add', 'Flat\n[[lease.pdf]] [[keys.pdf]]')
+  await json('add', 'Bank\nPay the deposit. [[keys.pdf]]')
+  const { lines, stderr } = await run(['search', '--files', 'deposit'], { isTerminal: true })
+  const indent = ' '.repeat(10)
+  expect(lines).toEqual([
+    expect.stringMatching(/^\w{8} {2}.*Bank$/),
+    `${indent}Pay the deposit. keys.pdf`,
+    `${indent}keys.pdf, page 1: No deposit for keys.`,
+    expect.stringMatching(/^\w{8} {2}.*Flat$/),
+    `${indent}lease.pdf, page 2: A deposit is due.`,
+    `${indent}keys.pdf, page 1: No deposit for keys.`,
+  ])
+  expect(stderr.split('\n')).toEqual([
+    'Not used in any note: deposit.pdf',
+    'Not used in any note: loose.pdf, page 1: The deposit came back.',
+    '',
+  ])
 })
 
 test('control characters never reach a terminal, and --json and --raw keep them', async () => {

@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from 'vitest'
 import type { Device } from '../../../src-main/app/device/open-device.ts'
 import {
-  listBases,
+  listOpenable,
   readText,
   replaceText,
 } from '../../../src-main/features/attachments/text-files.ts'
@@ -28,7 +28,14 @@ test('a file is read as text up to the limit, or says why it is not', async () =
   expect(await read('Longest.base')).toMatchObject({ kind: 'text', text: longest })
   const others = await Promise.all(['Long.base', 'Latin.base', 'Old.base', 'None.base'].map(read))
   expect(others.map(({ kind }) => kind)).toEqual(['too-large', 'not-text', 'trashed', 'missing'])
-  expect(listBases(await device.member())).toEqual(['Longest.base', 'Long.base', 'Latin.base'])
+  await put(device, 'Lease.PDF', '%PDF-1.4')
+  await put(device, 'Notes.txt', 'Plums')
+  expect(listOpenable(await device.member())).toEqual([
+    'Longest.base',
+    'Long.base',
+    'Latin.base',
+    'Lease.PDF',
+  ])
   errorOf(await replaceText(await device.member(), { path: 'None.base', text: '', baseHash }))
 })
 

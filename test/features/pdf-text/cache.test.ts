@@ -63,7 +63,7 @@ function setUp(files: Buffer[], disk = new WatchedDisk(), limits = pdfLimits) {
   /** The pages on which the word is found. */
   const find = async (word: string) => {
     const terms = new Set([word])
-    const query = { terms, wanted: terms, slice: () => null, isInTime: () => true }
+    const query = { terms, wanted: terms, isNamed: () => false, slice: () => null, isInTime: () => true }
     const found = (await (await pdfs.forSearch(0))?.find(query)) ?? new Map()
     return Promise.all([...found.values()].map(async (file) => (await file.bestPage())?.page))
   }

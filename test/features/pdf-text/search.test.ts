@@ -102,6 +102,35 @@ test('a PDF that no note links to is listed apart, unless only a deleted note do
     expect(await unlinked(query), query).toEqual([])
 })
 
+test('such a PDF is found by its name too, also a scan, which counts as unsearchable', async () => {
+  const request = { query: 'zebra', limit: 1, files: true, within: { kind: 'all' } }
+  const unsearchable = async () => (await run(device, 'notes/search', request)).unsearchableFiles
+  expect(await unsearchable()).toBe(0)
+  await put('Tax März.pdf', [''])
+  const cases = {
+    loose: ['loose.pdf:1:'],
+    'loose walrus': ['loose.pdf:2:A walrus pays no rent.'],
+    'file:loose': ['loose.pdf:1:'],
+    'marz tax': ['Tax März.pdf:1:'],
+    'loose -walrus': [],
+    'loose zebra': [],
+    '-zebra': [],
+    lease: [],
+    'old.pdf': [],
+  }
+  for (const [query, expected] of Object.entries(cases)) {
+    const { unlinkedFiles } = await search(query)
+    expect(
+      unlinkedFiles.map(({ path, page, excerpt }) => `${path}:${page}:${excerpt}`),
+      query,
+    ).toEqual(expected)
+  }
+  expect(await found('lease')).toEqual(['Flat'])
+  expect(await unsearchable()).toBe(1)
+  value(await device.files.mark('Tax März.pdf', 'trashed'))
+  expect([await unsearchable(), (await search('tax')).unlinkedFiles]).toEqual([0, []])
+})
+
 test('a hit names a limited number of its files', async () => {
   const paths = Array.from({ length: filesPerHitMax + 1 }, (_, at) => `copy-${at}.pdf`)
   for (const path of paths) await put(path, ['A pelican.'])

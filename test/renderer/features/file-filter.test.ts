@@ -1,9 +1,6 @@
 import { expect, test } from 'vitest'
-import {
-  type FileFilter,
-  filterFiles,
-  sortFiles,
-} from '../../../src-renderer/features/attachments/file-filter.ts'
+import { filterFiles, sortFiles } from '../../../src-renderer/features/attachments/file-filter.ts'
+import type { FileFilter } from '../../../src-renderer/notes/attachment-filter.ts'
 import type { ListedFile } from '../../../src-shared/ipc/files.ts'
 
 const files = [
@@ -18,7 +15,7 @@ const sizes = (list: readonly ListedFile[]) => list.map(({ size }) => size)
 test.each<[FileFilter['choice'], string, number[]]>([
   ['all', '', [5, 1, 9]],
   ['pictures', '', [5, 9]],
-  ['others', '', [1]],
+  ['pdfs', '', [1]],
   ['unused', '', [1, 9]],
   ['trash', '', [2]],
   ['all', ' CAFÉ ', [9]],
@@ -27,6 +24,23 @@ test.each<[FileFilter['choice'], string, number[]]>([
   ['all', 'z/', []],
 ])('the filter %s with “%s”', (choice, query, expected) => {
   expect(sizes(filterFiles(files, { choice, query }, String))).toEqual(expected)
+})
+
+test('PDFs are no other files, and those that a search misses are listed apart', () => {
+  const mixed = [
+    { path: 'a.zip', type: 'application/zip' },
+    { path: 'b.pdf', search: { state: 'searchable' } },
+    { path: 'c.pdf', search: { state: 'pending' } },
+    { path: 'd.PDF', type: 'text/html', search: { state: 'not-searchable', reason: 'damaged' } },
+    { path: 'e.pdf', search: { state: 'partial', reason: 'too-large' } },
+  ].map((file, size) => ({ type: 'application/pdf', isTrashed: false, size, ...file }))
+  const chosen = (choice: FileFilter['choice']) =>
+    sizes(filterFiles(mixed as ListedFile[], { choice, query: '' }, String))
+  expect([chosen('others'), chosen('pdfs'), chosen('unsearchable')]).toEqual([
+    [0],
+    [1, 2, 3, 4],
+    [3, 4],
+  ])
 })
 
 test('files sort by size, or by name with numbers in their order', () => {

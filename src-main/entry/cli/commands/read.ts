@@ -73,7 +73,7 @@ export const search: Command<{ limit?: string; all?: boolean; files?: boolean }>
 }
 
 function fileLine(hit: { path: string; page: number; excerpt: string }): string {
-  return `${hit.path}, page ${hit.page}: ${hit.excerpt}`
+  return hit.excerpt === '' ? hit.path : `${hit.path}, page ${hit.page}: ${hit.excerpt}`
 }
 
 export const show: Command<{ raw?: boolean }> = {

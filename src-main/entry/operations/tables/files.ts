@@ -13,7 +13,7 @@ import { mergedBodyBytesMax } from '../../../../src-shared/notes/replicated/limi
 import type { Device } from '../../../app/device/device.ts'
 import type { Result } from '../../../core/requests/errors.ts'
 import type { ListFiles } from '../../../features/attachments/file-api.ts'
-import { listBases, readText, replaceText } from '../../../features/attachments/text-files.ts'
+import { listOpenable, readText, replaceText } from '../../../features/attachments/text-files.ts'
 import { call, fallible, nothing, route, write } from '../operation.ts'
 import { filePath, flag, invalid, parameter, wait } from '../parameters.ts'
 import { noSuchRoute, ProblemError, unwrap } from '../problem.ts'
@@ -73,7 +73,7 @@ export const fileOperations = [
   call('files/info', namedFile, async ({ path }, { files }) => ({
     file: await files.infoAt(path),
   })),
-  call('files/bases', nothing, async (_, device) => listBases(await device.member())),
+  call('files/openable', nothing, async (_, device) => listOpenable(await device.member())),
   call('files/text', namedFile, async ({ path }, device) => readText(await device.member(), path)),
   // Responds when the new content is durable here, also without a majority.
   fallible('files/replace-text', newText, async (text, device) =>
