@@ -1,4 +1,4 @@
-/** What reading one PDF may cost. docs/search.md lists these too. */
+/** What reading a PDF may cost. docs/search.md lists these too. */
 export interface PdfLimits {
   /** A larger file is not opened: the parser needs all of it in memory. */
   readonly fileBytesMax: number
@@ -13,6 +13,8 @@ export interface PdfLimits {
   readonly heapBytesMax: number
   /** Decompressed streams and fonts, which lie outside the heap. The file itself does not count. */
   readonly bufferBytesMax: number
+  /** Texts that the disk does not take stay in memory, up to this many bytes for all PDFs. */
+  readonly heldBytesMax: number
 }
 
 const mebibyte = 1024 * 1024
@@ -26,4 +28,5 @@ export const pdfLimits: PdfLimits = {
   totalMsMax: 180_000,
   heapBytesMax: 384 * mebibyte,
   bufferBytesMax: 256 * mebibyte,
+  heldBytesMax: 64 * mebibyte,
 }

@@ -32,8 +32,6 @@ export const threadsMax = 2
 export const attemptsMax = 3
 /** The machine may have been busy, so a PDF that ran out of time is read once more, after the next start. */
 export const slowAttemptsMax = 2
-/** Texts that the disk does not take stay in memory, up to this many bytes in all. */
-export const heldBytesMax = 64 * 1024 * 1024
 /** A search waits for the bytes of a PDF until its name has been known for this long. */
 export const arrivalMsMax = 5_000
 
@@ -182,6 +180,7 @@ export class TextCache {
     const { text, ...reading } = extracted ?? failure
     const bytes = encodeText(hash, { ...reading, attempts: before + 1 }, text)
     const stored = reading.reason === 'failed' ? null : await this.#write(hash, bytes)
+    const { heldBytesMax } = this.#ports.limits
     const held = [...this.#texts.values()].reduce((sum, each) => sum + each.heldBytes, bytes.length)
     this.#texts.set(
       hash,

@@ -2,6 +2,7 @@
 import { afterEach, expect, test } from 'vitest'
 import { pdfLimits } from '../../../src-main/features/pdf-text/limits.ts'
 import {
+  busyMsMax,
   changeDelayMs,
   idleMs,
   PdfTexts,
@@ -63,7 +64,13 @@ function setUp(files: Buffer[], disk = new WatchedDisk(), limits = pdfLimits) {
   /** The pages on which the word is found. */
   const find = async (word: string) => {
     const terms = new Set([word])
-    const query = { terms, wanted: terms, isNamed: () => false, slice: () => null, isInTime: () => true }
+    const query = {
+      terms,
+      wanted: terms,
+      isNamed: () => false,
+      slice: () => null,
+      isInTime: () => true,
+    }
     const found = (await (await pdfs.forSearch(0))?.find(query)) ?? new Map()
     return Promise.all([...found.values()].map(async (file) => (await file.bestPage())?.page))
   }
@@ -104,6 +111,20 @@ test('reading waits while notes are being written', async () => {
   const { pdfs, clock, disk, states, settled } = setUp([lease])
   pdfs.postpone()
   clock.advance(idleMs - 1)
+  expect(await states()).toEqual([{ state: 'pending' }])
+  await new Promise(setImmediate)
+  expect(disk.fileNames()).toEqual([])
+  clock.advance(1)
+  expect(await settled()).toEqual([{ state: 'searchable' }])
+})
+
+test('writing without a pause postpones the reading only up to a limit', async () => {
+  const { pdfs, clock, disk, states, settled } = setUp([lease])
+  for (let ms = 0; ms < busyMsMax - 1; ms++) {
+    pdfs.postpone()
+    clock.advance(1)
+  }
+  pdfs.postpone()
   expect(await states()).toEqual([{ state: 'pending' }])
   await new Promise(setImmediate)
   expect(disk.fileNames()).toEqual([])
@@ -206,6 +227,23 @@ test('on a full disk the text stays in memory; a file over the limit is not open
   ])
   expect(await find('deposit')).toEqual([2])
 })
+
+test.each([
+  [0, { state: 'searchable' }, [2, 2]],
+  [1, { state: 'not-searchable', reason: 'failed' }, [2]],
+])(
+  'texts that a full disk refuses are %i bytes over the limit of memory',
+  async (over, second, pages) => {
+    // The same text, under another hash.
+    const files = [lease, Buffer.concat([lease, Buffer.from('\n')])]
+    const heldBytesMax = 2 * (await cached()).get(leaseFile).length - over
+    const disk = new WatchedDisk()
+    disk.fails = (verb) => (verb === 'write' ? 'full' : null)
+    const { settled, find } = setUp(files, disk, { ...pdfLimits, heldBytesMax })
+    expect(await settled()).toEqual([{ state: 'searchable' }, second])
+    expect(await find('deposit')).toEqual(pages)
+  },
+)
 
 test.each([
   [100, 100],
