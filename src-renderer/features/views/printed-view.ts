@@ -14,6 +14,7 @@ import type { PrintPicture } from '../../editor/media/file-embedder.ts'
 import { element } from '../../markdown/element.ts'
 import { sanitizeHtml } from '../../markdown/sanitize.ts'
 import { cellText, isEmpty, isList } from './cells/cell-text.ts'
+import { withUsualTitles } from './column-titles.ts'
 import { summaryLabel } from './layouts/column-menu.ts'
 import { printedRows } from './printed-rows.ts'
 
@@ -28,7 +29,8 @@ export async function printedView(
   { note, ...base }: Pick<ViewRequest, 'source' | 'view'> & { readonly note: NoteId | null },
   picture: PrintPicture,
 ): Promise<HTMLElement> {
-  const view = await printedRows(bridge, { ...base, this: note === null ? undefined : { note } })
+  const request = { ...base, this: note === null ? undefined : { note } }
+  const view = withUsualTitles(await printedRows(bridge, request))
   if (view.failure !== null) return element('div', 'page-view', remark(errorText(view.failure)))
   const { rows } = view
   const pending: Promise<unknown>[] = []

@@ -5,7 +5,7 @@ import { remerged } from '../../../../src-main/features/history/remerge.ts'
 import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
 import { diff } from '../../../../src-shared/notes/editing/diff.ts'
 import {
-  baseLengthMax,
+  fenceLengthMax,
   mergeBase,
   mergedDepthMax,
 } from '../../../../src-shared/notes/editing/merging/bases/merge-base.ts'
@@ -253,11 +253,11 @@ describe('limits', () => {
   }
   const three = <T>(make: (value: number) => T) => [make(1), make(2), make(3)] as const
 
-  test('a fence merges by key up to baseLengthMax', () => {
+  test('a fence merges by key up to fenceLengthMax', () => {
     const merged = (length: number) =>
       mergeBase(three((value) => padded(length, value).split('\n')))
-    expect(merged(baseLengthMax)).not.toBeNull()
-    expect(merged(baseLengthMax + 1)).toBeNull()
+    expect(merged(fenceLengthMax)).not.toBeNull()
+    expect(merged(fenceLengthMax + 1)).toBeNull()
   })
 
   test('the fences of a note merge by key up to basesLengthMax', () => {

@@ -24,7 +24,7 @@ import {
 } from './yaml-parts.ts'
 
 /** Of one version, in UTF-16 units. A longer fence merges by lines. */
-export const baseLengthMax = 20_000
+export const fenceLengthMax = 20_000
 /** Each level parses its lines again. A deeper collection counts as one value. */
 export const mergedDepthMax = 12
 
@@ -48,7 +48,7 @@ const containers = new Set([
 
 /** The lines include the fences. Null if a version is too long, or no valid mapping. */
 export function mergeBase(fences: Three<readonly string[]>): MergedLines | null {
-  if (fences.some((lines) => lines.join('\n').length > baseLengthMax)) return null
+  if (fences.some((lines) => lines.join('\n').length > fenceLengthMax)) return null
   const [base, committed, ours] = mapThree(fences, (lines) => readBlock(lines.slice(1, -1), 1))
   if (!base || !committed || !ours) return null
   const roots = [base, committed, ours] as const

@@ -3,7 +3,7 @@
  * merge of the rest decides only where it stands.
  */
 import type { Span } from '../../../../markdown/span.ts'
-import { baseLengthMax, mergeBase } from '../bases/merge-base.ts'
+import { fenceLengthMax, mergeBase } from '../bases/merge-base.ts'
 import type { MergeConflict, MergedText } from '../merged-text.ts'
 import { type Outline, prefixAt, type Structure } from '../outline.ts'
 import { changed, mapThree, type Three } from '../three.ts'
@@ -23,7 +23,7 @@ interface Merged extends MergedLines {
 }
 
 /** Of all fences that one merge parses, in UTF-16 units. The others merge by lines. */
-export const basesLengthMax = 3 * baseLengthMax
+export const basesLengthMax = 3 * fenceLengthMax
 
 export function withBases(outlines: Three<Outline>, mergeRest: MergeRest): MergedText {
   const texts = mapThree(outlines, ({ text }) => text)
