@@ -87,6 +87,8 @@ export interface ViewProblem extends Translatable<'message'> {
   /** The place in the base, counted from 1. */
   readonly line: number
   readonly column: number
+  /** Of the first row whose values do not fit the expression. Null: no row is at fault. */
+  readonly path: string | null
   /** The expression and the offset of the fault in it. Null: the fault is in the YAML. */
   readonly expression: { readonly text: string; readonly at: number } | null
 }

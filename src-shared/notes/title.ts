@@ -1,4 +1,5 @@
 /** Derives a note's title and preview. Reads only the start of the text, because a note may have a million lines. */
+import { withoutBaseFences } from '../markdown/base-fences.ts'
 import { applyEdits, spansBefore } from '../markdown/edits.ts'
 import { type FrontMatter, frontMatterOf, textUnder } from '../markdown/front-matter.ts'
 import { fileNameOf } from '../markdown/paths.ts'
@@ -53,15 +54,13 @@ export function preview(text: string, title: string | null, path: string | null 
   return readHead(text, title, path).preview
 }
 
-/** A `base` fence, also in a quote or a list. */
-const baseFence = /^[> \t-]*```base\r?\n[^`]*(?:`(?!``)[^`]*)*```$/gm
-
 /** The YAML of a view is no part of the preview. */
 function readHead(text: string, given: string | null, path: string | null): Head {
   const head = headOfWords(text, given, path)
   const scanned = text.slice(0, scanLengthMax)
-  if (!scanned.includes('```base')) return head
-  return { ...head, preview: headOfWords(scanned.replace(baseFence, ''), head.title, path).preview }
+  const words = withoutBaseFences(scanned)
+  if (words === scanned) return head
+  return { ...head, preview: headOfWords(words, head.title, path).preview }
 }
 
 function headOfWords(text: string, given: string | null, path: string | null): Head {

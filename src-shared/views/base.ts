@@ -85,9 +85,13 @@ class Reader {
     if (error !== undefined) {
       const [at] = error.pos
       const line = this.#text.slice(this.#text.lastIndexOf('\n', at) + 1).split('\n', 1)[0] ?? ''
-      const cause = message('view.yaml', 'This isn’t valid YAML: {cause}.', {
-        cause: error.message,
-      })
+      const cause = message(
+        'view.yaml',
+        'This isn’t valid YAML. Check the indentation and the quotes ({cause}).',
+        {
+          cause: error.message,
+        },
+      )
       throw new Fault('written', /^\s*(?:-|[^:]*:) +!/.test(line) ? needsQuotes : cause, at)
     }
     const top = this.#entries(contents)

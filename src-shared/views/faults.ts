@@ -22,6 +22,8 @@ export class Fault {
   readonly kind: FaultKind
   readonly text: Text
   source: Source | null = null
+  /** The row whose values it was first met with. */
+  path: string | null = null
   /** An offset in `source`, or without one in the base. Null: not known yet. */
   at: number | null
 

@@ -3,13 +3,14 @@ import type { ViewProblem } from '../ipc/views.ts'
 import type { Fault } from './faults.ts'
 
 /** A fault with its place in the base's text. */
-export function problemOf(base: string, { text, source, at }: Fault): ViewProblem {
+export function problemOf(base: string, { text, source, at, path }: Fault): ViewProblem {
   const offset = (source?.offset ?? 0) + (source?.isVerbatim === false ? 0 : (at ?? 0))
   const lines = base.slice(0, offset).split('\n')
   return {
     ...textField('message', text),
     line: lines.length,
     column: (lines.at(-1)?.length ?? 0) + 1,
+    path,
     expression: source && { text: source.text, at: at ?? 0 },
   }
 }

@@ -42,6 +42,7 @@ export class Run {
     } catch (error) {
       if (!(error instanceof Fault) || error.kind === 'limit') throw error
       this.scope.budget.spend(faultSteps)
+      if (error.kind === 'value') error.path ??= this.scope.file?.path ?? null
       return this.#note(error)
     }
   }

@@ -35,7 +35,9 @@ test('views are printed and saved as HTML in every layout, and a bad one spoils 
   await device.add({ title: 'Frank Herbert', body: fenced(written) })
   const embeds = ['Books.base', 'Books.base#Covers', 'Books.base#Board', 'Frank Herbert']
   await editor.open(
-    ['Shelf', fenced('filters: year >'), ...embeds.map((name) => `![[${name}]]`)].join('\n\n'),
+    ['Sample\nMy shelf', fenced('filters: year >'), ...embeds.map((name) => `![[${name}]]`)].join(
+      '\n\n',
+    ),
   )
 
   const downloading = page.waitForEvent('download')
@@ -45,6 +47,8 @@ test('views are printed and saved as HTML in every layout, and a bad one spoils 
   const saved = await context.newPage()
   await saved.setContent(html)
   const [bad, table, cards, board, list] = await saved.locator('.page-view').all()
+  await expect(saved.getByRole('columnheader').first()).toHaveText('Name')
+  await expect(saved.locator('h1, h1 + p')).toHaveText(['Sample', 'My shelf'])
   await expect(bad).toHaveText('The expression is incomplete.')
   await expect(table.getByRole('row', { name: 'Dune' }).getByRole('cell')).toHaveText([
     'Dune',

@@ -1,5 +1,6 @@
 /** Answers the questions about views for one membership. This module is loaded at the first of them. */
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { englishOf, listOf, quoted } from '../../../src-shared/i18n/fields.ts'
 import type {
   UsedProperty,
   ViewDraft,
@@ -8,6 +9,7 @@ import type {
 } from '../../../src-shared/ipc/views.ts'
 import { fromEpoch } from '../../../src-shared/views/dates.ts'
 import { draftFor } from '../../../src-shared/views/draft.ts'
+import { shortened } from '../../../src-shared/views/faults.ts'
 import { type PlainView, plainView } from '../../../src-shared/views/plain-result.ts'
 import { describeProblem } from '../../../src-shared/views/problems.ts'
 import { commonType } from '../../../src-shared/views/properties.ts'
@@ -26,6 +28,9 @@ export interface ViewsPorts extends CatalogPorts {
 const openViewsMax = 16
 /** They are found anew after this long, because filters may use the time. In ms. */
 const openMsMax = 60_000
+
+/** How many of a base's views an error names. */
+const namedViewsMax = 20
 
 export class Views {
   readonly #ports: ViewsPorts
@@ -66,8 +71,17 @@ export class Views {
     const self = request.this
     if (self !== undefined && 'note' in self && this.#ports.notes.note(self.note) === null)
       return fail(noSuchNote)
-    const result = await this.#finish(plainView(await this.#evaluate(request)))
-    return result.ok ? ok(result.value) : failWith('invalid-view', describeProblem(result.error))
+    const view = await this.#evaluate(request)
+    const result = await this.#finish(plainView(view))
+    if (result.ok) return ok(result.value)
+    const { index, views } = view.head
+    if (index >= 0 || views.length === 0)
+      return failWith('invalid-view', describeProblem(result.error))
+    const names = listOf(
+      views.map(({ name }) => quoted(shortened(name))),
+      namedViewsMax,
+    )
+    return failWith('invalid-view', `${result.error.message} The base has ${englishOf(names)}.`)
   }
 
   /** The most frequent first. */

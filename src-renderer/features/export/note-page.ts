@@ -106,8 +106,23 @@ export async function notePage(note: NoteText, title: string, ports: PagePorts):
   const first = page.firstElementChild
   const isTitled = first?.tagName === 'H1' || first?.textContent?.trim() === title
   const heading = isTitled && first !== null ? first : element('h1', '', title)
+  if (!isTitled) removeTitleLine(first, title)
   page.prepend(heading, ...propertyList(note.text))
   return { element: page, missing }
+}
+
+/** A title that is the first line of a longer paragraph would stand there twice. */
+function removeTitleLine(first: Element | null, title: string): void {
+  const nodes = first?.tagName === 'P' ? [...first.childNodes] : []
+  const line = nodes.slice(0, nodes.findIndex((node) => node.nodeName === 'BR') + 1)
+  if (
+    line
+      .map((node) => node.textContent)
+      .join('')
+      .trim() !== title
+  )
+    return
+  for (const node of line) node.remove()
 }
 
 /** The ids of an embedded note's footnotes and headings are also those of the page's own. */

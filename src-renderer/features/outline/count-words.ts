@@ -1,6 +1,7 @@
 import { syntaxTree } from '@codemirror/language'
 import type { EditorState, Text } from '@codemirror/state'
 import { timeSlices } from '../../../src-shared/base/time-slices.ts'
+import { withoutBaseFences } from '../../../src-shared/markdown/base-fences.ts'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
 import { markupOf, plainTextOf } from '../../../src-shared/markdown/plain-text.ts'
 
@@ -18,9 +19,9 @@ const sliceMs = 8
 const unspaced = String.raw`\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}`
 const word = new RegExp(`[${unspaced}]|(?![${unspaced}])[\\p{L}\\p{N}][^\\s—${unspaced}]*`, 'gu')
 
-/** Counts what the reader sees: no marks, addresses, comments or properties. */
+/** Counts what the reader sees: no marks, addresses, comments, properties or YAML of views. */
 export function countWords(markdown: string): Counts {
-  return countPlain(plainTextOf(markdown))
+  return countPlain(plainTextOf(withoutBaseFences(markdown)))
 }
 
 function countPlain(text: string): Counts {

@@ -88,9 +88,12 @@ function groupsOf({ groups }: ViewResult, rows: readonly ViewRow[]): readonly Se
 function table({ view, draw }: Printing, sections: readonly Section[]): HTMLElement {
   const cell = (tag: 'th' | 'td', at: number, ...content: (Node | string)[]) => {
     const made = element(tag, '', content)
+    // Only such a word may be broken to fit the page.
+    if (/\S{24}/.test(made.textContent)) made.className = 'is-long'
     if (view.columns[at]?.type === 'number') made.setAttribute('align', 'right')
     return made
   }
+  const unset = (at: number) => (view.columns[at]?.type === 'checkbox' ? false : null)
   const summaryRow = (summaries: readonly Summary[]) => {
     const cells = summaries.map((each, at) =>
       each === null
@@ -117,7 +120,7 @@ function table({ view, draw }: Printing, sections: readonly Section[]): HTMLElem
         element(
           'tr',
           '',
-          cells.map((each, at) => cell('td', at, draw(each))),
+          cells.map((each, at) => cell('td', at, draw(each ?? unset(at)))),
         ),
       ),
       summaryRow(summaries),

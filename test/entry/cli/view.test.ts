@@ -30,7 +30,9 @@ beforeAll(async () => {
   const vault = {
     'Amber.md': '---\nprice: -2.5\nby: "[[Ines]]"\n---\n',
     '三体.md': '---\nprice: 30\nby: "=cmd|\\e[2J, x"\n---\n',
-    'Ines.md': 'Writes.',
+    'Ines.md': 'Writes.\n\n![[Books.base#Mine]]',
+    'Shelf.md':
+      '> [!note]\n> ```base\n> filters: file == this\n> views:\n>   - order: [file.path]\n> ```\n![[Books.base]]',
     'Books.base': base,
   }
   mkdirSync(join(cwd, 'vault'))
@@ -44,6 +46,20 @@ test('a base is a file here, an attachment, or standard input', async () => {
   expect((await view(['vault/Books.base'])).lines).toEqual(lines)
   expect((await view(['books.base'])).lines).toEqual(lines)
   expect((await view(['-'], { stdin: base })).lines).toEqual(lines)
+})
+
+test('a note stands for its first view, and is `this` in it', async () => {
+  expect((await view(['Ines'])).lines).toEqual(['file name\t=Price', 'Amber\t-2.5'])
+  expect((await view(['Shelf'])).lines).toEqual(['file path', 'Shelf.md'])
+})
+
+test('a cell that fails is empty, and its note is named', async () => {
+  const stdin = 'formulas: {half: by / 2}\nviews: [{order: [formula.half], limit: 1}]'
+  expect(await view(['-'], { stdin })).toMatchObject({
+    code: 0,
+    lines: ['half', ''],
+    stderr: 'Amber.md: “/” doesn’t work on link and number. (line 1, column 21)\n',
+  })
 })
 
 test('a terminal gets aligned columns, groups and summaries', async () => {
@@ -77,7 +93,8 @@ test.each([
   [['-'], 'filters: price >', 1, /incomplete.*line 1, column 17/],
   [['-'], Buffer.from([0xff]), 1, /isn’t UTF-8/],
   [['-'], '三'.repeat(baseLengthMax + 1), 1, /more than 100,000 characters/],
-  [['Books.base', '--view', 'Other'], '', 1, /no view “Other”/],
+  [['Books.base', '--view', 'Other'], '', 1, /no view “Other”. The base has “All” and “Mine”.\n/],
+  [['Amber'], '', 1, /“Amber” has no view/],
   [['Books.base', '--csv', '--json'], '', 2, /either/],
 ])('bad input is named: %j %#', async (args, stdin, code, cause) => {
   expect(await view(args, { stdin })).toMatchObject({

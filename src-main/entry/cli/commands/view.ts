@@ -1,13 +1,10 @@
-import { createReadStream, statSync } from 'node:fs'
-import { resolve } from 'node:path'
-import { fromUtf8 } from '../../../../src-shared/base/utf8.ts'
-import { baseLengthMax } from '../../../../src-shared/ipc/views.ts'
-import type { ApiClient, ApiResult } from '../../serve/api-client.ts'
-import { type Command, CommandError, type Context, usageError } from '../command.ts'
+import type { ApiResult } from '../../serve/api-client.ts'
+import { findBase, readLocal } from '../base-source.ts'
+import { type Command, type Context, usageError } from '../command.ts'
 import { withDevice } from '../connection.ts'
 import { alignedLines, csvLine, type GridCell } from '../grid-text.ts'
 import { findNote } from '../notes.ts'
-import { counted, printableField, quoted } from '../printable.ts'
+import { counted, printableField } from '../printable.ts'
 
 type Result = ApiResult<'POST /v1/views/query'>
 
@@ -15,7 +12,7 @@ export const view: Command<{ view?: string; this?: string; csv?: boolean }> = {
   usage: 'view <file>',
   summary: 'print a view over the properties of your notes',
   details:
-    'FILE is a .base file on this computer or among your attachments; - reads standard input.',
+    'FILE is a .base file on this computer or among your attachments, or a note, for its first view; - reads standard input.',
   examples: ['view Books.base', 'view Books.base --view Author --this "Jane Austen" --csv'],
   options: {
     '--view <name>': 'which of its views (default: the first)',
@@ -27,9 +24,11 @@ export const view: Command<{ view?: string; this?: string; csv?: boolean }> = {
     if (options.csv && out.isJson) throw usageError('Choose either --csv or --json.')
     const local = await readLocal(context, file)
     const result = await withDevice(context, async ({ api }) => {
-      const source = local ?? (await readAttachment(api, file))
-      const self = options.this === undefined ? undefined : (await findNote(api, options.this)).id
-      return api.call('POST /v1/views/query', {}, { source, view: options.view, this: self })
+      const base = local === null ? await findBase(api, file) : { source: local }
+      const self =
+        options.this === undefined ? {} : { this: (await findNote(api, options.this)).id }
+      const named = options.view === undefined ? {} : { view: options.view }
+      return api.call('POST /v1/views/query', {}, { ...base, ...self, ...named })
     })
     const { columns, titles, rows, problems } = result
     const isRead = out.isTerminal && !options.csv
@@ -37,50 +36,11 @@ export const view: Command<{ view?: string; this?: string; csv?: boolean }> = {
     if (options.csv) out.result(result, [titles, ...cells].map(csvLine))
     else if (isRead) out.result(result, terminalLines(context, result, cells))
     else out.table(result, [titles, ...cells.map((row) => row.map(String))])
-    for (const { message, line, column } of out.isJson ? [] : problems)
-      out.notice(`Line ${line}, column ${column}: ${printableField(message)}`)
+    for (const { message, line, column, path } of out.isJson ? [] : problems)
+      out.notice(
+        printableField(`${path ?? 'Summary'}: ${message} (line ${line}, column ${column})`),
+      )
   },
-}
-
-/** Null: there is no such file on this computer. */
-async function readLocal(context: Context, file: string): Promise<string | null> {
-  if (file === '-') return readBase(context.stdin(), 'The input')
-  const path = resolve(context.cwd, file)
-  const found = statSync(path, { throwIfNoEntry: false })
-  if (found?.isDirectory()) throw new CommandError(`${quoted(file)} is a folder, not a .base file.`)
-  return found === undefined ? null : readBase(createReadStream(path), quoted(file))
-}
-
-async function readAttachment(api: ApiClient, name: string): Promise<string> {
-  const { files } = await api.call('GET /v1/files')
-  const fold = (path: string) => `/${path.normalize().toLowerCase()}`
-  const found = files.filter(({ path, trashed }) => !trashed && fold(path).endsWith(fold(name)))
-  const exact = found.filter(({ path }) => fold(path) === fold(name))
-  const [file, other] = exact.length > 0 ? exact : found
-  if (file === undefined) throw new CommandError(`There is no file or attachment ${quoted(name)}.`)
-  if (other !== undefined) {
-    const paths = found.slice(0, 10).map(({ path }) => `\n  ${printableField(path)}`)
-    throw new CommandError(`${found.length} attachments match ${quoted(name)}:${paths.join('')}`)
-  }
-  return readBase(
-    await api.stream('GET', `/v1/files/${encodeURIComponent(file.path)}`),
-    quoted(name),
-  )
-}
-
-async function readBase(bytes: AsyncIterable<Uint8Array>, name: string): Promise<string> {
-  const chunks: Uint8Array[] = []
-  let size = 0
-  for await (const chunk of bytes) {
-    size += chunk.length
-    // No text within the limit has more bytes.
-    if (size > 3 * baseLengthMax)
-      throw new CommandError(`${name} has more than ${counted(baseLengthMax, 'character')}.`)
-    chunks.push(chunk)
-  }
-  const text = fromUtf8(Buffer.concat(chunks))
-  if (text === null) throw new CommandError(`${name} isn’t UTF-8 text.`)
-  return text
 }
 
 /** `isRead`: by a person, who sees a link's label. */

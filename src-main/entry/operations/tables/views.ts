@@ -44,7 +44,7 @@ const plainView = object(() => {
     total: int,
     groups: z.array(z.object({ value, count: int, summaries: cells })),
     summaries: cells,
-    problems: z.array(z.object({ message: string, line: int, column: int })),
+    problems: z.array(z.object({ message: string, line: int, column: int, path: stringOrNull })),
   }
 })
 

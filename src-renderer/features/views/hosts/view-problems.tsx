@@ -28,12 +28,17 @@ interface ProblemProps {
 }
 
 export function Problem({ problem, isFailure, onShowSource }: ProblemProps) {
-  const { line, column, expression } = problem
+  const { line, column, expression, path } = problem
   const place = t('Line {line}, column {column}', { line, column })
   return (
     <div className={classes('base-notice', isFailure ? 'is-failure' : 'is-problem')} role="status">
       <p>
-        {errorText(problem)}
+        {path === null || isFailure
+          ? errorText(problem)
+          : t('In “{name}”: {reason}', {
+              name: path.replace(/.*\/|\.md$/g, ''),
+              reason: errorText(problem),
+            })}
         {expression === null ? null : <MarkedExpression {...expression} />}
       </p>
       {onShowSource === undefined ? (

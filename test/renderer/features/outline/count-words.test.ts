@@ -14,6 +14,7 @@ test.each([
   ['- [x] don’t stop—go', 3],
   ['| a | b |\n| - | - |\n| c | |', 3],
   ['日本語 and مرحبا بك', 6],
+  ['Shelf\n\n```base\nfilters: pages > 1\n```\n\n```\nsome code\n```', 3],
   ['', 0],
 ])('%j has %i words', (text, words) => {
   expect(countWords(text).words).toBe(words)

@@ -1,0 +1,71 @@
+/** Finds the base that `quire view` is asked for. */
+import { createReadStream, statSync } from 'node:fs'
+import { resolve } from 'node:path'
+import { fromUtf8 } from '../../../src-shared/base/utf8.ts'
+import { baseLengthMax } from '../../../src-shared/ipc/views.ts'
+import type { ApiClient } from '../serve/api-client.ts'
+import { CommandError, type Context } from './command.ts'
+import { findNote, readNote } from './notes.ts'
+import { counted, printableField, quoted } from './printable.ts'
+
+interface FoundBase {
+  readonly source: string
+  readonly view?: string | undefined
+  readonly this?: string
+}
+
+const fence = /^([> \t]*)(`{3,}|~{3,})base[ \t]*\r?\n(.*?)^\1\2/ms
+const embed = /!\[\[([^[\]#|]+\.base)(?:#([^[\]|]+))?[\]|]/i
+
+/** An attachment, or the first view of a note. */
+export async function findBase(api: ApiClient, name: string): Promise<FoundBase> {
+  if (/\.base$/i.test(name)) return { source: await readAttachment(api, name) }
+  const { id, title, body } = await readNote(api, (await findNote(api, name)).id)
+  const [fenced, embedded] = [fence.exec(body), embed.exec(body)]
+  if (embedded !== null && embedded.index < (fenced?.index ?? body.length))
+    return { source: await readAttachment(api, embedded[1] ?? ''), view: embedded[2], this: id }
+  if (fenced === null) throw new CommandError(`${quoted(title)} has no view.`)
+  const [, prefix = '', , yaml = ''] = fenced
+  return { source: yaml.replace(new RegExp(`^[> \\t]{0,${prefix.length}}`, 'gm'), ''), this: id }
+}
+
+/** Null: there is no such file on this computer. */
+export async function readLocal(context: Context, file: string): Promise<string | null> {
+  if (file === '-') return readBase(context.stdin(), 'The input')
+  const path = resolve(context.cwd, file)
+  const found = statSync(path, { throwIfNoEntry: false })
+  if (found?.isDirectory()) throw new CommandError(`${quoted(file)} is a folder, not a .base file.`)
+  return found === undefined ? null : readBase(createReadStream(path), quoted(file))
+}
+
+async function readAttachment(api: ApiClient, name: string): Promise<string> {
+  const { files } = await api.call('GET /v1/files')
+  const fold = (path: string) => `/${path.normalize().toLowerCase()}`
+  const found = files.filter(({ path, trashed }) => !trashed && fold(path).endsWith(fold(name)))
+  const exact = found.filter(({ path }) => fold(path) === fold(name))
+  const [file, other] = exact.length > 0 ? exact : found
+  if (file === undefined) throw new CommandError(`There is no file or attachment ${quoted(name)}.`)
+  if (other !== undefined) {
+    const paths = found.slice(0, 10).map(({ path }) => `\n  ${printableField(path)}`)
+    throw new CommandError(`${found.length} attachments match ${quoted(name)}:${paths.join('')}`)
+  }
+  return readBase(
+    await api.stream('GET', `/v1/files/${encodeURIComponent(file.path)}`),
+    quoted(name),
+  )
+}
+
+async function readBase(bytes: AsyncIterable<Uint8Array>, name: string): Promise<string> {
+  const chunks: Uint8Array[] = []
+  let size = 0
+  for await (const chunk of bytes) {
+    size += chunk.length
+    // No text within the limit has more bytes.
+    if (size > 3 * baseLengthMax)
+      throw new CommandError(`${name} has more than ${counted(baseLengthMax, 'character')}.`)
+    chunks.push(chunk)
+  }
+  const text = fromUtf8(Buffer.concat(chunks))
+  if (text === null) throw new CommandError(`${name} isn’t UTF-8 text.`)
+  return text
+}
