@@ -1,8 +1,26 @@
+import { t } from '../../src-shared/i18n/translate.ts'
 import type { MarkdownLink } from '../../src-shared/markdown/links.ts'
 
 /** What a link shows: its label, or else its target as `Note > Heading`. */
 export function labelOf({ label, path, heading, block }: MarkdownLink): string {
   if (label !== null && label.trim() !== '') return label
-  const parts = [path, ...(heading?.split('#') ?? []), block === null ? '' : `^${block}`]
+  const page = pageLabel({ path, heading })
+  const parts = [
+    path,
+    ...(page === undefined ? (heading?.split('#') ?? []) : [page]),
+    block === null ? '' : `^${block}`,
+  ]
   return parts.filter((part) => part !== '').join(' > ')
+}
+
+/** The page that follows the `#` of a link to a PDF. */
+export function linkedPage(path: string, fragment: string): number | undefined {
+  if (!/\.pdf$/i.test(path)) return undefined
+  return Number(/(?:^|[#&])\s*page=(\d{1,9})\s*(?:$|[#&])/i.exec(fragment)?.[1]) || undefined
+}
+
+/** That page in words. */
+export function pageLabel(link: Pick<MarkdownLink, 'path' | 'heading'>): string | undefined {
+  const page = linkedPage(link.path, link.heading ?? '')
+  return page === undefined ? undefined : t('page {page, number}', { page })
 }

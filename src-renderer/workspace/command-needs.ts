@@ -26,3 +26,8 @@ export function requestInPane(
   layout.showNotes('main')
   workspace.request.set(command)
 }
+
+/** A PDF's tab finds and prints by itself, on the pane's `request`. */
+export function isInPdf(): boolean {
+  return document.querySelector('.workspace-pane.is-active [data-pdf-page]') !== null
+}

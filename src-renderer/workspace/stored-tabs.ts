@@ -136,11 +136,13 @@ function parseTab(value: unknown): Tab {
 }
 
 function parsePage(value: unknown): Page {
-  const { kind, id, around, place, path, page } = fieldsOf(value)
+  const { kind, id, around, place, path, page, zoom } = fieldsOf(value)
   if (kind === 'tasks' || kind === 'files' || kind === 'activity') return { kind }
   if (kind === 'graph') return { kind, around: isId(around) ? around : null }
-  if (kind === 'file' && typeof path === 'string' && path !== '')
-    return isOffset(page) && page > 0 ? { kind, path, page } : { kind, path }
+  if (kind === 'file' && typeof path === 'string' && path !== '') {
+    const isZoom = zoom === 'page-width' || (typeof zoom === 'number' && zoom > 0)
+    return { kind, path, ...(isOffset(page) && page > 0 && { page }), ...(isZoom && { zoom }) }
+  }
   if (kind !== 'note' || !isId(id)) return emptyPage
   const { anchor, head, top } = fieldsOf(place)
   const isPlaced = isOffset(anchor) && isOffset(head) && isOffset(top)

@@ -7,6 +7,8 @@ import type { SavedPosition } from '../editor/cursor-memory.ts'
 export interface FilePlace {
   /** Counted from 1. */
   readonly page?: number | undefined
+  /** A factor, or fitted to the width. Absent: the viewer's choice. */
+  readonly zoom?: number | 'page-width' | undefined
   /** Words to highlight on arrival. */
   readonly find?: string | undefined
   /** The name of one of a base's views. */

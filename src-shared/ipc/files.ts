@@ -54,7 +54,7 @@ export interface FileHit {
   readonly page: number
   /** "" if only the file's name has the words. */
   readonly excerpt: string
-  /** The words in the excerpt that were found, as the page spells them. */
+  /** The words that were found in the PDF, as the page spells them. Phrases are in quotes. */
   readonly match: string
 }
 

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 import { samplePdf } from '../support/sample-pdfs.ts'
-import { fill, openNote, type State } from './state-actions.ts'
+import { command, fill, openNote, type State } from './state-actions.ts'
 import { manualPdf } from './support/handmade-pdfs.ts'
 import type { TestDevice } from './support/test-device.ts'
 
@@ -40,9 +40,22 @@ export const pdfStates: readonly State[] = [
     },
   },
   {
+    name: 'pdf-deleted',
+    set: noteWith('[[lease.pdf]]'),
+    go: async (page) => {
+      await command(page, 'Attachments')
+      const tile = page.locator('.file-tile', { hasText: 'lease.pdf' })
+      await tile.hover()
+      await tile.getByRole('button', { name: 'Delete' }).click()
+      await page.getByText(/^Deleted\s*\d*$/).click()
+      await page.getByRole('button', { name: 'Open lease.pdf' }).click()
+      await page.locator('.textLayer').first().waitFor()
+    },
+  },
+  {
     name: 'pdf-embeds',
     set: noteWith(
-      'Signed in May.\n\n![[lease.pdf#page=4&height=200]]\n![[payslip.pdf#height=160]]\n![[torn.pdf#height=120]]\n',
+      'Signed in May: [[lease.pdf#page=4]]\n\n![[lease.pdf#page=4&height=200]]\n![[payslip.pdf#height=160]]\n![[torn.pdf#height=120]]\n',
     ),
     go: async (page) => {
       await openNote(page, 'Papers')

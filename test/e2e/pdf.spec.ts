@@ -106,6 +106,23 @@ for (const maker of ['chromium', 'ghostscript'] as const) {
       await expect(sheet(page, number).getByText(`Ledger entry ${number}`)).toBeInViewport()
     }
     expect(await page.locator('.pdfViewer canvas').count()).toBeLessThanOrEqual(15)
+
+    const entries = async () => (await clipboard(page)).match(/(?<=Ledger entry )\d+/g)?.map(Number)
+    const numbers = (from: number, length: number) => Array.from({ length }, (_, at) => from + at)
+    await goToPage(page, 20)
+    await sheet(page, 20)
+      .getByText('Ledger entry 20')
+      .click({ position: { x: 0, y: 4 } })
+    await page.getByRole('document', { name: '.pdf' }).evaluate((pages) => {
+      pages.querySelector('[aria-label="Page 60"]').scrollIntoView()
+    })
+    await sheet(page, 60)
+      .getByText('Ledger entry 60')
+      .click({ position: { x: 2, y: 4 }, modifiers: ['Shift'] })
+    await editor.press('ControlOrMeta+c')
+    await expect.poll(entries).toEqual(numbers(20, 40))
+    await editor.press('ControlOrMeta+a', 'ControlOrMeta+c')
+    await expect.poll(entries, { timeout: 60_000 }).toEqual(numbers(1, 1_000))
   })
 }
 
@@ -137,6 +154,8 @@ test('Chinese is drawn and found with and without an embedded font, and scans ar
       .poll(async () => (await inkOf(sheet(page, number))).map(Math.round))
       .toEqual([1, 0])
   }
+  await editor.press('ControlOrMeta+f', 'a')
+  await expect(count(page)).toHaveText('This PDF has no text')
   const script = await page.request.get(page.workers()[0].url())
   expect(script.headers()['content-security-policy']).toBe(
     "default-src 'none'; script-src 'self'; connect-src 'self'",
@@ -166,7 +185,23 @@ test('a tab follows links and the outline, zooms, and keeps its page through Bac
   await expect(pageField(page)).toHaveValue('2')
   await page.getByRole('button', { name: 'Outline', exact: true }).click()
 
+  // The second page is in landscape.
   const scale = page.locator('.pdf-scale')
+  const pages = page.getByRole('document', { name: '.pdf' })
+  await goToPage(page, 1)
+  const fitted = await scale.textContent()
+  for (const number of ['2', '3']) {
+    await editor.press('ArrowRight')
+    await expect(pageField(page)).toHaveValue(number)
+    await expect(scale).toHaveText(fitted)
+    expect(await pages.evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0)
+  }
+  await page.evaluate(() => {
+    window.print = () => document.body.setAttribute('data-printed', '')
+  })
+  await editor.press('ControlOrMeta+Alt+p')
+  await expect(page.locator('body')).toHaveAttribute('data-printed')
+  expect((await page.pdf()).toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(3)
   await page.getByRole('button', { name: 'Fit width' }).click()
   await page.getByRole('button', { name: 'Fit width' }).click()
   await expect(scale).toHaveText('100%')
@@ -184,6 +219,7 @@ test('a tab follows links and the outline, zooms, and keeps its page through Bac
   await expect(scale).toHaveText('120%')
   await page.reload()
   await expect(sheet(page, 3).getByText('Two years')).toBeInViewport()
+  await expect(scale).toHaveText('120%')
   await command(page, 'Find in this PDF')
   await expect(page.getByLabel('Find in this PDF')).toBeFocused()
   const saving = page.waitForEvent('download')
@@ -292,7 +328,10 @@ test('a tab asks for a password, and follows a file that arrives, is replaced, d
   await expect(sheet(page, 3).getByText('Two years')).toBeInViewport()
   value(await device.api.files.mark('lease.pdf', 'trashed'))
   await expect(page.getByText('This file was deleted.')).toBeVisible()
+  await page.reload()
+  await expect(sheet(page, 3).getByText('Two years')).toBeInViewport()
   await page.getByRole('button', { name: 'Restore' }).click()
+  await expect(page.getByText('This file was deleted.')).toBeHidden()
   await expect(pageField(page)).toHaveValue('3')
   await replace(device, 'lease.pdf', samplePdf('damaged'))
   await expect(page.getByText('This PDF is damaged and can’t be shown.')).toBeVisible()
@@ -316,4 +355,41 @@ test('a search result opens its page with the words highlighted, also in a PDF t
     await expect(page.locator('.highlight.selected')).toBeInViewport()
     await expect(pageField(page)).toHaveValue(number)
   }
+  for (const [query, first, shown] of [
+    ['"three months"', 'three months', 'three months'],
+    ['deposit months', 'Deposit', 'Deposit months'],
+  ]) {
+    await page.getByLabel('Search all notes').fill(query)
+    await expect(page.locator('.note-row-preview mark').first()).toHaveText(first)
+    await page.locator('.file-hit-page', { hasText: '3' }).click()
+    await expect(page.getByLabel('Find in this PDF')).toHaveValue(shown)
+  }
+  await page.locator('.file-used-in').getByRole('button', { name: 'Sample' }).click()
+  await expect(editor.content).toContainText('Signed')
+})
+
+test('a pasted PDF is embedded, and becomes a link and an embed again', async ({
+  editor,
+  page,
+}) => {
+  await editor.open('Papers\n')
+  await editor.content.click()
+  await editor.press('ControlOrMeta+End')
+  await editor.content.evaluate(
+    (target, bytes) => {
+      const clipboardData = new DataTransfer()
+      clipboardData.items.add(new File([new Uint8Array(bytes)], 'kettle.pdf'))
+      target.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }))
+    },
+    [...manualPdf()],
+  )
+  await expect.poll(editor.saved).toMatch(/^Papers\n!\[\]\(\S*kettle\.pdf\)\n$/)
+  await page.getByRole('button', { name: 'Show as link' }).click()
+  await expect.poll(editor.saved).toMatch(/^Papers\n\[kettle\.pdf\]\(/)
+  await page.getByRole('button', { name: 'Show in note' }).click()
+  await page.locator('quire-pdf').getByText('The kettle').click()
+  await editor.press('ControlOrMeta+a', 'ControlOrMeta+c')
+  await expect
+    .poll(() => clipboard(page))
+    .toMatch(/^The kettle.*Descaling\nTwo years of warranty$/s)
 })

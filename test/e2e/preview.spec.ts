@@ -173,7 +173,7 @@ test('a picture is selected by the arrow keys and shows its source on Enter; oth
   await expect(big).toHaveJSProperty('width', 300)
   await expect(page.getByRole('img', { name: 'inner' })).toHaveJSProperty('naturalWidth', 16)
   expect((await editor.boxOf('then')).y).toBe((await editor.boxOf('Press')).y)
-  await expect(page.locator('.file-card').first()).toContainText('Page 3 · 5 bytes')
+  await expect(editor.line('a.pdf')).toContainText(/^a\.pdf › page 3\s*5 bytes/)
   const saving = page.waitForEvent('download')
   await page.getByRole('button', { name: 'Save a.canvas' }).click()
   expect((await saving).suggestedFilename()).toBe('a.canvas')

@@ -33,6 +33,8 @@ export interface FoundPage {
   readonly text: string
   /** Finds a wanted term in `text`. */
   readonly pattern: RegExp
+  /** The wanted terms that the file has, as the page spells them if it has them. */
+  readonly terms: readonly string[]
 }
 
 export interface SearchedFile {
@@ -158,8 +160,11 @@ export class FileMatches {
   async #hit(path: string): Promise<FileHit[]> {
     const found = await this.#found.get(path)?.bestPage()
     if (!found) return []
-    const { page, text, pattern } = found
-    const match = pattern.exec(text)?.[0] ?? ''
+    const { page, text, pattern, terms } = found
+    const match = terms
+      .map((term) => term.replace(/[\s"]+/g, ' '))
+      .map((term) => (term.includes(' ') ? `"${term}"` : term))
+      .join(' ')
     return [{ path, page, excerpt: excerptOfPage(text, pattern), match }]
   }
 }

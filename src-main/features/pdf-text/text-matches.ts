@@ -91,7 +91,11 @@ class TextMatch implements SearchedFile {
     const [page = 0] = this.#ranked()
     for (const [term, set] of this.#wanted()) {
       const text = hasPlace(set, page) ? await this.#readingWith(term, page) : null
-      if (text !== null) return { page: page + 1, text, pattern: term.pattern }
+      if (text === null) continue
+      const terms = [...this.#sets.keys()]
+        .filter(({ isWanted }) => isWanted)
+        .map((each) => each.pattern.exec(text)?.[0] ?? each.text)
+      return { page: page + 1, text, pattern: term.pattern, terms }
     }
     return null
   }

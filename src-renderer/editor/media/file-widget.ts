@@ -6,9 +6,11 @@ import { currentLocale, t } from '../../../src-shared/i18n/translate.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
 import { decodePercents } from '../../../src-shared/markdown/destination.ts'
 import type { FoundLink } from '../../markdown/file-links.ts'
+import { linkedPage } from '../../markdown/link-label.ts'
 import { icon } from '../preview/icons.ts'
 import { mediaSourceAt } from '../preview/inline-builder.ts'
 import { element, enterOnClick, enterSource, iconButton } from '../preview/widgets.ts'
+import { showInNote } from './embed-switch.ts'
 import { type FileEmbedder, fragmentOf } from './file-embedder.ts'
 import { type FilesView, nameOf } from './file-store.ts'
 import { markIcon } from './inline-icons.ts'
@@ -89,7 +91,7 @@ export class FileWidget extends WidgetType {
     if (file.isTrashed) return card(nameOf(file), t('Deleted. You can restore it in Attachments.'))
     if (!file.isHere) return card(nameOf(file), locationLabel(file))
     const mediaKind = this.#found.isEmbedded ? mediaKindOf(file.type) : null
-    if (mediaKind === null) return this.#attachment(file)
+    if (mediaKind === null) return this.#attachment(file, view)
     if (this.#url === null) {
       return card(nameOf(file), t('This file is damaged or its format isn’t supported.'))
     }
@@ -136,19 +138,26 @@ export class FileWidget extends WidgetType {
     return frame
   }
 
-  #attachment(file: FileInfo): HTMLElement {
+  #attachment(file: FileInfo, view: EditorView): HTMLElement {
     const name = nameOf(file)
-    const page = /#page=(\d{1,6})\b/.exec(this.#found.link)?.[1]
+    const { link, alt, isEmbedded } = this.#found
+    const isPageInLabel = link.startsWith('[[') && alt === '' && !isEmbedded
+    const page = isPageInLabel ? undefined : linkedPage(name, fragmentOf(link))
     const info =
       (page === undefined ? '' : `${t('Page {page}', { page })} · `) + formatSize(file.size)
-    const box = card(this.#found.isEmbedded ? name : '', info)
+    const box = card(isEmbedded ? name : '', info)
     const ports = this.#ports
     const isShown = ports.viewerOf(file) !== undefined
     const open = (event: MouseEvent): void =>
-      isShown ? ports.show(file, fragmentOf(this.#found.link), event) : ports.open(file)
+      isShown ? ports.show(file, fragmentOf(link), event) : ports.open(file)
     if (isShown || ports.store.opens(file))
       box.append(button(t('Open'), open, t('Open {name}', { name })))
     box.append(button(t('Save'), () => this.#ports.save(file), t('Save {name}', { name })))
+    if (isShown && !isEmbedded) {
+      const embed = button(t('Show in note'), () => showInNote(view, box))
+      embed.className = 'file-embed'
+      box.append(embed)
+    }
     return box
   }
 }

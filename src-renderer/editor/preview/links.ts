@@ -6,7 +6,7 @@ import { linkAt, type MarkdownLink } from '../../../src-shared/markdown/links.ts
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { renderInlines } from '../../markdown/content.ts'
 import { element } from '../../markdown/element.ts'
-import { labelOf } from '../../markdown/link-label.ts'
+import { labelOf, pageLabel } from '../../markdown/link-label.ts'
 import { embedOf, renderEmbed, renderLink } from '../../markdown/links.ts'
 import { type Rendering, sourceOf } from '../../markdown/rendering.ts'
 import { fileOf, followToFile, hasFileEnding } from '../media/embedded-files.ts'
@@ -104,8 +104,13 @@ function drawLabel(node: SyntaxNode, link: MarkdownLink, isFile: boolean, draw: 
   draw.hide(link.from, label.from)
   draw.hide(label.to, link.to)
   if (!isWiki || label.isAlias) return
+  const page = pageLabel(link)
   for (const { index } of draw.text(label.from, label.to).matchAll(/#/g)) {
     const at = label.from + index
+    if (page !== undefined) {
+      draw.replace(at, at + 1, separator)
+      return draw.replace(at + 1, label.to, new TextWidget({ text: page, className: '' }))
+    }
     if (index === 0) draw.hide(at, at + 1)
     else draw.replace(at, at + 1, separator)
   }

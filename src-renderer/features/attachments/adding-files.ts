@@ -9,6 +9,7 @@ import { localTimeOf } from '../../../src-shared/daily/local-time.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { AddedFile } from '../../../src-shared/ipc/files.ts'
+import { linkWords } from '../../editor/media/embed-switch.ts'
 import { fileInsertion } from '../../editor/media/file-insertion.ts'
 import type { FilesView } from '../../editor/media/file-store.ts'
 import { element, PropsWidget } from '../../editor/preview/widgets.ts'
@@ -131,7 +132,8 @@ export async function addFiles(
         errors.set(error, [...(errors.get(error) ?? []), ...name])
         continue
       }
-      const behind = insertLink(session, id, markdownFor(response.value), isFurther)
+      const link = markdownFor(response.value, files.length === 1)
+      const behind = insertLink(session, id, link, isFurther)
       const effects = [end.of(id), ...waitFor(files.slice(index + 1), behind)]
       session.change((state) => state.update({ effects }))
       isFurther = true
@@ -173,7 +175,9 @@ function insertLink(session: NoteSession, id: string, link: string, isFurther: b
   return session.state.doc.length - rest
 }
 
-function markdownFor({ link, name, type }: AddedFile): string {
-  if (/^(?:image|audio|video)\//.test(type)) return `![](${link})`
-  return `[${name.replace(/[[\]\\]/g, '\\$&')}](${link})`
+/** Several documents at once become a list of links, since their embeds would bury the note. */
+function markdownFor({ link, name, type }: AddedFile, isAlone: boolean): string {
+  const isDocument = type === 'application/pdf' || /\.(?:pdf|base)$/i.test(name)
+  if (/^(?:image|audio|video)\//.test(type) || (isDocument && isAlone)) return `![](${link})`
+  return `[${linkWords(name)}](${link})`
 }

@@ -8,6 +8,7 @@ import { locationLabel } from '../../editor/media/file-widget.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import type { FilePage as Page } from '../../workspace/tabs.ts'
 import { useWorkspace } from '../../workspace/workspace.ts'
+import { Uses, useRefreshedUses } from './file-uses.tsx'
 import { useFiles } from './note-files.ts'
 
 interface FilePageProps {
@@ -33,14 +34,21 @@ export function FilePage({ page, before }: FilePageProps) {
         <h2 dir="auto" title={nameOf(page)}>
           {nameOf(page)}
         </h2>
+        {viewer?.isDocument ? <UsedIn path={page.path} /> : null}
       </div>
     </>
   )
   const end = file?.isHere ? <FileButtons file={file} /> : null
   // The content arrives after the workspace has tried to focus it.
   useEffect(() => workspace.focusIfRequested())
-  if (viewer !== undefined && file?.isHere && !file.isTrashed)
-    return <viewer.Page file={file} page={page} before={start} after={end} />
+  if (viewer !== undefined && file?.isHere && (viewer.isDocument || !file.isTrashed)) {
+    const notice = file.isTrashed ? (
+      <div className="note-strip" role="status">
+        <Deleted file={file} />
+      </div>
+    ) : null
+    return <viewer.Page file={file} page={page} before={start} after={end} notice={notice} />
+  }
   return (
     <>
       <header className="pane-bar page-bar">
@@ -72,19 +80,33 @@ function FileButtons({ file }: { readonly file: FileInfo }) {
   )
 }
 
-function Absence({ file }: { readonly file: FileInfo | null }) {
+function UsedIn({ path }: Pick<FileInfo, 'path'>) {
+  const { data } = useCall('files/list', null, { follows: { event: 'files' } })
+  useRefreshedUses()
+  const notes = data?.find((file) => file.path === path)?.notes
+  return (
+    <div className="file-used-in">
+      {notes?.length ? t('Used in') : null}
+      {notes && <Uses notes={notes} versions={0} />}
+    </div>
+  )
+}
+
+function Deleted({ file }: { readonly file: FileInfo }) {
   const files = useFiles()
+  return (
+    <>
+      <p>{t('This file was deleted.')}</p>
+      <Button onClick={() => void files.mark({ ...file, notes: [] }, 'kept')}>
+        {t('Restore')}
+      </Button>
+    </>
+  )
+}
+
+function Absence({ file }: { readonly file: FileInfo | null }) {
   if (file === null) return <p>{t('File not found')}</p>
-  if (file.isTrashed) {
-    return (
-      <>
-        <p>{t('This file was deleted.')}</p>
-        <Button onClick={() => void files.mark({ ...file, notes: [] }, 'kept')}>
-          {t('Restore')}
-        </Button>
-      </>
-    )
-  }
+  if (file.isTrashed) return <Deleted file={file} />
   if (file.isHere) return <p>{t('This file is damaged or its format isn’t supported.')}</p>
   return (
     <>

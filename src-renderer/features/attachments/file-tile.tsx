@@ -1,22 +1,18 @@
 import { Download, File, Film, Image, Music, Trash2, Undo2, X } from 'lucide-react'
 import { type MouseEvent, useState } from 'react'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { mediaKindOf } from '../../../src-shared/files/media.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { ListedFile } from '../../../src-shared/ipc/files.ts'
 import { nameOf } from '../../editor/media/file-store.ts'
 import { formatSize } from '../../editor/media/file-widget.ts'
-import { useNoteStore } from '../../notes/notes-store.ts'
 import { classes, IconButton } from '../../ui/button.tsx'
 import { Confirm } from '../../ui/confirm.tsx'
-import { MenuButton } from '../../ui/menu-button.tsx'
 import type { MenuItem } from '../../ui/menu-items.ts'
-import { formatNumber } from '../../ui/number-format.ts'
 import { showMenu } from '../../ui/show-menu.tsx'
 import { useStore } from '../../ui/store.ts'
-import { displayTitle, OpenButton } from '../../workspace/open-button.tsx'
 import { type Where, whereFor } from '../../workspace/open-options.ts'
 import { type Router, useRouter } from '../../workspace/router.ts'
+import { Uses } from './file-uses.tsx'
 import { type NoteFiles, useFiles } from './note-files.ts'
 import { SearchMark } from './search-mark.tsx'
 
@@ -167,42 +163,5 @@ function Thumbnail({ file }: Pick<FileTileProps, 'file'>) {
         />
       )}
     </button>
-  )
-}
-
-interface UsesProps extends Pick<FileTileProps, 'versions'> {
-  readonly notes: readonly NoteId[]
-}
-
-/** The first note that uses the file, and a menu of the others. */
-function Uses({ notes, versions }: UsesProps) {
-  const router = useRouter()
-  const { byId } = useStore(useNoteStore())
-  const isTrashed = (id: NoteId): boolean => byId.get(id)?.trashed === true
-  const titleOf = (id: NoteId): string => {
-    const title = displayTitle(byId.get(id)?.title ?? '')
-    return isTrashed(id) ? t('In Trash: {title}', { title }) : title
-  }
-  const [first, ...others] = [...notes.filter((id) => !isTrashed(id)), ...notes.filter(isTrashed)]
-  if (first === undefined) {
-    const past = t('Used in {count, plural, one {# older version} other {# older versions}}', {
-      count: versions,
-    })
-    return <p className="file-uses">{versions > 0 ? past : t('Not used in any note')}</p>
-  }
-  return (
-    <div className="file-uses">
-      <OpenButton id={first} className="file-note">
-        {titleOf(first)}
-      </OpenButton>
-      {others.length === 0 ? null : (
-        <MenuButton
-          label={t('and {count, number} more', { count: others.length })}
-          items={others.map((id) => ({ label: titleOf(id), run: () => router.open(id, 'text') }))}
-        >
-          +{formatNumber(others.length)}
-        </MenuButton>
-      )}
-    </div>
   )
 }

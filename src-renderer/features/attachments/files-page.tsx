@@ -2,8 +2,7 @@ import { ArrowDownUp } from 'lucide-react'
 import { type ReactNode, useEffect, useMemo } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { ListedFile } from '../../../src-shared/ipc/files.ts'
-import { useBridge } from '../../bridge/bridge.ts'
-import { useCall, useQueries } from '../../bridge/use-call.ts'
+import { useCall } from '../../bridge/use-call.ts'
 import { formatSize } from '../../editor/media/file-widget.ts'
 import { attachmentFilter, type FileFilter } from '../../notes/attachment-filter.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
@@ -14,11 +13,10 @@ import { createStoredChoice } from '../../ui/stored.ts'
 import { useWorkspace } from '../../workspace/workspace.ts'
 import { filterFiles, isUnsearchable, sortFiles } from './file-filter.ts'
 import { FileGrid } from './file-grid.tsx'
+import { useRefreshedUses } from './file-uses.tsx'
 import './files-page.css'
 
 const order = createStoredChoice('quire.files-by', ['size', 'name'])
-/** The least time between two refreshes while notes are being edited, in ms. */
-const usesGapMs = 2_000
 
 /** All pictures and other files, with the notes that use them. */
 export function FilesPage({ before }: { readonly before: ReactNode }) {
@@ -90,25 +88,6 @@ export function FilesPage({ before }: { readonly before: ReactNode }) {
       />
     </>
   )
-}
-
-/** An edit in the other pane or on another device can change which notes use a file. */
-function useRefreshedUses(): void {
-  const bridge = useBridge()
-  const { refresh } = useQueries()
-  useEffect(() => {
-    let timer: ReturnType<typeof setTimeout> | undefined
-    const unsubscribe = bridge.subscribe('links', () => {
-      timer ??= setTimeout(() => {
-        timer = undefined
-        void refresh('files/list')
-      }, usesGapMs)
-    })
-    return () => {
-      unsubscribe()
-      clearTimeout(timer)
-    }
-  }, [bridge, refresh])
 }
 
 const nothingChosen: Readonly<Record<FileFilter['choice'], () => string>> = {

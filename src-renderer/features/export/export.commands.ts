@@ -5,6 +5,7 @@ import type { CommandTable } from '../../commands/commands.ts'
 import { embedderOf } from '../../editor/media/embedded-files.ts'
 import { basePrinter } from '../../editor/preview/bases.ts'
 import { listed } from '../../ui/number-format.ts'
+import { isInPdf } from '../../workspace/command-needs.ts'
 import type { Services } from '../../workspace/services.ts'
 import type { PaperFormat } from './paper.ts'
 
@@ -35,7 +36,10 @@ export function commands(services: Services): CommandTable {
       run: () => void exportList(),
       disabledReason: () => (selection.listed().length === 0 ? t('This list is empty.') : null),
     },
-    'note.print': onPaper('print'),
+    'note.print': {
+      run: () => (isInPdf() ? workspace.request.set('note.print') : onPaper('print')()),
+      needsNothing: isInPdf,
+    },
     'note.pdf': onPaper('pdf'),
     'note.html': onPaper('html'),
   }

@@ -8,14 +8,13 @@ import { anchoredText } from '../../../src-shared/links/anchors.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import type { Exported, WindowBridge } from '../../bridge/bridge.ts'
 import { base64Of } from '../../bridge/upload.ts'
-import { element } from '../../editor/preview/widgets.ts'
 import type { Notices } from '../../ui/announce.ts'
 import { listed } from '../../ui/number-format.ts'
+import { mountSheet, printSheet } from '../../ui/print-sheet.ts'
 import { htmlFile } from './html-file.ts'
 import { type NoteText, notePage, type PagePorts } from './note-page.ts'
 import './page.css'
 import './page-views.css'
-import './print.css'
 
 export type PaperFormat = 'print' | 'pdf' | 'html'
 
@@ -60,16 +59,6 @@ async function findNote(
   return part === null ? null : { id, text: part }
 }
 
-/** Puts the page where the print style sheet shows it instead of the window. */
-async function mount(page: HTMLElement): Promise<HTMLElement> {
-  document.querySelector('.paper')?.remove()
-  const paper = document.body.appendChild(element('div', 'paper', page))
-  // Laying the page out starts the loading of its fonts.
-  paper.getBoundingClientRect()
-  await document.fonts.ready
-  return paper
-}
-
 let lastJob: Promise<unknown> = Promise.resolve()
 
 /** A window has one sheet, so each request waits until the one before it is done. */
@@ -98,14 +87,11 @@ async function runJob(
       notices.notify(t('Saved as {name}.', { name: saved.name }) + lacks)
   }
   if (format === 'html') return report(await bridge.saveHtml(title, htmlFile(title, page)))
-  const paper = await mount(page)
+  const paper = await mountSheet(page)
   if (format === 'pdf' && bridge.savePdf !== null) {
     return report(await bridge.savePdf(title).finally(() => paper.remove()))
   }
   const hint = format === 'pdf' ? t('Choose “Save as PDF” as the destination.') : ''
   if (hint + lacks !== '') notices.notify((hint + lacks).trim())
-  // The dialog stops the page, which must show the notice first.
-  await new Promise((resume) => requestAnimationFrame(() => setTimeout(resume)))
-  addEventListener('afterprint', () => paper.remove(), { once: true })
-  print()
+  await printSheet(paper)
 }

@@ -24,6 +24,8 @@ export interface Components {
   readonly viewer: PDFViewer
   readonly events: EventBus
   readonly links: PDFLinkService
+  /** Whether a search has met any text so far. */
+  hasText(): boolean
 }
 
 export interface ComponentPorts {
@@ -59,11 +61,12 @@ export function createComponents(
   for (const type of ['click', 'auxclick', 'dragstart'])
     scroller.addEventListener(type, stay, { signal })
   const nothing = (): void => undefined
+  const finder = new Finder({ eventBus: events, linkService: links })
   const viewer = new PDFViewer({
     container: scroller,
     eventBus: events,
     linkService: links,
-    findController: new Finder({ eventBus: events, linkService: links }),
+    findController: finder,
     annotationMode: readOnlyAnnotations,
     annotationEditorMode: noEditors,
     imageResourcesPath: `${assetsAt}images/`,
@@ -74,14 +77,20 @@ export function createComponents(
   } as unknown as ConstructorParameters<typeof PDFViewer>[0])
   links.setViewer(viewer)
   labelPages(viewer, events)
-  return { viewer, events, links }
+  return { viewer, events, links, hasText: () => finder.hasText }
 }
 
 export function isSearching(state: number): boolean {
   return state === FindState.PENDING
 }
 
+export function isMissed(state: number | undefined): boolean {
+  return state === FindState.NOT_FOUND
+}
+
 class Finder extends PDFFindController {
+  hasText = false
+
   /** pdf.js joins a word that is divided at a line's end only after `-`, but Chromium writes a typographic hyphen. */
   override setDocument(pdf: PDFDocumentProxy): void {
     const getPage = async (number: number): Promise<Pick<PDFPageProxy, 'getTextContent'>> => ({
@@ -89,25 +98,29 @@ class Finder extends PDFFindController {
         const content = await (await pdf.getPage(number)).getTextContent(options)
         for (const item of content.items)
           if ('str' in item) item.str = item.str.replace(/[\u00ad\u2010]$/, '-')
+        this.hasText ||= content.items.some((item) => 'str' in item && item.str.trim() !== '')
         return content
       },
     })
     super.setDocument(pdf && ({ getPage } as PDFDocumentProxy))
   }
 
-  /** pdf.js's own would also scroll the note around an embed. */
+  /** pdf.js's own would also scroll the note around an embed. The match's page stays the one that fills the view. */
   override scrollMatchIntoView(
     match: Parameters<PDFFindController['scrollMatchIntoView']>[0],
   ): void {
     const { element } = match
     const scrollIntoView = (): void => {
       const scroller = element?.closest('.pdf-scroller')
-      if (!scroller) return
+      const page = element?.closest('.page')?.getBoundingClientRect()
+      if (!scroller || !page) return
       const [frame, box] = [scroller.getBoundingClientRect(), element.getBoundingClientRect()]
       const isBeside = box.left < frame.left || box.right > frame.right
+      const edges = [page.top - frame.top, page.bottom - frame.top - scroller.clientHeight]
+      const wanted = box.top - frame.top - frame.height / 3
       scroller.scrollBy(
         isBeside ? box.left - frame.left - frame.width / 3 : 0,
-        box.top - frame.top - frame.height / 3,
+        Math.max(Math.min(...edges), Math.min(Math.max(...edges), wanted)),
       )
     }
     super.scrollMatchIntoView({ ...match, element: element && ({ scrollIntoView } as HTMLElement) })

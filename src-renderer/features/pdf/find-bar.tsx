@@ -24,6 +24,7 @@ interface FindBarProps {
 export function FindBar({ reader, search, onChange, onClose }: FindBarProps) {
   const { text, query, focusRequests } = search
   const matches = useSelected(reader, (state) => state.matches)
+  const lacksText = useSelected(reader, (state) => state.lacksText)
   const field = useRef<HTMLInputElement>(null)
   useEffect(() => reader.find(query), [reader, query])
   useEffect(() => reader.endFind, [reader])
@@ -53,7 +54,7 @@ export function FindBar({ reader, search, onChange, onClose }: FindBarProps) {
           onKeyDown={keys}
         />
         <span className="find-count" role="status">
-          {text.trim() === '' ? '' : countLabel(matches)}
+          {text.trim() === '' ? '' : countLabel(matches, lacksText)}
         </span>
         <IconButton
           label={t('Previous match')}
@@ -77,7 +78,8 @@ export function FindBar({ reader, search, onChange, onClose }: FindBarProps) {
   )
 }
 
-function countLabel(matches: ReaderState['matches']): string {
+function countLabel(matches: ReaderState['matches'], lacksText: boolean): string {
+  if (lacksText) return t('This PDF has no text')
   if (matches === null) return t('Searching…')
   return matches.total === 0 ? t('No matches') : t('{current} of {total}', matches)
 }

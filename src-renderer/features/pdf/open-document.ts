@@ -10,6 +10,7 @@ import {
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
 import { createStore } from '../../ui/store.ts'
 import { createDocuments, type DocumentState, type OpenDocument, pdfBytesMax } from './documents.ts'
+import { measurePages } from './page-widths.ts'
 import type { PdfPorts } from './pdf-ports.ts'
 
 /** See pdf-assets.config.ts. */
@@ -55,7 +56,7 @@ function openDocument({ readFile }: PdfPorts, file: FileInfo): OpenDocument<PDFD
         unlock,
       })
     const pdf = await task.promise
-    await pdf.getPage(1) // a broken tree of pages shows only now
+    await measurePages(pdf) // a broken tree of pages shows only now
     state.set({ kind: 'open', pdf })
   }
   open().catch(() => state.set({ kind: 'failed', reason: 'damaged' }))

@@ -1,8 +1,9 @@
 import type { EditorView } from '@codemirror/view'
-import { Download, Pencil } from 'lucide-react'
+import { Download, Link, Pencil } from 'lucide-react'
 import { type MouseEvent, useEffect, useRef } from 'react'
 import { createRoot } from 'react-dom/client'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { showAsLink } from '../../editor/media/embed-switch.ts'
 import type { FileEmbed } from '../../editor/media/file-embedder.ts'
 import { nameOf } from '../../editor/media/file-store.ts'
 import { enterSource } from '../../editor/preview/widgets.ts'
@@ -78,13 +79,22 @@ function PdfEmbed({ box, view, embed, ports }: EmbedProps) {
             <Download size={16} aria-hidden />
           </IconButton>
           {found.from === found.to ? null : (
-            <IconButton
-              className="pdf-source"
-              label={t('Edit link')}
-              onClick={() => enterSource(view, box, 2)}
-            >
-              <Pencil size={15} aria-hidden />
-            </IconButton>
+            <>
+              <IconButton
+                className="pdf-source"
+                label={t('Show as link')}
+                onClick={() => showAsLink(view, box, name)}
+              >
+                <Link size={15} aria-hidden />
+              </IconButton>
+              <IconButton
+                className="pdf-source"
+                label={t('Edit link')}
+                onClick={() => enterSource(view, box, 2)}
+              >
+                <Pencil size={15} aria-hidden />
+              </IconButton>
+            </>
           )}
         </div>
       )}

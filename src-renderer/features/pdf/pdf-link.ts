@@ -27,3 +27,10 @@ export function termsOf(search: string): string[] {
     (phrase ?? word).trim(),
   ).filter((term) => term !== '')
 }
+
+/** What Find shows and looks for after a search. A single phrase needs no quotes there. */
+export function findFor(search: string): { text: string; query: string | readonly string[] } {
+  const terms = termsOf(search)
+  const [only = ''] = terms
+  return terms.length > 1 ? { text: search, query: terms } : { text: only, query: only }
+}

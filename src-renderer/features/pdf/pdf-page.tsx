@@ -1,17 +1,22 @@
-import { useEffect, useRef } from 'react'
+import { Printer } from 'lucide-react'
+import { useEffect, useEffectEvent, useRef } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { useCommands } from '../../commands/commands.ts'
+import { IconButton } from '../../ui/button.tsx'
 import { useStore } from '../../ui/store.ts'
 import type { FileViewProps } from '../../workspace/file-viewer.ts'
 import type { FilePage } from '../../workspace/tabs.ts'
 import { usePane, useWorkspace } from '../../workspace/workspace.ts'
 import type { PdfPorts } from './pdf-ports.ts'
 import { PdfView, type PdfViewHandle } from './pdf-view.tsx'
+import { printPdf } from './print-pdf.ts'
 import type { Position } from './reader.ts'
 
-/** A tab stores only its page. The exact spot and the zoom last as long as the window. */
+/** A tab stores its page and zoom. The exact spot lasts as long as the window. */
 const positions = new WeakMap<FilePage, Position>()
 
 function positionOf(page: FilePage): Position {
-  return positions.get(page) ?? { page: page.page ?? 1 }
+  return positions.get(page) ?? { page: page.page ?? 1, zoom: page.zoom }
 }
 
 /** A PDF in a tab. */
@@ -20,6 +25,7 @@ export function PdfPage({
   page,
   before,
   after,
+  notice,
   ports,
 }: FileViewProps & { readonly ports: PdfPorts }) {
   const workspace = useWorkspace()
@@ -34,23 +40,37 @@ export function PdfPage({
     view.current?.reader?.goTo(positionOf(page))
     if (isArriving && page.find) view.current?.highlight(page.find)
   }, [page])
-  const isFindRequested = useStore(request) === 'find.here'
+  const { keysOf } = useCommands()
+  const printing = useRef<AbortController | null>(null)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: other content ends the job too.
+  useEffect(() => () => printing.current?.abort(), [file.hash])
+  const print = (): void => {
+    const { pdf, reader } = view.current ?? {}
+    if (!pdf || !reader) return ports.notify(t('This PDF can’t be printed until its pages show.'))
+    printing.current?.abort()
+    printing.current = new AbortController()
+    void printPdf(pdf, reader.get().page, ports, printing.current)
+  }
+  const requested = useStore(request)
+  const onPrint = useEffectEvent(print)
   useEffect(() => {
-    if (!isFindRequested) return
+    if (requested !== 'find.here' && requested !== 'note.print') return
     request.set(null)
-    view.current?.openFind()
-  }, [isFindRequested, request])
+    if (requested === 'find.here') view.current?.openFind()
+    else onPrint()
+  }, [requested, request])
 
   const onMove = (position: Position, number: number): void => {
     const old = shown.current ?? page
-    const isSame = (old.page ?? 1) === number && old.find === undefined
-    const next: FilePage = isSame ? old : { kind: 'file', path: old.path, page: number }
+    const zoom = position.zoom === 'auto' ? undefined : position.zoom
+    const isSame = (old.page ?? 1) === number && old.zoom === zoom && old.find === undefined
+    const next: FilePage = isSame ? old : { kind: 'file', path: old.path, page: number, zoom }
     shown.current = next
     positions.set(next, position)
     if (!isSame) workspace.replacePage(old, next)
   }
   const onJump = (number: number): void => {
-    shown.current = { kind: 'file', path: page.path, page: number }
+    shown.current = { kind: 'file', path: page.path, page: number, zoom: shown.current?.zoom }
     workspace.open(shown.current, { focus: false })
   }
   return (
@@ -61,11 +81,19 @@ export function PdfPage({
       start={() => positionOf(shown.current ?? page)}
       onShown={workspace.focusIfRequested}
       bar={(controls) => (
-        <header className="pane-bar page-bar" data-pdf-page>
-          {before}
-          {controls}
-          {after}
-        </header>
+        <>
+          <header className="pane-bar page-bar" data-pdf-page>
+            {before}
+            {controls}
+            {controls && (
+              <IconButton label={t('Print…')} keys={keysOf('note.print')} onClick={print}>
+                <Printer size={16} aria-hidden />
+              </IconButton>
+            )}
+            {after}
+          </header>
+          {notice}
+        </>
       )}
     />
   )

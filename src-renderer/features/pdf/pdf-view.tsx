@@ -1,4 +1,5 @@
 import { Search as SearchIcon, TableOfContents } from 'lucide-react'
+import type { PDFDocumentProxy } from 'pdfjs-dist/legacy/build/pdf.mjs'
 import {
   type KeyboardEvent,
   type ReactNode,
@@ -17,7 +18,7 @@ import { matches } from '../../ui/keys.ts'
 import { PageField, ZoomButtons } from './controls.tsx'
 import { FindBar, type Search } from './find-bar.tsx'
 import { Outline, type OutlineEntry } from './outline.tsx'
-import { termsOf } from './pdf-link.ts'
+import { findFor } from './pdf-link.ts'
 import type { PdfPorts } from './pdf-ports.ts'
 import { createReader, type Position, type Reader, type ReaderPorts, type Zoom } from './reader.ts'
 import { runKey, zoomByWheel } from './reader-input.ts'
@@ -28,6 +29,7 @@ import './pdf-pages.css'
 
 export interface PdfViewHandle {
   readonly reader: Reader | null
+  readonly pdf: PDFDocumentProxy | null
   openFind(): void
   /** Highlights the words of a search, and leaves the focus where it is. */
   highlight(words: string): void
@@ -72,9 +74,8 @@ export function PdfView(props: PdfViewProps) {
     setSearch(null)
     focusPages()
   }
-  const highlight = (text: string): void =>
-    setSearch({ text, query: termsOf(text), focusRequests: 0 })
-  useImperativeHandle(ref, () => ({ reader, openFind, highlight }))
+  const highlight = (text: string): void => setSearch({ ...findFor(text), focusRequests: 0 })
+  useImperativeHandle(ref, () => ({ reader, pdf, openFind, highlight }))
 
   const start = useEffectEvent(() => ({ zoom: usualZoom, ...props.start() }))
   const onMove = useEffectEvent(props.onMove)
@@ -84,6 +85,7 @@ export function PdfView(props: PdfViewProps) {
     if (pdf === null || element === null) return
     const made = createReader(element, pdf, start(), {
       openAddress: ports.openAddress,
+      notify: ports.notify,
       onMove,
       onJump,
     })

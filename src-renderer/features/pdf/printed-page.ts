@@ -41,9 +41,11 @@ export function printedPage(ports: PdfPorts, file: FileInfo, page = 1): Promise<
   return printing
 }
 
-async function pictureOf(page: PDFPageProxy): Promise<HTMLImageElement> {
+/** `upright` turns a landscape page, so that it fills a sheet. */
+export async function pictureOf(page: PDFPageProxy, turn?: 'upright'): Promise<HTMLImageElement> {
   const { width, height } = page.getViewport({ scale: 1 })
-  const viewport = page.getViewport({ scale: pictureSize / Math.max(width, height) })
+  const rotation = (page.rotate + (turn === 'upright' && width > height ? 270 : 0)) % 360
+  const viewport = page.getViewport({ scale: pictureSize / Math.max(width, height), rotation })
   const canvas = Object.assign(element('canvas'), {
     width: viewport.width,
     height: viewport.height,

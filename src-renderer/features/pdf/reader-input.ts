@@ -19,17 +19,20 @@ export function runKey(
   const isTyping = target instanceof HTMLInputElement
   if (isTyping && !isMain) return false
   const turn = { ArrowLeft: -1, ArrowRight: 1 }[key]
+  // An enlarged page first scrolls to its edge, where a held key stops.
   const isTurning =
+    turn !== undefined &&
     target === scroller &&
     !event.shiftKey &&
     !isMain &&
-    scroller.scrollWidth <= scroller.clientWidth
+    !reader.isCutOff(turn) &&
+    !(event.repeat && reader.isCutOff(-turn))
   if (key === '+' || key === '=') reader.stepZoom(1)
   else if (key === '-') reader.stepZoom(-1)
   else if (key === '0') reader.setZoom(usualZoom)
   // Copying this selection gives the text of all pages, also of those that are not drawn.
   else if (isMain && key === 'a' && !isTyping) getSelection()?.selectAllChildren(scroller)
-  else if (turn !== undefined && isTurning) reader.goTo({ page: reader.get().page + turn })
+  else if (isTurning) reader.goTo({ page: reader.get().page + turn })
   else return false
   return true
 }

@@ -1,13 +1,19 @@
 /** One view of an open PDF: its position, zoom and search. */
 import type { PDFDocumentProxy } from 'pdfjs-dist/legacy/build/pdf.mjs'
 import { createStore, type Readable } from '../../ui/store.ts'
-import { type ComponentPorts, createComponents, isSearching } from './components.ts'
+import { type ComponentPorts, createComponents, isMissed, isSearching } from './components.ts'
+import { copyAcrossPages } from './copying.ts'
+import { fittedWidthOf } from './page-widths.ts'
+import type { PdfPorts } from './pdf-ports.ts'
 
 /** `auto` fits the width, but enlarges no more than is comfortable to read. */
 export type Zoom = number | 'auto' | 'page-width'
 
 const zoomSteps = [0.25, 0.33, 0.5, 0.67, 0.75, 0.9, 1, 1.1, 1.25, 1.5, 1.75, 2, 2.5, 3, 4, 5]
 const zoomRange = { min: 0.25, max: 5 } as const
+const autoScaleMax = 1.25
+/** Beside a fitted page, on both sides together, in CSS pixels. */
+const fitMargin = 40
 /** While the wheel turns, pages are stretched, and drawn again after this pause, in ms. */
 const redrawDelayMs = 250
 
@@ -24,6 +30,8 @@ export interface ReaderState {
   readonly isFitted: boolean
   /** `current` is 0 until a match is selected. Null: there is no search, or no result yet. */
   readonly matches: { readonly current: number; readonly total: number } | null
+  /** A search has read all pages, and none has text. */
+  readonly lacksText: boolean
 }
 
 /** Text is found as a phrase; of a list, each entry. */
@@ -35,6 +43,8 @@ export interface Reader extends Readable<ReaderState> {
   follow(destination: string | unknown[]): void
   /** Returns to the last position, after the element has been moved. */
   restore(): void
+  /** Whether the current page goes on beyond the left (-1) or right (1) edge of the view. */
+  isCutOff(side: number): boolean
   setZoom(zoom: Zoom): void
   stepZoom(step: 1 | -1): void
   /** Keeps the point under the pointer in place. */
@@ -45,7 +55,7 @@ export interface Reader extends Readable<ReaderState> {
   destroy(): void
 }
 
-export interface ReaderPorts extends ComponentPorts {
+export interface ReaderPorts extends ComponentPorts, Pick<PdfPorts, 'notify'> {
   /** `page` is the one that the user sees most of, which may be the one after `position`'s. */
   onMove(position: Position, page: number): void
 }
@@ -68,12 +78,14 @@ export function createReader(
   ports: ReaderPorts,
 ): Reader {
   const ending = new AbortController()
-  const { viewer, events, links } = createComponents(scroller, ports, ending.signal)
+  const { viewer, events, links, hasText } = createComponents(scroller, ports, ending.signal)
+  copyAcrossPages(scroller, pdf, ports.notify, ending.signal)
   const state = createStore<ReaderState>({
     page: Math.min(start.page, pdf.numPages),
     scale: 1,
     isFitted: true,
     matches: null,
+    lacksText: false,
   })
   let zoom = start.zoom ?? 'auto'
   let position = start
@@ -83,24 +95,41 @@ export function createReader(
 
   const isVisible = (): boolean =>
     hasPages && scroller.offsetParent !== null && scroller.clientWidth > 0
+  const applyZoom = (): void => {
+    const fitted = (scroller.clientWidth - fitMargin) / fittedWidthOf(pdf)
+    const scale = { auto: Math.min(autoScaleMax, fitted), 'page-width': fitted }
+    viewer.currentScale =
+      typeof zoom === 'number'
+        ? Math.min(zoomRange.max, Math.max(zoomRange.min, zoom))
+        : Math.max(0.01, scale[zoom])
+  }
+  const currentBox = (): DOMRect | undefined =>
+    viewer.getPageView(viewer.currentPageNumber - 1)?.div.getBoundingClientRect()
+  /** All pages are centred on the widest, which may be wider than the view. */
+  const centre = (): void => {
+    if ((currentBox()?.width ?? 0) <= scroller.clientWidth)
+      scroller.scrollLeft = (scroller.scrollWidth - scroller.clientWidth) / 2
+  }
   const goTo = (to: Position): void => {
     position = to
     zoom = to.zoom ?? zoom
     isPlaced = false
     if (!isVisible()) return
-    viewer.currentScaleValue = String(zoom)
+    applyZoom()
     const pageNumber = Math.max(1, Math.min(to.page, pdf.numPages))
     const spot = to.corner && {
       destArray: [null, { name: 'XYZ' }, ...to.corner, null],
       allowNegativeOffset: true,
     }
     viewer.scrollPageIntoView({ pageNumber, ...spot })
+    centre()
     isPlaced = true
     viewer.update()
   }
   const setZoom = (to: Zoom): void => {
     zoom = to
-    viewer.currentScaleValue = String(to)
+    applyZoom()
+    centre()
     viewer.update()
   }
   events.on('pagesinit', () => {
@@ -108,10 +137,7 @@ export function createReader(
     goTo(position)
   })
   // Until now, every page was taken to be as wide as the first.
-  events.on(
-    'pagesloaded',
-    () => isPlaced && isVisible() && typeof zoom === 'string' && setZoom(zoom),
-  )
+  events.on('pagesloaded', () => isPlaced && isVisible() && centre())
   events.on('updateviewarea', ({ location }: { location: Location }) => {
     if (!isPlaced || !isVisible()) return
     position = { page: location.pageNumber, corner: [location.left, location.top], zoom }
@@ -123,7 +149,8 @@ export function createReader(
     ports.onMove(position, viewer.currentPageNumber)
   })
   const count = ({ state: progress, matchesCount }: FindEvent): void => {
-    if (progress === undefined || !isSearching(progress)) state.merge({ matches: matchesCount })
+    if (progress !== undefined && isSearching(progress)) return
+    state.merge({ matches: matchesCount, lacksText: isMissed(progress) && !hasText() })
   }
   events.on('updatefindmatchescount', count)
   events.on('updatefindcontrolstate', count)
@@ -147,6 +174,11 @@ export function createReader(
     goTo,
     setZoom,
     restore: () => goTo(position),
+    isCutOff: (side) => {
+      const [page, { left }] = [currentBox(), scroller.getBoundingClientRect()]
+      if (page === undefined) return false
+      return (side < 0 ? left - page.left : page.right - left - scroller.clientWidth) > 1
+    },
     follow: (destination) => void links.goToDestination(destination).catch(() => undefined),
     stepZoom: (step) => {
       const now = viewer.currentScale

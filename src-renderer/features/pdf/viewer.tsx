@@ -10,14 +10,21 @@ const PdfPage = lazy(async () => ({ default: (await import('./pdf-page.tsx')).Pd
 
 /** PDFs in tabs, in notes and on paper. pdf.js loads when the first one is met. */
 export function pdfViewer(
-  { bridge, router }: Pick<Services, 'bridge' | 'router'>,
+  { bridge, notices, router }: Pick<Services, 'bridge' | 'notices' | 'router'>,
   openAddress: PdfPorts['openAddress'],
 ): FileViewer {
-  const ports: PdfPorts = { readFile: bridge.readFile, openFile: router.openFile, openAddress }
+  const ports: PdfPorts = {
+    readFile: bridge.readFile,
+    openFile: router.openFile,
+    openAddress,
+    notify: notices.notify,
+    clear: notices.clear,
+  }
   return {
     // Some programs write other bytes before the header, and the type is then unknown.
     shows: ({ type, path }) =>
       type === 'application/pdf' || (type === unknownType && /\.pdf$/i.test(path)),
+    isDocument: true,
     placeOf: (fragment) => ({ page: parseFragment(fragment).page }),
     Page: (props) => <PdfPage {...props} ports={ports} />,
     embed: (embed) => new PdfWidget(embed, ports),

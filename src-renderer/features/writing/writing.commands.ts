@@ -18,6 +18,7 @@ import { followAtCursor } from '../../editor/preview/following.ts'
 import { toggleReading, toggleSource } from '../../editor/preview/mode-switch.ts'
 import { startProperty } from '../../editor/properties/properties.ts'
 import { asOneUndoStep, redoWithGroups, undoWithGroups } from '../../session/undo-groups.ts'
+import { isInPdf } from '../../workspace/command-needs.ts'
 import type { Services } from '../../workspace/services.ts'
 
 /** The commands that edit, format and fold the open note. */
@@ -69,11 +70,6 @@ export function commands({ workspace }: Services): CommandTable {
     'fold.all': inEditor(foldAll),
     'fold.none': inEditor(unfoldAll),
   }
-}
-
-/** The PDF's page has its own find bar. */
-function isInPdf(): boolean {
-  return document.querySelector('.workspace-pane.is-active [data-pdf-page]') !== null
 }
 
 function isInField(): boolean {

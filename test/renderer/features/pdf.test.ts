@@ -1,11 +1,14 @@
 import { afterEach, expect, test, vi } from 'vitest'
 import { fragmentOf } from '../../../src-renderer/editor/media/file-embedder.ts'
 import { createDocuments, idleMax, idleMs } from '../../../src-renderer/features/pdf/documents.ts'
+import { widerPageRatioMax, widthToFit } from '../../../src-renderer/features/pdf/page-widths.ts'
 import {
   embedHeights,
+  findFor,
   parseFragment,
   termsOf,
 } from '../../../src-renderer/features/pdf/pdf-link.ts'
+import { printedPagesMax, printRange } from '../../../src-renderer/features/pdf/print-range.ts'
 import { createStore } from '../../../src-renderer/ui/store.ts'
 
 afterEach(() => void vi.useRealTimers())
@@ -80,4 +83,23 @@ test('a locked document closes at once, and a failed one is opened anew', () => 
   failed.close()
   expect(use('a').get()).toBe(retried.get())
   expect(log).toEqual(['open locked', 'close locked', 'open a', 'open a', 'close a'])
+})
+
+test('Find takes a search’s one phrase without quotes, and several terms as they are', () => {
+  expect(findFor('"three months"')).toEqual({ text: 'three months', query: 'three months' })
+  expect(findFor('cat "no dogs"')).toEqual({ text: 'cat "no dogs"', query: ['cat', 'no dogs'] })
+})
+
+test('the zoom fits a landscape page, but not one that is far wider than the rest', () => {
+  const widest = 500 * widerPageRatioMax
+  expect(widthToFit([500, widest, 500])).toBe(widest)
+  expect(widthToFit([500, widest + 1, 500])).toBe(500)
+  expect(widthToFit([100, 500, 500])).toBe(500)
+})
+
+test('a PDF is printed whole, and a longer one from the current page', () => {
+  const most = printedPagesMax
+  expect(printRange(7, most)).toEqual({ first: 1, last: most })
+  expect(printRange(1, most + 1)).toEqual({ first: 1, last: most })
+  expect(printRange(7, most + 1)).toEqual({ first: 7, last: most + 1 })
 })

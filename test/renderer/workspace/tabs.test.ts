@@ -53,10 +53,13 @@ test('stored tabs are read back, and damaged ones are not', () => {
   expect(activePage(odd)).toEqual({ kind: 'empty' })
 })
 
-test('the tab of a file is stored with its page, and a page that is no number is dropped', () => {
+test('the tab of a file is stored with its page and zoom, and bad values are dropped', () => {
   const restored = (page) => activePage(parseTabs(serialiseTabs(singleTab(page))))
   const lease = { kind: 'file', path: 'Flat/lease.pdf' }
   expect(restored({ ...lease, page: 3, find: 'rent' })).toEqual({ ...lease, page: 3 })
   for (const page of [0, -1, 1.5, '3']) expect(restored({ ...lease, page })).toEqual(lease)
+  for (const zoom of [1.5, 'page-width'])
+    expect(restored({ ...lease, zoom })).toEqual({ ...lease, zoom })
+  for (const zoom of [0, '2', null]) expect(restored({ ...lease, zoom })).toEqual(lease)
   expect(restored({ kind: 'file', path: 7 })).toEqual({ kind: 'empty' })
 })

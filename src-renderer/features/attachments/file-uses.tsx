@@ -1,0 +1,73 @@
+import { useEffect } from 'react'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { useBridge } from '../../bridge/bridge.ts'
+import { useQueries } from '../../bridge/use-call.ts'
+import { useNoteStore } from '../../notes/notes-store.ts'
+import { MenuButton } from '../../ui/menu-button.tsx'
+import { formatNumber } from '../../ui/number-format.ts'
+import { useStore } from '../../ui/store.ts'
+import { displayTitle, OpenButton } from '../../workspace/open-button.tsx'
+import { useRouter } from '../../workspace/router.ts'
+import './file-uses.css'
+
+/** The least time between two refreshes while notes are being edited, in ms. */
+const usesGapMs = 2_000
+
+interface UsesProps {
+  /** How many older note versions use the file, if no note uses it now. */
+  readonly versions: number
+  readonly notes: readonly NoteId[]
+}
+
+/** The first note that uses the file, and a menu of the others. */
+export function Uses({ notes, versions }: UsesProps) {
+  const router = useRouter()
+  const { byId } = useStore(useNoteStore())
+  const isTrashed = (id: NoteId): boolean => byId.get(id)?.trashed === true
+  const titleOf = (id: NoteId): string => {
+    const title = displayTitle(byId.get(id)?.title ?? '')
+    return isTrashed(id) ? t('In Trash: {title}', { title }) : title
+  }
+  const [first, ...others] = [...notes.filter((id) => !isTrashed(id)), ...notes.filter(isTrashed)]
+  if (first === undefined) {
+    const past = t('Used in {count, plural, one {# older version} other {# older versions}}', {
+      count: versions,
+    })
+    return <p className="file-uses">{versions > 0 ? past : t('Not used in any note')}</p>
+  }
+  return (
+    <div className="file-uses">
+      <OpenButton id={first} className="file-note">
+        {titleOf(first)}
+      </OpenButton>
+      {others.length === 0 ? null : (
+        <MenuButton
+          label={t('and {count, number} more', { count: others.length })}
+          items={others.map((id) => ({ label: titleOf(id), run: () => router.open(id, 'text') }))}
+        >
+          +{formatNumber(others.length)}
+        </MenuButton>
+      )}
+    </div>
+  )
+}
+
+/** An edit in the other pane or on another device can change which notes use a file. */
+export function useRefreshedUses(): void {
+  const bridge = useBridge()
+  const { refresh } = useQueries()
+  useEffect(() => {
+    let timer: ReturnType<typeof setTimeout> | undefined
+    const unsubscribe = bridge.subscribe('links', () => {
+      timer ??= setTimeout(() => {
+        timer = undefined
+        void refresh('files/list')
+      }, usesGapMs)
+    })
+    return () => {
+      unsubscribe()
+      clearTimeout(timer)
+    }
+  }, [bridge, refresh])
+}
