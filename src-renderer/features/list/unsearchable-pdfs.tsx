@@ -2,6 +2,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import { useCommands } from '../../commands/commands.ts'
 import { attachmentFilter } from '../../notes/attachment-filter.ts'
 import { Button } from '../../ui/button.tsx'
+import './file-hits.css'
 
 /** After a search that found nothing: the words may be in a scan or an encrypted PDF. */
 export function UnsearchablePdfs({ count }: { readonly count: number }) {
@@ -12,13 +13,11 @@ export function UnsearchablePdfs({ count }: { readonly count: number }) {
     run('files.list')
   }
   return (
-    <div className="note-list-empty-action">
+    <div className="unsearchable-pdfs">
       <p>
         {t('{count, plural, one {# PDF isn’t} other {# PDFs aren’t}} fully searchable.', { count })}
       </p>
-      <Button variant="plain" onClick={show}>
-        {t('Show in Attachments')}
-      </Button>
+      <Button onClick={show}>{t('Show in Attachments')}</Button>
     </div>
   )
 }
