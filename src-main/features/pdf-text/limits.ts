@@ -30,3 +30,14 @@ export const pdfLimits: PdfLimits = {
   bufferBytesMax: 256 * mebibyte,
   heldBytesMax: 64 * mebibyte,
 }
+
+/** For a PDF that is read beside another. One that exceeds them waits for its turn, and then has the full limits. */
+export function overtakingLimits(limits: PdfLimits): PdfLimits {
+  return {
+    ...limits,
+    fileBytesMax: limits.fileBytesMax / 4,
+    // pdf.js itself would not always fit in a quarter.
+    heapBytesMax: limits.heapBytesMax / 2,
+    bufferBytesMax: limits.bufferBytesMax / 4,
+  }
+}

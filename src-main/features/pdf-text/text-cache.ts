@@ -2,6 +2,7 @@ import { ConditionWaiter } from '../../../src-shared/base/condition-waiter.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import { removeIfThere, writeAll } from '../../storage/disk/durable.ts'
 import { type Extracted, type ExtractionPorts, extract } from './extraction.ts'
+import { overtakingLimits, type PdfLimits } from './limits.ts'
 import { PdfReader, type ReaderPorts } from './reader.ts'
 import { StoredText } from './stored-text.ts'
 import { encodeText, type Head } from './text-codec.ts'
@@ -25,7 +26,7 @@ export interface CachePorts extends ReaderPorts, ExtractionPorts {
   changed(): void
 }
 
-/** Once a PDF has taken this long, the others go on in a second thread [P11]. */
+/** Once a PDF has taken this long, the others go on in a second thread, with less memory [P11]. */
 export const overtakeMs = 2_000
 export const threadsMax = 2
 /** A PDF during which the process ended this often is given up [P14]. */
@@ -35,7 +36,21 @@ export const slowAttemptsMax = 2
 /** A search waits for the bytes of a PDF until its name has been known for this long. */
 export const arrivalMsMax = 5_000
 
+interface Lane {
+  readonly limits: PdfLimits
+  readonly reader: PdfReader
+}
+
+interface Unread {
+  readonly attempts: number
+  /** When it was first seen. */
+  readonly since: number
+  /** It has exceeded the limits of the second thread. */
+  readonly isHeavy?: true
+}
+
 interface Job {
+  readonly lane: Lane
   readonly began: number
   readonly abort: AbortController
   readonly done: Promise<void>
@@ -46,11 +61,11 @@ const failure: Extracted = { pages: 0, reason: 'failed', text: null }
 /** The texts of the PDFs: finds those on disk, and reads the other PDFs, the smallest first. */
 export class TextCache {
   readonly #ports: CachePorts
-  readonly #reader: PdfReader
+  readonly #first: Lane
+  readonly #second: Lane
   readonly #conditions: ConditionWaiter
   readonly #texts = new Map<string, StoredText>()
-  /** The PDFs that are still to be read, with the attempts so far and the time at which they were first seen. */
-  readonly #unread = new Map<string, { readonly attempts: number; readonly since: number }>()
+  readonly #unread = new Map<string, Unread>()
   readonly #jobs = new Map<string, Job>()
   #refreshing: Promise<void> = Promise.resolve()
   #waiting = 0
@@ -59,7 +74,12 @@ export class TextCache {
 
   constructor(ports: CachePorts) {
     this.#ports = ports
-    this.#reader = new PdfReader(ports)
+    const laneWith = (limits: PdfLimits) => ({
+      limits,
+      reader: new PdfReader({ ...ports, limits }),
+    })
+    this.#first = laneWith(ports.limits)
+    this.#second = laneWith(overtakingLimits(ports.limits))
     this.#conditions = new ConditionWaiter(ports.clock)
   }
 
@@ -96,7 +116,11 @@ export class TextCache {
     this.#conditions.close()
     await this.#refreshing
     await this.#stop([...this.#jobs.values()])
-    await this.#reader.rest()
+    await this.#rest()
+  }
+
+  async #rest(): Promise<void> {
+    await Promise.all([this.#first, this.#second].map(({ reader }) => reader.rest()))
   }
 
   async #refresh(): Promise<void> {
@@ -139,10 +163,13 @@ export class TextCache {
     const { clock, isHere, busyMs } = this.#ports
     this.#stopTimer()
     if (this.#isClosed || this.#jobs.size >= threadsMax) return
+    const isOvertaking = [...this.#jobs.values()].some(({ lane }) => lane === this.#first)
+    const lane = isOvertaking ? this.#second : this.#first
     const [next] = this.#due()
       .filter(({ hash }) => isHere(hash) && !this.#jobs.has(hash))
+      .filter(({ hash }) => !(isOvertaking && this.#unread.get(hash)?.isHeavy))
       .sort((a, b) => a.size - b.size)
-    if (next === undefined) return void this.#reader.rest()
+    if (next === undefined) return void this.#rest()
     const delayMs = Math.max(
       this.#waiting > 0 ? 0 : busyMs(),
       ...Array.from(this.#jobs.values(), ({ began }) => began + overtakeMs - clock.now()),
@@ -152,31 +179,36 @@ export class TextCache {
       return
     }
     const abort = new AbortController()
-    const done = this.#read(next, abort.signal).finally(() => {
+    const done = this.#read(next, lane, abort.signal).finally(() => {
       this.#jobs.delete(next.hash)
       this.#conditions.check()
       this.#schedule()
     })
-    this.#jobs.set(next.hash, { began: clock.now(), abort, done })
+    this.#jobs.set(next.hash, { lane, began: clock.now(), abort, done })
     this.#stopTimer = clock.after(overtakeMs, () => this.#schedule())
   }
 
-  async #read(pdf: Pdf, signal: AbortSignal): Promise<void> {
+  async #read(pdf: Pdf, lane: Lane, signal: AbortSignal): Promise<void> {
     const { hash } = pdf
-    const before = this.#unread.get(hash)?.attempts ?? 0
+    const { attempts: before = 0, since = 0 } = this.#unread.get(hash) ?? {}
     const unfinished = (attempts: number) =>
       encodeText(hash, { pages: 0, reason: 'failed', attempts }, null)
     await this.#write(hash, unfinished(before + 1))
-    const extracted = await extract(this.#ports, this.#reader, pdf, signal).catch(
-      (error: unknown) => {
-        if (!signal.aborted) this.#ports.warn(`cannot read ${hash}: ${String(error)}`)
-        return failure
-      },
-    )
+    const extracted = await extract(
+      { ...this.#ports, limits: lane.limits },
+      lane.reader,
+      pdf,
+      signal,
+    ).catch((error: unknown) => {
+      if (!signal.aborted) this.#ports.warn(`cannot read ${hash}: ${String(error)}`)
+      return failure
+    })
+    const isHeavy = lane === this.#second && extracted?.reason === 'too-large'
     // None of these is the PDF's fault, so the attempt does not count.
-    if (signal.aborted || extracted === null || extracted.reason === 'failed')
+    if (signal.aborted || isHeavy || extracted === null || extracted.reason === 'failed')
       await this.#write(hash, unfinished(before))
     if (signal.aborted || (extracted === null && !this.#ports.isHere(hash))) return
+    if (isHeavy) return void this.#unread.set(hash, { attempts: before, since, isHeavy })
     const { text, ...reading } = extracted ?? failure
     const bytes = encodeText(hash, { ...reading, attempts: before + 1 }, text)
     const stored = reading.reason === 'failed' ? null : await this.#write(hash, bytes)

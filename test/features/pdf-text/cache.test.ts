@@ -192,6 +192,35 @@ test('[P11] a slow PDF is overtaken', async () => {
   release()
 })
 
+test('[P11] only a PDF within the lower limits overtakes; a larger one is read in its turn', async () => {
+  const slow = pdfOf(['Slow.'])
+  const [fits, larger] = [1, 2].map((extra) => Buffer.concat([lease, Buffer.alloc(extra, '\n')]))
+  const limits = { ...pdfLimits, fileBytesMax: 4 * fits.length }
+  const { clock, disk, holds, reads, states, settled } = setUp(
+    [slow, fits, larger],
+    undefined,
+    limits,
+  )
+  let release = () => {}
+  holds.set(
+    hashOf(slow),
+    new Promise((resolve) => {
+      release = resolve
+    }),
+  )
+  await states()
+  await until('the smallest has begun', () => reads.length === 1)
+  clock.advance(overtakeMs)
+  const file = textFileOf(hashOf(larger))
+  await until(
+    'the larger is put off, without an attempt',
+    () => disk.fileNames().includes(file) && Buffer.from(disk.get(file)).includes('"attempts":0'),
+  )
+  expect((await states()).map(({ state }) => state)).toEqual(['pending', 'searchable', 'pending'])
+  release()
+  expect(await settled()).toEqual(Array(3).fill({ state: 'searchable' }))
+})
+
 test.each([
   ['failed', attemptsMax],
   ['too-slow', slowAttemptsMax],
