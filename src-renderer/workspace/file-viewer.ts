@@ -14,7 +14,7 @@ export interface FileViewer extends FileEmbedder {
 }
 
 export interface FileViewProps {
-  /** Its bytes are on this device, and only a document may be deleted. A replaced file has another `hash`. */
+  /** Its bytes are on this device (but see `waitsForBytes`), and only a document may be deleted. A replaced file has another `hash`. */
   readonly file: FileInfo
   readonly page: FilePage
   /** The start of the page's bar: the layout buttons and the file's name. */

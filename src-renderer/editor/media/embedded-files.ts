@@ -173,11 +173,12 @@ export function widgetFor(
   if (isOnWeb(link)) return new WebPictureWidget({ link, alt, width, ports })
   if (isExternalAddress(link)) return null
   const file = lookUp(state, link, note)
-  if (found.isEmbedded && file?.isHere && !file.isTrashed) {
+  if (found.isEmbedded && file && !file.isTrashed) {
     const save = () => ports.save(file)
-    const embed = ports
-      .viewerOf(file)
-      ?.embed({ file, found, fragment: fragmentOf(link), note, save })
+    const viewer = ports.viewerOf(file)
+    const embed =
+      (file.isHere || viewer?.waitsForBytes) &&
+      viewer?.embed({ file, found, fragment: fragmentOf(link), note, save })
     if (embed) return embed
   }
   return new FileWidget(found, file, ports)

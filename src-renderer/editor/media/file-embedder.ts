@@ -7,6 +7,8 @@ import type { FoundLink } from '../../markdown/file-links.ts'
 /** Draws one kind of attachment in a note, in place of its card. */
 export interface FileEmbedder {
   shows(file: FileInfo): boolean
+  /** It is also shown while the file's bytes are not on this device, so that another device's save does not interrupt the user. */
+  readonly waitsForBytes?: boolean
   /** Called on every redraw, so the widget's `eq` decides whether its DOM stays. Null: the card is drawn. */
   embed(embed: FileEmbed): WidgetType | null
   /** What stands for the embed on paper and in an HTML file. Null: a link. */
@@ -20,7 +22,7 @@ export interface FileEmbedder {
 export type PrintPicture = (path: string) => Promise<Node | null>
 
 export interface FileEmbed {
-  /** Its bytes are on this device, and it is not deleted. */
+  /** Its bytes are on this device (but see `waitsForBytes`), and it is not deleted. */
   readonly file: FileInfo
   /** `from` equals `to` inside other content, such as an embedded note. There the widget's `destroy` is never called. */
   readonly found: FoundLink

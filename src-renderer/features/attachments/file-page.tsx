@@ -41,7 +41,12 @@ export function FilePage({ page, before }: FilePageProps) {
   const end = file?.isHere ? <FileButtons file={file} /> : null
   // The content arrives after the workspace has tried to focus it.
   useEffect(() => workspace.focusIfRequested())
-  if (viewer !== undefined && file?.isHere && (viewer.isDocument || !file.isTrashed)) {
+  if (
+    viewer !== undefined &&
+    file !== null &&
+    (file.isHere || viewer.waitsForBytes) &&
+    (viewer.isDocument || !file.isTrashed)
+  ) {
     const notice = file.isTrashed ? (
       <div className="note-strip" role="status">
         <Deleted file={file} />

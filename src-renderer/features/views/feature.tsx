@@ -8,6 +8,7 @@ import type { Feature } from '../../workspace/feature.tsx'
 import type { FileViewer } from '../../workspace/file-viewer.ts'
 import type { Services } from '../../workspace/services.ts'
 import { Contained } from './hosts/contained.tsx'
+import { fenceBlocks } from './hosts/fence-block.ts'
 import { insertView } from './hosts/insert-view.ts'
 import { mounts } from './hosts/view-element.ts'
 import { baseFences, ViewWidget } from './hosts/view-widget.ts'
@@ -19,6 +20,7 @@ const loadPrinting = () => import('./printed-view.ts')
 /** `.base` files, embedded and in a tab. */
 export const baseViewer = ({ bridge }: Services): FileViewer => ({
   shows: ({ path }) => /\.base$/i.test(path),
+  waitsForBytes: true,
   embed: ({ file: { path }, found, fragment, note }) =>
     new ViewWidget({
       origin: { kind: 'file', path, view: fragment.trim(), hasLink: found.from < found.to },
@@ -49,6 +51,7 @@ export function viewsFeature({ bridge, workspace }: Services): Feature {
     },
     editor: [
       baseFences,
+      fenceBlocks,
       basePrinter.of(async (source, note, picture) =>
         (await loadPrinting()).printedView(bridge, { source, note }, picture),
       ),

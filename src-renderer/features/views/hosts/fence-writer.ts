@@ -11,6 +11,7 @@ import { isLocked, modeOf, setMode } from '../../../editor/preview/mode.ts'
 import { undoWithGroups } from '../../../session/undo-groups.ts'
 import { type BaseWriter, cannotChange, changed } from './base-writer.ts'
 import { fenceStart } from './fence-ids.ts'
+import { endOf } from './fence-span.ts'
 
 const parseMsMax = 1_000
 
@@ -57,14 +58,14 @@ export function revealFence(view: EditorView, fence: number, line = 1, column = 
   if (found === null) return
   const { doc } = view.state
   const written = found.source.split('\n')[line - 1] ?? ''
-  const { to, text } = doc.line(Math.min(doc.lineAt(found.from).number + line, doc.lines))
-  const end = to - (text.endsWith('\r') ? 1 : 0)
-  revealAt(view, Math.min(found.to, end - Math.max(0, written.length - column + 1)))
+  const last = doc.lineAt(found.to).number - 1
+  const end = endOf(doc.line(Math.min(doc.lineAt(found.from).number + line, last)))
+  revealAt(view, end - Math.max(0, written.length - column + 1))
 }
 
 /** Leaves the reading view, which shows no source. */
 export function revealAt(view: EditorView, anchor: number): void {
   if (modeOf(view.state) === 'reading') view.dispatch({ effects: setMode.of('live') })
   view.focus()
-  view.dispatch({ selection: { anchor }, scrollIntoView: true, userEvent: 'select' })
+  view.dispatch({ selection: { anchor }, scrollIntoView: true, userEvent: 'select.yaml' })
 }

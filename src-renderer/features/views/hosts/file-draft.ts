@@ -16,6 +16,8 @@ export interface DraftState {
   /** The file with the changes. Null until it has been read. */
   readonly file: FileText | null
   readonly isUnsaved: boolean
+  /** Another device has replaced the file, and its bytes are not here yet. `file` has the former content meanwhile. */
+  readonly isBehind: boolean
   /** Why the last attempt to save failed. */
   readonly error: string | null
   readonly canUndo: boolean
@@ -46,6 +48,7 @@ export function createFileDraft(ports: DraftPorts): FileDraft {
   const store = createStore<DraftState>({
     file: null,
     isUnsaved: false,
+    isBehind: false,
     error: null,
     canUndo: false,
   })
@@ -56,13 +59,14 @@ export function createFileDraft(ports: DraftPorts): FileDraft {
   let [holds, reads] = [0, 0]
   let timer: ReturnType<typeof setTimeout> | undefined
   let saving = Promise.resolve()
-  let isSaving = false
+  let [isSaving, isBehind] = [false, false]
 
   const shown = (): Text | null => draft ?? (stored?.kind === 'text' ? stored : null)
   const emit = (error = store.get().error): void =>
     store.merge({
       file: draft ?? stored,
       isUnsaved: draft !== null,
+      isBehind,
       error: draft === null ? null : error,
       // Somebody else's change is not undone from here.
       canUndo: steps.length > 0 && steps.at(-1)?.after === shown()?.text,
@@ -75,7 +79,8 @@ export function createFileDraft(ports: DraftPorts): FileDraft {
     const read = ++reads
     const file = await ports.read()
     if (read !== reads) return
-    if (JSON.stringify(file) !== JSON.stringify(stored)) stored = file
+    isBehind = file.kind === 'not-here' && stored?.kind === 'text'
+    if (!isBehind && JSON.stringify(file) !== JSON.stringify(stored)) stored = file
     emit()
   }
   const save = async (): Promise<void> => {
@@ -87,6 +92,7 @@ export function createFileDraft(ports: DraftPorts): FileDraft {
     if (saved.ok) {
       reads += 1 // a read that is under way may have the former content
       stored = { ...sent, hash: saved.value.hash }
+      isBehind = false
       draft =
         draft === null || draft.text === sent.text ? null : { ...draft, hash: saved.value.hash }
     }

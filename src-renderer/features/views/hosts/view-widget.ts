@@ -4,24 +4,29 @@ import { baseDrawer, isBaseFence } from '../../../editor/preview/bases.ts'
 import { codeOf } from '../../../editor/preview/code-text.ts'
 import { construct } from '../../../editor/preview/construct.ts'
 import { isLocked } from '../../../editor/preview/mode.ts'
+import { revealingRanges } from '../../../editor/preview/revealing.ts'
 import { noteOf } from '../../../session/note-of.ts'
 import { fenceIdAt, fenceIds } from './fence-ids.ts'
+import { isSelected, showsYaml, spanOf } from './fence-span.ts'
 import { heightKeyOf, mountOf, type Origin, type Placement, viewElement } from './view-element.ts'
 import { heightOf } from './view-heights.ts'
 
 /** A view in the editor. It follows its file and its notes by itself, so only a change of its fence concerns the editor. */
 export class ViewWidget extends WidgetType {
   readonly #placement: Placement
+  readonly #isSelected: boolean
   #height: number | undefined
 
-  constructor(placement: Placement) {
+  constructor(placement: Placement, isSelected = false) {
     super()
     this.#placement = placement
+    this.#isSelected = isSelected
   }
 
   override eq(other: ViewWidget): boolean {
     const [mine, theirs] = [this.#placement, other.#placement]
     return (
+      this.#isSelected === other.#isSelected &&
       mine.note === theirs.note &&
       isSameView(mine.origin, theirs.origin) &&
       (mine.origin.kind !== 'fence' ||
@@ -37,13 +42,16 @@ export class ViewWidget extends WidgetType {
   }
 
   override toDOM(view: EditorView): HTMLElement {
-    return viewElement(this.#placement, view)
+    const element = viewElement(this.#placement, view)
+    element.classList.toggle('is-selected', this.#isSelected)
+    return element
   }
 
   override updateDOM(element: HTMLElement): boolean {
     const placement = mountOf(element)?.placement
     if (placement === undefined || !isSameView(placement.get().origin, this.#placement.origin))
       return false
+    element.classList.toggle('is-selected', this.#isSelected)
     queueMicrotask(() => placement.set(this.#placement))
     return true
   }
@@ -59,7 +67,7 @@ function isSameView(one: Origin, other: Origin): boolean {
   )
 }
 
-/** Draws a `base` fence as its views: instead of the YAML, or below it while the cursor is there. */
+/** Draws a `base` fence as its views: instead of the YAML, or below it while the cursor is inside. */
 export const baseFences: Extension = [
   fenceIds,
   construct.of({
@@ -68,7 +76,8 @@ export const baseFences: Extension = [
     inline: (node, draw) => {
       if (
         node.parent?.type.isTop ||
-        draw.isRevealed(node.from, node.to) ||
+        draw.mode === 'source' ||
+        showsYaml(spanOf(draw.state.doc, node), revealingRanges(draw.state)) ||
         !isBaseFence(node, draw.text)
       )
         return
@@ -80,8 +89,10 @@ export const baseFences: Extension = [
       if (!isBaseFence(node, draw.text)) return
       const [source, fence] = [codeOf(draw.text, node), fenceIdAt(draw.state, node.from)]
       const origin = { kind: 'fence', source, fence, isLocked: isLocked(draw.state) } as const
-      const widget = new ViewWidget({ origin, note: noteOf(draw.state) })
-      if (!draw.isRevealed(node.from, node.to)) return draw.replace(node, widget)
+      const [span, ranges] = [spanOf(draw.state.doc, node), revealingRanges(draw.state)]
+      const isChosen = ranges.some((range) => isSelected(span, range))
+      const widget = new ViewWidget({ origin, note: noteOf(draw.state) }, isChosen)
+      if (!showsYaml(span, ranges)) return draw.replace(node, widget)
       // A block also in a quote or a list: the line of the closing mark has a fixed height.
       const below = Decoration.widget({ widget, block: true, side: 1 })
       return draw.add(below, draw.state.doc.lineAt(node.to).to)
