@@ -49,6 +49,7 @@ export class NoteSession {
   readonly #sync: StepSync
   #id: NoteId | null
   #creating: Promise<NoteId> | null = null
+  #isPrefilling = false
 
   /** A draft has no id. It becomes a note at the first keystroke, so an untouched draft creates no empty note. */
   constructor(ports: SessionPorts, id: NoteId | null) {
@@ -96,7 +97,8 @@ export class NoteSession {
     const { author, draftId } = this.#ports
     const title = this.title.get()
     const { text, steps } = this.#document.encode()
-    if (steps.length === 0 && title === null) return null
+    const isUntouched = this.#id === null && this.status.get().unsent === 0
+    if (isUntouched || (steps.length === 0 && title === null)) return null
     return {
       author,
       note: this.#id ?? draftId,
@@ -146,6 +148,7 @@ export class NoteSession {
     this.#document.state = state
     if (!transactions.some((transaction) => transaction.docChanged)) return
     this.#document.edits.set(this.edits.get() + 1)
+    if (this.#isPrefilling) return
     this.#sync.typedSincePush ??= performance.now()
     this.#countUnsent()
     if (this.#id === null) void this.#becomeNote()
@@ -157,6 +160,15 @@ export class NoteSession {
     const transaction = make(this.#document.state)
     if (this.#document.view === null) this.applyTransactions(transaction.state, [transaction])
     else this.#document.view.dispatch(transaction)
+  }
+
+  /** Gives a new draft a text to start from. It still becomes a note only at the first keystroke. */
+  prefill(text: string, anchor: number): void {
+    this.#isPrefilling = this.#id === null
+    this.change((state) =>
+      state.update({ changes: { from: 0, insert: text }, selection: { anchor } }),
+    )
+    this.#isPrefilling = false
   }
 
   /** Steps from the main process, in any order, known ones and own ones included. */

@@ -43,6 +43,15 @@ export function replaceCommand(table: FileTable, replacement: Replacement): Repl
   return { kind: 'files.replace', client, at, file, base: present?.changedAt ?? 0, former }
 }
 
+/** Whether `copy` is a name under which `replaceCommand` keeps a concurrent content of the file at `path`. */
+export function isConflictCopy(copy: string, path: string): boolean {
+  const [, start, label, ending] =
+    /^(.* \((conflict \d{4}-\d\d-\d\d)\))(?:-\d+)?(\.[^./]+)?$/s.exec(copy) ?? []
+  if (label === undefined) return false
+  const at = path.lastIndexOf('/') + 1
+  return `${start}${ending ?? ''}` === path.slice(0, at) + labeled(path.slice(at), label)
+}
+
 /** A free path for another content of this file: in its folder, unless that makes the path too long. */
 export function pathBeside(
   { source, path }: NamedFile,

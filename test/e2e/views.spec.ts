@@ -29,6 +29,7 @@ test('a view is made from the / menu without any YAML, and makes a note that it 
   await filter.getByLabel('Value').fill('read')
   await expect(count(view)).toHaveText('2 results')
   await expect(filter.getByLabel('Value')).toBeFocused()
+  await expect(filter).toContainText('All views (0)')
   await button(filter, 'Next').click()
   await view.getByRole('checkbox', { name: 'author' }).check()
   await button(view, 'Add formula').click()
@@ -44,6 +45,12 @@ test('a view is made from the / menu without any YAML, and makes a note that it 
   await expect.poll(editor.saved).toContain('      - formula.next year\n')
   expect(await editor.saved()).toContain('    filters:\n      and:\n        - status == "read"\n')
 
+  // A new note that is left untouched is not kept.
+  await button(view, 'New').click()
+  await expect(view).toHaveCount(0)
+  await page.getByRole('button', { name: /^Go back/ }).click()
+  await expect(count(view)).toHaveText('2 results')
+  expect(device.proxy.requests('notes/create')).toEqual([])
   await button(view, 'New').click()
   await expect(view).toHaveCount(0)
   await page.keyboard.type('Emma')
@@ -133,14 +140,57 @@ test('changes to a base file are saved together, keep its other bytes, and can b
   // Another writer is first, and loses nothing.
   await button(tab, 'All').click()
   await button(tab, 'Edit YAML').click()
-  await page.getByRole('textbox', { name: 'YAML' }).fill('filters: year > 2000')
+  const yaml = page.getByRole('textbox', { name: 'YAML' })
+  await yaml.fill('a: 1\nb: c: d\n')
+  await button(page.getByRole('dialog'), 'Go to line 2').click()
+  await expect(yaml).toHaveJSProperty('selectionStart', 5)
+  await yaml.fill('filters: year > 2000')
+  const { file } = await device.call('files/info', { path: 'Books.base' })
+  const { responses } = device.proxy
+  responses['files/info'] = () => ({ file: file && { ...file, isHere: false } })
+  responses['files/text'] = () => ({ kind: 'not-here' })
   const { hash } = (await stored()) as { hash: string }
   await device.call('files/replace-text', { path: 'Books.base', text: '# theirs', baseHash: hash })
+  await expect(count(tab)).toHaveText('Waiting to sync.')
+  await expect(page.getByRole('button', { name: 'Save…' })).toHaveCount(0)
+  await expect(yaml).toBeFocused()
+  delete responses['files/info']
+  delete responses['files/text']
   await button(page.getByRole('dialog'), 'Save').click()
   await expect.poll(stored).toMatchObject({ text: 'filters: year > 2000' })
   await expect
     .poll(() => device.call('files/openable', null))
     .toContainEqual(expect.stringContaining('conflict'))
+  const notice = tab.locator('.base-notice', { hasText: 'Books (conflict' })
+  await button(notice, 'Dismiss').click()
+  await expect(notice).toHaveCount(0)
+  await page.getByRole('button', { name: 'Undo' }).last().click()
+  await button(notice, 'Use that version').click()
+  await expect(notice).toHaveCount(0)
+  expect(await stored()).toMatchObject({ text: '# theirs' })
+})
+
+test('the keys beside a view treat it as one block', async ({ editor, page }) => {
+  const fence = fenced(booksBase)
+  await editor.open(`above\n${fence}\nbelow\n${fence}`)
+  const [first, last] = [page.locator('quire-view').first(), page.locator('quire-view').last()]
+  await expect(count(last)).toHaveText('4 results')
+  await editor.enter('Home')
+  await editor.press('ArrowDown')
+  await expect(first).toHaveClass('is-selected')
+  await page.keyboard.type('X')
+  await editor.press('Home', 'Backspace')
+  await expect(first).toHaveClass('is-selected')
+  await editor.press('ArrowUp', 'Delete')
+  await expect(first).toHaveClass('is-selected')
+  await editor.press('ControlOrMeta+End')
+  await page.keyboard.type('hi')
+  await expect.poll(editor.saved).toBe(`above\n${fence}\nX\nbelow\n${fence}\nhi`)
+  await expect(editor.content).not.toContainText('views:')
+  await editor.press('ArrowUp', 'Enter')
+  await expect(editor.line('plugin: kept')).toBeVisible()
+  await editor.press('ControlOrMeta+End', 'Home', 'Backspace', 'Backspace')
+  await expect.poll(editor.saved).toBe(`above\n${fence}\nX\nbelow\n\nhi`)
 })
 
 test('a fault shows its place and spoils no other view, and `this` is the note that has the view', async ({

@@ -84,8 +84,14 @@ export class Views {
     return failWith('invalid-view', `${result.error.message} The base has ${englishOf(names)}.`)
   }
 
-  /** The most frequent first. */
-  async properties(): Promise<readonly UsedProperty[]> {
+  /** The most frequent first: in the rows of this view, and then in all notes. */
+  async properties(request: ViewRequest | null): Promise<readonly UsedProperty[]> {
+    const rows = request === null ? [] : ((await this.#kept(request)).found?.selection.files ?? [])
+    const inRows = new Map<string, number>()
+    const countInRows = (name: string): number => inRows.get(name.toLowerCase()) ?? 0
+    for (const { properties } of rows) {
+      for (const [name] of properties.entries) inRows.set(name.toLowerCase(), countInRows(name) + 1)
+    }
     await this.#catalog.update(false)
     const used = new Map<string, { name: string; values: Value[] }>()
     for (const { properties } of this.#catalog.files) {
@@ -100,7 +106,7 @@ export class Views {
       name,
       type: commonType(values) ?? ('text' as const),
       count: values.length,
-    })).sort((a, b) => b.count - a.count)
+    })).sort((a, b) => countInRows(b.name) - countInRows(a.name) || b.count - a.count)
   }
 
   #update({ source }: ViewRequest): Promise<void> {

@@ -63,6 +63,15 @@ export function readData(source: string): Fields | null {
   }
 }
 
+/** The line of the first syntax error, counted from 1. Null if there is none, or the text is beyond the limits. */
+export function invalidLine(source: string): number | null {
+  if (source.length > baseLengthMax || isNestedDeeper(source, yamlDepthMax)) return null
+  const [error] = parseDocument(source, { logLevel: 'silent' }).errors
+  if (error === undefined) return null
+  // What is left open is noticed only at the end of the text.
+  return source.trimEnd().slice(0, error.pos[0]).split('\n').length
+}
+
 /** Whether the value is written as an indented block. */
 export function isBlock(value: unknown): boolean {
   return Array.isArray(value) ? value.length > 0 : isFields(value) && keysOf(value).length > 0

@@ -102,4 +102,11 @@ test('the pages of a view add up to its rows, and change with a note', async () 
   expect(await run(device, 'views/properties', null)).toEqual([
     { name: 'rank', type: 'number', count: 3 },
   ])
+  await set(ids[1], 'rare', 1)
+  await set(ids[0], 'other', 1)
+  await set(ids[2], 'other', 1)
+  const names = async (request: { source: string } | null) =>
+    (await run(device, 'views/properties', request)).map(({ name }) => name)
+  expect(await names(null)).toEqual(['rank', 'other', 'rare'])
+  expect(await names({ source: 'filters: rank == 9' })).toEqual(['rank', 'rare', 'other'])
 })

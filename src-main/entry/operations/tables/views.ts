@@ -12,7 +12,7 @@ import { noteIdSchema } from '../../../../src-shared/ipc/schemas.ts'
 import { rowsPerRequestMax } from '../../../../src-shared/ipc/views.ts'
 import { queryLengthMax } from '../../../../src-shared/notes/query.ts'
 import type { Device } from '../../../app/device/open-device.ts'
-import { call, nothing, route } from '../operation.ts'
+import { call, route } from '../operation.ts'
 
 const count = int.min(0)
 const request = z.strictObject({
@@ -57,7 +57,9 @@ export const viewOperations = [
   call('views/draft', draft, async (request, device) =>
     (await viewsOf(device)).draft(request, request.group),
   ),
-  call('views/properties', nothing, async (_, device) => (await viewsOf(device)).properties()),
+  call('views/properties', request.nullable(), async (request, device) =>
+    (await viewsOf(device)).properties(request),
+  ),
   route('POST /v1/views/query', 'Evaluate a view over the properties of the notes', {
     body: z.strictObject({ source: string, view: string.nullish(), this: noteIdSchema.nullish() }),
     output: plainView,

@@ -4,6 +4,7 @@ import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { FileText } from '../../../../src-shared/ipc/files.ts'
 import { nameOf } from '../../../editor/media/file-store.ts'
 import { Button, IconButton } from '../../../ui/button.tsx'
+import { ConflictNotices } from './conflict-notice.tsx'
 import { SourceDialog } from './source-dialog.tsx'
 import { useBaseFile } from './use-base-file.ts'
 import { ViewFrame, type ViewFrameProps } from './view-frame.tsx'
@@ -20,7 +21,7 @@ const absences: Readonly<Record<Exclude<FileText['kind'], 'text'>, string>> = {
 
 /** The views of a `.base` file, or why they cannot be shown. */
 export function FileView({ path, children, ...frame }: FileViewProps) {
-  const { file, isUnsaved, error, canUndo, draft, writer } = useBaseFile(path)
+  const { file, isUnsaved, isBehind, error, canUndo, draft, writer } = useBaseFile(path)
   const [editedLine, setEditedLine] = useState<number | null>(null)
   const isAbsent = file !== null && file.kind !== 'text'
   const { onSettled } = frame
@@ -51,8 +52,13 @@ export function FileView({ path, children, ...frame }: FileViewProps) {
         {...frame}
         source={file.text}
         writer={writer}
-        notice={failure}
-        status={isUnsaved ? t('Not saved yet') : null}
+        notice={
+          <>
+            {failure}
+            <ConflictNotices path={path} draft={draft} />
+          </>
+        }
+        status={isUnsaved ? t('Not saved yet') : isBehind ? absences['not-here'] : null}
         onPanelOpen={draft.hold}
         onShowSource={(line = 1) => setEditedLine(line)}
       >

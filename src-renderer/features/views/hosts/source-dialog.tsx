@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'react'
 import { createPortal } from 'react-dom'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { baseLengthMax } from '../../../../src-shared/ipc/views.ts'
-import { readData } from '../../../../src-shared/views/editing/yaml-data.ts'
+import { invalidLine, readData } from '../../../../src-shared/views/editing/yaml-data.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Dialog, DialogActions, type DialogProps, first } from '../../../ui/dialog.tsx'
 import type { FileDraft } from './file-draft.ts'
@@ -12,6 +12,14 @@ interface SourceDialogProps extends DialogProps {
   readonly draft: FileDraft
   /** Where the cursor starts, counted from 1. */
   readonly line: number
+}
+
+function goToLine(field: HTMLTextAreaElement | null, line: number): void {
+  if (field === null) return
+  const above = field.value.split('\n').slice(0, line - 1)
+  const at = above.join('').length + above.length
+  field.setSelectionRange(at, at)
+  field.focus()
 }
 
 /** Edits the YAML of a `.base` file. */
@@ -27,14 +35,13 @@ export function SourceDialog({ name, draft, line, onClose }: SourceDialogProps) 
     })
   }, [draft])
   useEffect(() => {
-    if (start === null || field.current === null) return
-    const above = field.current.value.split('\n').slice(0, line - 1)
-    const at = above.join('').length + above.length
-    field.current.setSelectionRange(at, at)
+    if (start !== null) goToLine(field.current, line)
   }, [start, line])
   if (start === null) return null
   const text = typed ?? start.text
   const isTooLarge = text.length > baseLengthMax
+  const isInvalid = !isTooLarge && readData(text) === null
+  const faultLine = isInvalid ? invalidLine(text) : null
   const save = (): void => {
     // A text area gives its line ends as LF.
     const lines = start.text.includes('\r\n') ? text.replace(/\r?\n/g, '\r\n') : text
@@ -62,11 +69,16 @@ export function SourceDialog({ name, draft, line, onClose }: SourceDialogProps) 
         <p role="status">
           {isTooLarge
             ? t('This base is too large.')
-            : readData(text) === null
+            : isInvalid
               ? t('This isn’t valid YAML yet.')
               : typed === null
                 ? null
                 : t('Not saved yet')}
+          {faultLine === null ? null : (
+            <Button variant="quiet" onClick={() => goToLine(field.current, faultLine)}>
+              {t('Go to line {line}', { line: faultLine })}
+            </Button>
+          )}
         </p>
       </div>
       <DialogActions>

@@ -55,8 +55,7 @@ export function useViewActions(view: View, index: number, writer: BaseWriter | n
       if (body === '') return
       // The first line below the properties becomes the title.
       const anchor = /^(?:---\n.*?\n---\n)?[^\n]*/s.exec(body)?.[0].length ?? 0
-      const typed = { changes: { from: 0, insert: body }, selection: { anchor } }
-      workspace.editors.session.get()?.change((state) => state.update(typed))
+      workspace.editors.session.get()?.prefill(body, anchor)
     }
     return {
       changeBase,

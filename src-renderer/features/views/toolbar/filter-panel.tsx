@@ -16,6 +16,11 @@ import {
   readFilters,
   writeFilters,
 } from '../../../../src-shared/views/editing/filter-tree.ts'
+import {
+  type BaseFilters,
+  joinFilters,
+  splitFilters,
+} from '../../../../src-shared/views/editing/notes-only.ts'
 import { setFilters } from '../../../../src-shared/views/editing/view-changes.ts'
 import { isSameData } from '../../../../src-shared/views/editing/yaml-data.ts'
 import { IconButton } from '../../../ui/button.tsx'
@@ -43,20 +48,40 @@ export function FilterPanel(props: PanelProps) {
   const { base, view, actions } = props
   const choices = useChoices(props)
   const [scope, setScope] = useState<'view' | 'base'>('view')
+  const shared = splitFilters(base.filters)
   const options = {
     view: t('This view ({count, number})', { count: countFilters(view.filters) }),
-    base: t('All views ({count, number})', { count: countFilters(base.filters) }),
+    base: t('All views ({count, number})', { count: countFilters(shared.others) }),
   }
-  const change = scope === 'view' ? actions.changeView : actions.changeBase
+  const changeShared = (change: Partial<BaseFilters>): boolean =>
+    actions.changeBase((now) =>
+      setFilters(joinFilters({ ...splitFilters(now.filters), ...change }))(now),
+    )
   return (
     <>
       <Segments label={t('Filters for')} options={options} value={scope} onChange={setScope} />
+      {scope === 'base' ? (
+        <div className="base-item">
+          <label>
+            <input
+              type="checkbox"
+              checked={shared.isNotesOnly}
+              onChange={({ target }) => changeShared({ isNotesOnly: target.checked })}
+            />
+            <span>{t('Leave out attachments')}</span>
+          </label>
+        </div>
+      ) : null}
       <Filters
         key={scope}
         {...props}
         choices={choices}
-        filters={(scope === 'view' ? view : base).filters ?? undefined}
-        onChange={(filters) => change(setFilters(filters))}
+        filters={scope === 'view' ? (view.filters ?? undefined) : shared.others}
+        onChange={(filters) =>
+          scope === 'view'
+            ? actions.changeView(setFilters(filters))
+            : changeShared({ others: filters })
+        }
       />
     </>
   )

@@ -1,6 +1,7 @@
 import { ArrowDown, ArrowUp, GripVertical, Pencil, SquareFunction } from 'lucide-react'
 import { useState } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
+import type { ViewRequest } from '../../../../src-shared/ipc/views.ts'
 import { columnsIn } from '../../../../src-shared/views/editing/view-changes.ts'
 import { classes, IconButton } from '../../../ui/button.tsx'
 import { bareName, type Choice } from '../column-titles.ts'
@@ -13,9 +14,11 @@ import { useChoices } from './property-choices.tsx'
 const listedMax = 100
 
 /** Chooses, orders and renames the columns. */
-export function PropertiesPanel(props: PanelProps) {
+export function PropertiesPanel(props: PanelProps & { readonly request: ViewRequest | null }) {
   const { view, result, actions } = props
-  const choices = useChoices(props)
+  // Asked once, so that the list keeps its order while columns are ticked.
+  const [request] = useState(props.request)
+  const choices = useChoices(props, request)
   const [query, setQuery] = useState('')
   /** The id of the column that is edited. Empty: a new formula. */
   const [edited, setEdited] = useState<string | null>(null)

@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
-import type { ValueType } from '../../../../src-shared/ipc/views.ts'
+import type { ValueType, ViewRequest } from '../../../../src-shared/ipc/views.ts'
 import { displayNameIn } from '../../../../src-shared/views/editing/view-changes.ts'
 import { fieldsIn, keysOf } from '../../../../src-shared/views/editing/yaml-data.ts'
 import { useCall } from '../../../bridge/use-call.ts'
@@ -14,9 +14,13 @@ export interface Choices {
   of(id: string): Choice
 }
 
-/** A file's fields, the base's formulas, and the properties that notes use, the most frequent first. */
-export function useChoices({ base, result }: Pick<PanelProps, 'base' | 'result'>): Choices {
-  const { data: used } = useCall('views/properties', null, { gcTime: Number.POSITIVE_INFINITY })
+/** A file's fields, the base's formulas, and the properties that notes use, the most frequent first: in the rows of `request`, if given. */
+export function useChoices(
+  { base, result }: Pick<PanelProps, 'base' | 'result'>,
+  request: ViewRequest | null = null,
+): Choices {
+  const caching = request === null ? { gcTime: Number.POSITIVE_INFINITY } : {}
+  const { data: used } = useCall('views/properties', request, caching)
   const columns = result?.columns
   return useMemo(() => {
     const choice = (id: string, type?: ValueType): Choice => ({

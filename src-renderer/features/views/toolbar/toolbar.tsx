@@ -195,7 +195,10 @@ export function Toolbar(props: ToolbarProps) {
             <PanelButton
               label={t('Properties')}
               icon={Columns3}
-              {...panel('properties', <PropertiesPanel {...editing} />)}
+              {...panel(
+                'properties',
+                <PropertiesPanel {...editing} request={{ source, view: index, this: subject }} />,
+              )}
             />
             <button
               type="button"

@@ -6,6 +6,8 @@ import {
   undoStepsMax,
 } from '../../../../src-renderer/features/views/hosts/file-draft.ts'
 import { fail, ok } from '../../../../src-shared/base/outcome.ts'
+import { isConflictCopy } from '../../../../src-shared/files/replacing.ts'
+import type { FileText } from '../../../../src-shared/ipc/files.ts'
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
@@ -80,4 +82,27 @@ test('Undo goes back so many steps, and never over another device’s change', a
   await draft.load()
   draft.undo()
   expect(draft.get()).toMatchObject({ canUndo: false, isUnsaved: false, file: { text: 'theirs' } })
+})
+
+test('the former content stays while that of another device has yet to arrive', async () => {
+  let file: FileText = { kind: 'text', text: 'a', hash: '#a' }
+  const draft = createFileDraft({ read: async () => file, replace: async () => fail('') })
+  await draft.load()
+  file = { kind: 'not-here' }
+  await draft.load()
+  expect(draft.get()).toMatchObject({ isBehind: true, file: { text: 'a', hash: '#a' } })
+  file = { kind: 'text', text: 'b', hash: '#b' }
+  await draft.load()
+  expect(draft.get()).toMatchObject({ isBehind: false, file })
+})
+
+test.each([
+  ['a/Books (conflict 2026-12-29).base', true],
+  ['a/Books (conflict 2026-12-29)-2.base', true],
+  ['a/Books (replaced 2026-12-29).base', false],
+  ['b/Books (conflict 2026-12-29).base', false],
+  ['a/Books (conflict 2026-12-29).pdf', false],
+  ['a/Books 2 (conflict 2026-12-29).base', false],
+])('%s is a conflict copy of a/Books.base: %s', (copy, is) => {
+  expect(isConflictCopy(copy, 'a/Books.base')).toBe(is)
 })

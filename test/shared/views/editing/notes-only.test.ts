@@ -1,0 +1,15 @@
+import { expect, test } from 'vitest'
+import { joinFilters, splitFilters } from '../../../../src-shared/views/editing/notes-only.ts'
+
+test.each([[undefined], [{ and: ['a', 'b'] }], [{ or: ['a'] }], [{ and: [{ not: ['a'] }] }]])(
+  'the filters %j come back as they were, with and without attachments',
+  (others) => {
+    for (const isNotesOnly of [true, false])
+      expect(splitFilters(joinFilters({ isNotesOnly, others }))).toEqual({ isNotesOnly, others })
+  },
+)
+
+test('the filter is not taken out of a choice', () => {
+  const others = { or: ['file.ext == "md"', 'a'] }
+  expect(splitFilters(others)).toEqual({ isNotesOnly: false, others })
+})
