@@ -48,7 +48,7 @@ export function App({ services, features, commands }: AppProps) {
   )
 }
 
-function Frame({ bridge, browse, layout, sessions, editRecovery, dialogs }: Services) {
+function Frame({ bridge, browse, layout, unconfirmed, editRecovery, dialogs }: Services) {
   useMeasuredFace()
   const { draft } = useStore(browse)
   // In the narrow layout, a new draft must bring the editor into view.
@@ -79,7 +79,7 @@ function Frame({ bridge, browse, layout, sessions, editRecovery, dialogs }: Serv
                   <FirstRun />
                 </>
               )}
-              <FailureStrip unsent={sessions.unsent} otherDevice={editRecovery.otherDevice} />
+              <FailureStrip unsent={unconfirmed.unsent} otherDevice={editRecovery.otherDevice} />
             </>
           }
         >

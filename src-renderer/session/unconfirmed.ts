@@ -28,17 +28,20 @@ export interface NotSaved {
 export interface UnconfirmedEdits {
   /** Null: all that was typed up to a second ago is on the disk. */
   readonly notSaved: Readable<NotSaved | null>
+  /** How many steps, edited attachments and other edits the device has not taken. */
+  readonly unsent: Readable<number>
   /** Whether closing the page now may lose edits or files. Synchronous, because a closing browser tab cannot wait. */
   isAtRisk(): boolean
   /** Flushes the edits, waits at most a second, and returns what is still unconfirmed. */
   handOver(): Promise<Unconfirmed>
-  /** Counts an attachment that is edited in this window among what closing may lose. */
+  /** Counts edits outside a note's editor, of an attachment or of cells, among what is unsent and what closing may lose. */
   addFile(file: EditedFile): void
 }
 
 interface EditedFile {
   isUnsaved(): boolean
   flush(): Promise<void>
+  subscribe(listener: () => void): unknown
 }
 
 interface Ports {
@@ -54,6 +57,9 @@ export function followUnconfirmed(ports: Ports): UnconfirmedEdits {
   const notSaved = createStore<NotSaved | null>(null)
   const files: EditedFile[] = []
   const unsavedFiles = () => files.filter((file) => file.isUnsaved())
+  const unsent = createStore(sessions.unsent.get())
+  const count = (): void => unsent.set(sessions.unsent.get() + unsavedFiles().length)
+  sessions.unsent.subscribe(count)
   let isDue = false
   /** When an edit was last seen overdue, in ms. */
   let lateAt = 0
@@ -79,7 +85,11 @@ export function followUnconfirmed(ports: Ports): UnconfirmedEdits {
 
   return {
     notSaved,
-    addFile: (file) => void files.push(file),
+    unsent,
+    addFile: (file) => {
+      files.push(file)
+      file.subscribe(count)
+    },
     isAtRisk: () => {
       // They are saved while the browser asks whether to leave.
       for (const file of unsavedFiles()) void file.flush()
@@ -98,7 +108,8 @@ export function followUnconfirmed(ports: Ports): UnconfirmedEdits {
       ])
       const left = sessions.unconfirmed()
       const notes = new Set([...left, ...additions.values(), ...unsavedFiles()]).size
-      const cause = left.length === 0 ? t('A file is still being added.') : reason(left).reason
+      const isAdding = left.length === 0 && additions.size > 0
+      const cause = isAdding ? t('A file is still being added.') : reason(left).reason
       return notes === 0 ? null : { notes, why: cause }
     },
   }

@@ -119,7 +119,9 @@ export function commonType(values: Iterable<Value>): ValueType | null {
     counts.set(type, (counts.get(type) ?? 0) + 1)
     if (++samples === samplesMax) break
   }
-  return [...counts].sort((a, b) => b[1] - a[1])[0]?.[0] ?? null
+  // A text loses a tie, because it may be a mistyped number or date.
+  const weight = ([type, count]: [ValueType, number]): number => count - (type === 'text' ? 0.5 : 0)
+  return [...counts].sort((a, b) => weight(b) - weight(a))[0]?.[0] ?? null
 }
 
 export function propertyType(files: readonly VaultFile[], name: string): ValueType | null {

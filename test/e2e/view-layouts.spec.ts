@@ -52,6 +52,11 @@ test('cells of each type are edited by keyboard, and no key reaches the note aro
   await expect(cellOf(page, 'Dune', 5)).not.toHaveAttribute('aria-busy')
   await press(page, 'ControlOrMeta+z')
   await expect(cellOf(page, 'Dune', 5)).toHaveText('Middlemarch')
+  await press(page, 'ControlOrMeta+Shift+z')
+  await expect.poll(() => device.text(dune)).toContain('author:\n')
+  await expect(cellOf(page, 'Dune', 5)).not.toHaveAttribute('aria-busy')
+  await press(page, 'ControlOrMeta+z')
+  await expect(cellOf(page, 'Dune', 5)).toHaveText('Middlemarch')
   expect(await note.text()).toBe(body)
   await press(page, 'Alt+Enter')
   await expect(page.getByLabel('year', { exact: true })).toHaveValue('1871')
@@ -106,6 +111,47 @@ test('typed text survives a new order and scrolling, and stays in its cell if it
   await expect(cellOf(page, '1702', 2)).toHaveText('Signed')
   await press(page, 'Escape')
   await expect(cellOf(page, '1702', 2)).toHaveText('by: Ines')
+})
+
+test('an edit outlasts a typo, a change of the base and a lost connection', async ({
+  page,
+  device,
+}) => {
+  const [dune, , shelfId] = await device.addAll([
+    { title: 'Dune', body: '---\ntags: [book]\nyear: 1965\n---\n' },
+    { title: 'Emma', body: '---\ntags: [book]\nlent: 2024-01-15T09:30\n---\n' },
+    { title: 'Shelf', body: shelf(['type: table', 'order: [file.name, year, lent, remark]']) },
+  ])
+  // An embedded note's view is drawn anew with each change.
+  await device.add({ body: '![[Shelf]]\n' })
+  await page.goto(device.open)
+  await cellOf(page, 'Dune', 1).click()
+  await field(page).fill('196o')
+  await press(page, 'Enter')
+  await expect(page.getByRole('alert')).toContainText('Enter a number')
+  await press(page, 'Enter')
+  await expect.poll(() => device.text(dune)).toContain('year: 196o')
+  await cellOf(page, 'Dune', 2).click()
+  await page.keyboard.type('02')
+  await cellOf(page, 'Emma', 3).click()
+  await expect(notice(page)).toContainText('The date is incomplete.')
+  await press(page, 'Escape')
+  await cellOf(page, 'Dune', 2).click()
+  await field(page).first().fill('2024-02-29')
+  await press(page, 'Enter')
+  await expect.poll(() => device.text(dune)).toContain('lent: 2024-02-29\n')
+
+  await cellOf(page, 'Dune', 3).click()
+  await page.keyboard.type('Water')
+  const at = (await device.text(shelfId)).indexOf('year, ')
+  await device.changeElsewhere(shelfId, at, at + 6, '')
+  await expect(page.getByRole('columnheader')).toHaveCount(3)
+  await page.keyboard.type(' damage')
+  await device.stop()
+  await press(page, 'Enter')
+  await expect(page.locator('.banner')).toContainText('will be saved when it reconnects')
+  await device.restart()
+  await expect.poll(() => device.text(dune), { timeout: 20_000 }).toContain('remark: Water damage')
 })
 
 test('columns are sorted, summarized, resized and moved from their headings, and groups collapse', async ({

@@ -11,7 +11,7 @@ import { type Readable, useSelected, useStore } from '../../ui/store.ts'
 import './failure-strip.css'
 
 interface FailureStripProps {
-  /** Steps typed in this window that the main process has not taken. */
+  /** Edits in this window that the main process has not taken. */
   readonly unsent: Readable<number>
   /** The name of another device for which this tab still stores unsent edits. */
   readonly otherDevice: Readable<string | null>

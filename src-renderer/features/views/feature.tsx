@@ -7,6 +7,7 @@ import { useStore } from '../../ui/store.ts'
 import type { Feature } from '../../workspace/feature.tsx'
 import type { FileViewer } from '../../workspace/file-viewer.ts'
 import type { Services } from '../../workspace/services.ts'
+import { OpenCellEditor } from './cells/open-editor.ts'
 import { Contained } from './hosts/contained.tsx'
 import { fenceBlocks } from './hosts/fence-block.ts'
 import { insertView } from './hosts/insert-view.ts'
@@ -71,8 +72,17 @@ export function viewsFeature({ bridge, workspace }: Services): Feature {
         },
       ]),
     ],
-    slots: { window: ViewsInNotes },
+    slots: { window: InWindow },
   }
+}
+
+function InWindow() {
+  return (
+    <>
+      <ViewsInNotes />
+      <OpenCellEditor />
+    </>
+  )
 }
 
 function ViewsInNotes() {

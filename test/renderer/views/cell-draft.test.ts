@@ -18,16 +18,21 @@ const link = (name: string): Cell => ({
   target: null,
 })
 
-function pasted(cell: Cell, type: ValueType, text: string) {
-  const made = changeOf(cell, { type }, pastedDraft(draftOf(cell, { type }) as Draft, text))
+function pasted(cell: Cell, type: ValueType, text: string, isInsisted = false) {
+  const made = changeOf(
+    cell,
+    { type },
+    pastedDraft(draftOf(cell, { type }) as Draft, text),
+    isInsisted,
+  )
   return made.ok ? (made.value?.change ?? null) : made.error
 }
 
 test.each<[Cell, ValueType, string, unknown]>([
   [7, 'number', ' 8.50 ', 8.5],
-  [7, 'number', 'unknown', 'unknown'],
-  [7, 'number', '007', '007'],
-  [7, 'number', '12345678901234567890', '12345678901234567890'],
+  ['10o', 'text', '101', 101],
+  ['1,200', 'text', '1200', 1200],
+  ['01234', 'text', '12345', '12345'],
   ['unknown', 'number', '8', 8],
   ['Room A', 'text', '12', '12'],
   [null, 'text', '12', 12],
@@ -38,6 +43,18 @@ test.each<[Cell, ValueType, string, unknown]>([
   [link('Ines'), 'text', '', null],
 ])('%j in a column of %s takes %j as %j', (cell, type, text, value) => {
   expect(pasted(cell, type, text)).toEqual({ kind: 'set', value })
+})
+
+test.each<[Cell, ValueType, string, RegExp]>([
+  [7, 'number', 'unknown', /Enter a number/],
+  [null, 'number', '1,200', /Enter a number/],
+  [7, 'number', '007', /Enter a number/],
+  [7, 'number', '12345678901234567890', /Enter a number/],
+  ['soon', 'date', 'later', /Enter a date/],
+  [null, 'date', '0024-01-15', /incomplete/],
+])('%j in a column of %s takes %j only if the user insists', (cell, type, text, reason) => {
+  expect(pasted(cell, type, text)).toMatch(reason)
+  expect(pasted(cell, type, text, true)).toEqual({ kind: 'set', value: text })
 })
 
 test('a text that is no date or no checkbox is refused', () => {

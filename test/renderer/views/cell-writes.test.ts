@@ -5,6 +5,7 @@ import {
   type Write,
 } from '../../../src-renderer/features/views/cells/cell-writes.ts'
 import { createNotices } from '../../../src-renderer/ui/announce.ts'
+import { createStore } from '../../../src-renderer/ui/store.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import { setProperty } from '../../../src-shared/properties/set-property.ts'
@@ -22,19 +23,25 @@ const typed = (text: string): Write => ({
 })
 
 function setUp() {
-  const note = { text: front('Planned') }
+  const note = { text: front('Planned'), cutsNext: false }
   const notices = createNotices()
+  const connection = createStore<{ kind: 'open' | 'lost' }>({ kind: 'open' })
   const writes = createCellWrites({
     notices,
-    refresh: async () => undefined,
+    connection,
     send: async (_, name, change) => {
+      if (note.cutsNext) {
+        note.cutsNext = false
+        connection.set({ kind: 'lost' })
+        return null
+      }
       const set = setProperty(note.text, name, change)
       if (!set.ok) return fail(set.error)
       note.text = set.value.text
       return ok(set.value.undo)
     },
   })
-  return { note, notices, writes }
+  return { note, notices, writes, connection }
 }
 
 test('an edit shows until the rows have it, and Undo takes it back', async () => {
@@ -63,8 +70,51 @@ test('a write that fails keeps its text and its reason, and can be tried again',
   note.text = front('{a: 1}')
   await writes.write(typed('Reading'))
   expect(writes.get().get(key)).toMatchObject({ draft: { text: 'Reading' }, error: 'nested' })
+  expect(writes.isUnsaved()).toBe(true)
   note.text = front('Planned')
   notices.get()?.action?.run()
   await expect.poll(() => writes.get().size).toBe(0)
   expect(note.text).toBe(front('Reading'))
+})
+
+test('edits count as unsaved without a connection, and are sent in order when it is back', async () => {
+  const { note, writes, connection } = setUp()
+  note.cutsNext = true
+  const written = [writes.write(typed('Reading')), writes.write(typed('Lent'))]
+  await expect.poll(() => connection.get().kind).toBe('lost')
+  expect([note.text, writes.isUnsaved()]).toEqual([front('Planned'), true])
+  connection.set({ kind: 'open' })
+  await Promise.all(written)
+  expect([note.text, writes.isUnsaved()]).toEqual([front('Lent'), false])
+})
+
+test('an edit that replaces a value which the user has not seen says so, and Undo brings that back', async () => {
+  const { note, notices, writes } = setUp()
+  note.text = front('Lent')
+  await writes.write({ ...typed('Reading'), seen: ['Planned'] })
+  expect(notices.get()?.text).toContain('was changed to “Lent” meanwhile')
+  await notices.undo()
+  expect(note.text).toBe(front('Lent'))
+})
+
+test.each([
+  ['8.50', '8.5'],
+  ['2024-01-15 09:30:00', '2024-01-15T09:30'],
+  ['', ''],
+])('%j, seen as %j, is no news', async (stored, seen) => {
+  const { note, notices, writes } = setUp()
+  note.text = front(stored)
+  await writes.write({ ...typed('Reading'), seen: [seen] })
+  expect(notices.get()?.text).toBe('Changed.')
+})
+
+test('Redo makes undone edits again, until there is a new one', async () => {
+  const { note, notices, writes } = setUp()
+  for (const status of ['Reading', 'Lent']) await writes.write(typed(status))
+  await Promise.all([notices.undo(), notices.undo()])
+  await writes.redo()
+  expect([note.text, notices.get()?.text]).toEqual([front('Reading'), 'Changed.'])
+  await writes.write(typed('Lost'))
+  await writes.redo()
+  expect([note.text, notices.get()?.text]).toEqual([front('Lost'), 'Nothing to redo.'])
 })

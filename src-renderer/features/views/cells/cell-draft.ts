@@ -64,7 +64,12 @@ function numberIn(text: string): number | null {
   return isPlain && text.replace(/\D/g, '').length <= 15 ? Number(text) : null
 }
 
-function scalarChange(cell: Cell, usual: ValueType, draft: Draft): Outcome<CellChange, string> {
+function scalarChange(
+  cell: Cell,
+  usual: ValueType,
+  draft: Draft,
+  isInsisted: boolean,
+): Outcome<CellChange, string> {
   const text = draft.text.trim()
   const set = (value: string | number | boolean | null, shown: Cell = value) =>
     ok({ change: { kind: 'set', value }, shown } as const)
@@ -72,29 +77,39 @@ function scalarChange(cell: Cell, usual: ValueType, draft: Draft): Outcome<CellC
   const isBoolean = /^(?:true|false)$/i.test(text)
   if (draft.type === 'checkbox')
     return isBoolean ? set(text.toLowerCase() === 'true') : fail(t('Enter “true” or “false”.'))
-  if (draft.type === 'date' || draft.type === 'datetime') {
-    if (dateTypeOf(text) === null) return fail(t('Enter a date such as 2024-01-15.'))
+  const isDate = (type: ValueType): boolean => type === 'date' || type === 'datetime'
+  if (isDate(draft.type) || isDate(usual)) {
+    if (dateTypeOf(text) === null)
+      return isInsisted ? set(text) : fail(t('Enter a date such as 2024-01-15.'))
+    // A date field makes 0024 of a year that is half typed.
+    if (text.startsWith('00') && !isInsisted) return fail(t('The date is incomplete.'))
     return set(text, { kind: 'date', text })
   }
-  // As in the properties panel, what is typed into an empty value decides its type.
+  // As in the properties panel, what is typed into an empty value decides its type. So does the correction of `10o` or `1,200`,
+  // which may have made its whole column one of texts.
+  const isUntyped =
+    isEmpty(cell) || (typeof cell === 'string' && /^-?\d/.test(cell) && Number.isNaN(Number(cell)))
   const number = numberIn(text)
   const isNumeric = draft.type === 'number' || usual === 'number'
-  if (number !== null && (isNumeric || (isEmpty(cell) && String(number) === text)))
-    return set(number)
+  if (number !== null && (isNumeric || (isUntyped && String(number) === text))) return set(number)
+  if (usual === 'number' && !isInsisted) return fail(t('Enter a number such as 1200 or 3.5.'))
   return set(isBoolean && isEmpty(cell) ? text.toLowerCase() === 'true' : text)
 }
 
-/** Null: the property stays as it is. An error says why the draft is no value of its type. */
+/** Null: the property stays as it is. An error says why the draft is no value of its type; the user may insist on a text. */
 export function changeOf(
   cell: Cell,
   column: Pick<ViewColumn, 'type'>,
   draft: Draft,
+  isInsisted = false,
 ): Outcome<CellChange | null, string> {
   const before = draftOf(cell, column)
   if (draft.type !== 'list') {
     // A field turns CR LF into LF.
     const [old, typed] = [before?.text, draft.text].map((text) => text?.replace(/\r\n?/g, '\n'))
-    return old?.trim() === typed?.trim() ? ok(null) : scalarChange(cell, column.type, draft)
+    return old?.trim() === typed?.trim()
+      ? ok(null)
+      : scalarChange(cell, column.type, draft, isInsisted)
   }
   const [old, items] = [before?.items ?? [], itemsOf(draft)]
   const add = [...new Set(items)].filter((item) => !old.includes(item))

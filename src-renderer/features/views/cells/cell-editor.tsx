@@ -1,6 +1,6 @@
 /**
  * The field in which a cell is edited. It floats over the cell and belongs to a note and a property, not to a row on the screen,
- * so neither scrolling nor a new order can take it away or give its text to another note.
+ * so neither scrolling, a new order nor a change of the base can take it away or give its text to another note.
  */
 
 import { type KeyboardEvent, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
@@ -10,6 +10,7 @@ import { t } from '../../../../src-shared/i18n/translate.ts'
 import { useBridge } from '../../../bridge/bridge.ts'
 import { propertySuggester } from '../../../editor/properties/property-suggester.ts'
 import { SuggestingBox } from '../../../editor/properties/suggestions.tsx'
+import { useWorkspace } from '../../../workspace/workspace.ts'
 import { type Draft, itemsOf } from './cell-draft.ts'
 import { DraftField } from './draft-field.tsx'
 import { floatOver } from './float-over.ts'
@@ -17,6 +18,13 @@ import './cell-editor.css'
 
 /** How the editor was left: by Enter or Escape (0), by Tab (1 or -1), or by putting the focus elsewhere (null). */
 export type Leaving = -1 | 0 | 1 | null
+
+/** Why a draft was not saved. */
+export interface Refusal {
+  readonly reason: string
+  /** Saves it all the same. Null: that is impossible. */
+  readonly insist: (() => void) | null
+}
 
 export interface Editing {
   readonly id: NoteId
@@ -29,11 +37,12 @@ export interface Editing {
   readonly within: HTMLElement
   /** Null while the cell is not drawn. */
   anchor(): Element | null
-  /** Returns why the draft is no value, or null. */
-  save(draft: Draft): string | null
+  /** Keeps the view's rows in place, until the returned function is called. */
+  hold(): () => void
+  save(draft: Draft): Refusal | null
   cancel(): void
   /** Says that an invalid draft was dropped with the editor. */
-  report(error: string): void
+  report(refusal: Refusal): void
   close(leaving: Leaving): void
 }
 
@@ -41,22 +50,38 @@ export function CellEditor({ editing }: { readonly editing: Editing }) {
   const { id, property, noteName, within } = editing
   const bridge = useBridge()
   const source = useMemo(() => propertySuggester(bridge), [bridge])
+  const { session } = useWorkspace().editors
+  const [pane] = useState(() => within.closest('[data-pane]') ?? document.body)
   const box = useRef<HTMLDivElement>(null)
   const [error, setError] = useState(editing.error)
   const [items, setItems] = useState(editing.draft.items)
   const field = useRef<HTMLInputElement & HTMLTextAreaElement>(null)
   const isOver = useRef(false)
 
-  const draft = (): Draft => ({ type: editing.draft.type, text: field.current?.value ?? '', items })
+  /** Of the text that is in the field now. */
+  const refused = useRef<Refusal | null>(null)
+
+  const timeField = () => box.current?.querySelector<HTMLInputElement>('[type="time"]')
+  const draft = (): Draft => {
+    const [text, time] = [field.current?.value ?? '', timeField()?.value]
+    return { type: editing.draft.type, text: text && time ? `${text}T${time}` : text, items }
+  }
+  /** A date or a time that is half typed has no value, and must not clear the old one. */
+  const incomplete = (): Refusal | null => {
+    const [date, time] = [field.current, timeField()]
+    if (date?.validity.badInput || (time?.value && !date?.value))
+      return { reason: t('The date is incomplete.'), insist: null }
+    return time?.validity.badInput ? { reason: t('The time is incomplete.'), insist: null } : null
+  }
   /** Returns whether the edit is over. */
   const save = (isForced: boolean): boolean => {
     if (isOver.current) return false
-    // A date that is half typed has no value, and must not clear the old one.
-    const problem = field.current?.validity.badInput
-      ? t('The date is incomplete.')
-      : editing.save(draft())
-    if (problem !== null && !isForced) setError(problem)
-    else if (problem !== null) editing.report(problem)
+    const problem = incomplete() ?? editing.save(draft())
+    refused.current = problem
+    if (problem !== null && isForced) editing.report(problem)
+    else if (problem?.insist)
+      setError(t('{reason} Press Enter again to save it anyway.', { reason: problem.reason }))
+    else if (problem !== null) setError(problem.reason)
     isOver.current = problem === null || isForced
     return isOver.current
   }
@@ -65,22 +90,32 @@ export function CellEditor({ editing }: { readonly editing: Editing }) {
 
   useLayoutEffect(() => {
     if (box.current === null) return
-    const stop = floatOver(box.current, editing.anchor, editing.within)
+    const note = session.get()
+    const anchor = (): Element | null => {
+      if (editing.within.isConnected) return editing.anchor()
+      // Without its view, the editor stays for as long as the user stays in it.
+      const isLeft = session.get() !== note || !box.current?.contains(document.activeElement)
+      if (isLeft && latest.current(true)) editing.close(null)
+      return null
+    }
+    const stop = floatOver(box.current, anchor, editing.within)
+    const release = editing.hold()
     field.current?.focus({ preventScroll: true })
     if (field.current?.type.startsWith('text')) {
       const end = field.current.value.length
       field.current.setSelectionRange(end, end)
     }
-    // The view may go while the user types: its note scrolls on, or another one opens.
     return () => {
       stop()
       latest.current(true)
+      release()
     }
-  }, [editing])
+  }, [editing, session])
   useEffect(() => {
     const leave = (): void => void (latest.current(true) && editing.close(null))
-    addEventListener('beforeunload', leave)
-    return () => removeEventListener('beforeunload', leave)
+    // Before the window asks what is unsaved.
+    addEventListener('beforeunload', leave, { capture: true })
+    return () => removeEventListener('beforeunload', leave, { capture: true })
   }, [editing])
 
   const keys = (event: KeyboardEvent): void => {
@@ -96,7 +131,19 @@ export function CellEditor({ editing }: { readonly editing: Editing }) {
       setItems(itemsOf(draft()))
       if (field.current !== null) field.current.value = ''
     } else if (key === 'Enter' && !(shiftKey && type === 'text')) {
-      if (save(false)) editing.close(0)
+      const insist = refused.current?.insist
+      if (insist && !event.repeat) {
+        isOver.current = true
+        insist()
+        editing.close(0)
+      } else if (save(false)) editing.close(0)
+    } else if (
+      key === 'Tab' &&
+      type === 'datetime' &&
+      shiftKey !== (event.target === field.current)
+    ) {
+      const other = shiftKey ? field.current : timeField()
+      other?.focus()
     } else if (key === 'Tab') {
       if (save(false)) editing.close(shiftKey ? -1 : 1)
     } else if (key !== 'F2') return
@@ -112,7 +159,13 @@ export function CellEditor({ editing }: { readonly editing: Editing }) {
       role="group"
       aria-label={t('{property} of “{name}”', { property, name: noteName })}
       onKeyDown={keys}
-      onMouseDown={(event) => event.target === field.current || event.preventDefault()}
+      onInput={() => {
+        refused.current = null
+        setError(null)
+      }}
+      onMouseDown={(event) =>
+        (event.target as Element).matches('input, textarea') || event.preventDefault()
+      }
       onBlur={({ currentTarget, relatedTarget }) => {
         // Another program has the focus, perhaps to copy something from.
         if (currentTarget.contains(relatedTarget) || !document.hasFocus()) return
@@ -136,6 +189,6 @@ export function CellEditor({ editing }: { readonly editing: Editing }) {
         </p>
       )}
     </div>,
-    within.closest('[data-pane]') ?? document.body,
+    pane,
   )
 }

@@ -1,12 +1,13 @@
-/** Sends the edits of cells to the device, and knows which of them the view's rows do not show yet. */
+/** Sends the edits of cells to the device, also after a lost connection, and knows which of them the views do not show yet. */
 
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import type { Outcome } from '../../../../src-shared/base/outcome.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { Cell } from '../../../../src-shared/ipc/views.ts'
 import type { PropertyChange } from '../../../../src-shared/properties/property-change.ts'
+import type { Connection } from '../../../bridge/bridge.ts'
 import { type Notices, undoAction } from '../../../ui/announce.ts'
-import { createStore, type Readable } from '../../../ui/store.ts'
+import { createStore, type Readable, when } from '../../../ui/store.ts'
 import type { CellChange, Draft } from './cell-draft.ts'
 import { cellText } from './cell-text.ts'
 
@@ -17,6 +18,8 @@ export interface Write extends CellChange {
   readonly done: string
   /** What was typed, which is kept if the write fails. Null: nothing was, as for a checkbox. */
   readonly draft: Draft | null
+  /** The value that the user saw and means to replace. The notice tells if it was another. */
+  readonly seen?: readonly string[]
 }
 
 export interface Unsaved {
@@ -38,24 +41,67 @@ export interface CellWrites extends Readable<UnsavedCells> {
   write(write: Write): Promise<void>
   /** Forgets the text of a write that has failed. Returns whether there was one. */
   discard(key: string): boolean
+  /** Makes the edit again that was undone last. */
+  redo(): Promise<void>
+  /** Refreshes a view after each write, until the returned function is called. */
+  addView(refresh: () => Promise<void>): () => void
+  /** Whether a write is under way, waits for the connection, or has failed and kept its text. */
+  isUnsaved(): boolean
+  /** Resolves when the device has answered all writes so far. */
+  flush(): Promise<void>
 }
+
+/** The change that undoes the one that was sent, or why that failed. */
+type Response = Outcome<PropertyChange, string>
 
 export interface CellWritesPorts {
   readonly notices: Pick<Notices, 'notify'>
-  /** Responds with the change that undoes this one. */
-  send(id: NoteId, name: string, change: PropertyChange): Promise<Outcome<PropertyChange, string>>
-  refresh(): Promise<void>
+  readonly connection: Readable<Pick<Connection, 'kind'>>
+  /** Null: the connection was lost. */
+  send(id: NoteId, name: string, change: PropertyChange): Promise<Response | null>
 }
 
-/** More of a typed text is not quoted in a notice, in UTF-16 units. */
+const retryMs = 50
+/** More of a text is not quoted in a notice, in UTF-16 units. */
 const quotedLengthMax = 80
 
-function textsIn(change: PropertyChange): string {
-  const texts = change.kind === 'set' ? [change.value ?? []].flat().map(String) : []
-  return JSON.stringify(texts)
+function quoted(text: string): string {
+  return text.length > quotedLengthMax ? `${text.slice(0, quotedLengthMax)}…` : text
 }
 
-export function createCellWrites({ notices, send, refresh }: CellWritesPorts): CellWrites {
+function textsIn(change: PropertyChange): readonly string[] {
+  return change.kind === 'set' ? [change.value ?? []].flat().map(String) : []
+}
+
+/** A cell spells numbers and times in its own way. */
+function isSameValue(one: readonly string[], other: readonly string[]): boolean {
+  const meaning = (text: string): string | number => {
+    if (/^[-+.\d][\d.e+-]*$/i.test(text) && Number.isFinite(Number(text))) return Number(text)
+    const time = /^\d{4}-\d\d-\d\d[T ]\d/.test(text) ? Date.parse(text) : Number.NaN
+    return Number.isNaN(time) ? text : Math.floor(time / 1000)
+  }
+  const [a, b] = [one, other].map((texts) =>
+    JSON.stringify(
+      texts
+        .map((text) => text.replace(/\r\n?/g, '\n').trim())
+        .filter(Boolean)
+        .map(meaning),
+    ),
+  )
+  return a === b
+}
+
+function doneText({ change, seen, property, done }: Write, back: PropertyChange): string {
+  const found = textsIn(back)
+  const isNews = seen !== undefined && change.kind === 'set' && !isSameValue(found, seen)
+  if (!isNews || found.length === 0 || isSameValue(found, textsIn(change))) return done
+  return t('“{property}” was changed to “{text}” meanwhile. Your edit has replaced that.', {
+    property,
+    text: quoted(found.join(', ')),
+  })
+}
+
+export function createCellWrites({ notices, connection, send }: CellWritesPorts): CellWrites {
   const store = createStore<UnsavedCells>(new Map())
   const put = (key: string, unsaved: Unsaved | null): void => {
     const next = new Map(store.get())
@@ -63,19 +109,43 @@ export function createCellWrites({ notices, send, refresh }: CellWritesPorts): C
     else next.set(key, unsaved)
     store.set(next)
   }
+  const views = new Set<() => Promise<void>>()
+  const refresh = () => Promise.all([...views].map((each) => each()))
+
+  const connected = (): Promise<void> =>
+    new Promise((resolve) => when(connection, () => connection.get().kind === 'open', resolve))
+  /** A change may be sent twice, because the second time changes nothing. */
+  const deliver = async (...request: Parameters<typeof send>): Promise<Response> => {
+    for (;;) {
+      await connected()
+      const response = await send(...request)
+      if (response !== null) return response
+      // A socket's calls may fail before the connection says that it is lost.
+      await new Promise((resolve) => setTimeout(resolve, retryMs))
+    }
+  }
+  const unanswered = createStore(0)
   /** Writes go in turn, because each builds on the one before. */
   let queue: Promise<unknown> = Promise.resolve()
-  const inTurn: CellWritesPorts['send'] = (...request) => {
-    const sent = queue.then(() => send(...request))
-    queue = sent
+  const inTurn: typeof deliver = (...request) => {
+    unanswered.set(unanswered.get() + 1)
+    const sent = queue.then(() => deliver(...request))
+    queue = sent.then(() => unanswered.set(unanswered.get() - 1))
     return sent
   }
-  const undo = async ({ id, property, change }: Write, back: PropertyChange) => {
-    const undone = await inTurn(id, property, back)
-    if (!undone.ok) return undone.error
+
+  let undone: readonly Write[] = []
+  const undo = async (edit: Write, back: PropertyChange) => {
+    const { id, property, change } = edit
+    const again = { ...edit, seen: textsIn(back) }
+    undone = [...undone, again]
+    const sent = await inTurn(id, property, back)
     // Only the response tells what the value was. One that somebody has set since then is put back.
-    const isNewer = change.kind === 'set' && textsIn(undone.value) !== textsIn(change)
-    const restored = isNewer ? await inTurn(id, property, undone.value) : null
+    const isNewer =
+      sent.ok && change.kind === 'set' && !isSameValue(textsIn(sent.value), textsIn(change))
+    if (!sent.ok || isNewer) undone = undone.filter((each) => each !== again)
+    if (!sent.ok) return sent.error
+    const restored = isNewer ? await inTurn(id, property, sent.value) : null
     void refresh()
     if (restored === null) return null
     return restored.ok
@@ -83,7 +153,7 @@ export function createCellWrites({ notices, send, refresh }: CellWritesPorts): C
       : restored.error
   }
   const write = async (edit: Write): Promise<void> => {
-    const { id, property, change, shown, draft, done } = edit
+    const { id, property, change, shown, draft } = edit
     const key = cellKey(id, property)
     const mine: Unsaved = { shown, draft, error: null }
     const isLatest = (): boolean => store.get().get(key) === mine
@@ -91,8 +161,8 @@ export function createCellWrites({ notices, send, refresh }: CellWritesPorts): C
     const sent = await inTurn(id, property, change)
     if (sent.ok) {
       notices.notify(
-        done,
-        undoAction(() => undo(edit, sent.value)),
+        doneText(edit, sent.value),
+        undoAction(() => undo(edit, sent.value), edit.done),
       )
       await refresh()
       if (isLatest()) put(key, null)
@@ -100,8 +170,7 @@ export function createCellWrites({ notices, send, refresh }: CellWritesPorts): C
     }
     const reason = sent.error
     if (isLatest()) put(key, draft === null ? null : { shown, draft, error: reason })
-    const whole = draft === null ? '' : cellText(shown)
-    const text = whole.length > quotedLengthMax ? `${whole.slice(0, quotedLengthMax)}…` : whole
+    const text = draft === null ? '' : quoted(cellText(shown))
     notices.notify(
       text === ''
         ? t('Couldn’t change “{property}”. {reason}', { property, reason })
@@ -111,12 +180,33 @@ export function createCellWrites({ notices, send, refresh }: CellWritesPorts): C
   }
   return {
     get: store.get,
-    subscribe: store.subscribe,
-    write,
+    subscribe: (listener) => {
+      const stops = [store.subscribe(listener), unanswered.subscribe(listener)]
+      return () => {
+        for (const stop of stops) stop()
+      }
+    },
+    write: (edit) => {
+      undone = []
+      return write(edit)
+    },
+    redo: async () => {
+      const edit = undone.at(-1)
+      undone = undone.slice(0, -1)
+      if (edit === undefined) notices.notify(t('Nothing to redo.'))
+      else await write(edit)
+    },
     discard: (key) => {
       const hasFailed = Boolean(store.get().get(key)?.error)
       if (hasFailed) put(key, null)
       return hasFailed
     },
+    addView: (view) => {
+      views.add(view)
+      return () => void views.delete(view)
+    },
+    isUnsaved: () =>
+      unanswered.get() > 0 || [...store.get().values()].some(({ error }) => error !== null),
+    flush: async () => void (await queue),
   }
 }

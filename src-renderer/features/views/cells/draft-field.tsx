@@ -23,7 +23,18 @@ export function DraftField(props: DraftFieldProps) {
     case 'date':
       return <input {...shared} type="date" max="9999-12-31" />
     case 'datetime':
-      return <input {...shared} type="datetime-local" max="9999-12-31T23:59" />
+      // One field for both would not tell its date while it has no time.
+      return (
+        <>
+          <input {...shared} type="date" max="9999-12-31" defaultValue={draft.text.slice(0, 10)} />
+          <input
+            type="time"
+            className="property-input"
+            aria-label={t('Time')}
+            defaultValue={draft.text.slice(11)}
+          />
+        </>
+      )
     default:
       return (
         <textarea

@@ -17,10 +17,11 @@ export function floatOver(
   within: Element,
 ): () => void {
   let last = (anchor() ?? within).getBoundingClientRect()
+  let area = within.getBoundingClientRect()
   const place = (): void => {
     const drawn = anchor()
     last = drawn?.getBoundingClientRect() ?? last
-    const area = within.getBoundingClientRect()
+    if (within.isConnected) area = within.getBoundingClientRect()
     const width = Math.min(Math.max(last.width, widthMin), innerWidth - 2 * windowGap)
     box.style.width = `${width}px`
     box.style.setProperty('--cell-height', `${last.height}px`)
@@ -31,13 +32,13 @@ export function floatOver(
     box.classList.toggle('is-detached', isDetached)
     box.classList.toggle('is-low', top + box.offsetHeight + suggestionsHeight > innerHeight)
     box.style.top = `${clamp(top, windowGap, innerHeight - box.offsetHeight - windowGap)}px`
-    box.style.left = `${clamp(left, windowGap, innerWidth - width - windowGap)}px`
+    box.style.left = `${clamp(left, windowGap, innerWidth - box.offsetWidth - windowGap)}px`
   }
   // The anchor also moves when text above it grows, which no event tells.
   let frame = 0
   const follow = (): void => {
-    place()
     frame = requestAnimationFrame(follow)
+    place()
   }
   box.showPopover()
   follow()

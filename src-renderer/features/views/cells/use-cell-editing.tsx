@@ -1,4 +1,3 @@
-import { type ReactNode, useEffect, useState } from 'react'
 import { flushSync } from 'react-dom'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { Cell, ViewColumn, ViewRow } from '../../../../src-shared/ipc/views.ts'
@@ -6,9 +5,10 @@ import { useNotices } from '../../../ui/announce.ts'
 import { useStore } from '../../../ui/store.ts'
 import type { View } from '../use-view.ts'
 import { changeOf, type Draft, draftOf, pastedDraft } from './cell-draft.ts'
-import { CellEditor, type Editing, type Leaving } from './cell-editor.tsx'
+import { CellEditor, type Editing, type Leaving, type Refusal } from './cell-editor.tsx'
 import { rowKey } from './cell-text.ts'
 import { type CellWrites, cellKey, type Unsaved, type UnsavedCells } from './cell-writes.ts'
+import { openEditor } from './open-editor.ts'
 
 export interface EditorPlace extends Pick<Editing, 'within' | 'anchor'> {
   /** Called when the editor has gone. */
@@ -27,8 +27,6 @@ export interface EditableCell {
 
 export interface CellEditing {
   readonly unsaved: UnsavedCells
-  /** To be rendered outside the element that handles the layout's keys. */
-  readonly editor: ReactNode
   /** Null if the cell is derived, belongs to an attachment, or has a nested value. */
   editable(row: ViewRow, column: ViewColumn, cell: Cell): EditableCell | null
 }
@@ -41,12 +39,11 @@ export function unsavedIn(
   return property === null ? undefined : unsaved.get(cellKey(rowKey(row), property))
 }
 
+let editors = 0
+
 export function useCellEditing({ hold }: View, writes: CellWrites): CellEditing {
   const notices = useNotices()
   const unsaved = useStore(writes)
-  const [open, setOpen] = useState<{ readonly key: string; readonly editing: Editing } | null>(null)
-  // The rows do not move under the user's hands.
-  useEffect(() => (open === null ? undefined : hold()), [open, hold])
 
   const editable: CellEditing['editable'] = (row, column, stored) => {
     const { property } = column
@@ -57,24 +54,32 @@ export function useCellEditing({ hold }: View, writes: CellWrites): CellEditing 
     const cell = waiting?.error === null ? waiting.shown : stored
     const before = draftOf(cell, column)
     if (before === null) return null
-    const save = (draft: Draft): string | null => {
-      const made = changeOf(cell, column, draft)
-      if (!made.ok) return made.error
+    const save = (draft: Draft, isInsisted = false): Refusal | null => {
+      const made = changeOf(cell, column, draft, isInsisted)
+      if (!made.ok) {
+        const mayInsist = changeOf(cell, column, draft, true).ok
+        return { reason: made.error, insist: mayInsist ? () => void save(draft, true) : null }
+      }
       writes.discard(key)
       const done = t('Changed “{property}” in “{name}”.', { property, name: row.name })
-      const typed = draft.type === 'checkbox' ? null : draft
-      if (made.value !== null)
-        void writes.write({ ...made.value, id, property, done, draft: typed })
+      const typed =
+        draft.type === 'checkbox'
+          ? { draft: null }
+          : { draft, seen: [...before.items, before.text] }
+      if (made.value !== null) void writes.write({ ...made.value, ...typed, id, property, done })
       return null
     }
-    const report = (reason: string): void =>
-      notices.notify(t('Couldn’t change “{property}”. {reason}', { property, reason }))
+    const report = ({ reason, insist }: Refusal): void =>
+      notices.notify(
+        t('Couldn’t change “{property}”. {reason}', { property, reason }),
+        insist && { label: t('Save anyway'), run: insist },
+      )
     return {
       isCheckbox: before.type === 'checkbox',
       toggle: () => save({ ...before, text: String(cell !== true) }),
       replace: (text) => {
-        const error = save(pastedDraft(before, text))
-        if (error !== null) report(error)
+        const refusal = save(pastedDraft(before, text))
+        if (refusal !== null) report(refusal)
       },
       edit: ({ within, anchor, left }, isReplacing = false) => {
         const kept = (waiting?.error && waiting.draft) || before
@@ -86,20 +91,21 @@ export function useCellEditing({ hold }: View, writes: CellWrites): CellEditing 
           anchor,
           save,
           report,
+          hold,
           noteName: row.name,
           draft: isReplacing && isText ? { ...kept, text: '' } : kept,
           error: waiting?.error ?? null,
           cancel: () => writes.discard(key),
           close: (leaving) => {
-            setOpen((now) => (now?.editing === editing ? null : now))
+            if (openEditor.get() === editor) openEditor.set(null)
             left(leaving)
           },
         }
+        const editor = <CellEditor key={++editors} editing={editing} />
         // At once, so that the key that is being pressed goes into the field.
-        flushSync(() => setOpen({ key, editing }))
+        flushSync(() => openEditor.set(editor))
       },
     }
   }
-  const editor = open && <CellEditor key={open.key} editing={open.editing} />
-  return { unsaved, editor, editable }
+  return { unsaved, editable }
 }

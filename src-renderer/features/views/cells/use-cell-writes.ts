@@ -1,23 +1,38 @@
-import { useMemo } from 'react'
-import { ok } from '../../../../src-shared/base/outcome.ts'
-import { attempt, useBridge } from '../../../bridge/bridge.ts'
-import { useNotices } from '../../../ui/announce.ts'
+import { useEffect } from 'react'
+import { fail, ok } from '../../../../src-shared/base/outcome.ts'
+import {
+  errorMessage,
+  LostConnection,
+  useBridge,
+  type WindowBridge,
+} from '../../../bridge/bridge.ts'
+import { type UnconfirmedEdits, useUnconfirmed } from '../../../session/unconfirmed.ts'
+import { type Notices, useNotices } from '../../../ui/announce.ts'
 import type { View } from '../use-view.ts'
 import { type CellWrites, createCellWrites } from './cell-writes.ts'
 
+/** All views of a window share them, so that an edit outlives its view. */
+const byWindow = new WeakMap<WindowBridge, CellWrites>()
+
+function writesOf(bridge: WindowBridge, notices: Notices, unconfirmed: UnconfirmedEdits) {
+  const known = byWindow.get(bridge)
+  if (known !== undefined) return known
+  const writes = createCellWrites({
+    notices,
+    connection: bridge.connection,
+    send: async (id, name, change) => {
+      const sent = await bridge.call('notes/set-property', { id, name, change }).catch(fail)
+      if (sent.ok) return ok(sent.value.change)
+      return sent.error instanceof LostConnection ? null : fail(errorMessage(sent.error))
+    },
+  })
+  unconfirmed.addFile(writes)
+  byWindow.set(bridge, writes)
+  return writes
+}
+
 export function useCellWrites({ refresh }: View): CellWrites {
-  const bridge = useBridge()
-  const notices = useNotices()
-  return useMemo(
-    () =>
-      createCellWrites({
-        notices,
-        refresh,
-        send: async (id, name, change) => {
-          const sent = await attempt(bridge.call('notes/set-property', { id, name, change }))
-          return sent.ok ? ok(sent.value.change) : sent
-        },
-      }),
-    [bridge, notices, refresh],
-  )
+  const writes = writesOf(useBridge(), useNotices(), useUnconfirmed())
+  useEffect(() => writes.addView(refresh), [writes, refresh])
+  return writes
 }

@@ -39,7 +39,11 @@ function draftOf(
       return saved
     },
   })
-  unconfirmed.addFile({ isUnsaved: () => draft.get().isUnsaved, flush: draft.flush })
+  unconfirmed.addFile({
+    isUnsaved: () => draft.get().isUnsaved,
+    flush: draft.flush,
+    subscribe: draft.subscribe,
+  })
   drafts.set(path, draft)
   return draft
 }

@@ -158,7 +158,6 @@ export function Board(props: LayoutProps) {
         ))}
         <ShowMore count={lanes.length - shown} onClick={() => setAsked(shown + lanesShownMax)} />
       </div>
-      {editing.editor}
     </>
   )
 }

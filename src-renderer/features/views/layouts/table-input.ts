@@ -45,7 +45,11 @@ export function useTableInput(
     grid.expectMove()
     grid.reveal()
     // A refresh that was under way, or a change of the base, may still move the row.
-    const anchor = () => within.querySelector('.table-cell.is-cursor')
+    const anchor = (): Element | null => {
+      const { grid, result } = latest.current
+      const isShown = result.columns[grid.cursor.column]?.id === column?.id
+      return isShown ? within.querySelector('.table-cell.is-cursor') : null
+    }
     const left = (step: number | null): void => {
       if (step === null) return
       within.focus({ preventScroll: true })

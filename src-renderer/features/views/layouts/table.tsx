@@ -1,4 +1,5 @@
 import type { CSSProperties, ReactNode } from 'react'
+import { classes } from '../../../ui/button.tsx'
 import { useCellEditing } from '../cells/use-cell-editing.tsx'
 import { useColumnWidths } from './column-widths.ts'
 import { GroupCell } from './group-line.tsx'
@@ -45,6 +46,7 @@ export function Table(props: LayoutProps) {
   const tracks = widths.map(
     ({ least, most }, at) => `minmax(${least}px, ${at < widths.length - 1 ? `${most}px` : '1fr'})`,
   )
+  const isNamed = /^file\.(?:base)?name$/.test(columns[0]?.id ?? '')
   const style = {
     height: grid.height,
     minWidth: widths.reduce((sum, { least }) => sum + least, 0),
@@ -52,35 +54,37 @@ export function Table(props: LayoutProps) {
     '--row-lines': lines,
   } as CSSProperties
   return (
-    <>
-      <div
-        {...grid.props}
-        {...input}
-        className={`rows-scroller rows-table is-${result.options.rowHeight}`}
-      >
-        {/* biome-ignore lint/a11y/useSemanticElements: a table's layout cannot place rows freely */}
-        <div role="rowgroup" className="rows-window" style={style}>
-          {grid.items.map(({ key, index, start }) => {
-            const line = grid.lines[index] as Line
-            const isSticky = line.kind === 'head' || line.kind === 'foot'
-            return (
-              // biome-ignore lint/a11y: the grid has the focus
-              <div
-                key={key}
-                ref={grid.measure}
-                role="row"
-                aria-rowindex={index + 1}
-                data-index={index}
-                className={`rows-line is-${line.kind}`}
-                style={isSticky ? undefined : { top: start }}
-              >
-                {cellsOf(line, index)}
-              </div>
-            )
-          })}
-        </div>
+    <div
+      {...grid.props}
+      {...input}
+      className={classes(
+        'rows-scroller rows-table',
+        `is-${result.options.rowHeight}`,
+        isNamed && 'is-named',
+      )}
+      style={{ '--name-width': `${widths[0]?.least ?? 0}px` } as CSSProperties}
+    >
+      {/* biome-ignore lint/a11y/useSemanticElements: a table's layout cannot place rows freely */}
+      <div role="rowgroup" className="rows-window" style={style}>
+        {grid.items.map(({ key, index, start }) => {
+          const line = grid.lines[index] as Line
+          const isSticky = line.kind === 'head' || line.kind === 'foot'
+          return (
+            // biome-ignore lint/a11y: the grid has the focus
+            <div
+              key={key}
+              ref={grid.measure}
+              role="row"
+              aria-rowindex={index + 1}
+              data-index={index}
+              className={`rows-line is-${line.kind}`}
+              style={isSticky ? undefined : { top: start }}
+            >
+              {cellsOf(line, index)}
+            </div>
+          )
+        })}
       </div>
-      {editing.editor}
-    </>
+    </div>
   )
 }

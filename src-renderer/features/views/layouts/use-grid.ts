@@ -59,6 +59,13 @@ export function useGrid({ view, result, perLine, rowHeight }: GridOptions) {
   }
 
   const [held, setHeld] = useState<Cursor>({ line: 0, column: 0, key: null })
+  // In a table's row, the cursor stays in its column when others come, go or move.
+  const [columns, setColumns] = useState(result.columns)
+  if (columns !== result.columns) {
+    setColumns(result.columns)
+    const column = result.columns.findIndex((each) => each.id === columns[held.column]?.id)
+    if (perLine === null && held.key !== null && column >= 0) setHeld({ ...held, column })
+  }
   const wanted = useMemo((): Place => {
     const index = held.key === null ? -1 : view.indexOf((row) => rowKey(row) === held.key)
     const at = index < 0 ? -1 : lineOfRow(lines, index)
@@ -70,7 +77,12 @@ export function useGrid({ view, result, perLine, rowHeight }: GridOptions) {
   const row = rowAt(cursor)
   const key = row === undefined ? null : rowKey(row)
   const isUsed = useRef(false)
-  if (isUsed.current && (key !== held.key || wanted.line !== held.line)) setHeld({ ...wanted, key })
+  if (
+    isUsed.current &&
+    columns === result.columns &&
+    (key !== held.key || wanted.line !== held.line)
+  )
+    setHeld({ ...wanted, key })
 
   const { follow } = view
   useLayoutEffect(() => follow(held.key), [follow, held.key])

@@ -40,10 +40,13 @@ export function ViewBody({ view, isEmbedded, actions }: ViewBodyProps) {
     const { key, nativeEvent, repeat } = event
     const isUndo = matches('CmdOrCtrl+Z', nativeEvent)
     if (isUndo && !repeat) void notices.undo()
-    const isEditing = ['A', 'Y', 'Shift+Z', ...(result.layout === 'table' ? [] : ['V', 'X'])].some(
-      (each) => matches(`CmdOrCtrl+${each}`, nativeEvent),
+    const isRedo = ['Y', 'Shift+Z'].some((each) => matches(`CmdOrCtrl+${each}`, nativeEvent))
+    if (isRedo && !repeat) void writes.redo()
+    const isEditing = ['A', ...(result.layout === 'table' ? [] : ['V', 'X'])].some((each) =>
+      matches(`CmdOrCtrl+${each}`, nativeEvent),
     )
-    if (isUndo || isEditing || /^(?:Backspace|Delete|F2)$/.test(key)) event.preventDefault()
+    if (isUndo || isRedo || isEditing || /^(?:Backspace|Delete|F2)$/.test(key))
+      event.preventDefault()
   }
   const isUngrouped = result.layout === 'board' && result.groupBy === null
   const shown = isUngrouped ? { ...result, layout: 'cards' as const } : result
