@@ -107,6 +107,8 @@ export interface ViewOptions {
   readonly markers: 'bullet' | 'number' | 'none'
   readonly indentProperties: boolean
   readonly separator: string
+  /** The values that a board has columns for, first and in this order, each as its texts. No text: the notes without a value. */
+  readonly groupOrder: readonly (readonly string[])[]
 }
 
 export interface ViewRequest {

@@ -208,7 +208,12 @@ class Reader {
       limit: limit > 0 ? limit : null,
       summaries: this.#sources(entries.get('summaries'), columnId),
       widths: new Map(sizes.map(([key, size]) => [columnId(key), within(size, 24, 2_000)])),
-      options: optionsOf(entries),
+      options: {
+        ...optionsOf(entries),
+        groupOrder: this.#items(entries.get('groupOrder')).map((value) =>
+          this.#items(value).map(textOf).filter(Boolean),
+        ),
+      },
     }
   }
 }
@@ -224,6 +229,7 @@ export function optionsOf(entries: Entries = new Map()): ViewOptions {
     markers: oneOf(text('markers'), ['bullet', 'number', 'none']),
     indentProperties: text('indentProperties') === 'true',
     separator: text('separator').slice(0, 20) || ', ',
+    groupOrder: [],
   }
 }
 

@@ -218,6 +218,28 @@ test('a card moves by mouse, keyboard and menu, keeps the focus, and leaves its 
   await page.keyboard.type('Lent\n')
   await expect(card('Lent', 'Dune')).toBeFocused()
   expect(await device.text(dune)).toContain('status: Lent')
+
+  const headings = page.locator('.lane-head > :first-child')
+  await page.getByRole('button', { name: 'Add column' }).click()
+  await page.keyboard.type('Wanted\n')
+  await expect(lane('Wanted')).toBeVisible()
+  await press(page, 'Escape')
+  await lane('Wanted').getByRole('button', { name: 'Options' }).click()
+  await page.getByRole('menuitem', { name: 'Move left' }).click()
+  await expect(headings).toHaveText([
+    'Finished',
+    'Planned',
+    'Lent',
+    'Wanted',
+    'Reading',
+    'No value',
+  ])
+  await lane('Wanted').getByRole('button', { name: 'Options' }).click()
+  await page.getByRole('menuitem', { name: 'Remove column' }).click()
+  await expect(lane('Wanted')).toHaveCount(0)
+  await lane('Planned').locator('.lane-head').dragTo(lane('Finished'))
+  await expect(headings).toHaveText(['Planned', 'Finished', 'Lent', 'Reading', 'No value'])
+  expect(await note.text()).toMatch(/groupOrder:\W+Planned\W+Finished\W+Lent/)
   await lane('Planned').getByRole('button', { name: 'New note' }).click()
   await page.keyboard.type('Emma')
   await expect.poll(() => device.text(-1)).toContain('status: Planned')

@@ -132,14 +132,21 @@ export function sortBy(id: string, direction: Direction | null): ViewChange {
   }
 }
 
+/** Another property or direction ends the order that a board's columns were given. */
 export function setGroup(key: SortKey | null): ViewChange {
-  return (view) =>
-    withKey(
-      view,
-      'groupBy',
-      key === null ? undefined : sortEntry(view.groupBy ?? undefined, key),
-      'order',
-    )
+  return (view) => {
+    const old = groupIn(view)
+    const isSame = old?.id === key?.id && old?.direction === key?.direction
+    const entry = key === null ? undefined : sortEntry(view.groupBy ?? undefined, key)
+    const rest = isSame || !('groupOrder' in view) ? view : { ...view, groupOrder: undefined }
+    return withKey(rest, 'groupBy', entry, 'order')
+  }
+}
+
+/** Null stands for the notes without a value. */
+export function setGroupOrder(values: readonly unknown[]): ViewChange {
+  const list = values.length === 0 ? undefined : values.map((value) => value ?? '')
+  return (view) => withKey(view, 'groupOrder', list, 'order')
 }
 
 /** Changes the entry of a map whose keys are columns. */

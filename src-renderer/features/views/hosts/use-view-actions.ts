@@ -8,6 +8,7 @@ import {
   setColumnSize,
   setColumns,
   setGroup,
+  setGroupOrder,
   setSummary,
   sortBy,
   type ViewChange,
@@ -67,6 +68,7 @@ export function useViewActions(view: View, index: number, writer: BaseWriter | n
         changeColumns((ids) => (ids.includes(id) ? moved(ids, ids.indexOf(id), to) : ids)),
       hideColumn: (id) => changeColumns((ids) => ids.filter((each) => each !== id)),
       groupBy: (id) => changeView(setGroup(id === null ? null : { id, direction: 'ASC' })),
+      orderGroups: (values) => changeView(setGroupOrder(values)),
       summarize: (id, name) => changeView(setSummary(id, name)),
       newNote: (group, property) => {
         if (isCreating) return // a double click makes one note

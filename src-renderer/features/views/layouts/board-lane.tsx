@@ -2,12 +2,12 @@ import { Ellipsis, Plus } from 'lucide-react'
 import { type PointerEvent, useCallback, useRef } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { Button, IconButton } from '../../../ui/button.tsx'
-import { formatNumber } from '../../../ui/number-format.ts'
 import { whereForLink } from '../../../workspace/open-options.ts'
 import { useCellPorts } from '../cells/cell-ports.ts'
 import { rowKey } from '../cells/cell-text.ts'
 import { CardContent } from './card.tsx'
-import { GroupValue, groupName } from './group-line.tsx'
+import { groupName } from './group-line.tsx'
+import { LaneHead } from './lane-controls.tsx'
 import type { Lane } from './lanes.ts'
 import type { LayoutProps } from './layout-props.ts'
 import type { BoardModel, BoardPlace } from './use-board.ts'
@@ -56,10 +56,7 @@ export function BoardLane(props: BoardLaneProps) {
   return (
     // biome-ignore lint/a11y/useSemanticElements: it is no part of a form
     <div className="lane" role="group" aria-label={name}>
-      <div className="lane-head">
-        <GroupValue value={value} />
-        <span className="rows-count">{formatNumber(cards.length)}</span>
-      </div>
+      <LaneHead board={board} at={at} hold={view.hold} />
       <div ref={scroller} className="lane-cards" tabIndex={-1}>
         <ul className="rows-window" style={{ height }}>
           {items.map(({ key, index, start, size }) => {

@@ -19,6 +19,7 @@ import { BoardLane } from './board-lane.tsx'
 import { bringIntoView } from './bring-into-view.ts'
 import { dragCard } from './card-drag.ts'
 import { groupName } from './group-line.tsx'
+import { LaneAdder } from './lane-controls.tsx'
 import { lanesShownMax } from './lanes.ts'
 import type { LayoutProps } from './layout-props.ts'
 import { isMenuKey, linkItems, openingItems, showSections } from './row-menu.ts'
@@ -50,7 +51,11 @@ export function Board(props: LayoutProps) {
     isToFocus.current = false
     const { activeElement } = document
     const isElsewhere = activeElement !== document.body && !element.current?.contains(activeElement)
-    if (isElsewhere || wanted.contains(activeElement) || activeElement?.matches('.lane-cards'))
+    if (
+      isElsewhere ||
+      wanted.contains(activeElement) ||
+      activeElement?.matches('.lane-cards, .lane-head *')
+    )
       return
     wanted.focus({ preventScroll: true })
     bringIntoView(wanted)
@@ -105,7 +110,7 @@ export function Board(props: LayoutProps) {
     const row = board.rowAt(cursor)
     const step = key === 'ArrowRight' ? 1 : key === 'ArrowLeft' ? -1 : 0
     const down = rowForKey(key, cursor.card, (cards[cursor.lane]?.length ?? 0) + 1, pageCards)
-    if (target.closest('.lane') === null) return false
+    if (target.closest('.lane') === null || target.closest('.lane-head') !== null) return false
     if (key === 'Enter' && target.matches('.card')) {
       if (row !== undefined) ports.open(row.target, whereFor(event))
     } else if (isMenuKey(event) || (key === ' ' && target.matches('.card')))
@@ -156,6 +161,7 @@ export function Board(props: LayoutProps) {
             onMenu={showMenu}
           />
         ))}
+        {board.canAdd && lanes.length <= shown ? <LaneAdder board={board} /> : null}
         <ShowMore count={lanes.length - shown} onClick={() => setAsked(shown + lanesShownMax)} />
       </div>
     </>

@@ -10,7 +10,7 @@ interface CardDrag {
   drop(lane: number): void
 }
 
-/** A copy of the card follows the pointer, and the lane under it is marked. */
+/** A copy of the card, or of a lane's heading, follows the pointer, and the lane under it is marked. */
 export function dragCard(
   press: PointerEvent,
   { board, card, hold, accepts, drop }: CardDrag,

@@ -13,7 +13,7 @@ export interface Lane extends Pick<ViewGroup, 'value' | 'offset' | 'count'> {
 
 const noValue = groupKey(null)
 
-function emptyLane(value: Cell, written: Lane['written']): Lane {
+export function emptyLane(value: Cell, written: Lane['written']): Lane {
   return { key: groupKey(value), value, written, group: null, offset: 0, count: 0 }
 }
 

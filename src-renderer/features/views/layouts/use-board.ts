@@ -5,8 +5,9 @@ import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { ViewRow } from '../../../../src-shared/ipc/views.ts'
 import { rowKey } from '../cells/cell-text.ts'
 import { groupName } from './group-line.tsx'
-import { type Card, cardsIn, type Lane, lanesOf, type Move } from './lanes.ts'
+import { type Card, cardsIn, type Move } from './lanes.ts'
 import type { LayoutProps } from './layout-props.ts'
+import { useLanes } from './use-lanes.ts'
 
 export interface BoardPlace {
   readonly lane: number
@@ -15,15 +16,10 @@ export interface BoardPlace {
 
 export type BoardModel = ReturnType<typeof useBoard>
 
-export function useBoard({ view, result, writes }: LayoutProps) {
-  // Lanes are remembered only while the same rows are asked for: a filter or a search may well take them away.
-  const known = useRef({ request: view.request, lanes: [] as readonly Lane[] })
-  const { request } = view
-  const lanes = useMemo(() => {
-    const next = lanesOf(result, known.current.request === request ? known.current.lanes : [])
-    known.current = { request, lanes: next }
-    return next
-  }, [result, request])
+export function useBoard(props: LayoutProps) {
+  const { view, result, writes } = props
+  const { keepLane, ...arrangement } = useLanes(props)
+  const { lanes } = arrangement
   const [moves, setMoves] = useState<readonly Move[]>([])
   const cards = useMemo(() => {
     const places = new Map(
@@ -70,6 +66,12 @@ export function useBoard({ view, result, writes }: LayoutProps) {
   const moveCard = async (row: ViewRow, to: number): Promise<void> => {
     const lane = lanes[to]
     if (property === null || row.target.kind !== 'note' || lane?.written === undefined) return
+    const isAlone = ([card, other]: readonly Card[]): boolean => {
+      const only = other === undefined ? rowOf(card) : undefined
+      return only !== undefined && rowKey(only) === rowKey(row)
+    }
+    const emptied = lanes[cards.findIndex(isAlone)]
+    if (emptied !== undefined) keepLane(emptied)
     const move = { row, to: lane.key }
     isUsed.current = true
     setMoves((old) => [...old.filter((each) => rowKey(each.row) !== rowKey(row)), move])
@@ -85,7 +87,7 @@ export function useBoard({ view, result, writes }: LayoutProps) {
     setMoves((old) => old.filter((each) => each !== move))
   }
   return {
-    lanes,
+    ...arrangement,
     cards,
     cursor,
     rowOf,

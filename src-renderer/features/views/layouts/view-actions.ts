@@ -9,6 +9,8 @@ export interface ViewActions {
   moveColumn(columnId: string, toIndex: number): void
   hideColumn(columnId: string): void
   groupBy(columnId: string | null): void
+  /** The values that a board keeps columns for, in their order. */
+  orderGroups(values: readonly PropertyValue[]): void
   summarize(columnId: string, name: string | null): void
   /** `groupIndex` is a position in the result's `groups`. `property` is for the value of a group that has no rows. */
   newNote(groupIndex?: number, property?: { name: string; value: PropertyValue }): void
