@@ -43,6 +43,23 @@ export const viewToolbarStates: readonly State[] = [
   },
   { name: 'view-faults', isAlone: true, set: withText(faulty.join('\n\n')), go: pressing() },
   embedded('filter', pressing(/^Filter/)),
+  {
+    ...embedded('conflict', (page) =>
+      pressing()(page).then(() => page.getByText('two places').waitFor()),
+    ),
+    set: async (device) => {
+      await device.attach('Books (conflict 2026-03-14).base', booksBase)
+      await withText('![[Books.base#Read]]')(device)
+    },
+  },
+  embedded('filter-shared', async (page) => {
+    await pressing(/^Filter/)(page)
+    await page.getByText(/^All views/).click()
+  }),
+  embedded('yaml-invalid', async (page) => {
+    await pressing('Read', 'Edit YAML')(page)
+    await page.getByRole('textbox', { name: 'YAML' }).fill('views:\n  - name: a: b')
+  }),
   embedded('sort', pressing(/^Sort \d/)),
   embedded('properties', pressing('Properties')),
   embedded('switcher', pressing('Read')),

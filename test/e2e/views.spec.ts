@@ -170,6 +170,34 @@ test('changes to a base file are saved together, keep its other bytes, and can b
   expect(await stored()).toMatchObject({ text: '# theirs' })
 })
 
+test('a cell that is being edited outlasts another device’s save of the file', async ({
+  editor,
+  page,
+  device,
+}) => {
+  await editor.open('Shelf\n\n![[Books.base]]\n', { 'Books.base': booksBase })
+  const view = page.locator('.base')
+  await view.getByText('Frank Herbert').click()
+  const field = page.locator('.cell-editor .property-input')
+  await field.fill('F. Her')
+  const { file } = await device.call('files/info', { path: 'Books.base' })
+  if (file === null) throw new Error('The base is missing.')
+  const { responses } = device.proxy
+  responses['files/look'] = ({ links }) => links.map(() => ({ ...file, isHere: false }))
+  responses['files/text'] = () => ({ kind: 'not-here' })
+  const text = booksBase.replace('      - year\n', '')
+  await device.call('files/replace-text', { path: file.path, text, baseHash: file.hash })
+  await expect(count(view)).toHaveText('Waiting to sync.')
+  delete responses['files/look']
+  delete responses['files/text']
+  await device.attach('other.txt', 'Its event stands for the arrival of the bytes.')
+  await expect(view.getByRole('columnheader')).toHaveCount(2)
+  await expect(field).toBeFocused()
+  await page.keyboard.type('bert')
+  await editor.press('Enter')
+  await expect(view).toContainText('F. Herbert')
+})
+
 test('the keys beside a view treat it as one block', async ({ editor, page }) => {
   const fence = fenced(booksBase)
   await editor.open(`above\n${fence}\nbelow\n${fence}`)
@@ -183,7 +211,8 @@ test('the keys beside a view treat it as one block', async ({ editor, page }) =>
   await expect(first).toHaveClass('is-selected')
   await editor.press('ArrowUp', 'Delete')
   await expect(first).toHaveClass('is-selected')
-  await editor.press('ControlOrMeta+End')
+  const box = await last.boundingBox()
+  await page.mouse.click((box?.x ?? 0) + 200, (box?.y ?? 0) + (box?.height ?? 0) + 20)
   await page.keyboard.type('hi')
   await expect.poll(editor.saved).toBe(`above\n${fence}\nX\nbelow\n${fence}\nhi`)
   await expect(editor.content).not.toContainText('views:')

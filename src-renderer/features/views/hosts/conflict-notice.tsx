@@ -53,13 +53,15 @@ function ConflictNotice({ path, draft }: ConflictProps) {
   return (
     <div className="base-notice is-problem" role="status">
       <p>{t('This base was changed in two places. The other version is “{name}”.', { name })}</p>
-      <Button onClick={(event) => router.openFile(path, { where: whereFor(event) })}>
-        {t('Open')}
-      </Button>
-      <Button onClick={once(adopt)}>{t('Use that version')}</Button>
-      <Button title={t('Moves the other version to the trash')} onClick={once(dismiss)}>
-        {t('Dismiss')}
-      </Button>
+      <div className="base-choices">
+        <Button onClick={(event) => router.openFile(path, { where: whereFor(event) })}>
+          {t('Open')}
+        </Button>
+        <Button onClick={once(adopt)}>{t('Use that version')}</Button>
+        <Button title={t('Moves the other version to the trash')} onClick={once(dismiss)}>
+          {t('Dismiss')}
+        </Button>
+      </div>
     </div>
   )
 }
