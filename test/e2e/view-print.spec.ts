@@ -18,7 +18,7 @@ views:
     groupBy: status
     summaries: {year: Min}
   - {name: Covers, type: cards, image: cover, order: [file.name, author]}
-  - {name: Board, type: board, groupBy: status, order: [file.name, genres]}
+  - {name: Board, type: board, groupBy: status, groupOrder: [Planned], order: [file.name, genres]}
 `
 
 test('views are printed and saved as HTML in every layout, and a bad one spoils no other', async ({
@@ -62,8 +62,8 @@ test('views are printed and saved as HTML in every layout, and a bad one spoils 
   await expect(cards.locator('.page-card')).toHaveCount(6)
   await expect(cards.locator('img')).toHaveJSProperty('naturalWidth', 1)
   await expect(board.getByRole('heading')).toHaveText([
-    'Finished (2)',
     'Planned (1)',
+    'Finished (2)',
     'Reading (1)',
     'No value (2)',
   ])

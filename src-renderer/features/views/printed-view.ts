@@ -5,6 +5,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type {
   Cell,
   Summary,
+  ViewGroup,
   ViewRequest,
   ViewResult,
   ViewRow,
@@ -16,6 +17,8 @@ import { sanitizeHtml } from '../../markdown/sanitize.ts'
 import { cellText, isEmpty, isList } from './cells/cell-text.ts'
 import { withUsualTitles } from './column-titles.ts'
 import { summaryLabel } from './layouts/column-menu.ts'
+import { inOrder, laneFor } from './layouts/lane-order.ts'
+import { lanesOf } from './layouts/lanes.ts'
 import { printedRows } from './printed-rows.ts'
 
 interface Printing {
@@ -75,8 +78,14 @@ interface Section {
   readonly summaries: readonly Summary[]
 }
 
-function groupsOf({ groups }: ViewResult, rows: readonly ViewRow[]): readonly Section[] {
-  return groups
+/** A board's columns stand in the order that it keeps. */
+function boardGroups(view: ViewResult): readonly ViewGroup[] {
+  const kept = view.options.groupOrder.map((texts) => laneFor(texts, view.groupBy?.type ?? 'text'))
+  return inOrder(lanesOf(view, []), kept).flatMap(({ group }) => view.groups[group ?? -1] ?? [])
+}
+
+function groupsOf(view: ViewResult, rows: readonly ViewRow[]): readonly Section[] {
+  return (view.layout === 'board' ? boardGroups(view) : view.groups)
     .filter(({ offset }) => offset < rows.length)
     .map(({ value, offset, count, summaries }) => ({
       title: `${isEmpty(value) ? t('No value') : cellText(value)} (${count})`,
