@@ -73,12 +73,12 @@ function changedBlocks({ changes, startState, state }: Transaction): { from: num
   }
 }
 
-/** Replaces the decorations of all top-level blocks on the lines of the range. */
+/** Replaces the decorations of all top-level blocks on the lines of the range, as far as they are parsed. */
 function drawBetween(state: EditorState, set: DecorationSet, start: number, end: number) {
   const top = syntaxTree(state).topNode
   if (start > top.to) return set
   const { doc } = state
-  let [from, to] = [doc.lineAt(start).from, doc.lineAt(Math.min(end, doc.length)).to]
+  let [from, to] = [doc.lineAt(start).from, doc.lineAt(Math.min(end, top.to)).to]
   const add: Range<Decoration>[] = []
   const draw = drawingInto(state, add)
   let block = from === 0 ? top.firstChild : top.childAfter(from - 1)

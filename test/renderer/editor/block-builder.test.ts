@@ -1,7 +1,7 @@
-import { ensureSyntaxTree } from '@codemirror/language'
+import { ensureSyntaxTree, syntaxTree } from '@codemirror/language'
 import { EditorState } from '@codemirror/state'
 import fc from 'fast-check'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { boundedMarkdown } from '../../../src-renderer/editor/bounded-markdown.ts'
 import { blockBuilder } from '../../../src-renderer/editor/preview/block-builder.ts'
 import { numberedLengthMax, numberOf } from '../../../src-renderer/editor/preview/footnotes.ts'
@@ -104,4 +104,18 @@ test('a style keeps colours and alignment, and nothing that loads or positions',
   const style =
     'color: rgb(1, 2, 3); position: fixed; background: url(a.png); text-align:center; color: var(--ink)'
   expect(safeStyle(style)).toBe('color: rgb(1, 2, 3); text-align: center')
+})
+
+test('a block stays drawn while the parser has not yet reached its edit', () => {
+  const doc = 'Above\n\nMore\n\nStill more\n\n```mermaid\npie\n```\n\nBelow'
+  const before = parsed(EditorState.create({ doc, extensions }))
+  expect(blocksOf(before)).toHaveLength(1)
+  // On a busy machine the parser's time can be over after its first step.
+  let now = Date.now()
+  const clock = vi.spyOn(Date, 'now').mockImplementation(() => (now += 1_000))
+  const { state } = before.update({ changes: { from: doc.indexOf('pie'), insert: ' ' } })
+  clock.mockRestore()
+  expect(syntaxTree(state).length).toBeLessThan(doc.indexOf('```'))
+  expect(blocksOf(state)).toHaveLength(1)
+  expect(blocksOf(parsed(state))[0].value.eq(blocksOf(before)[0].value)).toBe(false)
 })
