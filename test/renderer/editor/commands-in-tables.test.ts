@@ -15,7 +15,7 @@ import { commands as writingCommands } from '../../../src-renderer/features/writ
 // The parser stops by the clock, which on a busy machine is before it has begun.
 beforeAll(() => {
   vi.useFakeTimers({ toFake: ['Date'] })
-  vi.stubGlobal('document', { activeElement: null })
+  vi.stubGlobal('document', { activeElement: null, querySelector: () => null })
   for (const name of ['sessionStorage', 'localStorage'])
     vi.stubGlobal(name, { getItem: () => null, setItem: () => {} })
   for (const name of ['HTMLInputElement', 'HTMLTextAreaElement', 'KeyboardEvent'])

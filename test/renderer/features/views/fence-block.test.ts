@@ -1,7 +1,7 @@
 import { ensureSyntaxTree } from '@codemirror/language'
 import { EditorState, type Transaction } from '@codemirror/state'
 import fc from 'fast-check'
-import { expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { boundedMarkdown } from '../../../../src-renderer/editor/bounded-markdown.ts'
 import { lineEnds } from '../../../../src-renderer/editor/line-ends.ts'
 import { codeOf } from '../../../../src-renderer/editor/preview/code-text.ts'
@@ -15,6 +15,10 @@ import {
   isSelected,
   showsYaml,
 } from '../../../../src-renderer/features/views/hosts/fence-span.ts'
+
+// The parser stops by the clock, which on a busy machine is before it has begun.
+beforeAll(() => void vi.useFakeTimers({ toFake: ['Date'] }))
+afterAll(() => void vi.useRealTimers())
 
 const fence = '```base\nviews: []\n```'
 const extensions = [
