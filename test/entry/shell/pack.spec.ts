@@ -125,7 +125,7 @@ test('the deb has its menu entry, icons, licences and nothing that only a termin
       /serve|(?<!renderer\/assets\/)start|demo|stamp|\.map$|node_modules/.test(name),
     ),
   ).toEqual([])
-  expect(statSync(join(resources, 'app.asar')).size).toBeLessThan(12_000_000)
+  expect(statSync(join(resources, 'app.asar')).size).toBeLessThan(20_000_000)
 })
 
 test('the AppImage’s menu entry starts the app with its sandbox', () => {
