@@ -10,6 +10,9 @@ import { resumeJoin } from './join.ts'
 import { replayMs } from './lifecycle.ts'
 import { recoverGroup } from './start-over.ts'
 
+const settleMs = 5_000
+const attemptsMax = 5
+
 export async function openStored(
   memberships: CurrentMembership,
   identity: Identity,
@@ -55,8 +58,16 @@ export async function openWithoutKey(
       ),
     )
   }
-  const recovered = await recoverGroup(memberships)
-  if (recovered.ok) return ok(null)
-  await memberships.current.lifecycle.close()
-  return fail(userError('disk', recovered.error))
+  // It goes on to commit its pending edits and its own notices. An entry during the recovery would spoil the copy.
+  const isSettled = () => isWhole() && (!self.mayPropose || before.proposer.sizes.commands === 0)
+  for (let attempt = 1; ; attempt++) {
+    await before.conditions.until(isSettled, settleMs)
+    const { index } = replica.logEnd
+    const recovered = await recoverGroup(memberships)
+    if (recovered.ok) return ok(null)
+    const hasGrown = !self.isClosed && before.isAlone() && replica.logEnd.index > index
+    if (hasGrown && attempt < attemptsMax) continue
+    await memberships.current.lifecycle.close()
+    return fail(userError('disk', recovered.error))
+  }
 }

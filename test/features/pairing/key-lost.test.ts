@@ -1,6 +1,6 @@
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { afterEach, expect, test } from 'vitest'
+import { afterEach, expect, test, vi } from 'vitest'
 import { openDevice } from '../../../src-main/app/device/open-device.ts'
 import type { Vault } from '../../../src-main/network/identity/vault.ts'
 import {
@@ -120,4 +120,16 @@ test('a lost key is handled when the snapshot has one member and the log ends wi
   await house.stop(a)
   const again = await house.start('A', dir, { vault: ring(), isKeyLost: true })
   await until('the note', async () => (await textOf(again, id)) === 'never agreed')
+})
+
+test('a device alone gets a new key although it is still committing its own edits', async () => {
+  const dir = await house.newDir()
+  const first = await house.start('A', dir, { vault: ring() })
+  const { replica } = await first.member()
+  // They stay in the outbox.
+  vi.spyOn(replica, 'propose').mockReturnValue({ ok: false, error: { kind: 'dropped' } })
+  const { id } = value(await first.notes.create({ body: 'Milk' }, { ms: 0 }))
+  await house.stop(first)
+  const again = await house.start('A', dir, { vault: ring(), isKeyLost: true })
+  expect(await textOf(again, id)).toBe('Milk')
 })
