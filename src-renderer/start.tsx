@@ -1,4 +1,5 @@
 import { createRoot } from 'react-dom/client'
+import { closing } from './editor/hang-mark.ts'
 import { keepFocus } from './ui/keep-focus.ts'
 import { followTitle } from './workspace/window-title.ts'
 import '@fontsource-variable/inter/wght.css'
@@ -50,7 +51,7 @@ bridge.connection.subscribe(() => {
   if (bridge.connection.get().kind === 'elsewhere') location.reload()
 })
 addEventListener('pagehide', () => editRecovery.now())
-bridge.onLeaving(() => unconfirmed.handOver())
+bridge.onLeaving(() => unconfirmed.handOver().finally(closing))
 
 /** How long the first render waits for fonts, in ms. They are local, and a short wait is better than a layout shift. */
 const facesMsMax = 400

@@ -16,10 +16,14 @@ export const endedHangMs = 5_000
 
 let timer: ReturnType<typeof setTimeout> | undefined
 let marked = { id: '', at: 0 }
+/** After a request to close, no mark is set for this long. The user may still choose to stay. */
+export const closingMs = 5_000
+let closingUntil = 0
 
 /** To be called before work on a note that may take long. */
 export function busyWith(id: string): void {
   const now = Date.now()
+  if (now < closingUntil) return
   if (timer === undefined || id !== marked.id || now - marked.at > hungMs / 4) {
     marked = { id, at: now }
     tryToStore(localStorage, markKey, `${now} ${id}`)
@@ -53,6 +57,12 @@ export function hungOn(): string | null {
     hung = id
   }
   return hung
+}
+
+/** The desktop app destroys its windows without a `pagehide`. A mark left by then would count as a hang at the next start. */
+export function closing(): void {
+  closingUntil = Date.now() + closingMs
+  calm()
 }
 
 /** Removes this window's mark. Also called on a clean close. */
