@@ -74,7 +74,10 @@ withDevice('keys typed while today’s note opens go into it', async ({ page, de
   const release = await holdBack(page, 'notes/summaries', 'daily/open', 'notes/open')
   await page.goto(device.open)
   await expect(page.getByText('Loading notes…')).toBeAttached()
+  // The first render comes before the connection.
+  await expect(page.getByText('All notes are saved on this device.').first()).toBeAttached()
   await page.keyboard.press('ControlOrMeta+Shift+d')
+  await expect(page.getByRole('textbox', { name: 'Today' })).toBeFocused()
   await page.keyboard.type('Firsx')
   await page.keyboard.press('Backspace')
   release('daily/open')
