@@ -15,8 +15,13 @@ export function labelOf({ label, path, heading, block }: MarkdownLink): string {
 
 /** The page that follows the `#` of a link to a PDF. */
 export function linkedPage(path: string, fragment: string): number | undefined {
-  if (!/\.pdf$/i.test(path)) return undefined
-  return Number(/(?:^|[#&])\s*page=(\d{1,9})\s*(?:$|[#&])/i.exec(fragment)?.[1]) || undefined
+  return /\.pdf$/i.test(path) ? numberIn(fragment, 'page') : undefined
+}
+
+/** A parameter of a fragment such as `page=3&height=400`. Undefined unless it is a positive number. */
+export function numberIn(fragment: string, name: 'page' | 'height'): number | undefined {
+  const parameter = new RegExp(`(?:^|[#&])\\s*${name}=(\\d{1,9})(?:px)?\\s*(?:$|[#&])`, 'i')
+  return Number(parameter.exec(fragment)?.[1]) || undefined
 }
 
 /** That page in words. */

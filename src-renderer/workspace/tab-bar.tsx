@@ -1,6 +1,7 @@
 import { Plus, X } from 'lucide-react'
 import type { DragEvent, KeyboardEvent } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
+import { fileNameOf } from '../../src-shared/markdown/paths.ts'
 import { useCommands } from '../commands/commands.ts'
 import { draggedNotes, isNotes } from '../notes/drag-out.ts'
 import { type NotesStoreState, useNoteStore } from '../notes/notes-store.ts'
@@ -132,7 +133,7 @@ export function pageTitle(page: Page, { byId, first, phase }: NotesStoreState): 
     case 'files':
       return t('Attachments')
     case 'file':
-      return page.path.slice(page.path.lastIndexOf('/') + 1)
+      return fileNameOf(page.path)
     case 'activity':
       return t('Activity')
     case 'draft':

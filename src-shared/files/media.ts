@@ -32,6 +32,16 @@ export function mediaKindOf(type: string): MediaKind | null {
   return mediaKinds[type] ?? null
 }
 
+/** The name counts too: the header may come late, and otherwise the user should learn that the file is damaged. */
+export function isPdf({ type, path }: { readonly type: string; readonly path: string }): boolean {
+  return type === 'application/pdf' || /\.pdf$/i.test(path)
+}
+
+/** Whether the file holds the YAML of views. */
+export function isBase({ path }: { readonly path: string }): boolean {
+  return /\.base$/i.test(path)
+}
+
 /** Extensions of documents and media. No executables and no web pages. */
 const documents =
   /\.(?:pdf|txt|md|csv|tsv|rtf|docx?|xlsx?|pptx?|od[tspg]|pages|numbers|key|epub|png|jpe?g|gif|webp|avif|bmp|heic|tiff?|mp3|m4a|ogg|wav|flac|mp4|m4v|mov|webm|mkv)$/i

@@ -1,4 +1,5 @@
 /** `value.name` and `value[index]`. What a value lacks is null. Nothing here reads a JavaScript property by a user's name. */
+import { fileNameOf } from '../markdown/paths.ts'
 import { durationIn, fromEpoch } from './dates.ts'
 import { entryOf, isList, type Value, type Vault, type VaultFile } from './values.ts'
 
@@ -11,7 +12,7 @@ export const fileFields = new Map<string, (file: VaultFile, vault: Vault) => Val
     ({ name, ext, target }) =>
       target.kind === 'note' || ext === '' ? name : name.slice(0, -ext.length - 1),
   ],
-  ['fullname', ({ path }) => path.slice(path.lastIndexOf('/') + 1)],
+  ['fullname', ({ path }) => fileNameOf(path)],
   ['path', (file) => file.path],
   ['folder', (file) => file.folder],
   ['ext', (file) => file.ext],

@@ -2,6 +2,7 @@
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import { fromUtf8, toUtf8 } from '../../../src-shared/base/utf8.ts'
 import { addressOf } from '../../../src-shared/files/file.ts'
+import { isBase, isPdf } from '../../../src-shared/files/media.ts'
 import type { FileText } from '../../../src-shared/ipc/files.ts'
 import { baseLengthMax } from '../../../src-shared/ipc/views.ts'
 import type { LocalMember } from '../../core/cluster/local-member.ts'
@@ -28,7 +29,7 @@ const unitBytesMax = 3
 export function listOpenable({ attachments }: Parts): readonly string[] {
   return [...attachments.records()]
     .filter(({ state }) => state === 'active')
-    .filter(({ path, type }) => type === 'application/pdf' || /\.(base|pdf)$/i.test(path))
+    .filter((record) => isPdf(record) || isBase(record))
     .map(addressOf)
 }
 

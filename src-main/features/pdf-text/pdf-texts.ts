@@ -1,4 +1,5 @@
 import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
+import { isPdf } from '../../../src-shared/files/media.ts'
 import type { FileInfo, Searchability } from '../../../src-shared/ipc/files.ts'
 import type { SearchedFiles } from '../../core/search/file-matches.ts'
 import type { Contents } from '../attachments/storage/contents.ts'
@@ -144,11 +145,6 @@ export class PdfTexts {
   #warn(line: string): void {
     this.#ports.log.warn(`app: the text of PDFs: ${line}`)
   }
-}
-
-/** A file that only has the name counts too: its header may come late, and otherwise the user should learn that it is damaged. */
-function isPdf({ type, path }: Pick<FileRecord, 'type' | 'path'>): boolean {
-  return type === 'application/pdf' || /\.pdf$/i.test(path)
 }
 
 function pdfsAmong(records: Iterable<FileRecord>): ReadonlyMap<string, Pdf> {

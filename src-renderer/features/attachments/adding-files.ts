@@ -6,6 +6,7 @@
 import { type EditorState, type Extension, StateEffect, StateField } from '@codemirror/state'
 import { Decoration, type DecorationSet, EditorView } from '@codemirror/view'
 import { localTimeOf } from '../../../src-shared/daily/local-time.ts'
+import { isBase, isPdf } from '../../../src-shared/files/media.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { AddedFile } from '../../../src-shared/ipc/files.ts'
@@ -177,7 +178,7 @@ function insertLink(session: NoteSession, id: string, link: string, isFurther: b
 
 /** Several documents at once become a list of links, since their embeds would bury the note. */
 function markdownFor({ link, name, type }: AddedFile, isAlone: boolean): string {
-  const isDocument = type === 'application/pdf' || /\.(?:pdf|base)$/i.test(name)
+  const isDocument = isPdf({ type, path: name }) || isBase({ path: name })
   if (/^(?:image|audio|video)\//.test(type) || (isDocument && isAlone)) return `![](${link})`
   return `[${linkWords(name)}](${link})`
 }

@@ -1,15 +1,11 @@
 /** Which files the Attachments page shows, and in which order. */
 import { folded } from '../../../src-shared/base/fold.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { mediaKindOf } from '../../../src-shared/files/media.ts'
+import { isPdf, mediaKindOf } from '../../../src-shared/files/media.ts'
 import { currentLocale } from '../../../src-shared/i18n/translate.ts'
 import type { ListedFile } from '../../../src-shared/ipc/files.ts'
 import { nameOf } from '../../editor/media/file-store.ts'
 import type { FileFilter } from '../../notes/attachment-filter.ts'
-
-function isPdf({ type, path }: ListedFile): boolean {
-  return type === 'application/pdf' || /\.pdf$/i.test(path)
-}
 
 /** Also a PDF of which only a part was read. */
 export function isUnsearchable({ search }: ListedFile): boolean {

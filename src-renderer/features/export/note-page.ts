@@ -2,6 +2,7 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
+import { fileNameOf } from '../../../src-shared/markdown/paths.ts'
 import { type FileEmbedder, fragmentOf } from '../../editor/media/file-embedder.ts'
 import type { PrintBase } from '../../editor/preview/bases.ts'
 import { renderMarkdown } from '../../editor/preview/render-markdown.ts'
@@ -53,14 +54,14 @@ export async function notePage(note: NoteText, title: string, ports: PagePorts):
       await image.decode()
       return image
     } catch {
-      missing.push(file.path.slice(file.path.lastIndexOf('/') + 1))
+      missing.push(fileNameOf(file.path))
       return null
     }
   }
 
   const pictureAt = async (path: string): Promise<Node | null> => {
     const file = await ports.fileAt(path)
-    const alt = path.slice(path.lastIndexOf('/') + 1)
+    const alt = fileNameOf(path)
     return file?.type.startsWith('image/') ? picture(file, { alt, width: null }) : null
   }
 

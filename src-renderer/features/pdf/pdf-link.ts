@@ -1,4 +1,5 @@
 /** What a link or a search says about a PDF. */
+import { numberIn } from '../../markdown/link-label.ts'
 
 /** The height of an embed's pages, in CSS pixels. */
 export const embedHeights = { min: 120, usual: 480, max: 2_000 } as const
@@ -10,14 +11,10 @@ export interface PdfLink {
 
 /** Reads `page=3&height=400`. Other parameters, and values that are no positive numbers, are ignored. */
 export function parseFragment(fragment: string): PdfLink {
-  const numberOf = (name: string): number | undefined =>
-    Number(
-      new RegExp(`(?:^|[#&])\\s*${name}=(\\d{1,9})(?:px)?\\s*(?:$|[#&])`, 'i').exec(fragment)?.[1],
-    ) || undefined
   const { min, usual, max } = embedHeights
   return {
-    page: numberOf('page'),
-    height: Math.min(max, Math.max(min, numberOf('height') ?? usual)),
+    page: numberIn(fragment, 'page'),
+    height: Math.min(max, Math.max(min, numberIn(fragment, 'height') ?? usual)),
   }
 }
 

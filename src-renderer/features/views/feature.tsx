@@ -1,5 +1,6 @@
 import { Kanban, LayoutGrid, Table2 } from 'lucide-react'
 import { lazy, Suspense } from 'react'
+import { isBase } from '../../../src-shared/files/media.ts'
 import { msg } from '../../../src-shared/i18n/translate.ts'
 import { slashEntries } from '../../editor/formatting/slash-menu.ts'
 import { basePrinter } from '../../editor/preview/bases.ts'
@@ -20,7 +21,7 @@ const loadPrinting = () => import('./printed-view.ts')
 
 /** `.base` files, embedded and in a tab. */
 export const baseViewer = ({ bridge }: Services): FileViewer => ({
-  shows: ({ path }) => /\.base$/i.test(path),
+  shows: isBase,
   waitsForBytes: true,
   embed: ({ file: { path }, found, fragment, note }) =>
     new ViewWidget({

@@ -1,4 +1,4 @@
-/** A view on paper and in an HTML file: all of its rows, as plain elements. `features/export/page.css` has their look. */
+/** A view on paper and in an HTML file: all of its rows, as plain elements. `features/export/page-views.css` has their look. */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
@@ -13,10 +13,11 @@ import type {
 import type { WindowBridge } from '../../bridge/bridge.ts'
 import type { PrintPicture } from '../../editor/media/file-embedder.ts'
 import { element } from '../../markdown/element.ts'
-import { sanitizeHtml } from '../../markdown/sanitize.ts'
+import { cellHtml } from './cells/cell-html.ts'
 import { cellText, isEmpty, isList } from './cells/cell-text.ts'
 import { withUsualTitles } from './column-titles.ts'
 import { summaryLabel } from './layouts/column-menu.ts'
+import { groupName } from './layouts/group-line.tsx'
 import { inOrder, laneFor } from './layouts/lane-order.ts'
 import { lanesOf } from './layouts/lanes.ts'
 import { printedRows } from './printed-rows.ts'
@@ -88,7 +89,7 @@ function groupsOf(view: ViewResult, rows: readonly ViewRow[]): readonly Section[
   return (view.layout === 'board' ? boardGroups(view) : view.groups)
     .filter(({ offset }) => offset < rows.length)
     .map(({ value, offset, count, summaries }) => ({
-      title: `${isEmpty(value) ? t('No value') : cellText(value)} (${count})`,
+      title: `${groupName(value)} (${count})`,
       rows: rows.slice(offset, offset + count),
       summaries,
     }))
@@ -199,12 +200,7 @@ function drawCell(cell: Cell, picture: PrintPicture, pending: Promise<unknown>[]
   }
   if (cell.kind === 'tag') return `#${cell.name}`
   if (cell.kind === 'date') return element('time', '', cellText(cell))
-  if (cell.kind === 'html') return later(sanitizeHtml(cell.html).then(withoutPictures))
+  if (cell.kind === 'html') return later(cellHtml(cell.html))
   const isPicture = cell.kind === 'image' && cell.target?.kind === 'file'
   return isPicture ? later(picture(cell.target.path)) : cellText(cell)
-}
-
-function withoutPictures(html: DocumentFragment): DocumentFragment {
-  for (const image of html.querySelectorAll('img')) image.replaceWith(image.alt)
-  return html
 }

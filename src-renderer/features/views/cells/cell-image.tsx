@@ -5,6 +5,7 @@ import { useEffect, useState } from 'react'
 import { mediaKindOf } from '../../../../src-shared/files/media.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { Cell } from '../../../../src-shared/ipc/views.ts'
+import { fileNameOf } from '../../../../src-shared/markdown/paths.ts'
 import { useBridge } from '../../../bridge/bridge.ts'
 import { webUrl } from '../../../editor/media/file-store.ts'
 import { isOnWeb } from '../../../editor/media/web-picture-widget.ts'
@@ -35,7 +36,7 @@ function Picture({ url, name }: { readonly url: string; readonly name: string })
     <img
       className="cell-image"
       src={url}
-      alt={name.slice(name.lastIndexOf('/') + 1)}
+      alt={fileNameOf(name)}
       decoding="async"
       draggable={false}
       onError={() => setFailed(true)}

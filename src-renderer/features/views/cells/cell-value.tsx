@@ -10,8 +10,8 @@ import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { Cell, Target, ViewRow } from '../../../../src-shared/ipc/views.ts'
 import { linkInValue } from '../../../../src-shared/markdown/front-matter-links.ts'
 import { labelOf } from '../../../markdown/link-label.ts'
-import { sanitizeHtml } from '../../../markdown/sanitize.ts'
 import { classes } from '../../../ui/button.tsx'
+import { cellHtml } from './cell-html.ts'
 import { CellIcon } from './cell-icon.tsx'
 import { CellImage } from './cell-image.tsx'
 import { useCellPorts } from './cell-ports.ts'
@@ -168,8 +168,7 @@ function Html({ html }: { readonly html: string }) {
   const box = useRef<HTMLSpanElement>(null)
   useEffect(() => {
     let isCurrent = true
-    void sanitizeHtml(html).then((fragment) => {
-      for (const image of fragment.querySelectorAll('img')) image.replaceWith(image.alt)
+    void cellHtml(html).then((fragment) => {
       for (const anchor of fragment.querySelectorAll<HTMLElement>('a[data-href]')) {
         anchor.role = 'link'
         anchor.className = 'cell-link'

@@ -101,9 +101,7 @@ export function ViewFrame(props: ViewFrameProps) {
       ))}
       {isSubstitute ? (
         <p className="base-notice">
-          {type === 'board'
-            ? t('Group this view to show it as a board.')
-            : t('Quire has no “{type}” layout, so this view is shown as a table.', { type })}
+          {t('Quire has no “{type}” layout, so this view is shown as a table.', { type })}
         </p>
       ) : null}
       <ViewBody view={view} isEmbedded={isEmbedded} actions={writer === null ? null : actions} />

@@ -13,6 +13,7 @@ import { classes } from '../../../ui/button.tsx'
 import { whereFor, whereForLink } from '../../../workspace/open-options.ts'
 import { useCellPorts } from '../cells/cell-ports.ts'
 import { CardContent } from './card.tsx'
+import { GridRows } from './grid-rows.tsx'
 import { GroupCell, groupItems } from './group-line.tsx'
 import type { LayoutProps } from './layout-props.ts'
 import type { Line } from './lines.ts'
@@ -129,34 +130,15 @@ function ItemGrid({ view, result, actions, grid, perLine, className, children }:
         if (grid.placeOf(event) !== null) showMenu(event)
       }}
     >
-      {/* biome-ignore lint/a11y/useSemanticElements: a table's layout cannot place rows freely */}
-      <div
-        role="rowgroup"
-        className="rows-window"
-        style={{ height: grid.height, '--per-line': perLine } as CSSProperties}
-      >
-        {grid.items.map(({ key, index, start, size }) => {
-          const line = grid.lines[index] as Line
-          return (
-            // biome-ignore lint/a11y: the grid has the focus
-            <div
-              key={key}
-              ref={grid.measure}
-              role="row"
-              aria-rowindex={index + 1}
-              data-index={index}
-              className={`rows-line is-${line.kind}`}
-              style={{ top: start }}
-            >
-              {line.kind === 'rows' ? (
-                itemsOf(line, index, size)
-              ) : (
-                <GroupCell {...{ grid, result, actions }} at={index} />
-              )}
-            </div>
+      <GridRows grid={grid} style={{ '--per-line': perLine } as CSSProperties}>
+        {(line, index, height) =>
+          line.kind === 'rows' ? (
+            itemsOf(line, index, height)
+          ) : (
+            <GroupCell {...{ grid, result, actions }} at={index} />
           )
-        })}
-      </div>
+        }
+      </GridRows>
     </div>
   )
 }

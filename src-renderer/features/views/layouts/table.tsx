@@ -2,6 +2,7 @@ import type { CSSProperties, ReactNode } from 'react'
 import { classes } from '../../../ui/button.tsx'
 import { useCellEditing } from '../cells/use-cell-editing.tsx'
 import { useColumnWidths } from './column-widths.ts'
+import { GridRows } from './grid-rows.tsx'
 import { GroupCell } from './group-line.tsx'
 import type { LayoutProps } from './layout-props.ts'
 import type { Line } from './lines.ts'
@@ -48,7 +49,6 @@ export function Table(props: LayoutProps) {
   )
   const isNamed = /^file\.(?:base)?name$/.test(columns[0]?.id ?? '')
   const style = {
-    height: grid.height,
     minWidth: widths.reduce((sum, { least }) => sum + least, 0),
     '--columns': tracks.join(' '),
     '--row-lines': lines,
@@ -64,27 +64,9 @@ export function Table(props: LayoutProps) {
       )}
       style={{ '--name-width': `${widths[0]?.least ?? 0}px` } as CSSProperties}
     >
-      {/* biome-ignore lint/a11y/useSemanticElements: a table's layout cannot place rows freely */}
-      <div role="rowgroup" className="rows-window" style={style}>
-        {grid.items.map(({ key, index, start }) => {
-          const line = grid.lines[index] as Line
-          const isSticky = line.kind === 'head' || line.kind === 'foot'
-          return (
-            // biome-ignore lint/a11y: the grid has the focus
-            <div
-              key={key}
-              ref={grid.measure}
-              role="row"
-              aria-rowindex={index + 1}
-              data-index={index}
-              className={`rows-line is-${line.kind}`}
-              style={isSticky ? undefined : { top: start }}
-            >
-              {cellsOf(line, index)}
-            </div>
-          )
-        })}
-      </div>
+      <GridRows grid={grid} style={style}>
+        {cellsOf}
+      </GridRows>
     </div>
   )
 }
