@@ -1,7 +1,7 @@
 import { causeOf, type Text, TextError, type UserError } from '../../src-shared/i18n/fields.ts'
 import type { Bridge, CallName, Calls } from '../../src-shared/ipc/calls.ts'
 import { type EventName, type Events, eventNames } from '../../src-shared/ipc/contract.ts'
-import { createStore, type Readable } from '../ui/store.ts'
+import { createStore, type Readable, when } from '../ui/store.ts'
 import { startHeartbeat } from './process-check.ts'
 
 /** State of the connection to the main process. In the desktop app it is only `open` or `lost`. */
@@ -97,6 +97,13 @@ class ReconnectingBridge implements SocketBridge {
   }
 
   call<N extends CallName>(name: N, request: Calls[N]['params']): Promise<Calls[N]['result']> {
+    const isDecided = (): boolean => this.connection.get().kind !== 'connecting'
+    // The window takes commands from its first render on, which comes before the connection.
+    if (!isDecided()) {
+      return new Promise((resolve) =>
+        when(this.connection, isDecided, () => resolve(this.call(name, request))),
+      )
+    }
     const socket = this.#socket
     if (socket === null || this.connection.get().kind !== 'open') {
       return Promise.reject(new LostConnection('not connected to Quire'))

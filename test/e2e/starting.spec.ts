@@ -71,14 +71,22 @@ async function holdBack(page: Page, ...calls: string[]): Promise<(call: string) 
 
 withDevice('keys typed while today’s note opens go into it', async ({ page, device }) => {
   await device.add({ title: 'Daily', notebook: 'Templates', body: '## Log' })
-  const release = await holdBack(page, 'notes/summaries', 'daily/open', 'notes/open')
+  const release = await holdBack(
+    page,
+    'status/alive',
+    'notes/summaries',
+    'daily/open',
+    'notes/open',
+  )
   await page.goto(device.open)
   await expect(page.getByText('Loading notes…')).toBeAttached()
-  // The first render comes before the connection.
-  await expect(page.getByText('All notes are saved on this device.').first()).toBeAttached()
+  // The window is not connected yet.
   await page.keyboard.press('ControlOrMeta+Shift+d')
   await expect(page.getByRole('textbox', { name: 'Today' })).toBeFocused()
-  await page.keyboard.type('Firsx')
+  await page.keyboard.type('Fir')
+  release('status/alive')
+  await expect(page.getByText('All notes are saved on this device.').first()).toBeAttached()
+  await page.keyboard.type('sx')
   await page.keyboard.press('Backspace')
   release('daily/open')
   await expect(page.locator('.editor[aria-busy=true]')).toBeAttached()

@@ -104,6 +104,18 @@ test('responses are matched to their calls in any order', async () => {
   expect(await second).toEqual([])
 })
 
+test('a call before the first connection waits for it, and fails if that does', async () => {
+  const [world, other] = [new World(), new World()]
+  const [early, lost] = [world, other].map((each) =>
+    socketBridge('a-token', each).call('notes/list', null),
+  )
+  await world.visit()
+  world.last.receive({ id: world.last.sent[0]?.id, answer: [] })
+  expect(await early).toEqual([])
+  other.last.onclose?.()
+  await expect(lost).rejects.toBeInstanceOf(LostConnection)
+})
+
 test('an error response rejects its call, with its kind', async () => {
   const { world, bridge } = await opened()
   const call = bridge.call('notes/list', null)
