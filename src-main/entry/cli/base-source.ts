@@ -2,7 +2,10 @@
 import { createReadStream, statSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { fromUtf8 } from '../../../src-shared/base/utf8.ts'
+import { isBase } from '../../../src-shared/files/media.ts'
 import { baseLengthMax } from '../../../src-shared/ipc/views.ts'
+import { baseFencesIn } from '../../../src-shared/markdown/base-fences.ts'
+import { decodePercents } from '../../../src-shared/markdown/destination.ts'
 import type { ApiClient } from '../serve/api-client.ts'
 import { CommandError, type Context } from './command.ts'
 import { findNote, readNote } from './notes.ts'
@@ -14,19 +17,26 @@ interface FoundBase {
   readonly this?: string
 }
 
-const fence = /^([> \t]*)(`{3,}|~{3,})base[ \t]*\r?\n(.*?)^\1\2/ms
-const embed = /!\[\[([^[\]#|]+\.base)(?:#([^[\]|]+))?[\]|]/i
+const wikiEmbed = /!\[\[([^[\]#|]+\.base)(?:#([^[\]|]+?))?\\?[\]|]/i
+const markdownEmbed = /!\[[^[\]]*\]\(<?([^<>#\n]{1,1024}?\.base)(?:#([^<>()\n]+))?[>)]/i
 
 /** An attachment, or the first view of a note. */
 export async function findBase(api: ApiClient, name: string): Promise<FoundBase> {
-  if (/\.base$/i.test(name)) return { source: await readAttachment(api, name) }
+  if (isBase({ path: name })) return { source: await readAttachment(api, name) }
   const { id, title, body } = await readNote(api, (await findNote(api, name)).id)
-  const [fenced, embedded] = [fence.exec(body), embed.exec(body)]
-  if (embedded !== null && embedded.index < (fenced?.index ?? body.length))
-    return { source: await readAttachment(api, embedded[1] ?? ''), view: embedded[2], this: id }
-  if (fenced === null) throw new CommandError(`${quoted(title)} has no view.`)
-  const [, prefix = '', , yaml = ''] = fenced
-  return { source: yaml.replace(new RegExp(`^[> \\t]{0,${prefix.length}}`, 'gm'), ''), this: id }
+  const [fence] = baseFencesIn(body)
+  const embed = firstEmbed(body.slice(0, fence?.from))
+  if (embed !== undefined)
+    return { source: await readAttachment(api, embed.path, id), view: embed.view, this: id }
+  if (fence === undefined) throw new CommandError(`${quoted(title)} has no view.`)
+  return { source: fence.yaml, this: id }
+}
+
+function firstEmbed(text: string): { path: string; view: string | undefined } | undefined {
+  const wiki = wikiEmbed.exec(text)
+  const markdown = markdownEmbed.exec(text.slice(0, wiki?.index))
+  const [, path, view] = markdown?.map((part) => part && decodePercents(part)) ?? wiki ?? []
+  return path === undefined ? undefined : { path: path.replace(/^(?:\.{0,2}\/)+/, ''), view }
 }
 
 /** Null: there is no such file on this computer. */
@@ -38,8 +48,9 @@ export async function readLocal(context: Context, file: string): Promise<string 
   return found === undefined ? null : readBase(createReadStream(path), quoted(file))
 }
 
-async function readAttachment(api: ApiClient, name: string): Promise<string> {
-  const { files } = await api.call('GET /v1/files')
+/** With a `note`, only the files that it links to count. */
+async function readAttachment(api: ApiClient, name: string, note?: string): Promise<string> {
+  const { files } = await api.call('GET /v1/files', note === undefined ? {} : { note })
   const fold = (path: string) => `/${path.normalize().toLowerCase()}`
   const found = files.filter(({ path, trashed }) => !trashed && fold(path).endsWith(fold(name)))
   const exact = found.filter(({ path }) => fold(path) === fold(name))

@@ -34,8 +34,12 @@ beforeAll(async () => {
     'Shelf.md':
       '> [!note]\n> ```base\n> filters: file == this\n> views:\n>   - order: [file.path]\n> ```\n![[Books.base]]',
     'Books.base': base,
+    'Old/Note.md': '![](My%20films.base#By%20path) ![[Books.base]]',
+    'Old/My films.base':
+      'filters: file == this\nviews: [{name: A}, {name: By path, order: [file.path]}]',
+    'New/My films.base': '',
   }
-  mkdirSync(join(cwd, 'vault'))
+  for (const folder of ['Old', 'New']) mkdirSync(join(cwd, 'vault', folder), { recursive: true })
   for (const [name, text] of Object.entries(vault)) writeFileSync(join(cwd, 'vault', name), text)
   expect((await quire(['--data-dir', dir, 'import', 'vault'], { cwd })).code).toBe(0)
 })
@@ -51,6 +55,7 @@ test('a base is a file here, an attachment, or standard input', async () => {
 test('a note stands for its first view, and is `this` in it', async () => {
   expect((await view(['Ines'])).lines).toEqual(['file name\t=Price', 'Amber\t-2.5'])
   expect((await view(['Shelf'])).lines).toEqual(['file path', 'Shelf.md'])
+  expect((await view(['Note'])).lines).toEqual(['file path', 'Old/Note.md'])
 })
 
 test('a cell that fails is empty, and its note is named', async () => {

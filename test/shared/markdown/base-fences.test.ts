@@ -1,0 +1,44 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { baseFencesIn, withoutBaseFences } from '../../../src-shared/markdown/base-fences.ts'
+import { outlineOf } from '../../../src-shared/notes/editing/merging/outline.ts'
+
+test('the fences and their YAML are those that a parse finds', () => {
+  const containers = [
+    ['', ''],
+    ['> ', '> '],
+    ['- ', '  '],
+    ['> 10. ', '>     '],
+  ]
+  const fence = fc
+    .tuple(
+      fc.constantFrom(...containers),
+      fc.constantFrom('```', '````', '~~~'),
+      fc.constantFrom('base', ' Base', 'base wide', 'basement', 'yaml', ''),
+      fc.array(fc.constantFrom('views:', '  - name: "```"', 'a: 1'), { maxLength: 3 }),
+    )
+    .map(
+      ([[first, rest], mark, info, lines]) =>
+        first + [mark + info, ...lines, mark].join(`\n${rest}`),
+    )
+  const block = fc.oneof(
+    fence,
+    fc.constantFrom('Text', '```base``` is code.', '````md\n```base\na: 1\n```\n````'),
+  )
+  const holds = (blocks: string[], end: string): void => {
+    const text = `${blocks.join('\n\nMore\n\n')}\n`.replaceAll('\n', end)
+    expect(baseFencesIn(text).map(({ yaml }) => yaml.split(end).slice(0, -1))).toEqual(
+      outlineOf(text).bases.map(({ lines }) => lines.slice(1, -1)),
+    )
+  }
+  fc.assert(fc.property(fc.array(block, { maxLength: 4 }), fc.constantFrom('\n', '\r\n'), holds), {
+    seed: 51,
+    numRuns: 300,
+  })
+})
+
+test('the text around closed fences stays, and so does an open one', () => {
+  expect(withoutBaseFences('a\n~~~base\nx: 1\n~~~\nb\n> ```base\n> ```\n```base\nc')).toBe(
+    'a\n\nb\n\n```base\nc',
+  )
+})
