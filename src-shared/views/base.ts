@@ -55,9 +55,17 @@ export function columnId(key: string): string {
   return /^(?:note|file|formula)\./.test(key) ? key : `note.${key}`
 }
 
+/** YAML that was copied from a web page may have one in its indentation or behind a key, where it would become part of a name. */
+const noBreakSpace = /^[ -]*(?:[\w.]+:)?\u00a0/m
+
 export function readBase(text: string): Outcome<Base, Fault> {
   if (text.length > baseLengthMax) return fail(overLimit('baseLengthMax', baseLengthMax, 0))
   if (isNestedDeeper(text, yamlDepthMax)) return fail(overLimit('yamlDepthMax', yamlDepthMax, 0))
+  const odd = noBreakSpace.exec(text)
+  if (odd !== null) {
+    const cause = message('view.no-break-space', 'Replace this no-break space with a plain one.')
+    return fail(new Fault('written', cause, odd.index + odd[0].length - 1))
+  }
   const base = attempt(() => new Reader(text).base())
   return base instanceof Fault ? fail(base) : ok(base)
 }

@@ -213,6 +213,8 @@ test('a fault touches only what uses it, and has its place in the base', () => {
 
 test.each([
   ['filters: [', /isn’t valid YAML/],
+  ['filters:\n\u00a0\u00a0and: [pages]', /no-break space/],
+  ['views:\n  - name:\u00a0All', /no-break space/],
   ['just words', /Expected keys/],
   ['views: 3', /a list under “views”/],
   ['filters:\n  xor: [a]', /Expected “and”/],
