@@ -27,6 +27,8 @@ export interface Sort extends ColumnName {
 
 export interface View {
   readonly name: string
+  /** Embeds that still use one of these show the view. */
+  readonly formerNames: readonly string[]
   readonly type: string
   readonly layout: Layout
   readonly offset: number
@@ -208,6 +210,7 @@ class Reader {
     const sizes = Array.from(this.#entries(entries.get('columnSize')))
     return {
       name: textOf(entries.get('name')) || type.charAt(0).toUpperCase() + type.slice(1),
+      formerNames: this.#items(entries.get('formerNames')).map(textOf),
       ...{ type, layout, offset },
       filter: this.#filter(entries.get('filters'), 0),
       columns: order.length > 0 ? order.map(columnName) : fallback,

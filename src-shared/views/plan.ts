@@ -30,12 +30,17 @@ export interface Plan {
   readonly faults: readonly Fault[]
 }
 
-/** -1 if there is none. The exact name goes before one in another case. */
+/** -1 if there is none. The exact name goes before one in another case, and that before a former one. */
 export function findView({ views }: Base, wanted: string | number = 0): number {
   if (typeof wanted === 'number') return wanted < views.length ? wanted : -1
-  const exact = views.findIndex(({ name }) => name === wanted)
   const loose = (name: string) => name.normalize().trim().toLowerCase()
-  return exact >= 0 ? exact : views.findIndex(({ name }) => loose(name) === loose(wanted))
+  const isMeant = (name: string) => loose(name) === loose(wanted)
+  const found = [
+    views.findIndex(({ name }) => name === wanted),
+    views.findIndex(({ name }) => isMeant(name)),
+    views.findIndex(({ formerNames }) => formerNames.some(isMeant)),
+  ]
+  return found.find((index) => index >= 0) ?? -1
 }
 
 export function noSuchView(wanted: string | number | undefined): Fault {

@@ -48,6 +48,17 @@ export function setOption(key: string, value: unknown): ViewChange {
   return (view) => ({ ...view, [key]: value })
 }
 
+/** The latest are kept. */
+export const formerNamesMax = 10
+
+/** The view keeps the name that it had, so that the embeds which use that still show it. */
+export function renameView(from: string, to: string): ViewChange {
+  return (view) => {
+    const former = [...itemsIn(view.formerNames).filter((name) => name !== to), from]
+    return withKey({ ...view, name: to }, 'formerNames', former.slice(-formerNamesMax), 'order')
+  }
+}
+
 /** Of a view, or of the whole base. */
 export function setFilters(filters: unknown): ViewChange & BaseChange {
   return (fields) => withKey(fields, 'filters', filters, 'views' in fields ? 'views' : 'order')

@@ -3,6 +3,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parse, stringify } from 'yaml'
 import { draftFor } from '../../../src-shared/views/draft.ts'
+import { formerNamesMax, renameView } from '../../../src-shared/views/editing/view-changes.ts'
 import { readProperties } from '../../../src-shared/views/properties.ts'
 import { jsonOf } from '../../../src-shared/views/text.ts'
 import { environmentOf, open, plain, shown } from './vault.ts'
@@ -153,6 +154,20 @@ views:
   expect(names(result)).toEqual(['Book 10', 'book 9'])
   expect(result).toMatchObject({ layout: 'table', views: [{ type: 'map' }], problems: [] })
   expect(result.columns).toMatchObject([{ title: 'Length', property: 'pages', type: 'number' }])
+})
+
+test('a renamed view is found by its last names, unless another view has taken one', () => {
+  const names = Array.from({ length: formerNamesMax + 2 }, (_, at) => `Name ${at}`)
+  const renamed = names
+    .slice(1)
+    .reduce((view, to) => renameView(view.name, to)(view), { name: names[0] })
+  const found = (view: string) =>
+    shown(environment, { views: [renamed, { name: 'Name 5' }] }, { view }).index
+  expect(['Name 0', 'name 1', 'Name 5', renamed.name].map(found)).toEqual([-1, 0, 1, 0])
+  expect(renameView('B', 'A')({ name: 'B', formerNames: ['A'] })).toEqual({
+    name: 'A',
+    formerNames: ['B'],
+  })
 })
 
 test('an empty base, and empty groups of filters, show every file', () => {

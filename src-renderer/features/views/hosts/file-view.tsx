@@ -52,6 +52,7 @@ export function FileView({ path, children, ...frame }: FileViewProps) {
         {...frame}
         source={file.text}
         writer={writer}
+        isFile
         notice={
           <>
             {failure}

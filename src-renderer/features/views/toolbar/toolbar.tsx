@@ -27,6 +27,8 @@ import './toolbar.css'
 export interface ToolbarPorts {
   /** What `this` means. */
   readonly subject: ViewRequest['this']
+  /** The base is a `.base` file. */
+  readonly isFile?: boolean
   /** Stands beside the number of results. */
   readonly status?: string | null
   /** Buttons at the end. */
@@ -139,6 +141,7 @@ export function Toolbar(props: ToolbarProps) {
   const viewsPanel = (
     <ViewsPanel
       {...{ views, index, editing }}
+      isFile={props.isFile === true}
       onChoose={props.onChoose}
       onClose={() => show(null)}
       onShowSource={props.onShowSource}

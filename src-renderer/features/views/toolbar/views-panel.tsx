@@ -19,6 +19,7 @@ import {
   insertView,
   moveView,
   removeView,
+  renameView,
   setOption,
 } from '../../../../src-shared/views/editing/view-changes.ts'
 import type { Fields } from '../../../../src-shared/views/editing/yaml-data.ts'
@@ -38,6 +39,8 @@ interface ViewsPanelProps {
   readonly index: number
   /** Null: the views can only be chosen. */
   readonly editing: PanelProps | null
+  /** Notes may embed the views by name. */
+  readonly isFile: boolean
   readonly onChoose: (index: number) => void
   readonly onClose: () => void
   readonly onShowSource: (() => void) | undefined
@@ -48,37 +51,40 @@ export function ViewsPanel({
   views,
   index,
   editing,
+  isFile,
   onChoose,
   onClose,
   onShowSource,
 }: ViewsPanelProps) {
   const notices = useNotices()
-  const [isInSettings, setInSettings] = useState(false)
+  /** `new`: the settings of a view that was just added. */
+  const [shown, setShown] = useState<'list' | 'settings' | 'new'>('list')
   const names = views.map(({ name }) => name)
   const add = (at: number, name: string, view: Fields): void => {
-    if (!editing?.actions.changeBase(insertView(at, { ...view, name: freeName(name, names) })))
-      return
+    const added = { ...view, name: freeName(name, names), formerNames: undefined }
+    if (!editing?.actions.changeBase(insertView(at, added))) return
     onChoose(at)
-    setInSettings(true)
+    setShown('new')
   }
-  if (editing !== null && isInSettings) {
+  if (editing !== null && shown !== 'list') {
     const { view, actions } = editing
     const name = names[index] ?? ''
     const rename = (typed: string): void => {
       if (typed.trim() === '' || typed.trim() === name) return
-      actions.changeView(setOption('name', freeName(typed.trim(), names.toSpliced(index, 1))))
+      const to = freeName(typed.trim(), names.toSpliced(index, 1))
+      actions.changeView(isFile && shown !== 'new' ? renameView(name, to) : setOption('name', to))
     }
     const remove = (): void => {
       if (!actions.changeBase(removeView(index))) return
       onChoose(Math.max(0, index - 1))
-      setInSettings(false)
+      setShown('list')
       const restore = undoAction(() => void actions.changeBase(insertView(index, view)))
       notices.notify(t('Deleted the view “{name}”.', { name }), restore)
     }
     return (
       <div key={index} className="base-form">
         <div className="base-actions">
-          <Action label={t('Views')} icon={ChevronLeft} onClick={() => setInSettings(false)} />
+          <Action label={t('Views')} icon={ChevronLeft} onClick={() => setShown('list')} />
         </div>
         <Setting label={t('Name')}>
           <Field
@@ -143,7 +149,7 @@ export function ViewsPanel({
                   label={t('Settings of “{name}”', { name })}
                   onClick={() => {
                     onChoose(at)
-                    setInSettings(true)
+                    setShown('settings')
                   }}
                 >
                   <Settings2 size={14} aria-hidden />
