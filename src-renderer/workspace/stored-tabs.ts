@@ -102,7 +102,8 @@ function watchMainWindow(): void {
 
 export function serialiseTabs({ panes, active }: Tabs): string {
   return JSON.stringify({
-    version: 1,
+    // 2 added the pages of files and of the activity. Those of 1 are read unchanged.
+    version: 2,
     active: panes.findIndex(({ key }) => key === active),
     panes: panes.map((pane) => ({
       active: pane.tabs.indexOf(activeTab(pane)),
@@ -136,12 +137,18 @@ function parseTab(value: unknown): Tab {
 }
 
 function parsePage(value: unknown): Page {
-  const { kind, id, around, place, path, page, zoom } = fieldsOf(value)
+  const { kind, id, around, place, path, page, zoom, view } = fieldsOf(value)
   if (kind === 'tasks' || kind === 'files' || kind === 'activity') return { kind }
   if (kind === 'graph') return { kind, around: isId(around) ? around : null }
   if (kind === 'file' && typeof path === 'string' && path !== '') {
     const isZoom = zoom === 'page-width' || (typeof zoom === 'number' && zoom > 0)
-    return { kind, path, ...(isOffset(page) && page > 0 && { page }), ...(isZoom && { zoom }) }
+    return {
+      kind,
+      path,
+      ...(isOffset(page) && page > 0 && { page }),
+      ...(isZoom && { zoom }),
+      ...(typeof view === 'string' && { view }),
+    }
   }
   if (kind !== 'note' || !isId(id)) return emptyPage
   const { anchor, head, top } = fieldsOf(place)

@@ -53,7 +53,7 @@ test('stored tabs are read back, and damaged ones are not', () => {
   expect(activePage(odd)).toEqual({ kind: 'empty' })
 })
 
-test('the tab of a file is stored with its page and zoom, and bad values are dropped', () => {
+test('the tab of a file is stored with its page, zoom and view, and bad values are dropped', () => {
   const restored = (page) => activePage(parseTabs(serialiseTabs(singleTab(page))))
   const lease = { kind: 'file', path: 'Flat/lease.pdf' }
   expect(restored({ ...lease, page: 3, find: 'rent' })).toEqual({ ...lease, page: 3 })
@@ -61,5 +61,7 @@ test('the tab of a file is stored with its page and zoom, and bad values are dro
   for (const zoom of [1.5, 'page-width'])
     expect(restored({ ...lease, zoom })).toEqual({ ...lease, zoom })
   for (const zoom of [0, '2', null]) expect(restored({ ...lease, zoom })).toEqual(lease)
+  expect(restored({ ...lease, view: 'Read' })).toEqual({ ...lease, view: 'Read' })
+  expect(restored({ ...lease, view: 2 })).toEqual(lease)
   expect(restored({ kind: 'file', path: 7 })).toEqual({ kind: 'empty' })
 })

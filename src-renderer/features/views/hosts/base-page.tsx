@@ -1,10 +1,22 @@
+import { useRef } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { FileViewProps } from '../../../workspace/file-viewer.ts'
+import { useWorkspace } from '../../../workspace/workspace.ts'
 import { Contained } from './contained.tsx'
 import { FileView } from './file-view.tsx'
 
 /** A `.base` file in a tab. */
-export function BasePage({ file: { path }, page: { view = '' }, before, after }: FileViewProps) {
+export function BasePage({ file: { path }, page, before, after }: FileViewProps) {
+  const workspace = useWorkspace()
+  const { view = '' } = page
+  /** The base is drawn anew when a link opens another view, but not when the tab records the user's choice. */
+  const opened = useRef({ count: 0, first: view, recorded: view })
+  if (view !== opened.current.recorded)
+    opened.current = { count: opened.current.count + 1, first: view, recorded: view }
+  const record = (name: string): void => {
+    opened.current.recorded = name
+    workspace.replacePage(page, { ...page, view: name })
+  }
   return (
     <>
       <header className="pane-bar page-bar">
@@ -14,12 +26,12 @@ export function BasePage({ file: { path }, page: { view = '' }, before, after }:
       <div className="base-page" tabIndex={-1} data-page-focus>
         <Contained fallback={<p className="base-notice">{t('This view couldn’t be shown.')}</p>}>
           <FileView
-            key={view}
+            key={opened.current.count}
             path={path}
-            firstView={view}
+            firstView={opened.current.first}
             subject={{ file: path }}
             isEmbedded={false}
-            memoryKey={`${path}#${view}`}
+            onChosen={record}
           />
         </Contained>
       </div>

@@ -1,4 +1,11 @@
-import { type KeyboardEvent, type ReactNode, useDeferredValue, useEffect, useState } from 'react'
+import {
+  type KeyboardEvent,
+  type ReactNode,
+  useDeferredValue,
+  useEffect,
+  useEffectEvent,
+  useState,
+} from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { classes } from '../../../ui/button.tsx'
 import { matches } from '../../../ui/keys.ts'
@@ -17,7 +24,9 @@ export interface ViewFrameProps extends ToolbarPorts {
   /** The name of the view to start with. Empty: the first. */
   readonly firstView?: string
   /** Frames with the same key start with the view that was chosen last. */
-  readonly memoryKey: string
+  readonly memoryKey?: string
+  /** The user has chosen the view with this name, or renamed it. */
+  readonly onChosen?: (name: string) => void
   readonly isEmbedded: boolean
   readonly notice?: ReactNode
   /** The first rows, or the reason why there are none, are drawn. */
@@ -33,7 +42,7 @@ const problemsShownMax = 3
 export function ViewFrame(props: ViewFrameProps) {
   const { source, writer, subject, firstView, memoryKey, isEmbedded, onSettled, onShowSource } =
     props
-  const [chosen, setChosen] = useState(() => chosenViews.get(memoryKey))
+  const [chosen, setChosen] = useState(() => chosenViews.get(memoryKey ?? ''))
   const [search, setSearch] = useState('')
   const words = useDeferredValue(search.trim())
   const view = useView({
@@ -47,7 +56,7 @@ export function ViewFrame(props: ViewFrameProps) {
   const actions = useViewActions(view, index, writer)
   const choose = (at: number): void => {
     if (chosenViews.size >= chosenViewsMax) chosenViews.clear()
-    chosenViews.set(memoryKey, at)
+    if (memoryKey !== undefined) chosenViews.set(memoryKey, at)
     setChosen(at)
   }
   const isLoaded = result !== null || error !== null
@@ -63,6 +72,9 @@ export function ViewFrame(props: ViewFrameProps) {
     writer?.undo()
   }
   const { name = '', type = 'table' } = result?.views[result.index] ?? {}
+  const chosenName = chosen !== undefined && result?.index === chosen ? name : null
+  const onChosen = useEffectEvent((name: string) => props.onChosen?.(name))
+  useEffect(() => void (chosenName !== null && onChosen(chosenName)), [chosenName])
   const isSubstitute = result?.failure === null && result.layout === 'table' && type !== 'table'
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset cannot shrink around a scrolling table
