@@ -170,6 +170,53 @@ test('changes to a base file are saved together, keep its other bytes, and can b
   expect(await stored()).toMatchObject({ text: '# theirs' })
 })
 
+test('the YAML that is being edited outlasts the deletion of its file, and a renamed view keeps its embeds and its tab', async ({
+  editor,
+  page,
+  device,
+}) => {
+  await editor.open('Shelf\n\n![[Books.base#Read]]\n', { 'Books.base': booksBase })
+  const stored = () => device.call('files/text', { path: 'Books.base' })
+  const view = page.locator('.base')
+  await button(view, 'Read').click()
+  await button(view, 'Edit YAML').click()
+  const text = booksBase.replace('# My shelf', '# Our shelf')
+  await page.getByRole('textbox', { name: 'YAML' }).fill(text)
+  await device.call('files/mark', { path: 'Books.base', as: 'trashed' })
+  await expect(view).toHaveCount(0)
+  device.proxy.responses['files/replace-text'] = () => ({
+    ok: false,
+    error: { kind: 'stopped', message: 'The disk is full.' },
+  })
+  const dialog = page.getByRole('dialog')
+  await button(dialog, 'Save').click()
+  await expect(dialog).toContainText('The disk is full.')
+  delete device.proxy.responses['files/replace-text']
+  await dialog.getByRole('button', { name: 'Save' }).click()
+  await expect(dialog).toHaveCount(0)
+  expect(await stored()).toMatchObject({ text })
+
+  await button(view, 'Open Books.base').click()
+  const tab = page.locator('.base-page')
+  await button(tab, 'Read').click()
+  await button(tab, 'Settings of “Read”').click()
+  await page.keyboard.type('Done\n')
+  await expect(button(tab, 'Done')).toBeVisible()
+  await expect(tab.getByRole('textbox', { name: 'Name' })).toBeFocused()
+  await editor.press('Escape')
+  await expect(count(tab)).toHaveText('2 results')
+  await page.reload()
+  await button(tab, 'Done').click()
+  await button(tab, 'All').click()
+  await expect(count(tab)).toHaveText('4 results')
+  await page.reload()
+  await expect(count(tab)).toHaveText('4 results')
+  await page.getByRole('button', { name: /^Go back/ }).click()
+  await expect(button(page.locator('quire-view'), 'Done')).toBeVisible()
+  await button(view, 'Show as link').click()
+  await expect.poll(editor.saved).toBe('Shelf\n\n[[Books.base#Read]]\n')
+})
+
 test('a cell that is being edited outlasts another device’s save of the file', async ({
   editor,
   page,

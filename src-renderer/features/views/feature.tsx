@@ -8,12 +8,12 @@ import { useStore } from '../../ui/store.ts'
 import type { Feature } from '../../workspace/feature.tsx'
 import type { FileViewer } from '../../workspace/file-viewer.ts'
 import type { Services } from '../../workspace/services.ts'
-import { OpenCellEditor } from './cells/open-editor.ts'
 import { Contained } from './hosts/contained.tsx'
 import { fenceBlocks } from './hosts/fence-block.ts'
 import { insertView } from './hosts/insert-view.ts'
 import { mounts } from './hosts/view-element.ts'
 import { baseFences, ViewWidget } from './hosts/view-widget.ts'
+import { Overlays } from './overlays.tsx'
 
 const Portals = lazy(async () => ({ default: (await import('./hosts/portals.tsx')).Portals }))
 const BasePage = lazy(async () => ({ default: (await import('./hosts/base-page.tsx')).BasePage }))
@@ -81,7 +81,7 @@ function InWindow() {
   return (
     <>
       <ViewsInNotes />
-      <OpenCellEditor />
+      <Overlays />
     </>
   )
 }

@@ -3,12 +3,12 @@ import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { Cell, ViewColumn, ViewRow } from '../../../../src-shared/ipc/views.ts'
 import { useNotices } from '../../../ui/announce.ts'
 import { useStore } from '../../../ui/store.ts'
+import { openEditor } from '../overlays.tsx'
 import type { View } from '../use-view.ts'
 import { changeOf, type Draft, draftOf, pastedDraft } from './cell-draft.ts'
 import { CellEditor, type Editing, type Leaving, type Refusal } from './cell-editor.tsx'
 import { rowKey } from './cell-text.ts'
 import { type CellWrites, cellKey, type Unsaved, type UnsavedCells } from './cell-writes.ts'
-import { openEditor } from './open-editor.ts'
 
 export interface EditorPlace extends Pick<Editing, 'within' | 'anchor'> {
   /** Called when the editor has gone. */

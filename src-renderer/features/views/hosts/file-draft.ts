@@ -31,7 +31,7 @@ export interface DraftPorts {
 export interface FileDraft extends Readable<DraftState> {
   /** Call when the file may have changed. */
   load(): Promise<void>
-  /** `baseHash`: the content that the text was made from, if that is not the one shown now. */
+  /** `baseHash`: the content that the text was made from, if that is not the one shown now. With it, a file that was deleted meanwhile comes back. */
   write(text: string, baseHash?: string): void
   undo(): void
   /** Puts saving off until the returned function is called. */
@@ -116,9 +116,11 @@ export function createFileDraft(ports: DraftPorts): FileDraft {
     flush,
     write: (text, baseHash) => {
       const before = shown()
-      if (before === null || before.text === text) return
-      steps = [...steps, { before: before.text, after: text }].slice(-undoStepsMax)
-      show(text, baseHash ?? before.hash)
+      const hash = baseHash ?? before?.hash
+      if (hash === undefined || before?.text === text) return
+      if (before !== null)
+        steps = [...steps, { before: before.text, after: text }].slice(-undoStepsMax)
+      show(text, hash)
     },
     undo: () => {
       const [now, step] = [shown(), store.get().canUndo ? steps.pop() : undefined]

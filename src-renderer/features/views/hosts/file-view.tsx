@@ -1,9 +1,10 @@
 import { Undo2 } from 'lucide-react'
-import { useEffect, useState } from 'react'
+import { useEffect } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { FileText } from '../../../../src-shared/ipc/files.ts'
 import { nameOf } from '../../../editor/media/file-store.ts'
 import { Button, IconButton } from '../../../ui/button.tsx'
+import { openSource } from '../overlays.tsx'
 import { ConflictNotices } from './conflict-notice.tsx'
 import { SourceDialog } from './source-dialog.tsx'
 import { useBaseFile } from './use-base-file.ts'
@@ -22,7 +23,6 @@ const absences: Readonly<Record<Exclude<FileText['kind'], 'text'>, string>> = {
 /** The views of a `.base` file, or why they cannot be shown. */
 export function FileView({ path, children, ...frame }: FileViewProps) {
   const { file, isUnsaved, isBehind, error, canUndo, draft, writer } = useBaseFile(path)
-  const [editedLine, setEditedLine] = useState<number | null>(null)
   const isAbsent = file !== null && file.kind !== 'text'
   const { onSettled } = frame
   useEffect(() => void (isAbsent && onSettled?.()), [isAbsent, onSettled])
@@ -46,38 +46,30 @@ export function FileView({ path, children, ...frame }: FileViewProps) {
         <Button onClick={draft.discard}>{t('Discard changes')}</Button>
       </div>
     )
+  const showSource = (line = 1): void =>
+    openSource.set(<SourceDialog {...{ name, draft, line }} onClose={() => openSource.set(null)} />)
   return (
-    <>
-      <ViewFrame
-        {...frame}
-        source={file.text}
-        writer={writer}
-        isFile
-        notice={
-          <>
-            {failure}
-            <ConflictNotices path={path} draft={draft} />
-          </>
-        }
-        status={isUnsaved ? t('Not saved yet') : isBehind ? absences['not-here'] : null}
-        onPanelOpen={draft.hold}
-        onShowSource={(line = 1) => setEditedLine(line)}
-      >
-        {canUndo ? (
-          <IconButton label={t('Undo')} onClick={draft.undo}>
-            <Undo2 size={15} aria-hidden />
-          </IconButton>
-        ) : null}
-        {children}
-      </ViewFrame>
-      {editedLine === null ? null : (
-        <SourceDialog
-          name={name}
-          draft={draft}
-          line={editedLine}
-          onClose={() => setEditedLine(null)}
-        />
-      )}
-    </>
+    <ViewFrame
+      {...frame}
+      source={file.text}
+      writer={writer}
+      isFile
+      notice={
+        <>
+          {failure}
+          <ConflictNotices path={path} draft={draft} />
+        </>
+      }
+      status={isUnsaved ? t('Not saved yet') : isBehind ? absences['not-here'] : null}
+      onPanelOpen={draft.hold}
+      onShowSource={showSource}
+    >
+      {canUndo ? (
+        <IconButton label={t('Undo')} onClick={draft.undo}>
+          <Undo2 size={15} aria-hidden />
+        </IconButton>
+      ) : null}
+      {children}
+    </ViewFrame>
   )
 }

@@ -1,10 +1,10 @@
 import { useEffect, useRef, useState } from 'react'
-import { createPortal } from 'react-dom'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { baseLengthMax } from '../../../../src-shared/ipc/views.ts'
 import { invalidLine, readData } from '../../../../src-shared/views/editing/yaml-data.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Dialog, DialogActions, type DialogProps, first } from '../../../ui/dialog.tsx'
+import { useSelected } from '../../../ui/store.ts'
 import type { FileDraft } from './file-draft.ts'
 
 interface SourceDialogProps extends DialogProps {
@@ -22,18 +22,21 @@ function goToLine(field: HTMLTextAreaElement | null, line: number): void {
   field.focus()
 }
 
-/** Edits the YAML of a `.base` file. */
+/** Edits the YAML of a `.base` file. It stays until the text is saved or given up. */
 export function SourceDialog({ name, draft, line, onClose }: SourceDialogProps) {
   const field = useRef<HTMLTextAreaElement>(null)
   /** The file that the text started from. */
   const [start, setStart] = useState<{ readonly text: string; readonly hash: string } | null>(null)
   const [typed, setTyped] = useState<string | null>(null)
+  const [hasTried, setTried] = useState(false)
+  const error = useSelected(draft, (state) => state.error)
   useEffect(() => {
     void draft.flush().then(() => {
       const { file } = draft.get()
       if (file?.kind === 'text') setStart(file)
+      else onClose()
     })
-  }, [draft])
+  }, [draft, onClose])
   useEffect(() => {
     if (start !== null) goToLine(field.current, line)
   }, [start, line])
@@ -42,14 +45,26 @@ export function SourceDialog({ name, draft, line, onClose }: SourceDialogProps) 
   const isTooLarge = text.length > baseLengthMax
   const isInvalid = !isTooLarge && readData(text) === null
   const faultLine = isInvalid ? invalidLine(text) : null
-  const save = (): void => {
+  const save = async (): Promise<void> => {
     // A text area gives its line ends as LF.
     const lines = start.text.includes('\r\n') ? text.replace(/\r?\n/g, '\r\n') : text
     if (typed !== null) draft.write(lines, start.hash)
-    void draft.flush()
+    await draft.flush()
+    if (draft.get().error === null) onClose()
+    else setTried(true)
+  }
+  const failure = hasTried ? error : null
+  const cancel = (): void => {
+    if (failure !== null) draft.discard()
     onClose()
   }
-  return createPortal(
+  const status = (): string | null => {
+    if (isTooLarge) return t('This base is too large.')
+    if (failure !== null) return t('Couldn’t save “{name}”. {reason}', { name, reason: failure })
+    if (isInvalid) return t('This isn’t valid YAML yet.')
+    return typed === null ? null : t('Not saved yet')
+  }
+  return (
     // A slip of the mouse or of Escape must not throw typed text away.
     <Dialog
       title={name}
@@ -67,13 +82,7 @@ export function SourceDialog({ name, draft, line, onClose }: SourceDialogProps) 
           onChange={({ target }) => setTyped(target.value)}
         />
         <p role="status">
-          {isTooLarge
-            ? t('This base is too large.')
-            : isInvalid
-              ? t('This isn’t valid YAML yet.')
-              : typed === null
-                ? null
-                : t('Not saved yet')}
+          {status()}
           {faultLine === null ? null : (
             <Button variant="quiet" onClick={() => goToLine(field.current, faultLine)}>
               {t('Go to line {line}', { line: faultLine })}
@@ -82,7 +91,7 @@ export function SourceDialog({ name, draft, line, onClose }: SourceDialogProps) 
         </p>
       </div>
       <DialogActions>
-        <Button onClick={onClose}>{t('Cancel')}</Button>
+        <Button onClick={cancel}>{t('Cancel')}</Button>
         <Button
           variant="main"
           blocked={isTooLarge ? t('This base is too large.') : null}
@@ -91,7 +100,6 @@ export function SourceDialog({ name, draft, line, onClose }: SourceDialogProps) 
           {t('Save')}
         </Button>
       </DialogActions>
-    </Dialog>,
-    document.body,
+    </Dialog>
   )
 }

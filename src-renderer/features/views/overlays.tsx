@@ -1,0 +1,17 @@
+/** What holds typed text is drawn by the window, so that it stays when its view is drawn anew or goes. */
+import type { ReactNode } from 'react'
+import { createStore, useStore } from '../../ui/store.ts'
+
+/** The editor of the cell that is being edited. */
+export const openEditor = createStore<ReactNode>(null)
+/** The dialog with the YAML of a `.base` file. */
+export const openSource = createStore<ReactNode>(null)
+
+export function Overlays() {
+  return (
+    <>
+      {useStore(openEditor)}
+      {useStore(openSource)}
+    </>
+  )
+}
