@@ -1,7 +1,8 @@
-import { Code, Maximize2, Pencil } from 'lucide-react'
+import { Code, Link, Maximize2, Pencil } from 'lucide-react'
 import { memo, useMemo } from 'react'
 import { createPortal } from 'react-dom'
 import { t } from '../../../../src-shared/i18n/translate.ts'
+import { showAsLink } from '../../../editor/media/embed-switch.ts'
 import { nameOf } from '../../../editor/media/file-store.ts'
 import { isLocked } from '../../../editor/preview/mode.ts'
 import { IconButton } from '../../../ui/button.tsx'
@@ -49,12 +50,20 @@ const Mounted = memo(function Mounted({ mount }: { readonly mount: Mount }) {
     return (
       <FileView {...shared} path={path} firstView={view} memoryKey={`${note} ${path}#${view}`}>
         {hasLink && isEditable ? (
-          <IconButton
-            label={t('Edit link')}
-            onClick={() => revealAt(editor, editor.posAtDOM(element) + 2)}
-          >
-            <Pencil size={14} aria-hidden />
-          </IconButton>
+          <>
+            <IconButton
+              label={t('Show as link')}
+              onClick={() => showAsLink(editor, element, nameOf({ path }))}
+            >
+              <Link size={14} aria-hidden />
+            </IconButton>
+            <IconButton
+              label={t('Edit link')}
+              onClick={() => revealAt(editor, editor.posAtDOM(element) + 2)}
+            >
+              <Pencil size={14} aria-hidden />
+            </IconButton>
+          </>
         ) : null}
         <IconButton
           label={t('Open {name}', { name: nameOf({ path }) })}
