@@ -40,6 +40,8 @@ export interface UnconfirmedEdits {
 
 interface EditedFile {
   isUnsaved(): boolean
+  /** Why the device has rejected an edit; null if it has not. */
+  problem(): string | null
   flush(): Promise<void>
   subscribe(listener: () => void): unknown
 }
@@ -109,7 +111,8 @@ export function followUnconfirmed(ports: Ports): UnconfirmedEdits {
       const left = sessions.unconfirmed()
       const notes = new Set([...left, ...additions.values(), ...unsavedFiles()]).size
       const isAdding = left.length === 0 && additions.size > 0
-      const cause = isAdding ? t('A file is still being added.') : reason(left).reason
+      const [problem] = left.length > 0 ? [] : files.flatMap((file) => file.problem() ?? [])
+      const cause = isAdding ? t('A file is still being added.') : (problem ?? reason(left).reason)
       return notes === 0 ? null : { notes, why: cause }
     },
   }

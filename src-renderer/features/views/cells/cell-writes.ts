@@ -47,6 +47,8 @@ export interface CellWrites extends Readable<UnsavedCells> {
   addView(refresh: () => Promise<void>): () => void
   /** Whether a write is under way, waits for the connection, or has failed and kept its text. */
   isUnsaved(): boolean
+  /** Quotes a text that could not be saved, with the reason; its row may have left every view. Null: there is none. */
+  problem(): string | null
   /** Resolves when the device has answered all writes so far. */
   flush(): Promise<void>
 }
@@ -178,6 +180,12 @@ export function createCellWrites({ notices, connection, send }: CellWritesPorts)
       { label: t('Try again'), run: () => void write(edit) },
     )
   }
+  const problem = (): string | null => {
+    const failed = [...store.get().values()].find(({ error }) => error !== null)
+    if (!failed?.error) return null
+    const text = quoted(cellText(failed.shown))
+    return t('Couldn’t save “{text}”. {reason}', { text, reason: failed.error })
+  }
   return {
     get: store.get,
     subscribe: (listener) => {
@@ -205,8 +213,8 @@ export function createCellWrites({ notices, connection, send }: CellWritesPorts)
       views.add(view)
       return () => void views.delete(view)
     },
-    isUnsaved: () =>
-      unanswered.get() > 0 || [...store.get().values()].some(({ error }) => error !== null),
+    isUnsaved: () => unanswered.get() > 0 || problem() !== null,
+    problem,
     flush: async () => void (await queue),
   }
 }

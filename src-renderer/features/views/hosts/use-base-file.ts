@@ -41,6 +41,10 @@ function draftOf(
   })
   unconfirmed.addFile({
     isUnsaved: () => draft.get().isUnsaved,
+    problem: () => {
+      const { error } = draft.get()
+      return error && t('Couldn’t save “{name}”. {reason}', { name, reason: error })
+    },
     flush: draft.flush,
     subscribe: draft.subscribe,
   })
