@@ -19,6 +19,9 @@ export interface View extends Pick<ViewPages, 'need' | 'refresh' | 'hold' | 'fol
   indexOf(isWanted: (row: ViewRow) => boolean): number
 }
 
+/** A view that uses the time is refreshed this often, in ms. The device keeps its rows for a minute. */
+const timedGapMs = 61_000
+
 /** A view as the device evaluates it, kept up to date. The object changes only if what it shows does. */
 export function useView(request: ViewRequest): View {
   const bridge = useBridge()
@@ -53,6 +56,11 @@ export function useView(request: ViewRequest): View {
       for (const unsubscribe of subscriptions) unsubscribe()
     }
   }, [bridge, pages, own])
+  const isTimed = /\b(?:now|today|relative|random) *\(/.test(request.source)
+  useEffect(() => {
+    const timer = isTimed ? setInterval(pages.refresh, timedGapMs) : undefined
+    return () => clearInterval(timer)
+  }, [pages, isTimed])
   const loaded = useStore(pages)
   const result = useMemo(() => loaded.result && withUsualTitles(loaded.result), [loaded.result])
   return useMemo(
