@@ -53,9 +53,10 @@ export function excerptOfTask(
   return null
 }
 
-/** For a page of a file, whose text is no Markdown. */
+/** For a page of a file, whose text is no Markdown. The dots of a table of contents are cut short, unless they are sought. */
 export function excerptOfPage(text: string, pattern: RegExp): string {
-  return excerptIn(text, [pattern], (line) => line)
+  const excerpt = (of: string) => excerptIn(of, [pattern], (line) => line)
+  return excerpt(text.replace(/(?: ?[.·]){5,} ?/g, ' … ')) || excerpt(text)
 }
 
 function excerptOfText(note: Searchable, patterns: readonly RegExp[]): string {

@@ -35,7 +35,8 @@ function foundNothing(
   filter: Filter,
   found: SearchResult,
 ): readonly [string, string] {
-  const query = typed.trim()
+  // The sentence has quotes of its own.
+  const query = typed.trim().replace(/^"([^"]+)"$/, '$1')
   if (!found.isComplete) {
     return [
       t('No results yet for “{query}”', { query }),
@@ -48,7 +49,7 @@ function foundNothing(
       t('Other notes match your search.'),
     ]
   }
-  const operator = unknownOperator(query)
+  const operator = unknownOperator(typed.trim())
   if (operator !== null) {
     return [
       t('No results for “{query}”', { query }),

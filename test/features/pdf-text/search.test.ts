@@ -131,6 +131,13 @@ test('such a PDF is found by its name too, also a scan, which counts as unsearch
   expect([await unsearchable(), (await search('tax')).unlinkedFiles]).toEqual([0, []])
 })
 
+test('an excerpt leaves out the dots of a table of contents', async () => {
+  await put('guide.pdf', [`Otters ${'. '.repeat(40)}3\nVoles${'.'.repeat(60)}7`])
+  expect((await search('otters')).unlinkedFiles).toMatchObject([
+    { excerpt: 'Otters … 3 Voles … 7' },
+  ])
+})
+
 test('a hit names a limited number of its files', async () => {
   const paths = Array.from({ length: filesPerHitMax + 1 }, (_, at) => `copy-${at}.pdf`)
   for (const path of paths) await put(path, ['A pelican.'])
