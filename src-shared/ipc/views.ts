@@ -52,6 +52,8 @@ export interface ViewColumn {
   readonly property: string | null
   /** What most notes have there, for the editor of an empty cell. */
   readonly type: ValueType
+  /** Of a property whose `type` is `text` for want of values: how many notes have one, 0 or 1. */
+  readonly fewValues?: number
   /** In pixels, from `columnSize`. */
   readonly width: number | null
 }

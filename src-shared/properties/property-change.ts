@@ -3,8 +3,8 @@
 export type PropertyValue = string | number | boolean | null | readonly string[]
 
 export type PropertyChange =
-  /** Null leaves the name with an empty value. */
-  | { readonly kind: 'set'; readonly value: PropertyValue }
+  /** Null leaves the name with an empty value. Without `isText`, a text such as `007` that replaces a number is written as one. */
+  | { readonly kind: 'set'; readonly value: PropertyValue; readonly isText?: boolean | undefined }
   | { readonly kind: 'remove' }
   /** Changes only these items, so that the concurrent additions of two devices both hold. */
   | { readonly kind: 'items'; readonly add: readonly string[]; readonly remove: readonly string[] }

@@ -64,7 +64,7 @@ export function setProperty(
   if (old === undefined) draft.apply([addProperty(all, name)])
   let undo: PropertyChange = old ? { kind: 'set', value: valueIn(old) } : { kind: 'remove' }
   if (change.kind === 'remove') draft.edit(removeProperty)
-  else if (change.kind === 'set') setValue(draft, change.value)
+  else if (change.kind === 'set') setValue(draft, change.value, change.isText)
   else {
     const inverse = changeItems(draft, change)
     if (old !== undefined && old.value.kind !== 'scalar') undo = inverse
@@ -130,30 +130,30 @@ function valueIn(property: Property): PropertyValue {
   return value.type === 'number' && String(Number(text)) === text ? Number(text) : text
 }
 
-function setValue(draft: Draft, value: PropertyValue): void {
+function setValue(draft: Draft, value: PropertyValue, isText = false): void {
   if (typeof value === 'object' && value !== null) {
     setItems(draft, value.filter(Boolean))
     return
   }
   const text = String(value ?? '')
-  if (draft.property !== undefined && valueIn(draft.property) === value) return
+  if (!isText && draft.property !== undefined && valueIn(draft.property) === value) return
   draft.edit((all, now) =>
     typeof value === 'string'
-      ? setText(all, now, text, styleFor(now, text))
+      ? setText(all, now, text, styleFor(now, text, isText))
       : writeValue(all, now, text),
   )
   draft.expect(text === '' ? [] : [text])
 }
 
 /** A text stays a text, unless it is a number's own spelling (see `valueIn`). */
-function styleFor(property: Property, text: string): Style {
+function styleFor(property: Property, text: string, isText: boolean): Style {
   const style = styleOf(property)
   // A block would drop outer white space, and cannot hold every character.
   if (style === 'block')
     return /^\s|\s$|[ \t]\n|\n[ \t]|[^\P{Cc}\n]|[\u2028\u2029\ufeff]/u.test(text) ? 'double' : style
   if (style !== 'loose') return style
   const { value } = property
-  const isNumber = value.kind === 'scalar' && value.type === 'number'
+  const isNumber = !isText && value.kind === 'scalar' && value.type === 'number'
   return isNumber && isNumeral(text) && String(Number(text)) !== text ? 'loose' : 'plain'
 }
 

@@ -124,6 +124,15 @@ export function commonType(values: Iterable<Value>): ValueType | null {
   return [...counts].sort((a, b) => weight(b) - weight(a))[0]?.[0] ?? null
 }
 
+/** Null: several notes have a value there. */
+export function fewValuesOf(files: readonly VaultFile[], name: string): number | null {
+  let count = 0
+  for (const file of files) {
+    if (valueTypeOf(entryOf(file.properties, name) ?? null) !== null && ++count > 1) return null
+  }
+  return count
+}
+
 export function propertyType(files: readonly VaultFile[], name: string): ValueType | null {
   if (/^(?:tags|aliases|cssclasses)$/i.test(name)) return 'list'
   function* values(): Generator<Value> {

@@ -5,7 +5,7 @@ import { cellOf, mapRows, pictureOf, writtenForm } from './cells.ts'
 import { Fault } from './faults.ts'
 import { findView, noSuchView, type Plan, planView } from './plan.ts'
 import { problemOf } from './problems.ts'
-import { propertyType } from './properties.ts'
+import { fewValuesOf, propertyType } from './properties.ts'
 import { Run, type Work } from './run.ts'
 import type { Environment } from './scope.ts'
 import { type Rows, type Selection, select } from './select.ts'
@@ -125,5 +125,8 @@ function describeColumn(
   let type = fileTypes.get(id) ?? null
   for (const files of property === null ? [] : samples) type ??= propertyType(files, name)
   const title = titles.get(id) || (id.startsWith('file.') ? `file ${name}` : name)
-  return { key, id, title, property, type: type ?? 'text', width }
+  const column = { key, id, title, property, type: type ?? 'text', width }
+  if (property === null || column.type !== 'text') return column
+  const fewValues = type === null ? 0 : fewValuesOf(samples.at(-1) ?? [], name)
+  return fewValues === null ? column : { ...column, fewValues }
 }

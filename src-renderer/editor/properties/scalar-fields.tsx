@@ -4,9 +4,19 @@ import type { EditorView } from '@codemirror/view'
 import { Pencil } from 'lucide-react'
 import { useLayoutEffect, useRef, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { type Style, setText, styleOf } from '../../../src-shared/properties/property-edits.ts'
-import type { Property, PropertyType } from '../../../src-shared/properties/property-model.ts'
+import {
+  isNumeral,
+  type Style,
+  setText,
+  styleOf,
+} from '../../../src-shared/properties/property-edits.ts'
+import {
+  type Property,
+  type PropertyType,
+  typeOf,
+} from '../../../src-shared/properties/property-model.ts'
 import { calendarDate, clockTime } from '../../ui/time.ts'
+import { editedNumber, isAmbiguousNumber, withPoint } from '../../ui/typed-number.ts'
 import type { EditProperty } from './panel-actions.ts'
 import { isLink, ValueLink } from './value-link.tsx'
 
@@ -34,17 +44,27 @@ function showText(field: HTMLTextAreaElement, text: string): void {
   }
 }
 
+/** A field for numbers takes the decimal mark of the window's language. */
+function writtenFor(typed: string, type: PropertyType): string {
+  const text = typed.trim()
+  return type === 'number' && isNumeral(withPoint(text)) ? withPoint(text) : text
+}
+
 export function TextField({ view, property, type, edit }: FieldProps) {
   const text = textOf(property)
+  const isNumber = type === 'number' && typeOf(property) === 'number'
   const field = useRef<HTMLTextAreaElement>(null)
   /** As it was when the field got the focus, so that quotes which a half-typed text needs do not stay. */
   const style = useRef<Style>('plain')
   const isComposing = useRef(false)
   const [isEditing, setEditing] = useState(false)
   useLayoutEffect(() => {
-    if (field.current !== null && !isComposing.current) showText(field.current, text)
-    if (isEditing) field.current?.focus()
-  }, [text, isEditing])
+    const { current } = field
+    const isAsTyped = isEditing && writtenFor(current?.value ?? '', type) === text
+    if (current !== null && !isComposing.current && !isAsTyped)
+      showText(current, isNumber ? editedNumber(text) : text)
+    if (isEditing) current?.focus()
+  }, [text, type, isNumber, isEditing])
   const { readOnly } = view.state
   if (!isEditing && isLink(text)) {
     return (
@@ -65,7 +85,10 @@ export function TextField({ view, property, type, edit }: FieldProps) {
     )
   }
   const write = (typed: string): void => {
-    edit((all, now) => setText(all, now, typed.trim(), style.current), true)
+    // As a number, `01234` would lose its zero, and `1.200` might be another than was meant.
+    const staysText = /^0\d+$/.test(typed.trim()) || isAmbiguousNumber(typed.trim())
+    const how = staysText && style.current === 'loose' ? 'plain' : style.current
+    edit((all, now) => setText(all, now, writtenFor(typed, type), how), true)
   }
   return (
     <textarea

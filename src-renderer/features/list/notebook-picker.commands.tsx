@@ -1,63 +1,12 @@
-import { t } from '../../../src-shared/i18n/translate.ts'
-import { isSameName } from '../../../src-shared/notes/scope.ts'
 import type { CommandTable } from '../../commands/commands.ts'
-import { notebookRows, sidebarCountsOf } from '../../notes/browse.ts'
-import { useNoteStore } from '../../notes/notes-store.ts'
-import { useOrganise } from '../../notes/organise.ts'
-import { useSelection } from '../../notes/selection.ts'
-import type { DialogProps } from '../../ui/dialog.tsx'
-import { escapeBidi } from '../../ui/number-format.ts'
-import { Picker, type PickerItem } from '../../ui/picker.tsx'
-import { useStore } from '../../ui/store.ts'
+import { NotebookPicker } from '../../notes/notebook-picker.tsx'
 import type { Services } from '../../workspace/services.ts'
 
-export function commands({ layout, dialogs }: Services): CommandTable {
+export function commands({ layout, dialogs, selection }: Services): CommandTable {
   return {
     'note.notebook': () => {
       layout.showNotes('main')
-      dialogs.open(NotebookPicker)
+      dialogs.open((props) => <NotebookPicker {...props} ids={selection.chosen()} />)
     },
   }
-}
-
-/** Moves the selected notes, or the open note, to an existing notebook, a new one, or none. */
-function NotebookPicker({ onClose }: DialogProps) {
-  const selection = useSelection()
-  const organise = useOrganise()
-  const { byId } = useStore(useNoteStore())
-  const ids = selection.chosen()
-  const current = new Set(ids.map((id) => byId.get(id)?.notebook ?? null))
-  const empty = useStore(organise.empty)
-  const moveTo = (notebook: string | null) => () => organise.file(ids, notebook)
-  const choices = (typed: string): readonly PickerItem[] => {
-    const entered = typed.trim()
-    const all = notebookRows(sidebarCountsOf(byId), empty)
-    const found = all.filter(({ path: name }) => name.toLowerCase().includes(entered.toLowerCase()))
-    const known: PickerItem[] = found.map(({ path: name, notes: number }) => ({
-      key: `named:${name}`,
-      run: moveTo(name),
-      label: escapeBidi(name),
-      hint:
-        current.size === 1 && current.has(name)
-          ? t('Current notebook')
-          : t('{count, plural, one {# note} other {# notes}}', { count: number }),
-    }))
-    const out: PickerItem[] =
-      (current.size === 1 && current.has(null)) || entered !== ''
-        ? []
-        : [{ key: 'none', label: t('No notebook'), run: moveTo(null) }]
-    const isNew = entered !== '' && !all.some(({ path: name }) => isSameName(name, entered))
-    const label = t('New notebook “{name}”', { name: entered })
-    const made = { key: 'new', label, hint: t('Create'), run: moveTo(entered) }
-    return [...known, ...out, ...(isNew ? [made] : [])]
-  }
-  return (
-    <Picker
-      title={t('Move to a notebook')}
-      placeholder={t('Notebook…')}
-      choices={choices}
-      nothing={() => t('No notebooks yet. Type a name to create one.')}
-      onClose={onClose}
-    />
-  )
 }

@@ -6,12 +6,15 @@ import { createStore, useStore } from '../../ui/store.ts'
 export const openEditor = createStore<ReactNode>(null)
 /** The dialog with the YAML of a `.base` file. */
 export const openSource = createStore<ReactNode>(null)
+/** The dialog that a row's menu has opened. */
+export const openRowDialog = createStore<ReactNode>(null)
 
 export function Overlays() {
   return (
     <>
       {useStore(openEditor)}
       {useStore(openSource)}
+      {useStore(openRowDialog)}
     </>
   )
 }

@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 import {
   changeOf,
   copiedText,
@@ -8,6 +8,7 @@ import {
   pastedDraft,
 } from '../../../src-renderer/features/views/cells/cell-draft.ts'
 import { cellText } from '../../../src-renderer/features/views/cells/cell-text.ts'
+import { setLanguage } from '../../../src-shared/i18n/translate.ts'
 import type { Cell, ValueType } from '../../../src-shared/ipc/views.ts'
 
 const link = (name: string): Cell => ({
@@ -18,26 +19,37 @@ const link = (name: string): Cell => ({
   target: null,
 })
 
-function pasted(cell: Cell, type: ValueType, text: string, isInsisted = false) {
-  const made = changeOf(
-    cell,
-    { type },
-    pastedDraft(draftOf(cell, { type }) as Draft, text),
-    isInsisted,
-  )
+/** `own`: no other note has the property. */
+type Column = ValueType | 'own'
+
+function speak(language: 'en' | 'de' | 'zh-Hans'): void {
+  setLanguage(language, {})
+  onTestFinished(() => setLanguage('en', {}))
+}
+
+function pasted(cell: Cell, type: Column, text: string, isInsisted = false) {
+  const column =
+    type === 'own' ? { type: 'text' as const, fewValues: cell === null ? 0 : 1 } : { type }
+  const draft = pastedDraft(draftOf(cell, column) as Draft, text)
+  const made = changeOf(cell, column, draft, isInsisted)
   return made.ok ? (made.value?.change ?? null) : made.error
 }
 
-test.each<[Cell, ValueType, string, unknown]>([
+test.each<[Cell, Column, string, unknown]>([
   [7, 'number', ' 8.50 ', 8.5],
-  ['10o', 'text', '101', 101],
-  ['1,200', 'text', '1200', 1200],
-  ['01234', 'text', '12345', '12345'],
+  ['10o', 'own', '101', 101],
+  ['1,200', 'own', '1200', 1200],
+  ['01234', 'own', '12345', '12345'],
   ['unknown', 'number', '8', 8],
   ['Room A', 'text', '12', '12'],
-  [null, 'text', '12', 12],
-  [null, 'text', '1.10', '1.10'],
-  [null, 'text', 'true', true],
+  [null, 'own', '12', 12],
+  [null, 'own', '1.10', '1.10'],
+  [null, 'own', '01234', '01234'],
+  [null, 'own', 'true', true],
+  [null, 'text', '12345', '12345'],
+  [null, 'text', 'true', 'true'],
+  ['12a', 'text', '12', '12'],
+  [null, 'text', 'one\r\ntwo\r\n', 'one\ntwo'],
   [null, 'checkbox', 'FALSE', false],
   [null, 'date', '2024-02-29', '2024-02-29'],
   [link('Ines'), 'text', '', null],
@@ -54,7 +66,55 @@ test.each<[Cell, ValueType, string, RegExp]>([
   [null, 'date', '0024-01-15', /incomplete/],
 ])('%j in a column of %s takes %j only if the user insists', (cell, type, text, reason) => {
   expect(pasted(cell, type, text)).toMatch(reason)
-  expect(pasted(cell, type, text, true)).toEqual({ kind: 'set', value: text })
+  expect(pasted(cell, type, text, true)).toMatchObject({ kind: 'set', value: text })
+})
+
+test('a text that replaces a number keeps its zeros', () => {
+  expect(pasted(12345, 'text', '01234')).toEqual({ kind: 'set', value: '01234', isText: true })
+})
+
+test('German takes a comma or an unambiguous point', () => {
+  speak('de')
+  expect(draftOf(3.5, { type: 'number' })?.text).toBe('3,5')
+  const values = ['3,5', '3.5', '1,200', '0.125', '1234.567'].map((text) =>
+    pasted(7, 'number', text),
+  )
+  expect(values).toEqual([3.5, 3.5, 1.2, 0.125, 1234.567].map((value) => ({ kind: 'set', value })))
+  expect(pasted(7, 'number', '1.200')).toBe('“1.200” can mean 1200 or 1,2. Enter one of these.')
+  expect(pasted(7, 'text', '1.200')).toMatch(/can mean/)
+  expect(pasted(7, 'number', '1.200', true)).toEqual({ kind: 'set', value: '1.200', isText: true })
+  expect(pasted(null, 'own', '1.234')).toEqual({ kind: 'set', value: '1.234' })
+  expect(pasted(7, 'number', '1.200,5')).toBe('Enter a number such as 1200 or 3,5.')
+})
+
+test.each(['en', 'de', 'zh-Hans'] as const)(
+  'in %s, a number is never read as another',
+  (language) => {
+    speak(language)
+    const doubles = fc.double({ noNaN: true, noDefaultInfinity: true })
+    const numbers = fc.oneof(
+      doubles,
+      fc.integer({ min: -2e6, max: 2e6 }).map((each) => each / 1000),
+    )
+    const property = fc.property(
+      numbers.filter((each) => !Object.is(each, -0)),
+      (value) => {
+        expect(pasted(null, 'number', copiedText(value))).toEqual({ kind: 'set', value })
+        const whole = Math.trunc(value * 1000) % 1e9 || 0
+        const read = pasted(null, 'number', whole.toLocaleString(language))
+        if (typeof read !== 'string') expect(read).toEqual({ kind: 'set', value: whole })
+      },
+    )
+    fc.assert(property, { seed: 52, numRuns: 500 })
+  },
+)
+
+test('a pasted list keeps its order', () => {
+  expect(pasted(['Ann'], 'list', 'Smith, John\nAnn\n')).toEqual({
+    kind: 'set',
+    value: ['Smith, John', 'Ann'],
+  })
+  expect(pasted(['a', 'b'], 'list', 'b, a')).toEqual({ kind: 'set', value: ['b', 'a'] })
 })
 
 test('a text that is no date or no checkbox is refused', () => {

@@ -26,6 +26,7 @@ test.each([
   ['a: x', set('42'), 'a: "42"'],
   ['a: "5"', set(6), 'a: 6'],
   ['a: 007', set(8), 'a: 8'],
+  ['a: 12345', { kind: 'set', value: '01234', isText: true } as const, 'a: "01234"'],
   ['a: true', set(false), 'a: false'],
   ['a: x', set(null), 'a:'],
   ['a: |\n  x', set('y\nz'), 'a: |\n  y\n  z'],

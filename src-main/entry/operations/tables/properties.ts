@@ -20,6 +20,7 @@ const changeOf = (one: z.ZodString, list: z.ZodArray<z.ZodString>) =>
     z.strictObject({
       kind: z.literal('set'),
       value: z.union([one, z.number(), boolean, z.null(), list]),
+      isText: boolean.optional(),
     }),
     z.strictObject({ kind: z.literal('remove') }),
     z.strictObject({ kind: z.literal('items'), add: list, remove: list }),

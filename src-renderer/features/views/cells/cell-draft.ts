@@ -8,7 +8,9 @@ import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { Cell, ValueType, ViewColumn } from '../../../../src-shared/ipc/views.ts'
 import type { PropertyChange } from '../../../../src-shared/properties/property-change.ts'
+import { isNumeral } from '../../../../src-shared/properties/property-edits.ts'
 import { dateTypeOf } from '../../../../src-shared/properties/property-model.ts'
+import { editedNumber, isAmbiguousNumber, readNumber, withPoint } from '../../../ui/typed-number.ts'
 import { cellText, isEmpty, isList } from './cell-text.ts'
 
 export interface Draft {
@@ -16,7 +18,11 @@ export interface Draft {
   /** In a list, the item that is being added. */
   readonly text: string
   readonly items: readonly string[]
+  /** The items replace the list, so their order counts. */
+  readonly isWhole?: boolean
 }
+
+type TypedColumn = Pick<ViewColumn, 'type' | 'fewValues'>
 
 export interface CellChange {
   readonly change: PropertyChange
@@ -49,7 +55,7 @@ export function draftOf(cell: Cell, column: Pick<ViewColumn, 'type'>): Draft | n
   const texts = (isList(cell) ? cell : [cell]).map(writtenText)
   if (!texts.every((text) => text !== null)) return null
   if (type === 'list') return { type, text: '', items: texts.filter(Boolean) }
-  return { type, text: texts[0] ?? '', items: [] }
+  return { type, text: typeof cell === 'number' ? editedNumber(cell) : (texts[0] ?? ''), items: [] }
 }
 
 /** With the item that is still in the field. */
@@ -58,15 +64,20 @@ export function itemsOf({ items, text }: Draft): readonly string[] {
   return last === '' || items.includes(last) ? items : [...items, last]
 }
 
-/** A number that would lose digits or its leading zeros stays a text. */
-function numberIn(text: string): number | null {
-  const isPlain = /^[-+]?(?:(?:0|[1-9]\d*)(?:\.\d+)?|\.\d+)$/.test(text)
-  return isPlain && text.replace(/\D/g, '').length <= 15 ? Number(text) : null
+export function numberError(text: string): string {
+  if (!isAmbiguousNumber(text))
+    return t('Enter a number such as 1200 or {fraction}.', { fraction: editedNumber(3.5) })
+  const [whole, fraction] = [text.replace('.', ''), editedNumber(Number(text))]
+  return t('“{text}” can mean {whole} or {fraction}. Enter one of these.', {
+    text,
+    whole,
+    fraction,
+  })
 }
 
 function scalarChange(
   cell: Cell,
-  usual: ValueType,
+  { type: usual, fewValues }: TypedColumn,
   draft: Draft,
   isInsisted: boolean,
 ): Outcome<CellChange, string> {
@@ -85,21 +96,24 @@ function scalarChange(
     if (text.startsWith('00') && !isInsisted) return fail(t('The date is incomplete.'))
     return set(text, { kind: 'date', text })
   }
-  // As in the properties panel, what is typed into an empty value decides its type. So does the correction of `10o` or `1,200`,
-  // which may have made its whole column one of texts.
-  const isUntyped =
-    isEmpty(cell) || (typeof cell === 'string' && /^-?\d/.test(cell) && Number.isNaN(Number(cell)))
-  const number = numberIn(text)
+  // A column's first value decides its type. So does the correction of its only one, if that is like `10o` or `1,200`.
+  const isTypo = typeof cell === 'string' && /^-?\d/.test(cell) && Number.isNaN(Number(cell))
+  const isUntyped = fewValues === 0 || (fewValues === 1 && isTypo)
+  const number = readNumber(text)
   const isNumeric = draft.type === 'number' || usual === 'number'
-  if (number !== null && (isNumeric || (isUntyped && String(number) === text))) return set(number)
-  if (usual === 'number' && !isInsisted) return fail(t('Enter a number such as 1200 or 3.5.'))
-  return set(isBoolean && isEmpty(cell) ? text.toLowerCase() === 'true' : text)
+  if (number !== null && (isNumeric || (isUntyped && String(number) === withPoint(text))))
+    return set(number)
+  if ((usual === 'number' || (isNumeric && isAmbiguousNumber(text))) && !isInsisted)
+    return fail(numberError(text))
+  if (typeof cell === 'number' && isNumeral(text))
+    return ok({ change: { kind: 'set', value: text, isText: true }, shown: text })
+  return set(isBoolean && fewValues === 0 ? text.toLowerCase() === 'true' : text)
 }
 
 /** Null: the property stays as it is. An error says why the draft is no value of its type; the user may insist on a text. */
 export function changeOf(
   cell: Cell,
-  column: Pick<ViewColumn, 'type'>,
+  column: TypedColumn,
   draft: Draft,
   isInsisted = false,
 ): Outcome<CellChange | null, string> {
@@ -107,13 +121,15 @@ export function changeOf(
   if (draft.type !== 'list') {
     // A field turns CR LF into LF.
     const [old, typed] = [before?.text, draft.text].map((text) => text?.replace(/\r\n?/g, '\n'))
-    return old?.trim() === typed?.trim()
-      ? ok(null)
-      : scalarChange(cell, column.type, draft, isInsisted)
+    return old?.trim() === typed?.trim() ? ok(null) : scalarChange(cell, column, draft, isInsisted)
   }
   const [old, items] = [before?.items ?? [], itemsOf(draft)]
   const add = [...new Set(items)].filter((item) => !old.includes(item))
   const remove = [...new Set(old)].filter((item) => !items.includes(item))
+  const merged = [...new Set([...old.filter((item) => items.includes(item)), ...add])]
+  const wanted = [...new Set(items)]
+  if (draft.isWhole && merged.some((item, at) => item !== wanted[at]))
+    return ok({ change: { kind: 'set', value: wanted }, shown: wanted })
   if (add.length + remove.length === 0) return ok(null)
   const kept = (isList(cell) ? cell : [cell]).filter((each) =>
     items.includes(writtenText(each) ?? ''),
@@ -138,9 +154,10 @@ export function copiedText(cell: Cell): string {
 
 /** The draft in which this text has replaced the whole value. */
 export function pastedDraft(before: Draft, text: string): Draft {
-  if (before.type !== 'list') return { ...before, text }
+  if (before.type !== 'list') return { ...before, text: text.replace(/\r\n?/g, '\n').trim() }
   if (text === copiedText(before.items) || (before.items.length === 1 && text === before.items[0]))
     return before
   const parts = text.includes('\n') ? text.split('\n') : splitAtCommas(text)
-  return { type: 'list', text: '', items: parts.map((part) => part.trim()).filter(Boolean) }
+  const items = parts.map((part) => part.trim()).filter(Boolean)
+  return { type: 'list', text: '', items, isWhole: true }
 }

@@ -3,7 +3,15 @@
  * so neither scrolling, a new order nor a change of the base can take it away or give its text to another note.
  */
 
-import { type KeyboardEvent, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
+import {
+  type ClipboardEvent,
+  type KeyboardEvent,
+  useEffect,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+} from 'react'
 import { createPortal } from 'react-dom'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
@@ -11,6 +19,7 @@ import { useBridge } from '../../../bridge/bridge.ts'
 import { propertySuggester } from '../../../editor/properties/property-suggester.ts'
 import { SuggestingBox } from '../../../editor/properties/suggestions.tsx'
 import { useWorkspace } from '../../../workspace/workspace.ts'
+import { type Block, blockIn, isSingle } from './cell-block.ts'
 import { type Draft, itemsOf } from './cell-draft.ts'
 import { DraftField } from './draft-field.tsx'
 import { floatOver } from './float-over.ts'
@@ -24,6 +33,8 @@ export interface Refusal {
   readonly reason: string
   /** Saves it all the same. Null: that is impossible. */
   readonly insist: (() => void) | null
+  /** Null: the field does not tell what was typed. */
+  readonly draft: Draft | null
 }
 
 export interface Editing {
@@ -41,7 +52,9 @@ export interface Editing {
   hold(): () => void
   save(draft: Draft): Refusal | null
   cancel(): void
-  /** Says that an invalid draft was dropped with the editor. */
+  /** Fills this cell and its neighbours. Absent: it has none. */
+  paste?(block: Block): void
+  /** Leaves an invalid draft in the cell when the editor goes, and says so. */
   report(refusal: Refusal): void
   close(leaving: Leaving): void
 }
@@ -70,8 +83,9 @@ export function CellEditor({ editing }: { readonly editing: Editing }) {
   const incomplete = (): Refusal | null => {
     const [date, time] = [field.current, timeField()]
     if (date?.validity.badInput || (time?.value && !date?.value))
-      return { reason: t('The date is incomplete.'), insist: null }
-    return time?.validity.badInput ? { reason: t('The time is incomplete.'), insist: null } : null
+      return { reason: t('The date is incomplete.'), insist: null, draft: null }
+    if (!time?.validity.badInput) return null
+    return { reason: t('The time is incomplete.'), insist: null, draft: null }
   }
   /** Returns whether the edit is over. */
   const save = (isForced: boolean): boolean => {
@@ -150,6 +164,26 @@ export function CellEditor({ editing }: { readonly editing: Editing }) {
     event.preventDefault()
     event.stopPropagation()
   }
+  /** A click opens the editor, so this is where a spreadsheet's cells are usually pasted. */
+  const paste = (event: ClipboardEvent): void => {
+    const { type, text } = draft()
+    const block = blockIn(event.clipboardData, type === 'text' || type === 'list')
+    if (block === null) return
+    const isUntouched = text === editing.draft.text && items === editing.draft.items
+    const pasted = block.map((row) => row.join('\t')).join('\n')
+    if (!isSingle(block) && isUntouched && editing.paste !== undefined) {
+      isOver.current = true
+      editing.close(0)
+      editing.paste(block)
+    } else if (type === 'list' && text === '' && pasted.trim().includes('\n')) {
+      const lines = pasted.split('\n').map((line) => line.trim())
+      setItems([...new Set([...items, ...lines.filter(Boolean)])])
+    } else if (field.current?.type === 'textarea') {
+      // Unlike setting the value, this can be undone.
+      document.execCommand('insertText', false, pasted.replace(/\n$/, ''))
+    } else return
+    event.preventDefault()
+  }
   return createPortal(
     // biome-ignore lint/a11y/useSemanticElements: it is no part of a form
     <div
@@ -159,6 +193,7 @@ export function CellEditor({ editing }: { readonly editing: Editing }) {
       role="group"
       aria-label={t('{property} of “{name}”', { property, name: noteName })}
       onKeyDown={keys}
+      onPaste={paste}
       onInput={() => {
         refused.current = null
         setError(null)

@@ -16,6 +16,7 @@ import { CellIcon } from './cell-icon.tsx'
 import { CellImage } from './cell-image.tsx'
 import { useCellPorts } from './cell-ports.ts'
 import { cellText, isEmpty, isList } from './cell-text.ts'
+import { useHiddenChips } from './use-hidden-chips.ts'
 import './cell-value.css'
 
 /** More is not drawn of a list, and of a text in UTF-16 units. */
@@ -74,15 +75,26 @@ export function Checkbox({ isChecked }: { readonly isChecked: boolean }) {
 
 function Chips({ items, from }: { readonly items: readonly Cell[]; readonly from: NoteId | null }) {
   const count = items.length - chipsMax
+  const drawn = items.slice(0, chipsMax)
+  const box = useRef<HTMLSpanElement>(null)
+  const text = cellText(drawn).slice(0, shownLengthMax)
+  const hidden = useHiddenChips(box, items.length, text)
   return (
-    <span className="cell-chips">
-      {items.slice(0, chipsMax).map((item, at) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: items may be equal
-        <span key={at} className="cell-chip">
-          <CellValue cell={isList(item) ? cellText(item) : item} from={from} />
-        </span>
-      ))}
-      {count > 0 ? <span className="cell-chip">{t('{count, number} more', { count })}</span> : null}
+    <span className="cell-list">
+      <span ref={box} className="cell-chips">
+        {drawn.map((item, at) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: items may be equal
+          <span key={at} className="cell-chip">
+            <CellValue cell={isList(item) ? cellText(item) : item} from={from} />
+          </span>
+        ))}
+        {count > 0 ? (
+          <span className="cell-chip">{t('{count, number} more', { count })}</span>
+        ) : null}
+      </span>
+      {hidden > 0 ? (
+        <span className="cell-more" data-count={hidden} title={text} aria-hidden />
+      ) : null}
     </span>
   )
 }

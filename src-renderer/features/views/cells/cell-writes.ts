@@ -37,8 +37,10 @@ export function cellKey(id: string, property: string): string {
 }
 
 export interface CellWrites extends Readable<UnsavedCells> {
-  /** Resolves when the rows show the change, or it has failed. */
-  write(write: Write): Promise<void>
+  /** The writes are one step for Undo. Resolves when the rows show the changes, or they have failed. */
+  write(...writes: readonly Write[]): Promise<void>
+  /** Keeps a text in its cell that was refused before it was sent. */
+  keep(key: string, refused: Unsaved & { readonly error: string }): void
   /** Forgets the text of a write that has failed. Returns whether there was one. */
   discard(key: string): boolean
   /** Makes the edit again that was undone last. */
@@ -63,11 +65,17 @@ export interface CellWritesPorts {
   send(id: NoteId, name: string, change: PropertyChange): Promise<Response | null>
 }
 
+interface Saved {
+  readonly edit: Write
+  /** Undoes it. */
+  readonly back: PropertyChange
+}
+
 const retryMs = 50
 /** More of a text is not quoted in a notice, in UTF-16 units. */
 const quotedLengthMax = 80
 
-function quoted(text: string): string {
+export function quoted(text: string): string {
   return text.length > quotedLengthMax ? `${text.slice(0, quotedLengthMax)}…` : text
 }
 
@@ -93,14 +101,22 @@ function isSameValue(one: readonly string[], other: readonly string[]): boolean 
   return a === b
 }
 
-function doneText({ change, seen, property, done }: Write, back: PropertyChange): string {
+/** Null unless the edit has replaced a value that the user had not seen. */
+function replacedText({ edit: { change, seen, property }, back }: Saved): string | null {
   const found = textsIn(back)
   const isNews = seen !== undefined && change.kind === 'set' && !isSameValue(found, seen)
-  if (!isNews || found.length === 0 || isSameValue(found, textsIn(change))) return done
+  if (!isNews || found.length === 0 || isSameValue(found, textsIn(change))) return null
   return t('“{property}” was changed to “{text}” meanwhile. Your edit has replaced that.', {
     property,
     text: quoted(found.join(', ')),
   })
+}
+
+function failedText({ draft, shown, property }: Write, reason: string): string {
+  const text = draft === null ? '' : quoted(cellText(shown))
+  return text === ''
+    ? t('Couldn’t change “{property}”. {reason}', { property, reason })
+    : t('Couldn’t save “{text}”. {reason}', { text, reason })
 }
 
 export function createCellWrites({ notices, connection, send }: CellWritesPorts): CellWrites {
@@ -136,49 +152,64 @@ export function createCellWrites({ notices, connection, send }: CellWritesPorts)
     return sent
   }
 
-  let undone: readonly Write[] = []
-  const undo = async (edit: Write, back: PropertyChange) => {
+  /** Returns why the edit was not taken back, or null. */
+  const takeBack = async ({ edit, back }: Saved): Promise<string | null> => {
     const { id, property, change } = edit
-    const again = { ...edit, seen: textsIn(back) }
-    undone = [...undone, again]
     const sent = await inTurn(id, property, back)
-    // Only the response tells what the value was. One that somebody has set since then is put back.
-    const isNewer =
-      sent.ok && change.kind === 'set' && !isSameValue(textsIn(sent.value), textsIn(change))
-    if (!sent.ok || isNewer) undone = undone.filter((each) => each !== again)
     if (!sent.ok) return sent.error
-    const restored = isNewer ? await inTurn(id, property, sent.value) : null
-    void refresh()
-    if (restored === null) return null
+    // Only the response tells what the value was. One that somebody has set since then is put back.
+    if (change.kind !== 'set' || isSameValue(textsIn(sent.value), textsIn(change))) return null
+    const restored = await inTurn(id, property, sent.value)
     return restored.ok
       ? t('“{property}” has changed since, so it was kept.', { property })
       : restored.error
   }
-  const write = async (edit: Write): Promise<void> => {
-    const { id, property, change, shown, draft } = edit
-    const key = cellKey(id, property)
-    const mine: Unsaved = { shown, draft, error: null }
-    const isLatest = (): boolean => store.get().get(key) === mine
-    put(key, mine)
-    const sent = await inTurn(id, property, change)
-    if (sent.ok) {
-      notices.notify(
-        doneText(edit, sent.value),
-        undoAction(() => undo(edit, sent.value), edit.done),
-      )
-      await refresh()
-      if (isLatest()) put(key, null)
-      return
-    }
-    const reason = sent.error
-    if (isLatest()) put(key, draft === null ? null : { shown, draft, error: reason })
-    const text = draft === null ? '' : quoted(cellText(shown))
+  let undone: readonly (readonly Write[])[] = []
+  const undo = async (saved: readonly Saved[]): Promise<string | null> => {
+    const again = saved.map(({ edit, back }) => ({ ...edit, seen: textsIn(back) }))
+    undone = [...undone, again]
+    // In reverse, because the first property of a note has brought its front matter.
+    const errors = (await Promise.all(saved.toReversed().map(takeBack))).reverse()
+    const rest = again.filter((_, at) => errors[at] === null)
+    undone = undone.map((each) => (each === again ? rest : each)).filter(({ length }) => length > 0)
+    void refresh()
+    return errors.find((error) => error !== null) ?? null
+  }
+  const announce = (saved: readonly Saved[]): void => {
+    const [first] = saved
+    if (first === undefined) return
+    const count = saved.length
+    const done =
+      count === 1
+        ? first.edit.done
+        : t('Changed {count, plural, one {# cell} other {# cells}}.', { count })
     notices.notify(
-      text === ''
-        ? t('Couldn’t change “{property}”. {reason}', { property, reason })
-        : t('Couldn’t save “{text}”. {reason}', { text, reason }),
-      { label: t('Try again'), run: () => void write(edit) },
+      saved.map(replacedText).find(Boolean) ?? done,
+      undoAction(() => undo(saved), done),
     )
+  }
+  const write = async (edits: readonly Write[]): Promise<void> => {
+    const answers = await Promise.all(
+      edits.map(async (edit) => {
+        const { id, property, change, shown, draft } = edit
+        const key = cellKey(id, property)
+        const mine: Unsaved = { shown, draft, error: null }
+        const settle = (next: Unsaved | null) => store.get().get(key) === mine && put(key, next)
+        put(key, mine)
+        const sent = await inTurn(id, property, change)
+        if (!sent.ok) settle(draft === null ? null : { shown, draft, error: sent.error })
+        return { edit, sent, settle }
+      }),
+    )
+    const saved = answers.flatMap(({ edit, sent }) => (sent.ok ? { edit, back: sent.value } : []))
+    const failed = answers.flatMap(({ edit, sent }) => (sent.ok ? [] : { edit, why: sent.error }))
+    announce(saved)
+    if (failed[0] !== undefined) {
+      const run = () => void write(failed.map(({ edit }) => edit))
+      notices.notify(failedText(failed[0].edit, failed[0].why), { label: t('Try again'), run })
+    }
+    if (saved.length > 0) await refresh()
+    for (const { settle } of answers) settle(null)
   }
   const problem = (): string | null => {
     const failed = [...store.get().values()].find(({ error }) => error !== null)
@@ -194,10 +225,11 @@ export function createCellWrites({ notices, connection, send }: CellWritesPorts)
         for (const stop of stops) stop()
       }
     },
-    write: (edit) => {
-      undone = []
-      return write(edit)
+    write: (...edits) => {
+      if (edits.length > 0) undone = []
+      return write(edits)
     },
+    keep: put,
     redo: async () => {
       const edit = undone.at(-1)
       undone = undone.slice(0, -1)

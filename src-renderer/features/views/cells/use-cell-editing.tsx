@@ -8,9 +8,16 @@ import type { View } from '../use-view.ts'
 import { changeOf, type Draft, draftOf, pastedDraft } from './cell-draft.ts'
 import { CellEditor, type Editing, type Leaving, type Refusal } from './cell-editor.tsx'
 import { rowKey } from './cell-text.ts'
-import { type CellWrites, cellKey, type Unsaved, type UnsavedCells } from './cell-writes.ts'
+import {
+  type CellWrites,
+  cellKey,
+  quoted,
+  type Unsaved,
+  type UnsavedCells,
+  type Write,
+} from './cell-writes.ts'
 
-export interface EditorPlace extends Pick<Editing, 'within' | 'anchor'> {
+export interface EditorPlace extends Pick<Editing, 'within' | 'anchor' | 'paste'> {
   /** Called when the editor has gone. */
   left(leaving: Leaving): void
 }
@@ -18,11 +25,13 @@ export interface EditorPlace extends Pick<Editing, 'within' | 'anchor'> {
 /** What can be done to one property of one note. */
 export interface EditableCell {
   readonly isCheckbox: boolean
+  /** Whether its value can have several lines or items. */
+  readonly takesLines: boolean
   /** `isReplacing`: the key that is being pressed begins a new text. */
   edit(place: EditorPlace, isReplacing?: boolean): void
   toggle(): void
-  /** An empty text clears the cell. */
-  replace(text: string): void
+  /** An empty text clears the cell. `to` gets the write instead of the device. */
+  replace(text: string, to?: (write: Write) => void): void
 }
 
 export interface CellEditing {
@@ -54,41 +63,54 @@ export function useCellEditing({ hold }: View, writes: CellWrites): CellEditing 
     const cell = waiting?.error === null ? waiting.shown : stored
     const before = draftOf(cell, column)
     if (before === null) return null
-    const save = (draft: Draft, isInsisted = false): Refusal | null => {
+    const send = (edit: Write): void => void writes.write(edit)
+    const save = (draft: Draft, to = send, isInsisted = false): Refusal | null => {
       const made = changeOf(cell, column, draft, isInsisted)
       if (!made.ok) {
         const mayInsist = changeOf(cell, column, draft, true).ok
-        return { reason: made.error, insist: mayInsist ? () => void save(draft, true) : null }
+        const insist = mayInsist ? () => void save(draft, send, true) : null
+        return { reason: made.error, insist, draft }
       }
       writes.discard(key)
       const done = t('Changed “{property}” in “{name}”.', { property, name: row.name })
-      const typed =
-        draft.type === 'checkbox'
-          ? { draft: null }
-          : { draft, seen: [...before.items, before.text] }
-      if (made.value !== null) void writes.write({ ...made.value, ...typed, id, property, done })
+      const seen = [...before.items, typeof cell === 'number' ? String(cell) : before.text]
+      const typed = draft.type === 'checkbox' ? { draft: null } : { draft, seen }
+      if (made.value !== null) to({ ...made.value, ...typed, id, property, done })
       return null
     }
-    const report = ({ reason, insist }: Refusal): void =>
+    const report = ({ reason, insist, draft }: Refusal): void => {
+      if (draft === null)
+        return notices.notify(t('Couldn’t change “{property}”. {reason}', { property, reason }))
+      const text = draft.text.trim()
+      // A field for dates would not show the text.
+      const kept = draft.type === 'number' ? draft : { ...draft, type: 'text' as const }
+      writes.keep(key, { shown: text, draft: kept, error: reason })
+      // The user may have corrected or dropped it since.
+      const run = () => writes.get().get(key)?.draft === kept && insist?.()
       notices.notify(
-        t('Couldn’t change “{property}”. {reason}', { property, reason }),
-        insist && { label: t('Save anyway'), run: insist },
+        t('Couldn’t save “{text}” in “{name}”. {reason}', {
+          text: quoted(text),
+          name: row.name,
+          reason,
+        }),
+        insist && { label: t('Save anyway'), run },
       )
+    }
     return {
       isCheckbox: before.type === 'checkbox',
+      takesLines: before.type === 'text' || before.type === 'list',
       toggle: () => save({ ...before, text: String(cell !== true) }),
-      replace: (text) => {
-        const refusal = save(pastedDraft(before, text))
+      replace: (text, to) => {
+        const refusal = save(pastedDraft(before, text), to)
         if (refusal !== null) report(refusal)
       },
-      edit: ({ within, anchor, left }, isReplacing = false) => {
+      edit: ({ left, ...place }, isReplacing = false) => {
         const kept = (waiting?.error && waiting.draft) || before
         const isText = kept.type === 'text' || kept.type === 'number'
         const editing: Editing = {
           id,
           property,
-          within,
-          anchor,
+          ...place,
           save,
           report,
           hold,

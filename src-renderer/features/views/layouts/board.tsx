@@ -24,6 +24,7 @@ import { lanesShownMax } from './lanes.ts'
 import type { LayoutProps } from './layout-props.ts'
 import { isMenuKey, linkItems, openingItems, showSections } from './row-menu.ts'
 import { type BoardPlace, useBoard } from './use-board.ts'
+import { useNoteItems } from './use-note-items.tsx'
 import './board.css'
 
 const pageCards = 5
@@ -32,6 +33,7 @@ export function Board(props: LayoutProps) {
   const { view, result, writes } = props
   const { groupBy } = result
   const ports = useCellPorts()
+  const noteItems = useNoteItems()
   const board = useBoard(props)
   const editing = useCellEditing(view, writes)
   const { lanes, cards, cursor } = board
@@ -90,7 +92,11 @@ export function Board(props: LayoutProps) {
     if (row === undefined) return
     board.moveCursor(place)
     const links = linkItems(near.closest('.card') ?? near, row)
-    showSections(near, [moveItems(row, place), openingItems(ports, row), links], point)
+    showSections(
+      near,
+      [moveItems(row, place), openingItems(ports, row), links, noteItems(row)],
+      point,
+    )
   }
   const press = (event: PointerEvent<HTMLElement>, place: BoardPlace): void => {
     const row = board.rowAt(place)

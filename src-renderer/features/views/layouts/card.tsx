@@ -4,6 +4,7 @@ import type { Cell, ViewColumn, ViewOptions, ViewRow } from '../../../../src-sha
 import { CellImage } from '../cells/cell-image.tsx'
 import { cellText, isEmpty } from '../cells/cell-text.ts'
 import { CellValue, noteIn } from '../cells/cell-value.tsx'
+import { ConflictMark } from './conflict-mark.tsx'
 import './card.css'
 
 export interface RowProps {
@@ -58,6 +59,7 @@ export const CardContent = memo(({ row, columns, options, without }: CardContent
       {hasCover ? <Cover row={row} options={options} /> : null}
       <div className={isPictureOnly ? 'visually-hidden' : 'card-text'}>
         <span className="cell-text card-title" dir="auto">
+          <ConflictMark id={noteIn(row)} />
           {title || t('Untitled')}
         </span>
         {fields.slice(first === undefined ? 0 : 1).map(({ column, cell }) => (

@@ -20,6 +20,7 @@ import type { Line } from './lines.ts'
 import { ListItemContent } from './list-item.tsx'
 import { isMenuKey, linkItems, openingItems, showSections } from './row-menu.ts'
 import { type Grid, useGrid } from './use-grid.ts'
+import { useNoteItems } from './use-note-items.tsx'
 
 /** In CSS pixels, as in card.css. */
 const cardGap = 12
@@ -74,11 +75,12 @@ interface ItemGridProps extends LayoutProps {
 
 function ItemGrid({ view, result, actions, grid, perLine, className, children }: ItemGridProps) {
   const ports = useCellPorts()
+  const noteItems = useNoteItems()
   const { cursor, row } = grid
   const showMenu = (point?: MouseEvent): void => {
     const near = grid.cellAt(cursor)
     if (near === null) return
-    const sections = row ? [openingItems(ports, row), linkItems(near, row)] : []
+    const sections = row ? [openingItems(ports, row), linkItems(near, row), noteItems(row)] : []
     showSections(near, [groupItems(grid, actions), ...sections], point)
   }
   const onKeyDown = (event: KeyboardEvent): void => {

@@ -2,6 +2,7 @@ import { Fragment, memo } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { CellValue, noteIn } from '../cells/cell-value.tsx'
 import { fieldsOf, type RowProps } from './card.tsx'
+import { ConflictMark } from './conflict-mark.tsx'
 
 /** `number` counts from 1 in each group. */
 export const ListItemContent = memo((props: RowProps & { readonly number: number }) => {
@@ -16,6 +17,7 @@ export const ListItemContent = memo((props: RowProps & { readonly number: number
         </span>
       )}
       <div className="list-values">
+        <ConflictMark id={from} />
         <CellValue cell={first?.cell ?? (row.name || t('Untitled'))} from={from} />
         {others.map(({ column, cell }) =>
           options.indentProperties ? (

@@ -8,6 +8,7 @@ import { CellValue, Checkbox, noteIn } from '../cells/cell-value.tsx'
 import type { UnsavedCells } from '../cells/cell-writes.ts'
 import { unsavedIn } from '../cells/use-cell-editing.tsx'
 import { summaryLabel } from './column-menu.ts'
+import { ConflictMark } from './conflict-mark.tsx'
 
 interface LineProps {
   /** A cell's id is this and its column. */
@@ -42,6 +43,7 @@ export const RowCells = memo(({ idStart, columns, cursor, row, unsaved }: RowCel
         className={classes('table-cell', cursor === at && 'is-cursor', type ? `is-${type}` : '')}
         title={error}
       >
+        {at === 0 ? <ConflictMark id={from} /> : null}
         {error && (
           <TriangleAlert className="table-unsaved" size={13} role="img" aria-label={error} />
         )}

@@ -6,16 +6,19 @@ import { useNotices } from '../../../ui/announce.ts'
 import { isTypedWithAltGr } from '../../../ui/keys.ts'
 import type { MenuItem } from '../../../ui/menu-items.ts'
 import { whereFor } from '../../../workspace/open-options.ts'
+import { type Block, blockIn, clipboardText, isSingle } from '../cells/cell-block.ts'
 import { copiedText } from '../cells/cell-draft.ts'
 import { useCellPorts } from '../cells/cell-ports.ts'
 import { rowKey } from '../cells/cell-text.ts'
-import { cellKey } from '../cells/cell-writes.ts'
+import { cellKey, type Write } from '../cells/cell-writes.ts'
 import { type CellEditing, unsavedIn } from '../cells/use-cell-editing.tsx'
 import { showColumnMenu, showSummaryMenu } from './column-menu.ts'
 import { groupItems } from './group-line.tsx'
 import type { LayoutProps } from './layout-props.ts'
 import { isMenuKey, linkItems, openingItems, showSections } from './row-menu.ts'
+import { placesFor } from './table-paste.ts'
 import type { Grid } from './use-grid.ts'
+import { useNoteItems } from './use-note-items.tsx'
 
 function isTyping(event: KeyboardEvent): boolean {
   const { key, ctrlKey, metaKey, nativeEvent } = event
@@ -30,6 +33,7 @@ export function useTableInput(
 ) {
   const ports = useCellPorts()
   const notices = useNotices()
+  const noteItems = useNoteItems()
   const { cursor, line, row } = grid
   const column = result.columns[cursor.column]
   const stored = row?.cells[cursor.column] ?? null
@@ -37,6 +41,15 @@ export function useTableInput(
   const shown = waiting === undefined ? stored : waiting.shown
   const editable = row && column ? editing.editable(row, column, stored) : null
 
+  const copied = (): string => clipboardText(copiedText(shown))
+  const paste = (block: Block): void => {
+    if (editable === null && isSingle(block)) return notices.notify(t('This cell can’t be edited.'))
+    const places = placesFor(block, grid, result.columns, editing.editable)
+    if (!places.ok) return notices.notify(places.error)
+    const edits: Write[] = []
+    for (const [cell, text] of places.value) cell.replace(text, (each) => edits.push(each))
+    void writes.write(...edits)
+  }
   const edit = (isReplacing = false): void => {
     const within = grid.element.current
     if (editable === null || within === null) return
@@ -61,7 +74,10 @@ export function useTableInput(
       }
       grid.moveTo(grid.lines[place.line]?.kind === 'rows' ? place : grid.cursor)
     }
-    editable.edit({ within, anchor, left }, isReplacing)
+    editable.edit(
+      { within, anchor, left, paste: (block) => latest.current.paste(block) },
+      isReplacing,
+    )
   }
   const showMenu = (point?: MouseEvent): void => {
     const near = grid.cellAt(cursor)
@@ -73,13 +89,14 @@ export function useTableInput(
       return
     }
     if (row === undefined) return
-    const copy = () => void navigator.clipboard.writeText(copiedText(shown)).catch(() => undefined)
+    const copy = () => void navigator.clipboard.writeText(copied()).catch(() => undefined)
     const cellItems: MenuItem[] = [
       { label: t('Edit'), isDisabled: editable === null, run: () => edit() },
       { label: t('Copy'), run: copy },
       { label: t('Clear'), isDisabled: editable === null, run: () => editable?.replace('') },
     ]
-    showSections(near, [cellItems, openingItems(ports, row), linkItems(near, row)], point)
+    const sections = [cellItems, openingItems(ports, row), linkItems(near, row), noteItems(row)]
+    showSections(near, sections, point)
   }
   /** Returns whether the key was used. */
   const runKey = (event: KeyboardEvent): boolean => {
@@ -102,14 +119,16 @@ export function useTableInput(
 
   const transfer = (event: ClipboardEvent): void => {
     if (row === undefined) return
-    if (event.type !== 'paste') event.clipboardData?.setData('text/plain', copiedText(shown))
-    const text = event.type === 'paste' ? event.clipboardData?.getData('text/plain') : ''
-    if (event.type === 'copy' || (event.type === 'paste' && !text)) return
-    if (editable === null) notices.notify(t('This cell can’t be edited.'))
-    else editable.replace(text ?? '')
+    if (event.type === 'paste') {
+      const block = blockIn(event.clipboardData, editable?.takesLines ?? true)
+      if (block !== null) paste(block)
+      return
+    }
+    event.clipboardData?.setData('text/plain', copied())
+    if (event.type === 'cut') paste([['']])
   }
-  const latest = useRef({ grid, result, transfer })
-  latest.current = { grid, result, transfer }
+  const latest = useRef({ grid, result, transfer, paste })
+  latest.current = { grid, result, transfer, paste }
   useEffect(() => {
     // The browser sends these events to where the selection is, which may be the text around the view.
     const listener = (event: ClipboardEvent): void => {

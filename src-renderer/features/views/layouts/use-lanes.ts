@@ -3,6 +3,8 @@
 import { useMemo, useRef, useState } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { moved } from '../../../../src-shared/views/editing/view-changes.ts'
+import { isAmbiguousNumber, readNumber } from '../../../ui/typed-number.ts'
+import { numberError } from '../cells/cell-draft.ts'
 import { inOrder, laneFor, laneId, orderOf } from './lane-order.ts'
 import { type Lane, lanesOf } from './lanes.ts'
 import type { LayoutProps } from './layout-props.ts'
@@ -43,7 +45,8 @@ export function useLanes({ view: { request }, result, actions }: LayoutProps) {
       save(moved(lanes, from, to), lanes.slice(0, Math.max(from, to) + 1)),
     /** Returns why it was not added, or null. */
     addLane: (text: string): string | null => {
-      const lane = laneFor([text], type)
+      if (type === 'number' && isAmbiguousNumber(text)) return numberError(text)
+      const lane = laneFor([type === 'number' ? String(readNumber(text) ?? text) : text], type)
       if (lanes.some((each) => laneId(each) === laneId(lane)))
         return t('There is a column “{name}” already.', { name: text })
       save(lanes.toSpliced(lanes.at(-1)?.written === null ? -1 : lanes.length, 0, lane), [lane])

@@ -1,0 +1,57 @@
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import { fail } from '../../../../src-shared/base/outcome.ts'
+import { errorText } from '../../../../src-shared/i18n/fields.ts'
+import { t } from '../../../../src-shared/i18n/translate.ts'
+import type { ViewRow } from '../../../../src-shared/ipc/views.ts'
+import { errorMessage, useBridge } from '../../../bridge/bridge.ts'
+import { NotebookPicker } from '../../../notes/notebook-picker.tsx'
+import { useNoteStore } from '../../../notes/notes-store.ts'
+import { announceRename } from '../../../notes/rename-notice.ts'
+import { useNotices } from '../../../ui/announce.ts'
+import type { MenuItem } from '../../../ui/menu-items.ts'
+import { nameDialog } from '../../../ui/name-dialog.tsx'
+import { useTrash } from '../../../workspace/trash.ts'
+import { openRowDialog } from '../overlays.tsx'
+
+const close = (): void => openRowDialog.set(null)
+
+/** Returns a function that lists what a row's menu does to its note. The view stays open. */
+export function useNoteItems(): (row: ViewRow) => MenuItem[] {
+  const bridge = useBridge()
+  const notices = useNotices()
+  const store = useNoteStore()
+  const trash = useTrash()
+
+  const rename = async (id: NoteId, name: string): Promise<void> => {
+    const renamed = await bridge
+      .call('links/rename', { id, name })
+      .then((response) => (response.ok ? response : fail(errorText(response.error))))
+      .catch((error) => fail(errorMessage(error)))
+    if (!renamed.ok)
+      return notices.notify(renamed.error, { label: t('Try again'), run: () => askName(id, name) })
+    announceRename(bridge, notices, id, t('Renamed to “{title}”.', { title: name }), renamed.value)
+  }
+  const askName = (id: NoteId, typed?: string): void => {
+    const Dialog = nameDialog({
+      title: t('Rename this note'),
+      label: t('Title'),
+      name: typed ?? store.get().byId.get(id)?.title ?? '',
+      confirmLabel: typed === undefined ? 'rename' : 'save',
+      clean: (text) => text.trim(),
+      validate: () => null,
+      done: (name) => void rename(id, name),
+    })
+    openRowDialog.set(<Dialog onClose={close} />)
+  }
+  return ({ target }) => {
+    if (target.kind !== 'note') return []
+    const { id } = target
+    const move = () => openRowDialog.set(<NotebookPicker ids={[id]} onClose={close} />)
+    return [
+      { label: t('Rename…'), run: () => askName(id) },
+      { label: t('Move to a notebook…'), run: move },
+      // The Undo of `trash` would open the note.
+      { label: t('Move to Trash'), run: () => void trash.trashAll([id]) },
+    ]
+  }
+}
