@@ -71,6 +71,20 @@ test('a refused text stays in its cell, a block fills its neighbours, and the me
   expect(await note.text()).toBe(table)
 })
 
+test('a card’s Rename selects the title in a note that has it as its first line', async ({
+  page,
+  device,
+  note,
+}) => {
+  const [id] = await device.addAll([{ body: 'Kindred\n\nA #book', age: 60 }])
+  await note.open(shelf(['type: cards']))
+  await page.getByRole('gridcell', { name: 'Kindred' }).click({ button: 'right' })
+  await page.getByRole('menuitem', { name: 'Rename…' }).click()
+  await expect.poll(() => page.evaluate(() => String(getSelection()))).toBe('Kindred')
+  await page.keyboard.type('Dawn')
+  await expect.poll(() => device.text(id)).toBe('Dawn\n\nA #book')
+})
+
 test('a note with conflicts is marked in each layout', async ({ page, device, note }) => {
   await device.addDevice('Desktop')
   await addLateConflict(device)

@@ -43,6 +43,16 @@ export const viewLayoutStates: readonly State[] = [
     await page.keyboard.type('o')
     await page.getByRole('option', { name: 'Utopia', exact: true }).waitFor()
   }),
+  shelfState(
+    'refused',
+    shelf(['type: table', 'order: [year, genres, file.name]', 'columnSize: {note.genres: 150}']),
+    async (page) => {
+      await page.getByRole('gridcell', { name: '1965' }).click()
+      await page.keyboard.type('o')
+      await page.getByRole('gridcell', { name: '1968' }).click({ button: 'right' })
+      await page.getByRole('menuitem', { name: 'Rename…' }).waitFor()
+    },
+  ),
   shelfState('empty', shelf([...table, 'filters: year > 3000'])),
   shelfState(
     'cards',

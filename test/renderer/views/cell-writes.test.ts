@@ -54,6 +54,17 @@ test('an edit shows until the rows have it, and Undo takes it back', async () =>
   expect(note.text).toBe(front('Planned'))
 })
 
+test('several writes are one step for Undo and Redo', async () => {
+  const { note, notices, writes } = setUp()
+  await writes.write(typed('Reading'), { ...typed('Ines'), property: 'by' })
+  const both = front('Reading\nby: Ines')
+  expect([note.text, notices.get()?.text]).toEqual([both, 'Changed 2 cells.'])
+  await notices.undo()
+  expect(note.text).toBe(front('Planned'))
+  await writes.redo()
+  expect(note.text).toBe(both)
+})
+
 test('Undo keeps a value that was set since', async () => {
   const { note, notices, writes } = setUp()
   await writes.write(typed('Reading'))

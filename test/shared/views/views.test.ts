@@ -35,6 +35,15 @@ test('rows are in the natural order of their names, and empty cells come last in
   expect(sorted('pages', 'ASC')).toEqual(['book 9', 'Éclair', 'Book 10', 'Fig'])
 })
 
+test('a column of texts says if it has too few values to be sure of that', () => {
+  const vault = environmentOf(
+    { 'A.md': note('zip: "1"; own: x; none: ""'), 'B.md': note('zip: "2"') },
+    'A',
+  )
+  const { columns } = shown(vault, { views: [{ order: ['zip', 'own', 'none'] }] })
+  expect(columns.map(({ fewValues }) => fewValues)).toEqual([undefined, 1, 0])
+})
+
 test('groups join a value with a list of it, links to one note, and lists in any order', () => {
   const groups = (property: string) =>
     shown(environment, books({ groupBy: { property, direction: 'DESC' } })).groups.map(

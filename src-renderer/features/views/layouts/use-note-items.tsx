@@ -4,23 +4,27 @@ import { errorText } from '../../../../src-shared/i18n/fields.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { ViewRow } from '../../../../src-shared/ipc/views.ts'
 import { errorMessage, useBridge } from '../../../bridge/bridge.ts'
+import { useCommands } from '../../../commands/commands.ts'
 import { NotebookPicker } from '../../../notes/notebook-picker.tsx'
 import { useNoteStore } from '../../../notes/notes-store.ts'
 import { announceRename } from '../../../notes/rename-notice.ts'
 import { useNotices } from '../../../ui/announce.ts'
 import type { MenuItem } from '../../../ui/menu-items.ts'
 import { nameDialog } from '../../../ui/name-dialog.tsx'
+import { useRouter } from '../../../workspace/router.ts'
 import { useTrash } from '../../../workspace/trash.ts'
 import { openRowDialog } from '../overlays.tsx'
 
 const close = (): void => openRowDialog.set(null)
 
-/** Returns a function that lists what a row's menu does to its note. The view stays open. */
+/** Returns a function that lists what a row's menu does to its note. */
 export function useNoteItems(): (row: ViewRow) => MenuItem[] {
   const bridge = useBridge()
   const notices = useNotices()
   const store = useNoteStore()
   const trash = useTrash()
+  const router = useRouter()
+  const commands = useCommands()
 
   const rename = async (id: NoteId, name: string): Promise<void> => {
     const renamed = await bridge
@@ -43,12 +47,18 @@ export function useNoteItems(): (row: ViewRow) => MenuItem[] {
     })
     openRowDialog.set(<Dialog onClose={close} />)
   }
+  const startRename = (id: NoteId): void => {
+    if (!store.get().byId.get(id)?.titleDerived) return askName(id)
+    // Its title is a line of its text, which a title beside the text would leave behind.
+    router.open(id)
+    commands.run('note.title')
+  }
   return ({ target }) => {
     if (target.kind !== 'note') return []
     const { id } = target
     const move = () => openRowDialog.set(<NotebookPicker ids={[id]} onClose={close} />)
     return [
-      { label: t('Rename…'), run: () => askName(id) },
+      { label: t('Rename…'), run: () => startRename(id) },
       { label: t('Move to a notebook…'), run: move },
       // The Undo of `trash` would open the note.
       { label: t('Move to Trash'), run: () => void trash.trashAll([id]) },
