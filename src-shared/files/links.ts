@@ -156,6 +156,11 @@ export class FileNames {
     return name !== undefined && this.#index.named(name.trim()).length === 1
   }
 
+  /** Whether a file in any folder has this name and other content. */
+  isNameOfOther(name: string, hash: string): boolean {
+    return this.#index.named(name).some(({ item }) => item.hash !== hash)
+  }
+
   /** The files that a text links to. */
   usedBy(text: string, home: LinkHome): ReadonlySet<FileRecord> {
     const links = this.mayBeLinkedFrom(text) ? linksIn(text) : []

@@ -307,9 +307,16 @@ export class Attachments {
   }
 
   /** Stores a file under the given path, or under a similar path if that one is taken. Resolves when bytes and name are durable here. */
-  async put(named: Pick<NamedFile, 'source' | 'path'>, bytes: ByteSource): Result<NamedFile> {
+  async put(
+    named: Pick<NamedFile, 'source' | 'path'>,
+    bytes: ByteSource,
+    isAvoided?: (name: string, hash: string) => boolean,
+  ): Result<NamedFile> {
     return this.#storeAnd(named.path, bytes, (content) =>
-      this.naming.name({ ...named, ...content }),
+      this.naming.name(
+        { ...named, ...content },
+        (name) => isAvoided?.(name, content.hash) === true,
+      ),
     )
   }
 

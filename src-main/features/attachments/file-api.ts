@@ -4,10 +4,9 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import { portableFileName } from '../../../src-shared/files/choosing.ts'
 import { addressOf, type FileRecord, validatePath } from '../../../src-shared/files/file.ts'
-import { type LinkHome, linksIn, linkTo, rehomed } from '../../../src-shared/files/links.ts'
+import { linksIn, linkTo, rehomed } from '../../../src-shared/files/links.ts'
 import type { WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { AddedFile, FileInfo, ListedFile, Thumbnail } from '../../../src-shared/ipc/files.ts'
-import { draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
 import { isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import { portablePath } from '../../../src-shared/notes/file-names.ts'
 import { joinPath, nameOf } from '../../../src-shared/notes/file-path.ts'
@@ -25,6 +24,7 @@ import type { History } from '../history/storage/history.ts'
 import { textsBefore } from '../history/storage/note-history.ts'
 import type { Attachments } from './attachments.ts'
 import { noSuchFile, notHere, tooManyUploads } from './errors.ts'
+import { homeIn } from './link-names.ts'
 import { linkingTexts, mentionsOf } from './mentions.ts'
 import type { ByteSource } from './storage/contents.ts'
 import { thumbnailOf } from './thumbnails.ts'
@@ -253,7 +253,10 @@ export class FileApi {
     if (error !== null) return fail(error)
     const { source, folder } = homeIn(member, note)
     const path = joinPath(folder, portableFileName(name))
-    const added = await member.attachments.put({ source, path }, bytes)
+    // A link may find a file in another folder by its bare name, and would then show this one.
+    const added = await member.attachments.put({ source, path }, bytes, (name, hash) =>
+      member.attachments.names.isNameOfOther(name, hash),
+    )
     if (!added.ok) return added
     const written = nameOf(added.value.path)
     return ok({ link: linkTo(written), name: written, type: added.value.type })
@@ -288,10 +291,4 @@ async function openRecord(
     info: attachments.info(record),
     stream: (from, to) => attachments.stream(hash, from, to),
   }
-}
-
-function homeIn({ documents, machine }: FileParts, id: NoteId): LinkHome {
-  const document = documents.get(id)
-  const draft = document === undefined ? null : draftOfDocument(document)
-  return homeOfNote((draft ?? machine.state.notes.get(id))?.origin ?? null)
 }

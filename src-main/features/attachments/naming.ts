@@ -131,11 +131,11 @@ export class Naming {
     return record.state === 'active' ? 'has' : 'trashed'
   }
 
-  /** Assigns the requested name or a similar one. The returned name is safe to write into a text. */
-  async name(requested: NamedFile): Promise<NamedFile> {
+  /** Assigns the requested name or a similar one. The returned name is safe to write into a text. `isAvoided` rules free names out. */
+  async name(requested: NamedFile, isAvoided?: (name: string) => boolean): Promise<NamedFile> {
     if (this.replacements.latestAt(fileKey(requested))?.hash === requested.hash) return requested
     for (let tries = 0; this.#ports.isLed() && tries < namesTried; tries++) {
-      const file = this.#free(requested, (name) => name)
+      const file = this.#free(requested, (name) => name, isAvoided)
       if (this.#recordOf(file)?.hash === file.hash) return file
       const given = await this.#assign([file])
       const isCommitted = await this.#ports.conditions.until(
@@ -207,11 +207,14 @@ export class Naming {
     this.#ports.changed()
   }
 
-  #free(requested: NamedFile, like: (name: string) => string): NamedFile {
+  #free(requested: NamedFile, like: (name: string) => string, isAvoided = (_: string) => false) {
     const at = requested.path.lastIndexOf('/') + 1
     const folder = requested.path.slice(0, at)
     const named = (name: string): NamedFile => ({ ...requested, path: folder + name })
-    const isTaken = (name: string) => !['has', 'free'].includes(this.statusOf(named(name)))
+    const isTaken = (name: string): boolean => {
+      const status = this.statusOf(named(name))
+      return status === 'free' ? isAvoided(name) : status !== 'has'
+    }
     return named(numbered(like(requested.path.slice(at)), isTaken))
   }
 

@@ -6,13 +6,14 @@ import { stateFrom } from '../../../../src-shared/files/codec.ts'
 import { fileBytesMax, filePathLengthMax } from '../../../../src-shared/files/file.ts'
 import { type FileInfo, unreadReasons } from '../../../../src-shared/ipc/files.ts'
 import { linksPerRequestMax } from '../../../../src-shared/ipc/links.ts'
-import { object, string, strings } from '../../../../src-shared/ipc/public-schema.ts'
+import { int, object, string, strings } from '../../../../src-shared/ipc/public-schema.ts'
 import { chosenNotesSchema, noteIdSchema as note } from '../../../../src-shared/ipc/schemas.ts'
 import { baseLengthMax } from '../../../../src-shared/ipc/views.ts'
 import { mergedBodyBytesMax } from '../../../../src-shared/notes/replicated/limits.ts'
 import type { Device } from '../../../app/device/device.ts'
 import type { Result } from '../../../core/requests/errors.ts'
 import type { ListFiles } from '../../../features/attachments/file-api.ts'
+import { linkToPage, suggestFiles } from '../../../features/attachments/link-names.ts'
 import { listOpenable, readText, replaceText } from '../../../features/attachments/text-files.ts'
 import { call, fallible, nothing, route, write } from '../operation.ts'
 import { filePath, flag, invalid, parameter, wait } from '../parameters.ts'
@@ -36,6 +37,8 @@ const shownNotes = z.strictObject({ ids: z.array(note).max(linksPerRequestMax) }
 const exportedNotes = z.strictObject({ ids: chosenNotesSchema.shape.ids.nullable() })
 const namedFile = z.strictObject({ path: string.max(2 * filePathLengthMax + 1) })
 const mark = namedFile.extend({ as: z.enum(['kept', 'trashed', 'purged']) })
+const filePage = namedFile.extend({ page: int.min(1) })
+const typedName = z.strictObject({ query: string.max(filePathLengthMax), from: note.nullable() })
 const newText = namedFile.extend({
   text: string.max(baseLengthMax),
   baseHash: string.regex(/^[0-9a-f]{64}$/),
@@ -74,6 +77,13 @@ export const fileOperations = [
     file: await files.infoAt(path),
   })),
   call('files/openable', nothing, async (_, device) => listOpenable(await device.member())),
+  // For the completion of a link.
+  call('files/names', typedName, async ({ query, from }, device) =>
+    suggestFiles(await device.member(), query, from),
+  ),
+  call('files/page-link', filePage, async ({ path, page }, device) => ({
+    link: linkToPage(await device.member(), path, page),
+  })),
   call('files/text', namedFile, async ({ path }, device) => readText(await device.member(), path)),
   // Responds when the new content is durable here, also without a majority.
   fallible('files/replace-text', newText, async (text, device) =>
