@@ -368,6 +368,26 @@ test('a search result opens its page with the words highlighted, also in a PDF t
   await expect(editor.content).toContainText('Signed')
 })
 
+test('a PDF is suggested for a link, gives a link to its page, and has room in a table', async ({
+  editor,
+  page,
+}) => {
+  await openWith(editor, '| a |\n| - |\n| [[kettle.pdf]] |\n\nSee ', { 'kettle.pdf': manualPdf() })
+  await page.getByRole('button', { name: 'Show in note' }).click()
+  await expect(page.locator('quire-pdf').getByText('The kettle')).toBeVisible()
+  await page.getByRole('button', { name: 'Show as link' }).click()
+  await expect(page.getByRole('button', { name: 'Show in note' })).toBeVisible()
+  await editor.line('See').click()
+  await editor.press('ControlOrMeta+End')
+  await page.keyboard.type('[[kett')
+  await page.getByRole('option', { name: 'kettle.pdf', exact: true }).click()
+  await expect.poll(editor.saved).toBe('| a |\n| - |\n| [[kettle.pdf]] |\n\nSee [[kettle.pdf]]')
+  await editor.press('Alt+Enter')
+  await goToPage(page, 3)
+  await page.getByRole('button', { name: 'Copy link to this page' }).click()
+  await expect.poll(() => clipboard(page)).toBe('[[kettle.pdf#page=3]]')
+})
+
 test('a pasted PDF is embedded, and becomes a link and an embed again', async ({
   editor,
   page,

@@ -1,4 +1,4 @@
-/** Completes names, aliases, headings and blocks after `[[`, and tags after `#`. */
+/** Completes names, aliases, attachments, headings and blocks after `[[`, and tags after `#`. */
 
 import {
   type Completion,
@@ -12,15 +12,17 @@ import { syntaxTree } from '@codemirror/language'
 import { EditorState, type Extension } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { filePathLengthMax } from '../../../src-shared/files/file.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { paragraphLengthMax } from '../../../src-shared/ipc/links.ts'
 import { paragraphsOf } from '../../../src-shared/links/anchors.ts'
 import { isInlineTag } from '../../../src-shared/links/inline-tags.ts'
 import { labelSource } from '../../../src-shared/links/link-spelling.ts'
-import { nameRanker, searchForm } from '../../../src-shared/links/name-ranking.ts'
+import { nameRanker, pathRank, searchForm } from '../../../src-shared/links/name-ranking.ts'
 import { blockIdsOf, headingsOf } from '../../../src-shared/markdown/structure.ts'
 import { isInside } from '../../../src-shared/markdown/syntax-nodes.ts'
 import { wikiSpelling } from '../../../src-shared/markdown/wiki-spelling.ts'
+import { folderOf, nameOf } from '../../../src-shared/notes/file-path.ts'
 import { plainLine } from '../../../src-shared/notes/title.ts'
 import { errorMessageOf, unlessLost, type WindowBridge } from '../../bridge/bridge.ts'
 import { noteOf } from '../../session/note-of.ts'
@@ -87,8 +89,11 @@ async function completeLink(ports: Ports, context: CompletionContext) {
 
 async function nameOptions({ bridge }: Ports, query: string, from: NoteId | null) {
   const request = { query, limit: optionsMax, ...(from === null ? {} : { from }) }
-  const matches = await bridge.call('links/names', request)
-  const options = matches
+  const [matches, files] = await Promise.all([
+    bridge.call('links/names', request),
+    bridge.call('files/names', { query: query.slice(0, filePathLengthMax), from }),
+  ])
+  const notes = matches
     .filter(({ id, title }) => title !== '' && (query !== '' || id !== from))
     .map(({ title, notebook, alias, link }): Completion => {
       // A link shows its target, which need not be the title.
@@ -101,11 +106,29 @@ async function nameOptions({ bridge }: Ports, query: string, from: NoteId | null
       }
     })
   const name = query.trim()
-  if (name === '' || matches.some(({ isExact }) => isExact)) return options
+  const options = withFiles(notes, files, name)
+  const isFile = files.some((file) => searchForm(file.name) === searchForm(name))
+  if (name === '' || isFile || matches.some(({ isExact }) => isExact)) return options
   return [
     ...options,
     { label: escapeBidi(name), detail: t('New note'), apply: inserting(name, null) },
   ]
+}
+
+/** Attachments follow the last note that has the typed words, before those that only have their letters. */
+function withFiles(
+  notes: readonly Completion[],
+  files: readonly { readonly path: string; readonly name: string }[],
+  query: string,
+): Completion[] {
+  const rankOf = nameRanker(query)
+  const at = notes.findLastIndex(({ label }) => (rankOf(searchForm(label)) ?? 0) < pathRank) + 1
+  const options = files.map(({ path, name }) => ({
+    label: escapeBidi(nameOf(path)),
+    detail: escapeBidi(folderOf(path)),
+    apply: inserting(name, null),
+  }))
+  return notes.toSpliced(at, 0, ...options)
 }
 
 function headingOptions(text: string, start: string): Completion[] {

@@ -1,6 +1,7 @@
-import { Printer } from 'lucide-react'
+import { Link, Printer } from 'lucide-react'
 import { useEffect, useEffectEvent, useRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { errorMessage, useBridge } from '../../bridge/bridge.ts'
 import { useCommands } from '../../commands/commands.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { useStore } from '../../ui/store.ts'
@@ -51,6 +52,14 @@ export function PdfPage({
     printing.current = new AbortController()
     void printPdf(pdf, reader.get().page, ports, printing.current)
   }
+  const bridge = useBridge()
+  const copyLink = async (): Promise<string> => {
+    const page = view.current?.reader?.get().page ?? 1
+    const { link } = await bridge.call('files/page-link', { path: file.path, page })
+    if (link === null) return t('No link can name this file, because another one has its path.')
+    await navigator.clipboard.writeText(link)
+    return t('Copied a link to page {page, number}.', { page })
+  }
   const requested = useStore(request)
   const onPrint = useEffectEvent(print)
   useEffect(() => {
@@ -86,9 +95,17 @@ export function PdfPage({
             {before}
             {controls}
             {controls && (
-              <IconButton label={t('Print…')} keys={keysOf('note.print')} onClick={print}>
-                <Printer size={16} aria-hidden />
-              </IconButton>
+              <>
+                <IconButton
+                  label={t('Copy link to this page')}
+                  onClick={() => void copyLink().catch(errorMessage).then(ports.notify)}
+                >
+                  <Link size={15} aria-hidden />
+                </IconButton>
+                <IconButton label={t('Print…')} keys={keysOf('note.print')} onClick={print}>
+                  <Printer size={16} aria-hidden />
+                </IconButton>
+              </>
             )}
             {after}
           </header>
