@@ -1,3 +1,4 @@
+import { isPdf } from '../../src-shared/files/media.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { MarkdownLink } from '../../src-shared/markdown/links.ts'
 
@@ -7,16 +8,15 @@ export function labelOf({ label, path, heading, block }: MarkdownLink): string {
   const page = pageLabel({ path, heading })
   const parts = [
     path,
-    ...(page === undefined ? (heading?.split('#') ?? []) : [page]),
+    ...(page === undefined ? (heading?.split('#') ?? []) : [page]).filter(
+      (part) => !isPdfPath(path) || numberIn(part, 'height') === undefined,
+    ),
     block === null ? '' : `^${block}`,
   ]
   return parts.filter((part) => part !== '').join(' > ')
 }
 
-/** The page that follows the `#` of a link to a PDF. */
-export function linkedPage(path: string, fragment: string): number | undefined {
-  return /\.pdf$/i.test(path) ? numberIn(fragment, 'page') : undefined
-}
+const isPdfPath = (path: string): boolean => isPdf({ path, type: '' })
 
 /** A parameter of a fragment such as `page=3&height=400`. Undefined unless it is a positive number. */
 export function numberIn(fragment: string, name: 'page' | 'height'): number | undefined {
@@ -24,8 +24,8 @@ export function numberIn(fragment: string, name: 'page' | 'height'): number | un
   return Number(parameter.exec(fragment)?.[1]) || undefined
 }
 
-/** That page in words. */
+/** The page that a link to a PDF names, in words. */
 export function pageLabel(link: Pick<MarkdownLink, 'path' | 'heading'>): string | undefined {
-  const page = linkedPage(link.path, link.heading ?? '')
+  const page = isPdfPath(link.path) ? numberIn(link.heading ?? '', 'page') : undefined
   return page === undefined ? undefined : t('page {page, number}', { page })
 }

@@ -6,8 +6,7 @@ import { currentLocale, t } from '../../../src-shared/i18n/translate.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
 import { decodePercents } from '../../../src-shared/markdown/destination.ts'
 import type { FoundLink } from '../../markdown/file-links.ts'
-import { linkedPage } from '../../markdown/link-label.ts'
-import { icon } from '../preview/icons.ts'
+import { type IconName, icon } from '../preview/icons.ts'
 import { mediaSourceAt } from '../preview/inline-builder.ts'
 import { element, enterOnClick, enterSource, iconButton } from '../preview/widgets.ts'
 import { showInNote } from './embed-switch.ts'
@@ -140,24 +139,28 @@ export class FileWidget extends WidgetType {
 
   #attachment(file: FileInfo, view: EditorView): HTMLElement {
     const name = nameOf(file)
-    const { link, alt, isEmbedded } = this.#found
-    const isPageInLabel = link.startsWith('[[') && alt === '' && !isEmbedded
-    const page = isPageInLabel ? undefined : linkedPage(name, fragmentOf(link))
-    const info =
-      (page === undefined ? '' : `${t('Page {page}', { page })} · `) + formatSize(file.size)
-    const box = card(isEmbedded ? name : '', info)
+    const { link, isEmbedded } = this.#found
     const ports = this.#ports
     const isShown = ports.viewerOf(file) !== undefined
     const open = (event: MouseEvent): void =>
       isShown ? ports.show(file, fragmentOf(link), event) : ports.open(file)
+    if (isShown && !isEmbedded) {
+      // Such links stand in sentences, and a click on their words opens the file.
+      const action = (name: IconName, className: string, label: string, run: typeof open) =>
+        Object.assign(iconButton(name, className, label), { onclick: run })
+      const actions: HTMLElement = element(
+        'span',
+        'file-link-actions',
+        action('maximize', '', t('Open {name}', { name }), open),
+        action('panel', 'file-embed', t('Show in note'), () => showInNote(view, actions)),
+        action('download', '', t('Save {name}', { name }), () => ports.save(file)),
+      )
+      return actions
+    }
+    const box = card(isEmbedded ? name : '', formatSize(file.size))
     if (isShown || ports.store.opens(file))
       box.append(button(t('Open'), open, t('Open {name}', { name })))
     box.append(button(t('Save'), () => this.#ports.save(file), t('Save {name}', { name })))
-    if (isShown && !isEmbedded) {
-      const embed = button(t('Show in note'), () => showInNote(view, box))
-      embed.className = 'file-embed'
-      box.append(embed)
-    }
     return box
   }
 }

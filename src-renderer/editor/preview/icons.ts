@@ -6,11 +6,14 @@ import { __iconData as circleCheck } from 'lucide-react/icons/circle-check'
 import { __iconData as question } from 'lucide-react/icons/circle-question-mark'
 import { __iconData as clipboard } from 'lucide-react/icons/clipboard-list'
 import { __iconData as copy } from 'lucide-react/icons/copy'
+import { __iconData as download } from 'lucide-react/icons/download'
 import { __iconData as file } from 'lucide-react/icons/file'
 import { __iconData as flame } from 'lucide-react/icons/flame'
 import { __iconData as merge } from 'lucide-react/icons/git-merge'
 import { __iconData as info } from 'lucide-react/icons/info'
 import { __iconData as list } from 'lucide-react/icons/list'
+import { __iconData as maximize } from 'lucide-react/icons/maximize-2'
+import { __iconData as panel } from 'lucide-react/icons/panel-top-open'
 import { __iconData as pencil } from 'lucide-react/icons/pencil'
 import { __iconData as quote } from 'lucide-react/icons/quote'
 import { __iconData as warning } from 'lucide-react/icons/triangle-exclamation-point'
@@ -30,11 +33,14 @@ const icons = {
   clipboard,
   copy,
   cross,
+  download,
   file,
   flame,
   info,
   list,
+  maximize,
   merge,
+  panel,
   pencil,
   question,
   quote,

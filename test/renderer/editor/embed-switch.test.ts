@@ -45,6 +45,8 @@ test('a switch changes whether the file is embedded, and keeps the destination a
 })
 
 test('only a PDF’s page is put in words', () => {
-  const labels = linksOf('[[a.pdf#page=5&height=200]] [[Note#page=5]]').map(labelOf)
-  expect(labels).toEqual(['a.pdf > page 5', 'Note > page=5'])
+  const labels = linksOf('[[a.pdf#page=5&height=200]] [[Note#page=5]] [[a.pdf#height=9]]').map(
+    labelOf,
+  )
+  expect(labels).toEqual(['a.pdf > page 5', 'Note > page=5', 'a.pdf'])
 })
