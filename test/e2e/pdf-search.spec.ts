@@ -39,7 +39,7 @@ test('every PDF that a search finds or misses can be reached', async ({ editor, 
 
   await test.step('Go to note', async () => {
     await page.keyboard.press('ControlOrMeta+p')
-    await page.getByPlaceholder('Go to note…').fill('may rules')
+    await page.getByPlaceholder('Go to note…').fill('may rules.pdf')
     await page
       .getByRole('dialog')
       .getByRole('option', { name: /^Rules.*pdf/ })

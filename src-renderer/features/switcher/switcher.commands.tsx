@@ -91,7 +91,8 @@ function useFileChoices(): (typed: string) => readonly PickerItem[] {
   )
   return (typed) => {
     if (typed.trim() === '') return []
-    const words = searchForm(typed.trim()).split(/\s+/)
+    // A name may have got a number or a suffix before its ending.
+    const words = searchForm(typed.trim()).split(/\s+|(?=\.)/)
     const found = files.filter(({ name }) => words.every((word) => name.includes(word)))
     return found.slice(0, filesMax).map(({ path }) => ({
       key: path,
