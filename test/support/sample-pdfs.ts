@@ -35,6 +35,8 @@ export function samplePdf(name: SamplePdf): Buffer {
 export interface RawPage {
   readonly stream: Uint8Array
   readonly entries?: string
+  /** The dictionaries of its comments and form fields. */
+  readonly annotations?: string
 }
 
 /** A PDF with one page for each text, in Latin-1. `catalog`: further entries of the catalog. */
@@ -46,10 +48,14 @@ export function pdfOf(pages: readonly (string | RawPage)[], catalog = ''): Buffe
     latin(`<< /Type /Pages /Kids [${kids}] /Count ${pages.length} >>`),
     latin('<< /Type /Font /Subtype /Type1 /BaseFont /Helvetica /Encoding /WinAnsiEncoding >>'),
     ...pages.flatMap((page, at) => {
-      const { stream, entries = '' } = typeof page === 'string' ? rawPageOf(page) : page
+      const {
+        stream,
+        entries = '',
+        annotations = '',
+      } = typeof page === 'string' ? rawPageOf(page) : page
       return [
         latin(
-          `<< /Type /Page /Parent 2 0 R /MediaBox [0 0 595 842] /Resources << /Font << /F1 3 0 R >> >> /Contents ${5 + 2 * at} 0 R >>`,
+          `<< /Type /Page /Parent 2 0 R /MediaBox [0 0 595 842] /Resources << /Font << /F1 3 0 R >> >> /Contents ${5 + 2 * at} 0 R${annotations && ` /Annots [${annotations}]`} >>`,
         ),
         Buffer.concat([
           latin(`<< /Length ${stream.length} ${entries} >>\nstream\n`),

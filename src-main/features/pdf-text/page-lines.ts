@@ -3,6 +3,7 @@
 /** The fields of pdf.js's `TextItem` that are needed here. */
 export interface TextPiece {
   readonly str: string
+  readonly dir?: string
   readonly hasEOL: boolean
   /** The last two numbers are its place. */
   readonly transform: readonly number[]
@@ -35,7 +36,7 @@ export function linesOf(pieces: readonly TextPiece[]): string[] {
     for (const line of readingOrder(block)) lines.push(line)
     block = []
   }
-  for (const row of rowsOf(pieces)) {
+  for (const row of rowsOf(rightToLeftJoined(pieces))) {
     const first = block[0] ?? row
     const isAligned = (run: Run, at: number) => Math.abs(run.x - (first[at] as Run).x) <= indentMax
     if (row.length !== first.length || !row.every(isAligned)) endBlock()
@@ -53,7 +54,27 @@ function readingOrder(block: readonly (readonly Run[])[]): string[] {
     : block.map((row) => row.map(({ text }) => text).join(' '))
 }
 
-function* rowsOf(pieces: readonly TextPiece[]): Iterable<Run[]> {
+/** Some programs draw Arabic and Hebrew from the left, a letter or a word at a time. Such pieces become one, in reading order. */
+function* rightToLeftJoined(pieces: readonly TextPiece[]): Iterable<TextPiece> {
+  const xOf = ({ transform }: TextPiece): number => transform[4] ?? 0
+  for (let from = 0; from < pieces.length; ) {
+    const first = pieces[from] as TextPiece
+    let [last, to] = [first, from + 1]
+    for (let at = to; first.dir === 'rtl' && pieces[at - 1]?.hasEOL === false; at++) {
+      const next = pieces[at]
+      if (next === undefined || (next.dir !== 'rtl' && /[\p{L}\p{N}]/u.test(next.str))) break
+      if (next.dir !== 'rtl') continue
+      const gap = xOf(next) - xOf(last) - last.width
+      if (xOf(next) < xOf(last) || gap > gutterMin * next.height) break
+      ;[last, to] = [next, at + 1]
+    }
+    const str = pieces.slice(from, to).reduce((text, piece) => piece.str + text, '')
+    yield { ...first, str, hasEOL: last.hasEOL, width: xOf(last) + last.width - xOf(first) }
+    from = to
+  }
+}
+
+function* rowsOf(pieces: Iterable<TextPiece>): Iterable<Run[]> {
   let row: Run[] = []
   let end = 0
   for (const { str, hasEOL, transform, width, height } of pieces) {

@@ -1,6 +1,6 @@
 /** Turns a page's lines into the text that a reader would type. Raise `rulesVersion` if a page may give another text. */
 
-export const rulesVersion = 1
+export const rulesVersion = 2
 
 /** Stands for a hyphen at the end of a line, which may or may not belong to the word. */
 const lineHyphen = '\u00ad'

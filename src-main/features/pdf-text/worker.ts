@@ -1,6 +1,6 @@
 /** The program of a thread that reads PDFs. It starts from this module's URL, so the build keeps the module in a separate file. */
 import { isMainThread, parentPort, workerData } from 'node:worker_threads'
-import type { PDFDocumentProxy } from 'pdfjs-dist'
+import type { PDFDocumentProxy, PDFPageProxy } from 'pdfjs-dist'
 import type { UnreadReason } from '../../../src-shared/ipc/files.ts'
 import { signatureOf } from '../../../src-shared/notes/signature.ts'
 import { guardBuffers } from './buffer-guard.ts'
@@ -55,15 +55,19 @@ async function readFile(
     report({ kind: 'opened', pages: document.numPages })
     let reason: UnreadReason | null = null
     let room = limits.textLengthMax
+    let [hasPrint, hasRemarks] = [false, false]
     for (let number = 1; number <= document.numPages; number++) {
       if (number > limits.pagesMax || room <= 0) return 'too-large'
       const page = await readPage(document, number, Math.min(room, limits.pageLengthMax))
-      const text = pageTextOf(linesOf(page.pieces))
+      const lines = linesOf(page.pieces)
+      hasPrint ||= lines.length > 0
+      hasRemarks ||= page.remarks !== ''
+      const text = pageTextOf([...lines, page.remarks])
       report({ kind: 'page', text, words: signatureOf(readingsOf(text)) })
       reason ??= page.reason
       room -= text.length
     }
-    return reason
+    return reason ?? (hasRemarks && !hasPrint ? 'scanned' : null)
   } catch (error) {
     const { name, message } = error as Error
     return name === 'PasswordException' || /encrypt/i.test(message) ? 'encrypted' : 'damaged'
@@ -72,11 +76,30 @@ async function readFile(
   }
 }
 
+interface ReadPage {
+  readonly pieces: readonly TextPiece[]
+  readonly remarks: string
+  readonly reason: UnreadReason | null
+}
+
+/** What was filled into a page's form, and its comments, from the top down. */
+async function remarksOn(page: PDFPageProxy): Promise<string> {
+  const annotations = await page.getAnnotations().catch(() => [])
+  return annotations
+    .filter(({ subtype, hidden, password }) => subtype !== 'Popup' && !hidden && !password)
+    .sort((a, b) => b.rect[3] - a.rect[3] || a.rect[0] - b.rect[0])
+    .flatMap(({ subtype, fieldType, fieldValue, contentsObj }) =>
+      subtype === 'Link' || fieldType === 'Btn' ? [] : (fieldValue ?? contentsObj?.str),
+    )
+    .filter((text) => typeof text === 'string' && text !== '')
+    .join(' ')
+}
+
 async function readPage(
   document: PDFDocumentProxy,
   number: number,
   lengthMax: number,
-): Promise<{ readonly pieces: readonly TextPiece[]; readonly reason: UnreadReason | null }> {
+): Promise<ReadPage> {
   const pieces: TextPiece[] = []
   try {
     const page = await document.getPage(number)
@@ -88,13 +111,18 @@ async function readPage(
         room -= piece.str.length
         if (room >= 0) continue
         await reader.cancel(new Error('the page is too long'))
-        return { pieces, reason: 'too-large' }
+        return { pieces, remarks: '', reason: 'too-large' }
       }
     }
+    const remarks = await remarksOn(page)
     page.cleanup()
-    return { pieces, reason: null }
+    return {
+      pieces,
+      remarks: remarks.slice(0, room),
+      reason: remarks.length > room ? 'too-large' : null,
+    }
   } catch {
-    return { pieces, reason: 'damaged' }
+    return { pieces, remarks: '', reason: 'damaged' }
   }
 }
 

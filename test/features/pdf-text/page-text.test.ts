@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { linesOf } from '../../../src-main/features/pdf-text/page-lines.ts'
 import { pageTextOf, readingsOf } from '../../../src-main/features/pdf-text/page-text.ts'
 
 test.each([
@@ -18,6 +19,21 @@ test.each([
   [['a\u0000b\t c ', '', ' 5 m²'], ['a b c 5 m²']],
 ])('%j is read as %j', (lines, readings) => {
   expect(readingsOf(pageTextOf(lines))).toEqual(readings)
+})
+
+test('Hebrew and Arabic are in reading order, from whichever side they are drawn', () => {
+  const drawn = (step: number, ...texts: string[]) =>
+    pageTextOf(
+      linesOf(
+        texts.map((str, at) => ({
+          ...{ str, dir: /[ -~]/.test(str) ? 'ltr' : 'rtl', hasEOL: false },
+          ...{ transform: [1, 0, 0, 1, 100 + step * at, 0], width: 5, height: 10 },
+        })),
+      ),
+    )
+  expect(drawn(5, 'Hi', ' ', 'עולם', ' ', 'שלום', ' ', 'there')).toBe('Hi שלום עולם there')
+  expect(drawn(-5, 'שלום', ' ', 'עולם')).toBe('שלום עולם')
+  expect(drawn(5, ...'ﺎﺒﺣﺮﻣ')).toBe('مرحبا')
 })
 
 test('every reading is one line with the letters and digits of the page, in their order', () => {

@@ -62,6 +62,25 @@ test('columns that are drawn line by line are taken apart, and a table is read b
   ])
 })
 
+test('the values of a form and comments are read, and a scan with a comment is still a scan', async () => {
+  const annotations = [
+    '/Subtype /Widget /FT /Tx /T (name) /V (Fitzwilliam)',
+    '/Subtype /Widget /FT /Tx /T (pin) /Ff 8192 /V (secret)',
+    '/Subtype /Widget /FT /Btn /T (married) /V /Off',
+    '/Subtype /Text /Contents (Ask the notary)',
+  ]
+    .map((entries, at) => `<< /Rect [56 ${700 - 30 * at} 250 ${724 - 30 * at}] ${entries} >>`)
+    .join(' ')
+  const form = pdfOf([{ ...placed([[56, 780, 'Name:']]), annotations }])
+  const text = 'Name: Fitzwilliam Ask the notary'
+  expect(await read(form)).toMatchObject({ texts: [text], reason: null })
+  expect(await read(pdfOf([{ ...placed([]), annotations }]))).toMatchObject({ reason: 'scanned' })
+  expect(await readerWith({ pageLengthMax: 9 })(form)).toMatchObject({
+    texts: ['Name: Fitz'],
+    reason: 'too-large',
+  })
+})
+
 test('an unreadable file names its reason, and the thread serves the next one', async () => {
   expect(await read(samplePdf('encrypted'))).toMatchObject({ reason: 'encrypted', texts: [] })
   for (const bytes of [samplePdf('damaged'), Buffer.from('%PDF-1.4\n'), Buffer.alloc(0)])
