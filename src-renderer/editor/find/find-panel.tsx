@@ -11,6 +11,7 @@ import {
   setSearchQuery,
 } from '@codemirror/search'
 import {
+  type EditorSelection,
   type EditorState,
   type Extension,
   StateEffect,
@@ -18,20 +19,18 @@ import {
 } from '@codemirror/state'
 import { type Command, EditorView, type Panel, runScopeHandlers } from '@codemirror/view'
 import { CaseSensitive, ChevronDown, ChevronUp, Regex, Replace, WholeWord, X } from 'lucide-react'
-import type { KeyboardEvent } from 'react'
+import { type KeyboardEvent, useRef } from 'react'
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { formatShortcut } from '../../ui/keys.ts'
 import { createStore, type Readable, type Store, useStore } from '../../ui/store.ts'
-import { patternMatchesMax } from './pattern-matches.ts'
+import { matchCountLabel, patternProblem } from './find-status.ts'
 import {
   isPatternMode,
-  isSelected,
   nearestPatternMatch,
   nextPatternMatch,
-  patternResultOf,
   patternSearch,
   previousPatternMatch,
   replaceAllPatternMatches,
@@ -40,9 +39,6 @@ import {
 } from './pattern-search.ts'
 import { replaceAllCounted, replacedCount } from './replaced-count.ts'
 import './find-panel.css'
-
-/** Counting stops here: users do not step through more matches. */
-export const countedMatchesMax = 999
 
 /** CodeMirror's search, with a custom panel. */
 export const findPanel: Extension = [
@@ -110,6 +106,8 @@ function FindBar({ view, changes, replacing }: FindBarProps) {
   const isReadOnly = view.state.readOnly
   const isPattern = isPatternMode(view.state)
   const problem = patternProblem(view)
+  /** Where typing the query has taken the selection. Any edit or move makes another one. */
+  const jump = useRef<Record<'from' | 'to', EditorSelection>>(null)
   const change = (
     part: Partial<ConstructorParameters<typeof SearchQuery>[0]>,
     asPattern = isPattern,
@@ -124,8 +122,13 @@ function FindBar({ view, changes, replacing }: FindBarProps) {
       literal: true,
     })
     const isSought = part.replace === undefined
-    const revealed = isSought && !asPattern ? nearestMatch(view.state, changed) : {}
+    const { selection } = view.state
+    const start = jump.current?.to === selection ? jump.current.from : selection
+    // What only the start of the query has matched does not stay selected, to be typed over.
+    const back = start === selection ? {} : { selection: start, scrollIntoView: true }
+    const revealed = isSought && !asPattern ? (nearestMatch(view.state, changed) ?? back) : {}
     view.dispatch({ effects: [setPatternMode.of(asPattern), setSearchQuery.of(changed)] }, revealed)
+    jump.current = { from: start, to: view.state.selection }
     if (isSought) nearestPatternMatch(view)
   }
   const keys = (event: KeyboardEvent): void => {
@@ -243,8 +246,8 @@ function FindBar({ view, changes, replacing }: FindBarProps) {
 }
 
 /** Selects the first match from the start of the selection on, so that it stays in place while the query grows. */
-function nearestMatch(state: EditorState, query: SearchQuery): TransactionSpec {
-  if (!query.valid) return {}
+function nearestMatch(state: EditorState, query: SearchQuery): TransactionSpec | null {
+  if (!query.valid) return null
   for (const start of [state.selection.main.from, 0]) {
     const match = query.getCursor(state, start).next()
     if (match.done === true) continue
@@ -252,44 +255,5 @@ function nearestMatch(state: EditorState, query: SearchQuery): TransactionSpec {
     const effects = EditorView.scrollIntoView(from, { yMargin: 80 })
     return { selection: { anchor: from, head: to }, effects, userEvent: 'select.search' }
   }
-  return {}
-}
-
-function patternProblem(view: EditorView): string | null {
-  const result = patternResultOf(view)
-  switch (result?.kind) {
-    case 'invalid':
-      return t('This isn’t a valid regular expression: {reason}', { reason: result.reason })
-    case 'too-slow':
-      return t('This pattern takes too long to match. Try a simpler one.')
-    case 'too-many':
-      return t('This pattern has more than {count, number} matches. Try a narrower one.', {
-        count: patternMatchesMax,
-      })
-    case 'failed':
-      return t('The search couldn’t be run.')
-    default:
-      return null
-  }
-}
-
-/** "2 of 5"; without a match at the cursor "5 found". */
-function matchCountLabel(view: EditorView, query: SearchQuery): string {
-  if (query.search === '' || !query.valid) return ''
-  const replaced = view.state.field(replacedCount)
-  if (replaced !== null) return t('{count, number} replaced', { count: replaced })
-  const result = patternResultOf(view)
-  const matches = result?.kind === 'matches' ? result.matches.values() : null
-  const cursor = isPatternMode(view.state) ? matches : query.getCursor(view.state)
-  if (cursor === null) return ''
-  let [total, current] = [0, 0]
-  for (let match = cursor.next(); match.done !== true; match = cursor.next()) {
-    total += 1
-    if (isSelected(view.state, match.value)) current = total
-    if (total > countedMatchesMax) return t('{count}+ matches', { count: countedMatchesMax })
-  }
-  if (total === 0) return t('No matches')
-  return current === 0
-    ? t('{count, plural, one {# match} other {# matches}}', { count: total })
-    : t('{current} of {total}', { current, total })
+  return null
 }
