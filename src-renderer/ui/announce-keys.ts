@@ -8,6 +8,11 @@ function isInText({ target }: Event): boolean {
   return target instanceof Element && target.closest(textFields) !== null
 }
 
+/** A part of the window that has steps of its own, and takes back one of those or one of the stack, whichever is newer. */
+function undoesByItself({ target }: Event): boolean {
+  return target instanceof Element && !target.matches(textFields) && !!target.closest('[data-undo]')
+}
+
 /**
  * Outside a text field, Ctrl/Cmd-Z takes back the latest step of the undo stack. In one it belongs to the text, except while a
  * notice offers an Undo and the step is newer than the typing.
@@ -35,6 +40,7 @@ export function listenForUndo(notices: Notices): () => void {
       else if (isInText(event)) beforeKey = notices.nextUndo()
       return
     }
+    if (undoesByItself(event)) return
     const isOffered = notices.get()?.action?.undo !== undefined
     if (isInText(event) && !(isOffered && notices.nextUndo() > beforeKey)) return
     event.preventDefault()

@@ -162,7 +162,7 @@ test('changes to a base file are saved together, keep its other bytes, and can b
     .poll(() => device.call('files/openable', null))
     .toContainEqual(expect.stringContaining('conflict'))
   const notice = tab.locator('.base-notice', { hasText: 'Books (conflict' })
-  await button(notice, 'Dismiss').click()
+  await button(notice, 'Keep this version').click()
   await expect(notice).toHaveCount(0)
   await page.getByRole('button', { name: 'Undo' }).last().click()
   await button(notice, 'Use that version').click()
@@ -243,6 +243,48 @@ test('a cell that is being edited outlasts another device’s save of the file',
   await page.keyboard.type('bert')
   await editor.press('Enter')
   await expect(view).toContainText('F. Herbert')
+})
+
+for (const place of ['a fence', 'a file’s tab'])
+  test(`in ${place}, Ctrl+Z takes back changes of the view and of cells in their order`, async ({
+    editor,
+    page,
+    device,
+  }) => {
+    await editor.open(`Shelf\n\n${fenced(booksBase)}\n`, { 'Books.base': booksBase })
+    if (place !== 'a fence') {
+      await editor.press('ControlOrMeta+p')
+      await page.getByRole('combobox', { name: 'Go to note' }).fill('books')
+      await page.getByRole('option', { name: 'Books.base' }).click()
+      await expect(page.locator('.base-page')).toBeVisible()
+    }
+    const view = page.locator('.base')
+    await view.getByText('Frank Herbert').click()
+    await page.locator('.cell-editor .property-input').fill('Frank Herbert Jr')
+    await editor.press('Enter')
+    await expect.poll(() => device.text(0)).toContain(' Jr')
+    const year = view.getByRole('columnheader', { name: 'year' })
+    await year.click()
+    await page.getByRole('menuitem', { name: 'Hide column' }).click()
+    await expect(year).toHaveCount(0)
+    await editor.press('ControlOrMeta+z')
+    await expect(year).toBeVisible()
+    expect(await device.text(0)).toContain(' Jr')
+    await editor.press('ControlOrMeta+z')
+    await expect.poll(() => device.text(0)).toBe(books[0].body)
+  })
+
+test('a search that ends without a match leaves no YAML selected', async ({ editor, page }) => {
+  const body = `Shelf\n\n${fenced(booksBase)}\n`
+  await editor.open(body)
+  await editor.enter('Home')
+  await editor.press('ControlOrMeta+f')
+  await page.keyboard.type('task')
+  await expect(page.locator('.find-count')).toHaveText('No matches')
+  await editor.press('Escape')
+  await page.keyboard.type('X')
+  await expect.poll(editor.saved).toBe(`X${body}`)
+  await expect(count(page.locator('.base'))).toHaveText('4 results')
 })
 
 test('the keys beside a view treat it as one block', async ({ editor, page }) => {

@@ -59,7 +59,7 @@ function ConflictNotice({ path, draft }: ConflictProps) {
         </Button>
         <Button onClick={once(adopt)}>{t('Use that version')}</Button>
         <Button title={t('Moves the other version to the trash')} onClick={once(dismiss)}>
-          {t('Dismiss')}
+          {t('Keep this version')}
         </Button>
       </div>
     </div>

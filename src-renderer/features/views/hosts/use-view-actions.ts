@@ -13,6 +13,7 @@ import {
   sortBy,
   type ViewChange,
 } from '../../../../src-shared/views/editing/view-changes.ts'
+import { isSameData } from '../../../../src-shared/views/editing/yaml-data.ts'
 import { errorMessage, useBridge } from '../../../bridge/bridge.ts'
 import { useNotices } from '../../../ui/announce.ts'
 import { useWorkspace } from '../../../workspace/workspace.ts'
@@ -33,9 +34,19 @@ export function useViewActions(view: View, index: number, writer: BaseWriter | n
   const latest = useRef({ view, index, writer })
   latest.current = { view, index, writer }
   return useMemo(() => {
+    /** For each change of the base, the latest step of the window's undo stack at that time. */
+    const changes: number[] = []
     const changeBase = (change: BaseChange): boolean => {
       const { writer } = latest.current
-      return writer !== null && notices.report(writer.change(change))
+      let isDifferent = false
+      const watched: BaseChange = (base) => {
+        const after = change(base)
+        isDifferent = !isSameData(base, after)
+        return after
+      }
+      const isDone = writer !== null && notices.report(writer.change(watched))
+      if (isDone && isDifferent) changes.push(notices.nextUndo())
+      return isDone
     }
     const changeView = (change: ViewChange) => changeBase(inView(latest.current.index, change))
     const changeColumns: FrameActions['changeColumns'] = (change) => {
@@ -62,6 +73,12 @@ export function useViewActions(view: View, index: number, writer: BaseWriter | n
       changeBase,
       changeView,
       changeColumns,
+      undo: () => {
+        if ((changes.at(-1) ?? -1) < notices.nextUndo()) return false
+        changes.pop()
+        latest.current.writer?.undo()
+        return true
+      },
       sortBy: (id, direction) => changeView(sortBy(id, direction)),
       resizeColumn: (id, px) => changeView(setColumnSize(id, px)),
       moveColumn: (id, to) =>

@@ -7,6 +7,7 @@ import {
   useState,
 } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
+import { useNotices } from '../../../ui/announce.ts'
 import { classes } from '../../../ui/button.tsx'
 import { matches } from '../../../ui/keys.ts'
 import { ViewBody } from '../layouts/view-body.tsx'
@@ -52,6 +53,7 @@ export function ViewFrame(props: ViewFrameProps) {
     search: words || undefined,
   })
   const { result, error } = view
+  const notices = useNotices()
   const index = chosen ?? result?.index ?? 0
   const actions = useViewActions(view, index, writer)
   const choose = (at: number): void => {
@@ -69,7 +71,9 @@ export function ViewFrame(props: ViewFrameProps) {
     const isTyping = (event.target as Element).matches('textarea, input:not([type="checkbox"])')
     if (isTyping || event.defaultPrevented || !matches('CmdOrCtrl+Z', event.nativeEvent)) return
     event.preventDefault()
-    writer?.undo()
+    if (event.repeat || actions.undo()) return
+    if (notices.get()?.action?.undo) void notices.undo()
+    else writer?.undo()
   }
   const { name = '', type = 'table' } = result?.views[result.index] ?? {}
   const chosenName = chosen !== undefined && result?.index === chosen ? name : null
@@ -82,6 +86,8 @@ export function ViewFrame(props: ViewFrameProps) {
       className={classes('base', isEmbedded && 'is-embedded')}
       role="group"
       tabIndex={-1}
+      data-undo
+      onKeyDown={undoOnKey}
       aria-label={t('View: {name}', { name })}
       aria-busy={
         !isLoaded || (error === null && chosen !== undefined && view.request?.view !== chosen)
@@ -93,7 +99,6 @@ export function ViewFrame(props: ViewFrameProps) {
         actions={writer === null ? null : actions}
         onSearch={setSearch}
         onChoose={choose}
-        onKeyDown={undoOnKey}
       />
       {props.notice}
       {error === null ? null : (
@@ -102,7 +107,12 @@ export function ViewFrame(props: ViewFrameProps) {
         </p>
       )}
       {result?.failure ? (
-        <Problem problem={result.failure} isFailure onShowSource={onShowSource} />
+        <Problem
+          problem={result.failure}
+          isFailure
+          hasPlace={result.index >= 0 || result.views.length === 0}
+          onShowSource={onShowSource}
+        />
       ) : null}
       {result?.problems.slice(0, problemsShownMax).map((problem) => (
         <Problem

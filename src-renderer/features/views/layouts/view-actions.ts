@@ -11,6 +11,8 @@ export interface ViewActions {
   groupBy(columnId: string | null): void
   /** The values that a board keeps columns for, in their order. */
   orderGroups(values: readonly PropertyValue[]): void
+  /** Takes back the latest change to the base. False if there is none, or the window has a newer step to undo. */
+  undo(): boolean
   summarize(columnId: string, name: string | null): void
   /** `groupIndex` is a position in the result's `groups`. `property` is for the value of a group that has no rows. */
   newNote(groupIndex?: number, property?: { name: string; value: PropertyValue }): void

@@ -39,7 +39,7 @@ export function ViewBody({ view, isEmbedded, actions }: ViewBodyProps) {
     if (isInField(event) || event.defaultPrevented) return
     const { key, nativeEvent, repeat } = event
     const isUndo = matches('CmdOrCtrl+Z', nativeEvent)
-    if (isUndo && !repeat) void notices.undo()
+    if (isUndo && !repeat && !actions?.undo()) void notices.undo()
     const isRedo = ['Y', 'Shift+Z'].some((each) => matches(`CmdOrCtrl+${each}`, nativeEvent))
     if (isRedo && !repeat) void writes.redo()
     const isEditing = ['A', ...(result.layout === 'table' ? [] : ['V', 'X'])].some((each) =>

@@ -1,13 +1,5 @@
 import { ArrowDownUp, ChevronDown, Columns3, Layers2, ListFilter, Plus, Search } from 'lucide-react'
-import {
-  type KeyboardEvent,
-  type MouseEvent,
-  type ReactNode,
-  useEffect,
-  useMemo,
-  useRef,
-  useState,
-} from 'react'
+import { type MouseEvent, type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
 import { t, tIn } from '../../../../src-shared/i18n/translate.ts'
 import type { ViewRequest, ViewResult } from '../../../../src-shared/ipc/views.ts'
 import { countFilters } from '../../../../src-shared/views/editing/filter-tree.ts'
@@ -49,7 +41,6 @@ interface ToolbarProps extends ToolbarPorts {
   readonly search: string
   readonly onChoose: (index: number) => void
   readonly onSearch: (search: string) => void
-  readonly onKeyDown: (event: KeyboardEvent) => void
 }
 
 type PanelName = 'views' | 'sort' | 'group' | 'filter' | 'properties'
@@ -151,7 +142,6 @@ export function Toolbar(props: ToolbarProps) {
     // biome-ignore lint/a11y/noStaticElementInteractions: it only follows the events of its controls
     <div
       className={classes('base-toolbar', editing !== null && 'is-editable')}
-      onKeyDown={props.onKeyDown}
       onMouseDown={keepFocus}
     >
       <div className="base-toolbar-start">
