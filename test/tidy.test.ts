@@ -161,14 +161,17 @@ const rules: Readonly<Record<string, Rule>> = {
     ],
     packages: [],
   },
-  'src-shared/daily': { modules: ['src-shared/markdown', 'src-shared/notes'], packages: [] },
+  'src-shared/daily': {
+    modules: ['src-shared/markdown', 'src-shared/notes', 'src-shared/time'],
+    packages: [],
+  },
   'src-shared/views/editing': {
     modules: ['src-shared/markdown', 'src-shared/ipc', 'src-shared/views'],
     packages: ['yaml'],
   },
-  'src-shared/daily/format-time.ts': { modules: ['src-shared/daily'], packages: ['dayjs'] },
+  'src-shared/time': { modules: [], packages: ['dayjs'] },
   'src-shared/daily/place-values.ts': {
-    modules: ['src-shared/markdown', 'src-shared/html'],
+    modules: ['src-shared/markdown', 'src-shared/html', 'src-shared/views/editing'],
     packages: ['@lezer/common', 'yaml'],
   },
   'src-shared/properties': {
@@ -178,7 +181,7 @@ const rules: Readonly<Record<string, Rule>> = {
   'src-shared/views': {
     modules: [
       ...base,
-      'src-shared/daily',
+      'src-shared/time',
       'src-shared/ipc',
       'src-shared/links',
       'src-shared/markdown',
@@ -190,13 +193,7 @@ const rules: Readonly<Record<string, Rule>> = {
   'src-shared/members': { modules: base, packages: [] },
   'src-shared/html': { modules: [], packages: ['turndown'] },
   'src-shared/ipc': {
-    modules: [
-      ...base,
-      'src-shared/daily',
-      'src-shared/notes',
-      'src-shared/members',
-      'src-shared/files',
-    ],
+    modules: [...base, 'src-shared/notes', 'src-shared/members', 'src-shared/files'],
     packages: ['zod'],
   },
   'src-main/consensus/raft': { modules: base, packages: [] },

@@ -74,7 +74,8 @@ export function createRename(ports: RenamePorts): (change: NameChange) => Promis
       if (merges) {
         unfollow()
         followBack()
-        return undoEdits(store, moved)
+        const left = await undoEdits(store, moved)
+        return (await store.restoreViews(change)) ?? left
       }
       if (what === 'notebook') {
         const names = namesIn([...(await store.latest()).values()], empty.get(), what)

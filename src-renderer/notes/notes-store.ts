@@ -32,6 +32,8 @@ export interface NotesStore extends Readable<NotesStoreState> {
   renameAll(change: NameChange): Promise<ErrorMessage>
   /** Takes back what the latest rename of a tag changed in texts. */
   restoreInlineTags(): Promise<ErrorMessage>
+  /** Takes a merge back in the filters of views. */
+  restoreViews(change: NameChange): Promise<ErrorMessage>
   trash(ids: readonly NoteId[]): Promise<ErrorMessage>
   restore(ids: readonly NoteId[]): Promise<ErrorMessage>
   purge(ids: readonly NoteId[]): Promise<ErrorMessage>
@@ -104,6 +106,7 @@ export function createNotesStore(
     editAll: (edits) => errorMessageOf(bridge.call('notes/edit-all', { edits })),
     renameAll: (change) => errorMessageOf(bridge.call('names/rename', change)),
     restoreInlineTags: () => errorMessageOf(bridge.call('links/undo', { undo: inlineTagsUndo })),
+    restoreViews: (change) => errorMessageOf(bridge.call('names/restore-in-views', change)),
     // Callers have already asked the user where needed.
     trash: (ids) => errorMessageOf(bridge.call('notes/trash', { ids, confirmed: true })),
     restore: (ids) => errorMessageOf(bridge.call('notes/restore', { ids })),

@@ -6,6 +6,8 @@ import { applyEdits, type Edit } from '../markdown/edits.ts'
 import { frontMatterOf, structureSignsMax } from '../markdown/front-matter.ts'
 import { parseMarkdown } from '../markdown/parse.ts'
 import { wikiSpelling } from '../markdown/wiki-spelling.ts'
+import { baseFenceEdits, escapedIn, stringLiteral, withTexts } from '../views/editing/base-texts.ts'
+import { rewrite } from '../views/editing/rewrite.ts'
 
 export interface Value {
   readonly text: string
@@ -18,7 +20,11 @@ export const slot = (index: number): string => `q\ufdd2${index}\ufdd2q`
 const slots = /q\ufdd2(\d+)\ufdd2q/g
 
 export function placeValues(template: string, values: readonly Value[]): string {
-  const text = applyEdits(template, longerCodeMarks(template, values))
+  const marked = applyEdits(template, longerCodeMarks(template, values))
+  const text = applyEdits(
+    marked,
+    baseFenceEdits(marked, (yaml) => inBase(yaml, values)),
+  )
   const end = frontMatterOf(text)?.end ?? 0
   // Field by field, so that one that is not valid YAML does not hide the others.
   const fields = text.slice(0, end).split(/(?<=[\r\n])(?=[^\s\]}-]|---)/)
@@ -59,6 +65,19 @@ function longerCodeMarks(text: string, values: readonly Value[]): readonly Edit[
     },
   })
   return edits
+}
+
+/** Words may stand in a text of the YAML, and there in a string of an expression. Dates and times are left for later. */
+function inBase(yaml: string, values: readonly Value[]): string {
+  const fill = (text: string, quote?: string): string =>
+    text.replace(slots, (whole, index: string) => {
+      const value = values[Number(index)]
+      if (!value?.isWords) return whole
+      return quote === undefined ? value.text : escapedIn(quote, value.text)
+    })
+  const change = (text: string, isExpression: boolean): string =>
+    fill(isExpression ? text.replace(stringLiteral, (found) => fill(found, found[0])) : text)
+  return yaml.search(slots) < 0 ? yaml : (rewrite(yaml, (base) => withTexts(base, change)) ?? yaml)
 }
 
 function inField(field: string, values: readonly Value[]): string {

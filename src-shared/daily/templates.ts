@@ -2,8 +2,8 @@
 import type { Edit } from '../markdown/edits.ts'
 import { frontMatterOf } from '../markdown/front-matter.ts'
 import { folded } from '../notes/scope.ts'
-import { formatLocalTime } from './format-time.ts'
-import type { LocalTime } from './local-time.ts'
+import { formatLocalTime } from '../time/format-time.ts'
+import type { LocalTime } from '../time/local-time.ts'
 import { placeValues, slot, type Value } from './place-values.ts'
 
 interface Filed {

@@ -1,6 +1,7 @@
 /** The links of a text that may lead to notes, and what the link index keeps of a text. */
 
 import { noteInLink } from '../ipc/note-link.ts'
+import { baseFencesIn } from '../markdown/base-fences.ts'
 import { decodePercents } from '../markdown/destination.ts'
 import { frontMatterOf, listUnder, namesIn } from '../markdown/front-matter.ts'
 import { linksOf, type MarkdownLink } from '../markdown/links.ts'
@@ -53,6 +54,8 @@ export interface TextInfo {
   readonly propertyTags: readonly string[]
   readonly propertyNames: readonly string[]
   readonly hasOpenTasks: boolean
+  /** It has a `base` fence. */
+  readonly hasBase: boolean
 }
 
 export function textInfoOf(
@@ -67,6 +70,7 @@ export function textInfoOf(
     propertyTags: propertyTagsOf(text),
     propertyNames: matter === null ? [] : namesIn(matter),
     hasOpenTasks: tasksOf(text, parse).some(({ isDone }) => !isDone),
+    hasBase: baseFencesIn(text).length > 0,
   })
 }
 

@@ -1,5 +1,5 @@
 /** Formats a date with the tokens of Moment. Names are English. */
-import { formatLocalTime } from '../daily/format-time.ts'
+import { formatLocalTime } from '../time/format-time.ts'
 import { dayMs, toEpoch } from './dates.ts'
 import type { DateValue } from './values.ts'
 

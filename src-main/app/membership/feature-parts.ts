@@ -11,6 +11,7 @@ import { HistoryView } from '../../features/history/history-view.ts'
 import { createLinks, type Links } from '../../features/links/links.ts'
 import { PdfTexts } from '../../features/pdf-text/pdf-texts.ts'
 import { carriedOf } from '../../features/status/sharing.ts'
+import { BaseRenames } from '../../features/views/base-renames.ts'
 import { lazyViews } from '../../features/views/load-views.ts'
 import { catchUpTicks, type EditingParts } from './editing-parts.ts'
 
@@ -66,6 +67,11 @@ export function createFeatureParts(parts: EditingParts) {
     ...parts,
     ...{ disk, log, random: parts.options.random, attachments, derived },
     retagged: (id) => events.notes([id]),
+    renamed: (ids) => baseRenames.followNotes(ids),
+  })
+  const baseRenames: BaseRenames = new BaseRenames({
+    ...{ links, attachments, self: parts.self },
+    warn: (error) => log.warn(`app: a base keeps a former name: ${String(error)}`),
   })
   return {
     ...parts,
@@ -78,6 +84,7 @@ export function createFeatureParts(parts: EditingParts) {
     derived,
     view,
     links,
+    baseRenames,
     views: lazyViews(() => ({
       ...{ ...links, attachments, now: () => clock.wall() },
       storedLength: (id) => machine.state.notes.get(id)?.body.length ?? 0,

@@ -1,12 +1,12 @@
 /** The tasks of one text, with keys that find them again after the text has changed. */
 import { countsOf } from '../../../src-shared/base/collections.ts'
-import { isDate } from '../../../src-shared/daily/local-time.ts'
 import type { ListedTask } from '../../../src-shared/ipc/daily.ts'
 import type { Edit } from '../../../src-shared/markdown/edits.ts'
 import { type Parse, parseOnce } from '../../../src-shared/markdown/parse.ts'
 import { plainTextOf } from '../../../src-shared/markdown/plain-text.ts'
 import { headingsOf, type Task, tasksOf } from '../../../src-shared/markdown/structure.ts'
 import { sha256Hex } from '../../../src-shared/notes/replicated/sha256.ts'
+import { isDate } from '../../../src-shared/time/local-time.ts'
 
 export type TextTask = Omit<ListedTask, 'noteId' | 'noteTitle'>
 

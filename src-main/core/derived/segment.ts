@@ -41,7 +41,7 @@ const none: readonly never[] = []
 /** A record leaves out the facts that are like these. */
 const noFacts: TextFacts = {
   ...{ links: none, tags: none, propertyTags: none, propertyNames: none, hasOpenTasks: false },
-  ...{ aliases: none, frontMatter: '', tasks: none, embeds: none, extraBytes: 0 },
+  ...{ aliases: none, frontMatter: '', tasks: none, embeds: none, extraBytes: 0, hasBase: false },
 }
 
 export class Segment {

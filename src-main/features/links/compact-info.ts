@@ -7,13 +7,15 @@ const noInfo: TextInfo = {
   propertyTags: none,
   propertyNames: none,
   hasOpenTasks: false,
+  hasBase: false,
 }
 
 /** The part of a text's facts that the index keeps for every note. What is empty is shared. */
 export function infoIn(facts: TextInfo | null): TextInfo {
   if (facts === null) return noInfo
-  const { links, tags, propertyTags, propertyNames, hasOpenTasks } = facts
-  if (links.length + tags.length + propertyNames.length === 0 && !hasOpenTasks) return noInfo
+  const { links, tags, propertyTags, propertyNames, hasOpenTasks, hasBase } = facts
+  if (links.length + tags.length + propertyNames.length === 0 && !hasOpenTasks && !hasBase)
+    return noInfo
   const orNone = (list: readonly string[]) => (list.length === 0 ? none : list)
   return {
     links: orNone(links),
@@ -21,5 +23,6 @@ export function infoIn(facts: TextInfo | null): TextInfo {
     propertyTags: orNone(propertyTags),
     propertyNames: orNone(propertyNames),
     hasOpenTasks,
+    hasBase,
   }
 }

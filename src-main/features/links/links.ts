@@ -42,7 +42,7 @@ export interface Links extends BacklinkPorts, Pick<RenamesPorts, 'write' | 'isFi
   start(emit: (event: LinksChanged) => void): void
 }
 
-export interface LinksPorts {
+export interface LinksPorts extends Pick<RenamesPorts, 'renamed'> {
   readonly disk: Disk
   readonly clock: Clock
   readonly random: Random
@@ -80,6 +80,7 @@ export function createLinks(member: LinksPorts): Links {
     notes,
     warn,
     isCommitted,
+    renamed: member.renamed,
     appliedIndex: () => machine.index,
     journal: new RenameJournal(disk),
     slices: () => timeSlices(clock, sliceMs, () => offload.pause()),

@@ -16,6 +16,7 @@ import type { Links } from './links.ts'
 export interface RenameParts {
   readonly renames: Pick<Renames, 'rename' | 'isRenaming'>
   readonly links: Pick<Links, 'index' | 'tags' | 'renames'>
+  readonly baseRenames: { follow(change: NameChange): Promise<void> }
   readonly documents: Pick<Documents, 'pending'>
   readonly machine: Pick<StateMachine, 'index'>
   readonly conditions: ConditionWaiter
@@ -25,10 +26,10 @@ type Renaming = Promise<Outcome<RenamedNames, ApiError>>
 
 const saved = { ms: 0 } as const
 
-export function renameAll(parts: RenameParts, change: NameChange, wait: Wait): Renaming {
-  return change.what === 'tag'
-    ? renameTag(parts, change, wait)
-    : renameNotebook(parts, change, wait)
+export async function renameAll(parts: RenameParts, change: NameChange, wait: Wait): Renaming {
+  const renamed = await (change.what === 'tag' ? renameTag : renameNotebook)(parts, change, wait)
+  if (renamed.ok) await parts.baseRenames.follow(change)
+  return renamed
 }
 
 async function renameTag(parts: RenameParts, change: NameChange, wait: Wait): Renaming {

@@ -48,6 +48,8 @@ export interface RenamesPorts extends PlanPorts {
   indexOf(id: NoteId): number
   appliedIndex(): number
   newToken(): string
+  /** These notes have been renamed or moved, and the links in texts are updated. */
+  renamed(ids: readonly NoteId[]): Promise<void>
   warn(error: unknown): void
 }
 

@@ -93,6 +93,7 @@ export class Renames {
     const { undo: reverse, ...plan } = await planRename(this.#ports, requests, options)
     const updated = await this.#runner.run(plan, options.write, options.moved)
     if (!updated.ok) return updated
+    await this.#ports.renamed(plan.changes.map(({ id }) => id))
     const preferred = undoing(plan.repairs)
     this.#latest = reverse.every(isMove) ? { reverse, preferred } : null
     const back = options.undo ?? this.change.bind(this)

@@ -24,8 +24,8 @@ import {
   TextQuote,
   Workflow,
 } from 'lucide-react'
-import { localTimeOf } from '../../../src-shared/daily/local-time.ts'
 import { msg, t } from '../../../src-shared/i18n/translate.ts'
+import { localTimeOf } from '../../../src-shared/time/local-time.ts'
 import type { IconCompletion } from '../completion.tsx'
 import { lineMarks } from '../line-marks.ts'
 import { makeLink } from '../markdown-keys.ts'

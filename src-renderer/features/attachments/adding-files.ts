@@ -5,11 +5,11 @@
 
 import { type EditorState, type Extension, StateEffect, StateField } from '@codemirror/state'
 import { Decoration, type DecorationSet, EditorView } from '@codemirror/view'
-import { localTimeOf } from '../../../src-shared/daily/local-time.ts'
 import { isBase, isPdf } from '../../../src-shared/files/media.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { AddedFile } from '../../../src-shared/ipc/files.ts'
+import { localTimeOf } from '../../../src-shared/time/local-time.ts'
 import { linkWords } from '../../editor/media/embed-switch.ts'
 import { fileInsertion } from '../../editor/media/file-insertion.ts'
 import type { FilesView } from '../../editor/media/file-store.ts'

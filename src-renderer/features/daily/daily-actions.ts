@@ -1,10 +1,10 @@
 /** Opens daily notes, and applies templates. */
 
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { isDate, localTimeOf } from '../../../src-shared/daily/local-time.ts'
 import { fillTemplate } from '../../../src-shared/daily/templates.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { isDate, localTimeOf } from '../../../src-shared/time/local-time.ts'
 import { errorMessage, type WindowBridge } from '../../bridge/bridge.ts'
 import { whenOpened } from '../../session/when-opened.ts'
 import type { Notices } from '../../ui/announce.ts'

@@ -1,4 +1,4 @@
-import { isDate } from '../../../src-shared/daily/local-time.ts'
+import { isDate } from '../../../src-shared/time/local-time.ts'
 
 interface Titled {
   readonly title: string

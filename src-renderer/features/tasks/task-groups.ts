@@ -1,6 +1,7 @@
 /** Arranges the rows of the Tasks view. */
-import { addDays } from '../../../src-shared/daily/local-time.ts'
+
 import type { ListedTask, TasksRequest } from '../../../src-shared/ipc/daily.ts'
+import { addDays } from '../../../src-shared/time/local-time.ts'
 
 export interface TaskGroup {
   /** A note's id, or the name of a period. */

@@ -1,7 +1,7 @@
 import { type KeyboardEvent, type ReactNode, useState } from 'react'
-import { localTimeOf } from '../../../src-shared/daily/local-time.ts'
 import { currentLocale, t } from '../../../src-shared/i18n/translate.ts'
 import type { ListedTask } from '../../../src-shared/ipc/daily.ts'
+import { localTimeOf } from '../../../src-shared/time/local-time.ts'
 import { useReadOnlyReason } from '../../bridge/status.ts'
 import { useNotices } from '../../ui/announce.ts'
 import { classes, ShowMore } from '../../ui/button.tsx'

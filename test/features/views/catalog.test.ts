@@ -1,6 +1,7 @@
 /** The rows of views follow the notes and attachments of a device. */
 import { Readable } from 'node:stream'
 import { afterEach, expect, test } from 'vitest'
+import { restorableMax } from '../../../src-main/features/views/base-renames.ts'
 import { applied, Household, value, wait } from '../../app/support/devices.ts'
 import { linksOn, notesOn, run } from '../../app/support/operations.ts'
 
@@ -109,4 +110,60 @@ test('the pages of a view add up to its rows, and change with a note', async () 
     (await run(device, 'views/properties', request)).map(({ name }) => name)
   expect(await names(null)).toEqual(['rank', 'other', 'rare'])
   expect(await names({ source: 'filters: rank == 9' })).toEqual(['rank', 'rare', 'other'])
+})
+
+async function withBases(filters: string) {
+  const started = await start()
+  const { device, create } = started
+  const member = await device.member()
+  const yaml = (now: string) => `# Mine\nfilters: ${now} # why\nviews:\n  - name: Work\n`
+  const body = (now: string) =>
+    `Hub\n\n> \`\`\`base\n${yaml(now).replace(/^(?=.)/gm, '> ')}> \`\`\`\n\n\`\`\`\n${yaml(filters)}\`\`\`\n`
+  const hub = await create(body(filters))
+  value(await member.attachments.put({ source: 'V', path: 'A.base' }, [Buffer.from(yaml(filters))]))
+  const { updatedAt } = member.links.notes.note(hub)
+  const expectFilters = async (now: string) => {
+    expect(await member.links.notes.text(hub)).toBe(body(now))
+    expect(member.links.notes.note(hub).updatedAt).toBe(updatedAt)
+    expect((await run(device, 'files/text', { path: 'V/A.base' })).text).toBe(yaml(now))
+  }
+  return { ...started, member, expectFilters }
+}
+
+test('bases follow the rename of a notebook or a tag, and the undo of a merge', async () => {
+  const before = 'file.inFolder("Work/Old") || file.hasTag("work", "idea")'
+  const { device, create, expectFilters } = await withBases(before)
+  await create('Plan #work #idea', { notebook: 'Work/Old' })
+  await run(device, 'POST /v1/notebooks/rename', { from: 'work', to: 'Job' })
+  const renamed = 'file.inFolder("Job/Old") || file.hasTag("work", "idea")'
+  await expectFilters(renamed)
+  const merge = { what: 'tag', from: 'work', to: 'idea' }
+  value(await run(device, 'names/rename', merge))
+  await expectFilters('file.inFolder("Job/Old") || file.hasTag("idea", "idea")')
+  await run(device, 'names/restore-in-views', merge)
+  await expectFilters(renamed)
+})
+
+test('only the latest renames can be taken back in bases', async () => {
+  const { device, expectFilters } = await withBases('file.hasTag("t0")')
+  const steps = Array.from({ length: restorableMax + 1 }, (_, at) => ({
+    what: 'tag',
+    from: `t${at}`,
+    to: `t${at + 1}`,
+  }))
+  for (const step of steps) value(await run(device, 'names/rename', step))
+  for (const step of steps.toReversed()) await run(device, 'names/restore-in-views', step)
+  await expectFilters('file.hasTag("t1")')
+})
+
+test('a base keeps a renamed note, also when another takes its old name', async () => {
+  const { device, create, member, expectFilters } = await withBases('kind == link("Books")')
+  const books = await create('Books')
+  const { undo } = value(await run(device, 'links/rename', { id: books, name: 'Library' }))
+  await expectFilters('kind == link("Library")')
+  value(await run(device, 'links/undo', { undo }))
+  await expectFilters('kind == link("Books")')
+  value(await member.links.renames.rename(books, 'Shelf'))
+  await create('Books')
+  await expectFilters('kind == link("Shelf")')
 })

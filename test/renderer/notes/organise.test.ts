@@ -36,6 +36,7 @@ function organising(...parts: Partial<NoteSummary>[]) {
     trash: (ids: string[]) => each(ids, (id) => set(id, { trashed: true })),
     restore: (ids: string[]) => each(ids, (id) => set(id, { trashed: false })),
     restoreInlineTags,
+    restoreViews: async () => null,
     renameAll: (change: NameChange) =>
       each(byId.values(), ({ id, notebook, tags, inlineTags }) => {
         const renamed = (name: string) => renamedName(name, change)

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { addDays, isDate, isTimeOfDay } from '../../../src-shared/daily/local-time.ts'
 import { fillTemplate, insertTemplate, isTemplate } from '../../../src-shared/daily/templates.ts'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
+import { addDays, isDate, isTimeOfDay } from '../../../src-shared/time/local-time.ts'
 
 const values = { date: '2027-01-02', time: '14:05:09', title: 'Costs in $& {{date}}' }
 

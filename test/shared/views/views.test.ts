@@ -265,6 +265,7 @@ test.each([
   'by.contains(link("Ines")) && owned',
   'read >= today() && 3 > rank || false',
   'file.hasLink(this.file) && file.hasProperty("remark")',
+  'note.rating > 6 && !file.name.contains("Template")',
   'file.inFolder("Books/Old") && file.name.contains(this.file.name)',
   'state.contains("ne") && state.contains("w") && state != "done"',
 ])('a new note matches %s', (filters) => {

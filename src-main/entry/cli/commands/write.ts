@@ -1,4 +1,4 @@
-import { isDate } from '../../../../src-shared/daily/local-time.ts'
+import { isDate } from '../../../../src-shared/time/local-time.ts'
 import { type Command, CommandError, type Context, usageError } from '../command.ts'
 import { type Connection, hasNotes, withDevice } from '../connection.ts'
 import { findEditor } from '../editor.ts'

@@ -2,7 +2,6 @@
 
 import { z } from 'zod'
 import { ok } from '../../../../src-shared/base/outcome.ts'
-import { isDate, isTimeOfDay } from '../../../../src-shared/daily/local-time.ts'
 import {
   dailyNote,
   taskPage,
@@ -10,6 +9,7 @@ import {
   tasksRequest,
 } from '../../../../src-shared/ipc/daily.ts'
 import { boolean, string } from '../../../../src-shared/ipc/public-schema.ts'
+import { isDate, isTimeOfDay } from '../../../../src-shared/time/local-time.ts'
 import { openDailyNote } from '../../../features/daily/daily-note.ts'
 import { listTasks, tickEdit } from '../../../features/daily/tasks.ts'
 import { call, fallible, route, write } from '../operation.ts'

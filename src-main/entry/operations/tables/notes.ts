@@ -203,6 +203,11 @@ export const noteOperations = [
   write('names/rename', nameChange, async (change, device, { wait }) =>
     renameAll(await device.member(), change, wait),
   ),
+  // Takes a rename back in the views that have followed it.
+  write('names/restore-in-views', nameChange, async (change, device) => {
+    await (await device.member()).baseRenames.restore(change)
+    return ok(null)
+  }),
   renameRoute('notebook'),
   renameRoute('tag'),
 ] as const

@@ -1,0 +1,44 @@
+/** Changes the texts in a base, and the bases in a note, without an editor. */
+import { baseFencesIn } from '../../markdown/base-fences.ts'
+import { applyEdits, type Edit } from '../../markdown/edits.ts'
+import { fenceEdits } from './fence-edits.ts'
+import { type Fields, fieldsIn, isFields, isSameData, readData } from './yaml-data.ts'
+
+const expressionPaths = /^\.(?:views\.filters|filters|formulas|summaries)(?:\.|$)/
+
+/** The base with each text changed. Keys stay. */
+export function withTexts(
+  base: Fields,
+  change: (text: string, isExpression: boolean) => string,
+): Fields {
+  const changed = (value: unknown, path: string): unknown => {
+    if (typeof value === 'string') return change(value, expressionPaths.test(path))
+    if (Array.isArray(value)) return value.map((item) => changed(item, path))
+    if (!isFields(value)) return value
+    const entries = Object.entries(value)
+    return Object.fromEntries(entries.map(([key, item]) => [key, changed(item, `${path}.${key}`)]))
+  }
+  return fieldsIn(changed(base, ''))
+}
+
+/** The edits after which each fence of a note holds what `change` makes of its YAML. A fence that would not read as that stays. */
+export function baseFenceEdits(note: string, change: (yaml: string) => string): readonly Edit[] {
+  return baseFencesIn(note).flatMap(({ from, to, yaml }) => {
+    const before = yaml.replace(/\r\n/g, '\n').replace(/\n$/, '')
+    const after = change(before)
+    if (after === before) return []
+    const text = note.slice(from, to)
+    const edits = fenceEdits({ text, markAt: text.search(/[`~]/) }, before, after)
+    const [fence] = baseFencesIn(applyEdits(text, edits))
+    if (fence === undefined || !isSameData(readData(fence.yaml), readData(`${after}\n`))) return []
+    return edits.map((edit) => ({ ...edit, from: from + edit.from, to: from + edit.to }))
+  })
+}
+
+/** A string in an expression, with its quotes. */
+export const stringLiteral = /"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'/gs
+
+/** The text as it stands between these quotes in an expression. */
+export function escapedIn(quote: string, text: string): string {
+  return text.replaceAll('\\', '\\\\').replaceAll(quote, `\\${quote}`)
+}
