@@ -88,7 +88,10 @@ function drawBetween(state: EditorState, set: DecorationSet, start: number, end:
     drawBlock(block, draw)
   }
   if (add.length === 0 && set.size === 0) return set
-  return set.update({ filterFrom: from, filterTo: to, filter: () => false, add, sort: true })
+  // In a quote the parser stops behind the marks of a line, so a block that begins there is not parsed yet.
+  const parsedEnd = doc.lineAt(top.to).to
+  const filter = (_from: number, end: number): boolean => end > parsedEnd
+  return set.update({ filterFrom: from, filterTo: to, filter, add, sort: true })
 }
 
 function drawBlock(node: SyntaxNode, draw: BlockDraw): void {

@@ -119,3 +119,28 @@ test('a block stays drawn while the parser has not yet reached its edit', () => 
   expect(blocksOf(state)).toHaveLength(1)
   expect(blocksOf(parsed(state))[0].value.eq(blocksOf(before)[0].value)).toBe(false)
 })
+
+test.each(['', '> ', '> > '])(
+  'a block stays drawn wherever a slow parse stops before it: “%s”',
+  (lead) => {
+    const blocks = '[!note]\n```mermaid\npie\n```\nMore\n\n$$\ny\n$$'.replace(/^/gm, lead)
+    const doc = `Above\n\n${blocks}\n\nBelow`
+    const before = parsed(EditorState.create({ doc, extensions }))
+    const starts = (state: EditorState) =>
+      blocksOf(state).map(({ from }) => state.doc.length - from)
+    expect(starts(before)).toHaveLength(2)
+    const stops = new Set<number>()
+    for (let steps = 1; steps < 10; steps++) {
+      let calls = 0
+      const clock = vi
+        .spyOn(Date, 'now')
+        .mockImplementation(() => (calls++ < steps ? 0 : calls * 100))
+      const { state } = before.update({ changes: { from: 0, insert: 'Far ' } })
+      clock.mockRestore()
+      stops.add(syntaxTree(state).length)
+      expect(starts(state), `parsed to ${syntaxTree(state).length}`).toEqual(starts(before))
+      expect(starts(parsed(state))).toEqual(starts(before))
+    }
+    expect(stops.size).toBeGreaterThan(2)
+  },
+)
