@@ -82,7 +82,7 @@ export const viewToolbarStates: readonly State[] = [
       await reveal(page, 'main')
       await page.locator('.cm-content').press('ControlOrMeta+End')
       await page.keyboard.type('/table view')
-      await page.getByRole('option', { name: 'Table view' }).click()
+      await page.getByRole('option', { name: 'Table view', exact: true }).click()
       await page.getByRole('dialog', { name: 'Filter' }).waitFor()
     },
   },

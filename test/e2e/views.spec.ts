@@ -19,7 +19,7 @@ test('a view is made from the / menu without any YAML, and makes a note that it 
   await editor.open('Shelf\n\n')
   await editor.enter('End')
   await page.keyboard.type('/table view')
-  await page.getByRole('option', { name: 'Table view' }).click()
+  await page.getByRole('option', { name: 'Table view', exact: true }).click()
   const view = page.locator('.base')
   await expect(count(view)).toHaveText('5 results')
   const filter = view.getByRole('dialog', { name: 'Filter' })
@@ -53,8 +53,21 @@ test('a view is made from the / menu without any YAML, and makes a note that it 
   expect(device.proxy.requests('notes/create')).toEqual([])
   await button(view, 'New').click()
   await expect(view).toHaveCount(0)
+  await expect(page.locator('.title-line')).toHaveAttribute('data-placeholder', 'Title')
   await page.keyboard.type('Emma')
   await expect.poll(() => device.text(-1)).toBe('---\nstatus: read\n---\nEmma')
+  await expect(page.locator('.title-line[data-placeholder]')).toHaveCount(0)
+})
+
+test('a new view of cards asks for their image', async ({ editor, page }) => {
+  await editor.open('Shelf\n\n')
+  await editor.enter('End')
+  await page.keyboard.type('/card view')
+  await page.getByRole('option', { name: 'Card view', exact: true }).click()
+  const view = page.locator('.base')
+  await button(view, 'Next').click()
+  await view.getByLabel('Image').selectOption('author')
+  await expect.poll(editor.saved).toContain('    image: note.author\n')
 })
 
 test('a fence in a callout keeps its DOM and its panel while it changes, and Undo takes a change back', async ({

@@ -5,6 +5,7 @@
 import { foldedRanges } from '@codemirror/language'
 import { type EditorState, type Line, StateEffect, StateField } from '@codemirror/state'
 import { Decoration, type DecorationSet, EditorView } from '@codemirror/view'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { derivedTitle, onOneLine } from '../../../src-shared/notes/title.ts'
 import type { Properties } from '../../../src-shared/properties/property-model.ts'
@@ -150,6 +151,11 @@ function decorate(state: EditorState): DecorationSet {
   const place = titlePlaceOf(state)
   if (place.kind === 'field') return Decoration.none
   const { from, to } = place.line
+  // Only a text without properties is empty, and gets the editor's own placeholder.
+  if (from === to && from > 0) {
+    const attributes = { class: 'title-line', 'data-placeholder': t('Title') }
+    return Decoration.set(Decoration.line({ attributes }).range(from))
+  }
   return Decoration.set(place.kind === 'line' ? asTitle.range(from) : hidden.range(from, to))
 }
 

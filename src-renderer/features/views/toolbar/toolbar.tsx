@@ -12,6 +12,7 @@ import { FilterPanel } from './filter-panel.tsx'
 import { PanelButton } from './panel.tsx'
 import { PropertiesPanel } from './properties-panel.tsx'
 import { GroupPanel, SortPanel } from './sort-panel.tsx'
+import { ImageSetting } from './view-settings.tsx'
 import { iconOf, ViewsPanel } from './views-panel.tsx'
 import './toolbar.css'
 
@@ -190,7 +191,10 @@ export function Toolbar(props: ToolbarProps) {
               icon={Columns3}
               {...panel(
                 'properties',
-                <PropertiesPanel {...editing} request={{ source, view: index, this: subject }} />,
+                <>
+                  {isGuided && editing.view.type === 'cards' ? <ImageSetting {...editing} /> : null}
+                  <PropertiesPanel {...editing} request={{ source, view: index, this: subject }} />
+                </>,
               )}
             />
             <button

@@ -99,9 +99,28 @@ function TableOptions(props: OptionsProps) {
   return <OptionSelect {...props} name="rowHeight" label={t('Row height')} values={values} />
 }
 
+function ImageOption({ view, choices, set }: Omit<OptionsProps, 'options'>) {
+  return (
+    <Setting label={t('Image')}>
+      <PropertySelect
+        label={t('Image')}
+        choices={choices}
+        value={view.image ? idOf(view.image) : ''}
+        first={{ id: '', title: t('No image') }}
+        onChange={(id) => set('image', id || undefined)}
+      />
+    </Setting>
+  )
+}
+
+/** The one setting that a new view of cards asks for. */
+export function ImageSetting(props: PanelProps) {
+  const set = (key: string, value: unknown) => props.actions.changeView(setOption(key, value))
+  return <ImageOption view={props.view} choices={useChoices(props)} set={set} />
+}
+
 function CardOptions(props: OptionsProps) {
-  const { view, options, choices, set } = props
-  const image = view.image ? idOf(view.image) : ''
+  const { view, options, set } = props
   const slider = (
     name: 'cardSize' | 'imageAspectRatio',
     label: string,
@@ -123,16 +142,8 @@ function CardOptions(props: OptionsProps) {
   return (
     <>
       {slider('cardSize', t('Card size'), 100, 500, 10)}
-      <Setting label={t('Image')}>
-        <PropertySelect
-          label={t('Image')}
-          choices={choices}
-          value={image}
-          first={{ id: '', title: t('No image') }}
-          onChange={(id) => set('image', id || undefined)}
-        />
-      </Setting>
-      {image === '' ? null : (
+      <ImageOption {...props} />
+      {!view.image ? null : (
         <>
           <OptionSelect
             {...props}
