@@ -67,7 +67,7 @@ export function createFeatureParts(parts: EditingParts) {
     ...parts,
     ...{ disk, log, random: parts.options.random, attachments, derived },
     retagged: (id) => events.notes([id]),
-    renamed: (ids) => baseRenames.followNotes(ids),
+    renamed: (renaming) => baseRenames.followNotes(renaming),
   })
   const baseRenames: BaseRenames = new BaseRenames({
     ...{ links, attachments, self: parts.self },

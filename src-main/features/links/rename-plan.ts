@@ -79,6 +79,13 @@ export interface RenamePlan {
   readonly repairs: readonly Repair[]
 }
 
+/** The notes that a rename concerns, and all names before and after it. */
+export interface Renaming {
+  readonly notes: readonly NoteNames[]
+  readonly before: NameTable
+  readonly after: NameTable
+}
+
 /** Earlier repairs that bear on a new one; see `RepairContext`. */
 export interface Precedents {
   readonly preferred?: readonly Repair[]
@@ -109,7 +116,7 @@ export async function planRename(
   ports: PlanPorts,
   requests: readonly NameRequest[],
   precedents: Precedents = {},
-): Promise<RenamePlan & { readonly undo: readonly NameRequest[] }> {
+): Promise<RenamePlan & { readonly undo: readonly NameRequest[]; readonly renaming: Renaming }> {
   const { index } = ports
   const steps: Step[] = []
   for (const request of requests) {
@@ -128,7 +135,9 @@ export async function planRename(
       ? {}
       : { naming: { title: note.explicitTitle, isRenamed: note.fields[renamedField] === true } }),
   }))
-  return { changes, repairs, undo }
+  const notes = listed.map(({ before }) => before)
+  const renaming = { notes, before: index.names.with(notes), after: names }
+  return { changes, repairs, undo, renaming }
 }
 
 /** A note's notebook and property tags, for comparison. */

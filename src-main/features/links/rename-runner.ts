@@ -23,6 +23,7 @@ import {
   type PlanPorts,
   planRename,
   type RenamePlan,
+  type Renaming,
   type Repair,
   type TagChange,
 } from './rename-plan.ts'
@@ -48,8 +49,8 @@ export interface RenamesPorts extends PlanPorts {
   indexOf(id: NoteId): number
   appliedIndex(): number
   newToken(): string
-  /** These notes have been renamed or moved, and the links in texts are updated. */
-  renamed(ids: readonly NoteId[]): Promise<void>
+  /** Notes have been renamed or moved, and the links in texts are updated. */
+  renamed(renaming: Renaming): Promise<void>
   warn(error: unknown): void
 }
 
@@ -206,7 +207,8 @@ export class RenameRunner {
     })
     if (requests.length === 0) return
     await index.read()
-    await this.run(await planRename(this.#ports, requests, { earlier: repairs }))
+    const plan = await planRename(this.#ports, requests, { earlier: repairs })
+    await this.run({ changes: plan.changes, repairs: plan.repairs })
   }
 
   #isAt(id: NoteId, path: NotePath): boolean {

@@ -90,10 +90,10 @@ export class Renames {
   }
 
   async #run(requests: readonly NameRequest[], options: RenameOptions): Promise<Result> {
-    const { undo: reverse, ...plan } = await planRename(this.#ports, requests, options)
+    const { undo: reverse, renaming, ...plan } = await planRename(this.#ports, requests, options)
     const updated = await this.#runner.run(plan, options.write, options.moved)
     if (!updated.ok) return updated
-    await this.#ports.renamed(plan.changes.map(({ id }) => id))
+    await this.#ports.renamed(renaming)
     const preferred = undoing(plan.repairs)
     this.#latest = reverse.every(isMove) ? { reverse, preferred } : null
     const back = options.undo ?? this.change.bind(this)

@@ -6,7 +6,7 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { ok } from '../../../src-shared/base/outcome.ts'
 import { addressOf } from '../../../src-shared/files/file.ts'
 import { isBase } from '../../../src-shared/files/media.ts'
-import { wikiLinkTo } from '../../../src-shared/links/link-spelling.ts'
+import { pathLink, reaches, wikiLinkTo } from '../../../src-shared/links/link-spelling.ts'
 import { type NameChange, renamedName } from '../../../src-shared/notes/replicated/renaming.ts'
 import { isSameName } from '../../../src-shared/notes/scope.ts'
 import { baseFenceEdits } from '../../../src-shared/views/editing/base-texts.ts'
@@ -18,6 +18,7 @@ import { withTextEdits } from '../../core/notes/writes/replacements.ts'
 import type { Attachments } from '../attachments/attachments.ts'
 import { readText, replaceText } from '../attachments/text-files.ts'
 import type { Links } from '../links/links.ts'
+import type { Renaming } from '../links/rename-plan.ts'
 
 export interface BaseRenamesPorts {
   readonly links: Pick<Links, 'index' | 'notes' | 'slices' | 'write'>
@@ -64,16 +65,19 @@ export class BaseRenames {
     await this.#change(this.#bases(), (yaml, home) => former.get(`${home}\n${yaml}`) ?? yaml)
   }
 
-  /** These notes have a new name or notebook. A link in a base that finds one of them only by a former name gets its current one. */
-  async followNotes(ids: readonly NoteId[]): Promise<void> {
-    const [bases, renamed, { index }] = [this.#bases(), new Set(ids), this.#ports.links]
-    if (bases.notes.length + bases.files.length === 0) return
-    await index.named()
-    const from = { id: '', source: index.get(ids[0] ?? '')?.names.source ?? '', folder: '' }
-    await this.#rename(bases, 'note', (name) => {
-      const found = index.names.resolve(from, { form: 'wiki', name })
-      const isOutdated = found?.by === 'former' && renamed.has(found.note.id)
-      return isOutdated ? wikiLinkTo(index.names, from, found.note) : name
+  /** A link in a base that meant one of the notes, and no longer finds it by its name, gets the new one. */
+  async followNotes({ notes, before, after }: Renaming): Promise<void> {
+    const ids = new Set(notes.map(({ id }) => id))
+    const from = { id: '', source: notes[0]?.source ?? '', folder: '' }
+    await this.#rename(this.#bases(), 'note', (name) => {
+      const like = { form: 'wiki', name } as const
+      const meant = before.resolve(from, like)
+      const note =
+        meant && meant.by !== 'alias' && ids.has(meant.note.id) && after.get(meant.note.id)
+      if (!note || reaches(after, from, like, note)) return name
+      return name.includes('/')
+        ? pathLink(after, from, note, { like, ending: '' })
+        : wikiLinkTo(after, from, note)
     })
   }
 

@@ -1,7 +1,7 @@
 /**
  * Carries the rename of a notebook, a tag or a note into the expressions of a base.
  *
- * [Y5] Only a string that an expression takes for such a name changes, and it then reads as the new name.
+ * [Y5] Only a link, or a string that an expression takes for such a name, changes, and it then reads as the new name.
  */
 import { applyEdits, type Edit } from '../../markdown/edits.ts'
 import { type Expression, parseExpression } from '../expression.ts'
@@ -16,6 +16,8 @@ const namePatterns: Readonly<Record<Named, RegExp>> = {
   tag: /^(#?)(.+)/s,
   note: /^(\[\[)?([^#|[\]]+)/,
 }
+
+const wikiLink = /^\[\[.+\]\]$/
 
 const argumentsOf: ReadonlyMap<string, Named> = new Map([
   ['inFolder', 'notebook'],
@@ -32,9 +34,19 @@ export function renamedInBase(
   what: Named,
   renamed: (name: string) => string,
 ): string {
-  const follow = (text: string, isExpression: boolean): string =>
-    isExpression ? applyEdits(text, editsIn(text, what, renamed)) : text
+  const follow = (text: string, isExpression: boolean): string => {
+    if (isExpression) return applyEdits(text, editsIn(text, what, renamed))
+    // A board's column may be a link.
+    return what === 'note' && wikiLink.test(text) ? withName(text, what, renamed) : text
+  }
   return rewrite(source, (base) => withTexts(base, follow)) ?? source
+}
+
+function withName(text: string, what: Named, renamed: (name: string) => string): string {
+  return text.replace(
+    namePatterns[what],
+    (_all, lead: string | undefined, name: string) => (lead ?? '') + (renamed(name) || name),
+  )
 }
 
 function editsIn(text: string, what: Named, renamed: (name: string) => string): readonly Edit[] {
@@ -45,10 +57,7 @@ function editsIn(text: string, what: Named, renamed: (name: string) => string): 
       ? (text.slice(at).match(stringLiteral) ?? [])
       : []
     if (named !== what || written === undefined) return []
-    const after = value.replace(
-      namePatterns[what],
-      (_all, lead: string | undefined, name: string) => (lead ?? '') + (renamed(name) || name),
-    )
+    const after = withName(value, what, renamed)
     const insert = escapedIn(written.charAt(0), after)
     return after === value ? [] : { from: at + 1, to: at + written.length - 1, insert }
   })
@@ -66,7 +75,7 @@ function* stringsIn(node: Expression, named: Named | null): Generator<NamingStri
     case 'literal': {
       const { at, value } = node
       if (typeof value === 'string')
-        yield { at, value, named: /^\[\[.+\]\]$/.test(value) ? 'note' : named }
+        yield { at, value, named: wikiLink.test(value) ? 'note' : named }
       return
     }
     case 'list':

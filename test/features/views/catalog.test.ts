@@ -2,7 +2,8 @@
 import { Readable } from 'node:stream'
 import { afterEach, expect, test } from 'vitest'
 import { restorableMax } from '../../../src-main/features/views/base-renames.ts'
-import { applied, Household, value, wait } from '../../app/support/devices.ts'
+import { DeskWindow } from '../../app/support/desk-window.ts'
+import { applied, Household, until, value, wait } from '../../app/support/devices.ts'
 import { linksOn, notesOn, run } from '../../app/support/operations.ts'
 
 const house = new Household()
@@ -166,4 +167,19 @@ test('a base keeps a renamed note, also when another takes its old name', async 
   value(await member.links.renames.rename(books, 'Shelf'))
   await create('Books')
   await expectFilters('kind == link("Shelf")')
+})
+
+test('a base follows a note that is renamed in its first line, and a path stays a path', async () => {
+  const filters = (name: string) => `file.hasLink("${name}") || a == "[[Sky/${name}]]"`
+  const { device, create, member, expectFilters } = await withBases(filters('Sun'))
+  const sun = await create('Sun\nbody', { notebook: 'Sky' })
+  const window = await DeskWindow.open(device, sun)
+  window.goBehind('Sun')
+  window.type('ny')
+  await until('the keys', () => member.links.notes.note(sun).title === 'Sunny')
+  await expectFilters(filters('Sun'))
+  const { undo } = value(await linksOn(device).titleLeft(sun))
+  await expectFilters(filters('Sunny'))
+  value(await linksOn(device).undo(undo))
+  await expectFilters(filters('Sun'))
 })

@@ -27,6 +27,12 @@ test.each([
   expect(readData(renamedInBase(JSON.stringify(base('x')), what, renamed))).toEqual(base('y'))
 })
 
+test('a board’s columns follow a note, and no tag of its name', () => {
+  const base = (name: string) => `views:\n  - groupOrder: ["[[${name}]]", x, ""]\n`
+  expect(renamedInBase(base('x'), 'note', renamed)).toBe(base('y'))
+  expect(renamedInBase(base('x'), 'tag', renamed)).toBe(base('x'))
+})
+
 test.each(['a: [', 'filters: file.hasTag("x"', 'a: &a file.hasTag("x")\nb: *a\nfilters: *a\nc: ['])(
   'what cannot be read stays: %s',
   (source) => expect(renamedInBase(source, 'tag', renamed)).toBe(source),
