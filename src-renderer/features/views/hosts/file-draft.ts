@@ -4,6 +4,7 @@
  */
 import type { Outcome } from '../../../../src-shared/base/outcome.ts'
 import type { FileText } from '../../../../src-shared/ipc/files.ts'
+import { mergeBase } from '../../../../src-shared/notes/editing/merging/bases/merge-base.ts'
 import { createStore, type Readable } from '../../../ui/store.ts'
 
 /** How long a change waits for the next one, in ms. */
@@ -44,6 +45,17 @@ export interface FileDraft extends Readable<DraftState> {
 
 type Text = Extract<FileText, { kind: 'text' }>
 
+/** The draft on top of the file's new content, or null if that has all of it. After a conflict it stays, and its save keeps both. */
+function rebased(draft: Text, before: FileText | null, now: FileText): Text | null {
+  if (before?.kind !== 'text' || now.kind !== 'text') return draft
+  if (before.hash !== draft.hash || now.hash === draft.hash) return draft
+  const asFence = ({ text }: Text): readonly string[] => ['', ...text.split('\n'), '']
+  const merged = mergeBase([asFence(before), asFence(now), asFence(draft)])
+  if (merged === null || merged.isAmbiguous || merged.conflicts.length > 0) return draft
+  const text = merged.lines.slice(1, -1).join('\n')
+  return text === now.text ? null : { ...now, text }
+}
+
 export function createFileDraft(ports: DraftPorts): FileDraft {
   const store = createStore<DraftState>({
     file: null,
@@ -80,6 +92,7 @@ export function createFileDraft(ports: DraftPorts): FileDraft {
     const file = await ports.read()
     if (read !== reads) return
     isBehind = file.kind === 'not-here' && stored?.kind === 'text'
+    if (!isSaving && draft !== null) draft = rebased(draft, stored, file)
     if (!isBehind && JSON.stringify(file) !== JSON.stringify(stored)) stored = file
     emit()
   }

@@ -51,6 +51,31 @@ test('an open panel puts saving off, but not for ever', async () => {
   expect(device.saves).toEqual(['#a b'])
 })
 
+test.each(['\n', '\r\n'])('a waiting change is merged with one that arrives: %j', async (end) => {
+  const base = (folder: string, limit: number) =>
+    `# Mine\nfilters: file.inFolder("${folder}")\nviews:\n  - name: A\n    limit: ${limit}\n`.replaceAll(
+      '\n',
+      end,
+    )
+  const { device, draft } = await opened()
+  const arrive = (text: string) => {
+    device.text = text
+    return draft.load()
+  }
+  await arrive(base('Work', 1))
+  draft.write(base('Work', 2))
+  await arrive(base('Job', 1))
+  await vi.advanceTimersByTimeAsync(2 * pauseMs)
+  // After a conflict, the device keeps the other version beside the file.
+  draft.write(base('Job', 3))
+  await arrive(base('Job', 4))
+  await vi.advanceTimersByTimeAsync(2 * pauseMs)
+  expect(device.saves).toEqual([
+    `#${base('Job', 1)} ${base('Job', 2)}`,
+    `#${base('Job', 2)} ${base('Job', 3)}`,
+  ])
+})
+
 test('a change names the content that it started from, though another has arrived', async () => {
   const { device, draft } = await opened()
   draft.write('mine')
