@@ -50,8 +50,16 @@ function writtenFor(typed: string, type: PropertyType): string {
   return type === 'number' && isNumeral(withPoint(text)) ? withPoint(text) : text
 }
 
-export function TextField({ view, property, type, edit }: FieldProps) {
+/** A number that has become a text because of its separators, such as `1,200`. */
+function isMistypedNumber(text: string): boolean {
+  const isGrouped = /^[-+]?[1-9]\d{0,2}(?:[.,]\d{3})+(?:[.,]\d+)?$/.test(text)
+  return isGrouped && (isAmbiguousNumber(text) || !isNumeral(text))
+}
+
+export function TextField({ view, property, type: usual, edit }: FieldProps) {
   const text = textOf(property)
+  const [isCorrecting, setCorrecting] = useState(false)
+  const type = isCorrecting ? 'number' : usual
   const isNumber = type === 'number' && typeOf(property) === 'number'
   const field = useRef<HTMLTextAreaElement>(null)
   /** As it was when the field got the focus, so that quotes which a half-typed text needs do not stay. */
@@ -103,10 +111,14 @@ export function TextField({ view, property, type, edit }: FieldProps) {
       readOnly={readOnly}
       data-stop
       onFocus={() => {
-        style.current = styleOf(property)
+        style.current = isMistypedNumber(text) ? 'loose' : styleOf(property)
+        setCorrecting(isMistypedNumber(text))
         setEditing(true)
       }}
-      onBlur={() => setEditing(false)}
+      onBlur={() => {
+        setEditing(false)
+        setCorrecting(false)
+      }}
       onCompositionStart={() => {
         isComposing.current = true
       }}
