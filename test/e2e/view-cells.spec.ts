@@ -54,6 +54,11 @@ test('a refused text stays in its cell, a block fills its neighbours, and the me
   await expect(cellOf(page, 'Emma', 1)).toHaveText('8')
   await press(page, 'ArrowDown', 'ControlOrMeta+v')
   await expect(notice(page)).toContainText('2 × 2 cells don’t fit here.')
+  await page.evaluate(() => navigator.clipboard.writeText('six\t66'))
+  await press(page, 'ControlOrMeta+v')
+  await expect(notice(page)).toContainText('1 cell wasn’t saved')
+  await press(page, 'Escape', 'ControlOrMeta+z')
+  await expect.poll(() => device.text(emma)).toBe(front('price: 8\nzip: "12345"'))
 
   const choose = async (name: string) => {
     await cellOf(page, 'Emma', 1).click({ button: 'right' })
@@ -125,6 +130,7 @@ test.describe('in German', () => {
     await price.selectText()
     await page.keyboard.type('1.200')
     await expect.poll(() => device.text(dune)).toContain('price: "1.200"\n')
+    await price.blur()
     await price.selectText()
     await page.keyboard.type('7,50')
     await expect.poll(() => device.text(dune)).toContain('price: 7.50\n')

@@ -258,14 +258,15 @@ test('a cell that is being edited outlasts another device’s save of the file',
   await expect(view).toContainText('F. Herbert')
 })
 
-for (const place of ['a fence', 'a file’s tab'])
+for (const place of ['a fence', 'the reading view', 'a file’s tab'])
   test(`in ${place}, Ctrl+Z takes back changes of the view and of cells in their order`, async ({
     editor,
     page,
     device,
   }) => {
     await editor.open(`Shelf\n\n${fenced(booksBase)}\n`, { 'Books.base': booksBase })
-    if (place !== 'a fence') {
+    if (place === 'the reading view') await editor.press('ControlOrMeta+e')
+    if (place === 'a file’s tab') {
       await editor.press('ControlOrMeta+p')
       await page.getByRole('combobox', { name: 'Go to note' }).fill('books')
       await page.getByRole('option', { name: 'Books.base' }).click()

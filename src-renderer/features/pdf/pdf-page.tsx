@@ -1,4 +1,4 @@
-import { Link, Printer } from 'lucide-react'
+import { Copy, Printer } from 'lucide-react'
 import { useEffect, useEffectEvent, useRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { errorMessage, useBridge } from '../../bridge/bridge.ts'
@@ -100,7 +100,7 @@ export function PdfPage({
                   label={t('Copy link to this page')}
                   onClick={() => void copyLink().catch(errorMessage).then(ports.notify)}
                 >
-                  <Link size={15} aria-hidden />
+                  <Copy size={15} aria-hidden />
                 </IconButton>
                 <IconButton label={t('Print…')} keys={keysOf('note.print')} onClick={print}>
                   <Printer size={16} aria-hidden />

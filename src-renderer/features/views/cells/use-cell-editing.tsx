@@ -30,8 +30,8 @@ export interface EditableCell {
   /** `isReplacing`: the key that is being pressed begins a new text. */
   edit(place: EditorPlace, isReplacing?: boolean): void
   toggle(): void
-  /** An empty text clears the cell. `to` gets the write instead of the device. */
-  replace(text: string, to?: (write: Write) => void): void
+  /** An empty text clears the cell. `to` gets the write instead of the device. False: the text was refused. */
+  replace(text: string, to?: (write: Write) => void): boolean
 }
 
 export interface CellEditing {
@@ -103,6 +103,7 @@ export function useCellEditing({ hold }: View, writes: CellWrites): CellEditing 
       replace: (text, to) => {
         const refusal = save(pastedDraft(before, text), to)
         if (refusal !== null) report(refusal)
+        return refusal === null
       },
       edit: ({ left, ...place }, isReplacing = false) => {
         const kept = (waiting?.error && waiting.draft) || before

@@ -6,7 +6,8 @@ import { type BaseChange, rewrite } from '../../../../src-shared/views/editing/r
 export interface BaseWriter {
   /** Changes the YAML as it is now. Returns why that failed, or null. */
   change(change: BaseChange): string | null
-  undo(): void
+  /** False if there is nothing to take back, or somebody has changed the base since. */
+  undo(): boolean
 }
 
 /** The new YAML, or a message for the user. */

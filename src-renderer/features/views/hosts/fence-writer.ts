@@ -2,6 +2,7 @@ import { isolateHistory } from '@codemirror/commands'
 import { ensureSyntaxTree } from '@codemirror/language'
 import type { EditorState } from '@codemirror/state'
 import type { EditorView } from '@codemirror/view'
+import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { closestNode } from '../../../../src-shared/markdown/syntax-nodes.ts'
 import { fenceEdits } from '../../../../src-shared/views/editing/fence-edits.ts'
@@ -9,6 +10,7 @@ import { isBaseFence } from '../../../editor/preview/bases.ts'
 import { codeOf } from '../../../editor/preview/code-text.ts'
 import { isLocked, modeOf, setMode } from '../../../editor/preview/mode.ts'
 import { undoWithGroups } from '../../../session/undo-groups.ts'
+import { undoStepsMax } from '../../../ui/announce.ts'
 import { type BaseWriter, cannotChange, changed } from './base-writer.ts'
 import { fenceStart } from './fence-ids.ts'
 import { endOf } from './fence-span.ts'
@@ -27,28 +29,41 @@ function find(state: EditorState, fence: number) {
 
 /** Each change is one step of the note's undo history. Like a checkbox, a view can be changed in the reading view. */
 export function fenceWriter(view: EditorView, fence: number): BaseWriter {
+  /** For the reading view, where the note's history is out of reach. */
+  let steps: { readonly before: string; readonly after: string }[] = []
+  const write = (change: (source: string) => Outcome<string, string>): string | null => {
+    const { state } = view
+    const found = isLocked(state) ? null : find(state, fence)
+    if (found === null) return t('This note can’t be edited right now.')
+    const after = change(found.source)
+    if (!after.ok) return after.error
+    if (after.value === found.source) return null
+    const start = state.doc.lineAt(found.from).from
+    const text = { text: state.sliceDoc(start, found.to), markAt: found.from - start }
+    const changes = fenceEdits(text, found.source, after.value).map(({ from, to, insert }) => ({
+      from: start + from,
+      to: start + to,
+      insert,
+    }))
+    const annotations = isolateHistory.of('full')
+    const transaction = state.update({ changes, userEvent: 'input.view', annotations })
+    if (find(transaction.state, fence)?.source !== after.value) return cannotChange()
+    view.dispatch(transaction)
+    return null
+  }
   return {
-    change: (change) => {
-      const { state } = view
-      const found = isLocked(state) ? null : find(state, fence)
-      if (found === null) return t('This note can’t be edited right now.')
-      const after = changed(found.source, change)
-      if (!after.ok) return after.error
-      if (after.value === found.source) return null
-      const start = state.doc.lineAt(found.from).from
-      const text = { text: state.sliceDoc(start, found.to), markAt: found.from - start }
-      const changes = fenceEdits(text, found.source, after.value).map(({ from, to, insert }) => ({
-        from: start + from,
-        to: start + to,
-        insert,
-      }))
-      const annotations = isolateHistory.of('full')
-      const transaction = state.update({ changes, userEvent: 'input.view', annotations })
-      if (find(transaction.state, fence)?.source !== after.value) return cannotChange()
-      view.dispatch(transaction)
-      return null
+    change: (change) =>
+      write((before) => {
+        const after = changed(before, change)
+        if (after.ok && after.value !== before)
+          steps = [...steps, { before, after: after.value }].slice(-undoStepsMax)
+        return after
+      }),
+    undo: () => {
+      const step = steps.pop()
+      if (modeOf(view.state) !== 'reading') return undoWithGroups(view)
+      return write((now) => (now === step?.after ? ok(step.before) : fail(''))) === null
     },
-    undo: () => void undoWithGroups(view),
   }
 }
 

@@ -73,7 +73,11 @@ export function useBaseFile(path: string): BaseFile {
   }, [bridge, draft])
   const writer = useMemo<BaseWriter>(
     () => ({
-      undo: draft.undo,
+      undo: () => {
+        const { canUndo } = draft.get()
+        draft.undo()
+        return canUndo
+      },
       change: (change) => {
         const { file } = draft.get()
         if (file?.kind !== 'text') return t('File not found')

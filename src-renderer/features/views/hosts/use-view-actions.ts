@@ -1,4 +1,5 @@
 import { useMemo, useRef } from 'react'
+import { t } from '../../../../src-shared/i18n/translate.ts'
 import { setProperty } from '../../../../src-shared/properties/set-property.ts'
 import type { BaseChange } from '../../../../src-shared/views/editing/rewrite.ts'
 import {
@@ -76,7 +77,11 @@ export function useViewActions(view: View, index: number, writer: BaseWriter | n
       undo: () => {
         if ((changes.at(-1) ?? -1) < notices.nextUndo()) return false
         changes.pop()
-        latest.current.writer?.undo()
+        notices.notify(
+          latest.current.writer?.undo()
+            ? t('Undone: {action}', { action: t('Changed the view.') })
+            : t('This can no longer be undone.'),
+        )
         return true
       },
       sortBy: (id, direction) => changeView(sortBy(id, direction)),

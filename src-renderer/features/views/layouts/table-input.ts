@@ -47,8 +47,18 @@ export function useTableInput(
     const places = placesFor(block, grid, result.columns, editing.editable)
     if (!places.ok) return notices.notify(places.error)
     const edits: Write[] = []
-    for (const [cell, text] of places.value) cell.replace(text, (each) => edits.push(each))
-    void writes.write(...edits)
+    const { length: count } = places.value.filter(
+      ([cell, text]) => !cell.replace(text, (each) => edits.push(each)),
+    )
+    void writes.write(...edits).then(() => {
+      if (count === 0 || edits.length + count === 1) return
+      notices.notify(
+        t(
+          '{count, plural, one {# cell wasn’t saved, and is} other {# cells weren’t saved, and are}} marked in red.',
+          { count },
+        ),
+      )
+    })
   }
   const edit = (isReplacing = false): void => {
     const within = grid.element.current
