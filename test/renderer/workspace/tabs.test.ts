@@ -53,6 +53,22 @@ test('stored tabs are read back, and damaged ones are not', () => {
   expect(activePage(odd)).toEqual({ kind: 'empty' })
 })
 
+test('tabs of version 1 are read whole, with every kind of page that it had', () => {
+  const placed = { ...note(2), place: { anchor: 3, head: 5, top: 40 } }
+  const graph = { kind: 'graph', around: note(1).id }
+  const tabs = [
+    { back: [], page: { kind: 'empty' }, forward: [] },
+    { back: [note(1), { kind: 'tasks' }], page: placed, forward: [graph] },
+  ]
+  const beside = { back: [], page: { kind: 'graph', around: null }, forward: [] }
+  const panes = [
+    { active: 1, tabs },
+    { active: 0, tabs: [beside] },
+  ]
+  const read = parseTabs(JSON.stringify({ version: 1, active: 1, panes }))
+  expect(JSON.parse(serialiseTabs(read))).toEqual({ version: 2, active: 1, panes })
+})
+
 test('the tab of a file is stored with its page, zoom and view, and bad values are dropped', () => {
   const restored = (page) => activePage(parseTabs(serialiseTabs(singleTab(page))))
   const lease = { kind: 'file', path: 'Flat/lease.pdf' }
