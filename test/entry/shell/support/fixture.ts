@@ -1,0 +1,34 @@
+import { test as base } from '@playwright/test'
+import { Machine } from './machine.ts'
+import { desktopSkipReason } from './runtime.ts'
+
+const skipReason = desktopSkipReason()
+
+interface Fixtures {
+  /** For a test with several machines. */
+  createMachine(): Promise<Machine>
+  readonly machine: Machine
+}
+
+/** Playwright's `test` with machines for the desktop app. A failed test leaves their screens and the apps' errors in `test-results`. */
+export const test = base.extend<Fixtures>({
+  // biome-ignore lint/correctness/noEmptyPattern: Playwright reads a fixture's needs from this pattern.
+  createMachine: async ({}, use, info) => {
+    info.skip(skipReason !== null, skipReason ?? '')
+    const machines: Machine[] = []
+    await use(async () => {
+      const machine = await Machine.create()
+      machines.push(machine)
+      return machine
+    })
+    for (const [index, machine] of machines.entries()) {
+      if (info.status !== info.expectedStatus) {
+        await machine.display.screenshot(info.outputPath(`screen-${index + 1}.png`))
+        const body = machine.apps.map((app) => app.stderr).join('\n')
+        await info.attach(`stderr-${index + 1}`, { body })
+      }
+      await machine.close()
+    }
+  },
+  machine: async ({ createMachine }, use) => use(await createMachine()),
+})
