@@ -5,7 +5,7 @@ import type { Fragment, TextVersion } from './fragments.ts'
 import { isBreakBefore, sharesLineWith, textOfRange } from './fragments.ts'
 import { type Item, match, type Pair } from './matching.ts'
 import { isListed, keyOf, levelOf, type Segment } from './segments.ts'
-import { begins, isTicked, itemComparisonKey, tokensOf, withoutEnd } from './tokens.ts'
+import { extended, isTicked, itemComparisonKey, textOf, tokensOf, withoutEnd } from './tokens.ts'
 
 export interface Addition {
   readonly fragments: readonly Fragment[]
@@ -126,17 +126,28 @@ export function together(
   return found
 }
 
-/** If the blocks of `some` stand letter for letter among those of `all`, their pairs: both sides then stay whole. Else null. */
+/**
+ * If `some` stand letter for letter among `all`, their pairs: both sides then stay whole. They must be whole blocks there, or
+ * sentences of the paragraph that both sides began or continued. Else null.
+ */
 function pairsWithin(some: readonly Addition[], all: readonly Addition[]): readonly Pair[] | null {
   const [first, last] = [some[0], some.at(-1)]
-  if (!first?.isFirst || first.isLine || !last?.isLast || some.length >= all.length) return null
-  const textOf = ({ fragments }: Addition) => fragments.map(({ text }) => text).join('\n')
-  const texts = some.map(textOf)
-  const from = all.findIndex((each) => each.isFirst && textOf(each) === texts[0])
-  const within = from < 0 ? [] : all.slice(from, from + some.length)
-  const isSame =
-    within.length === some.length && within.every((each, at) => textOf(each) === texts[at])
-  return isSame && within.at(-1)?.isLast ? some.map((_, at) => [at, from + at]) : null
+  if (first === undefined || first.isLine || some.length >= all.length) return null
+  const isSame = (one: Addition, other: Addition | undefined) =>
+    one.fragments.length === other?.fragments.length &&
+    one.fragments.every(({ text }, at) => text === other.fragments[at]?.text)
+  const from = all.findIndex((each) => each.isFirst && isSame(first, each))
+  const areBlocks =
+    first.isFirst && last?.isLast && from >= 0 && all[from + some.length - 1]?.isLast
+  if (areBlocks && some.every((each, at) => isSame(each, all[from + at])))
+    return some.map((_, at) => [at, from + at])
+  if (first.isFirst !== all[0]?.isFirst) return null
+  const pairs: Pair[] = []
+  for (const [at, each] of all.entries()) {
+    if (each.isInside || (at > 0 && each.isFirst)) break
+    if (isSame(each, some[pairs.length])) pairs.push([pairs.length, at])
+  }
+  return pairs.length === some.length ? pairs : null
 }
 
 /** New rows and items that precede a conflicting segment are placed before both of its versions. */
@@ -283,8 +294,8 @@ function beginsEntry(addition: Addition, next: Addition | undefined): boolean {
 
 /** Additions that begin the following paragraph or list come last. */
 function inOrder(committed: readonly Addition[], ours: readonly Addition[]): readonly Addition[] {
-  if (committed.length === 1 && isBegunBy(ours[0], committed[0])) return ours
-  if (ours.length === 1 && isBegunBy(committed[0], ours[0])) return committed
+  const longer = extending(committed, ours) ?? extending(ours, committed)
+  if (longer !== null) return longer
   const [end, ourEnd] = [startOfLeadIn(committed, ours), startOfLeadIn(ours, committed)]
   const before = continuationsFirst(committed.slice(0, end), ours.slice(0, ourEnd))
   // A lead-in without a break inside stands next to what it leads into.
@@ -337,9 +348,20 @@ function partsOf(additions: readonly Addition[]): readonly Part[] {
   return parts
 }
 
-/** Whether `other` is a prefix of `one`, ignoring its final punctuation and empty cells. */
-function isBegunBy(one: Addition | undefined, other: Addition | undefined): boolean {
-  const [text, begun] = [one?.fragments[0]?.text, other?.fragments[0]?.text]
-  if (text === undefined || begun === undefined) return false
-  return begins(withoutEnd(tokensOf(begun.replace(/[\s|]+$/, ''))), tokensOf(text))
+/** `longer`, if `shorter` is one addition that it begins with, ignoring final punctuation and empty cells; else null. */
+function extending(
+  shorter: readonly Addition[],
+  longer: readonly Addition[],
+): readonly Addition[] | null {
+  const begun = shorter.length === 1 ? shorter[0]?.fragments[0]?.text : undefined
+  const [first] = longer
+  const fragment = first?.fragments[0]
+  if (begun === undefined || first === undefined || fragment === undefined) return null
+  const tokens = tokensOf(begun.replace(/[\s|]+$/, ''))
+  const isPunctuation = tokens.length > 0 && withoutEnd(tokens).length === 0
+  const whole = isPunctuation ? null : extended(tokens, tokensOf(fragment.text))
+  if (whole === null) return null
+  // A sign after the last bar would be a cell of its own.
+  const text = fragment.text.endsWith('|') ? fragment.text : textOf(whole)
+  return longer.with(0, { ...first, fragments: first.fragments.with(0, { ...fragment, text }) })
 }

@@ -5,13 +5,14 @@ import { type Item, match } from './matching.ts'
 import {
   begins,
   comparisonKey,
+  endsSentence,
+  extended,
   isWord,
   lettersOf,
   runTogether,
   type Token,
   textOf,
   tokensOf,
-  withoutEnd,
 } from './tokens.ts'
 
 /** Replaces tokens [from, to) of the base by `put`. */
@@ -314,13 +315,18 @@ function withoutBoth(old: readonly Token[], { from, to, edits }: Group): readonl
     .filter((_, at) => !edits.some((edit) => edit.from <= from + at && from + at < edit.to))
 }
 
-/** If one version is a prefix of the other, ignoring its final punctuation, returns the longer version. */
+/** The longer version, if it begins with the other or has the other as its last sentences. */
 function longer(committed: readonly Token[], ours: readonly Token[]): readonly Token[] | null {
-  if (begins(committed, ours)) return ours
-  if (begins(ours, committed)) return committed
-  if (begins(withoutEnd(committed), ours)) return ours
-  if (begins(withoutEnd(ours), committed)) return committed
-  return null
+  if (begins(ours, committed) || endsWithSentences(committed, ours)) return committed
+  if (endsWithSentences(ours, committed)) return ours
+  return extended(committed, ours) ?? extended(ours, committed)
+}
+
+function endsWithSentences(all: readonly Token[], last: readonly Token[]): boolean {
+  const from = all.length - last.length
+  if (from <= 0 || !begins(last, all.slice(from))) return false
+  // An insertion before a sentence's full stop begins with that sign.
+  return [from, from + 1].some((to) => endsSentence(textOf(all.slice(0, to))))
 }
 
 /** Combines the additions of both sides to an inline list: comma-separated names, or tags. */
@@ -359,6 +365,7 @@ function marksAndWords(
 ): readonly Token[] | null {
   if (!edits.every(isInsertion) || committed.some(isWord) === ours.some(isWord)) return null
   const [marks, words] = committed.some(isWord) ? [ours, committed] : [committed, ours]
+  if (endsSentence(textOf(marks)) && endsSentence(textOf(words))) return null
   const line = old.slice(
     old.findLastIndex((token, at) => at < from && token.kind === 'line-end') + 1,
     from,

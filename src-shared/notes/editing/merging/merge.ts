@@ -1,6 +1,7 @@
 /** Three-way merge of Markdown text. The rules are in README.md. */
 import { withBothVersions } from './check/both-versions.ts'
 import { faultsIn } from './check/faults.ts'
+import { withHalfTyped } from './half-typed.ts'
 import { mergeLines } from './merge-lines.ts'
 import type { MergedText } from './merged-text.ts'
 import { type Outline, outlineOf } from './outline.ts'
@@ -18,10 +19,10 @@ import { areAllDifferent, changed, mapThree, type Three } from './three.ts'
 export function merge(base: string, committed: string, ours: string): MergedText {
   if (committed === base || committed === ours) return { text: ours, conflicts: [] }
   if (ours === base) return { text: committed, conflicts: [] }
-  return withProperties([base, committed, ours], mergeBody)
+  return withProperties([base, committed, ours], (bodies) => withHalfTyped(bodies, mergeBody))
 }
 
-function mergeBody(...texts: Three<string>): MergedText {
+function mergeBody(texts: Three<string>): MergedText {
   if (!areAllDifferent(texts)) return { text: changed(texts), conflicts: [] }
   const known = new Map<string, Outline>()
   const outline = (text: string) => {

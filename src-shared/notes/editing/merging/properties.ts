@@ -18,7 +18,7 @@ const linesOf = (text: string): readonly string[] => text.match(/[^\r\n]*(?:\r\n
 /** Merges the front matter by key, and the texts after it with `mergeBody`. */
 export function withProperties(
   texts: Three<string>,
-  mergeBody: (...bodies: Three<string>) => MergedText,
+  mergeBody: (bodies: Three<string>) => MergedText,
 ): MergedText {
   const parts = mapThree(texts, (text) => {
     const end = frontMatterOf(text)?.end ?? 0
@@ -33,12 +33,12 @@ export function withProperties(
     parts.some((other) =>
       other.entries.some(({ text }) => body.includes(text) && !other.body.includes(text)),
     )
-  if (parts.every(({ end }) => end === 0) || parts.some(isInBody)) return mergeBody(...texts)
+  if (parts.every(({ end }) => end === 0) || parts.some(isInBody)) return mergeBody(texts)
   const fence = (name: 'open' | 'close') =>
     changed(mapThree(parts, (each) => each[name])) || committed[name] || ours[name]
   const open = fence('open')
   const keys = checked(mapThree(parts, ({ entries }) => entries))
-  const body = mergeBody(...mapThree(parts, (each) => each.body))
+  const body = mergeBody(mapThree(parts, (each) => each.body))
   const isRemoved = keys.text === '' && (committed.end === 0 || ours.end === 0)
   let matter = isRemoved ? '' : open + keys.text + fence('close')
   if (body.text !== '' && /[^\r\n]$/.test(matter)) matter += open.replace(/^[^\r\n]*/, '')

@@ -101,3 +101,27 @@ export function withoutEnd(tokens: readonly Token[]): readonly Token[] {
   )
   return tokens.slice(0, last + 1)
 }
+
+/** Whether the text ends with a sign that can end a sentence. */
+export function endsSentence(text: string): boolean {
+  return /[.!?…。！？]["'”’»)」』）]*$/.test(text.trimEnd().slice(-8))
+}
+
+/**
+ * `longer`, if it begins with the words of `shorter`; else null. Final punctuation that only `shorter` has moves to its end. A
+ * question or exclamation mark never gives way to another sign.
+ */
+export function extended(
+  shorter: readonly Token[],
+  longer: readonly Token[],
+): readonly Token[] | null {
+  if (begins(shorter, longer)) return longer
+  const words = withoutEnd(shorter)
+  if (!begins(words, longer)) return null
+  const signsOf = (tokens: readonly Token[]) =>
+    tokens.slice(withoutEnd(tokens).length).filter((token) => !isBlank(token))
+  const signs = signsOf(shorter)
+  const ownSigns = textOf(signsOf(longer))
+  if (ownSigns === '') return longer.toSpliced(withoutEnd(longer).length, 0, ...signs)
+  return /^[.,。，]?$/.test(textOf(signs)) || ownSigns.includes(textOf(signs)) ? longer : null
+}

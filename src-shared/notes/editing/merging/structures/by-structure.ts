@@ -6,6 +6,7 @@ import type { Span } from '../../../../markdown/span.ts'
 import { fenceLengthMax, mergeBase } from '../bases/merge-base.ts'
 import type { MergeConflict, MergedText } from '../merged-text.ts'
 import { type Outline, prefixAt, type Structure } from '../outline.ts'
+import { inOriginals, type Replacement, replaced } from '../replacements.ts'
 import { changed, mapThree, type Three } from '../three.ts'
 import { counterpartsOf, crossingsIn } from './counterparts.ts'
 import { nameOf } from './list-readings.ts'
@@ -117,22 +118,6 @@ function oneSided(versions: Three<Structure>): MergedLines | null {
   return new Set(contents).size < 3 ? { lines: changed(contents).split('\n'), conflicts: [] } : null
 }
 
-interface Replacement extends Span {
-  readonly text: string
-}
-
-/** The new text, and where a position that is not inside a replaced span comes to stand. */
-function replaced(text: string, replacements: readonly Replacement[]) {
-  const sorted = replacements.toSorted((a, b) => a.from - b.from)
-  const parts = sorted.map((each, at) => text.slice(sorted[at - 1]?.to ?? 0, each.from) + each.text)
-  const growthOf = (each: Replacement) => each.text.length - (each.to - each.from)
-  const forwards = (position: number) =>
-    sorted.reduce((sum, each) => (each.from < position ? sum + growthOf(each) : sum), position)
-  const backwards = (position: number) =>
-    sorted.reduce((sum, each) => (each.from < sum ? sum - growthOf(each) : sum), position)
-  return { text: parts.join('') + text.slice(sorted.at(-1)?.to ?? 0), forwards, backwards }
-}
-
 function withPlaceholders(
   texts: Three<string>,
   all: readonly Merged[],
@@ -150,18 +135,12 @@ function withPlaceholders(
   const placed = all.map((each) => placedIn(rest.text, each, lineEnd))
   if (!placed.every((each) => each !== null)) return mergeRest(texts)
   const whole = replaced(rest.text, placed)
-  const mapped = ({ from, to }: Span, map: (position: number) => number) => ({
-    from: map(from),
-    to: map(to),
-  })
   const outer = rest.conflicts.map((each) => ({
-    base: mapped(each.base, short[0].backwards),
-    committed: mapped(each.committed, short[1].backwards),
-    ours: mapped(each.ours, short[2].backwards),
-    merged: mapped(each.merged, whole.forwards),
+    ...inOriginals(each, short),
+    merged: whole.forwards(each.merged),
   }))
   const inner = placed
-    .flatMap((each) => conflictsOf(each, whole.forwards(each.from)))
+    .flatMap((each) => conflictsOf(each, whole.forwards(each).from))
     .filter(
       ({ merged }) =>
         !outer.some((each) => each.merged.from < merged.to && merged.from < each.merged.to),
