@@ -1,0 +1,86 @@
+/** [G10] The way by which two edits meet changes neither the text nor the conflicts. `SEED` and `RUNS` choose the generated cases. */
+import { readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import { merge } from '../../../../src-shared/notes/editing/merging/merge.ts'
+import { entries } from '../../../shared/notes/merging/entries.ts'
+import { everyday } from '../../../shared/notes/merging/everyday.ts'
+import { humanCase, inventedWords } from '../../../shared/notes/merging/human-edits.ts'
+import { lists } from '../../../shared/notes/merging/lists.ts'
+import { markup } from '../../../shared/notes/merging/markup.ts'
+import { splits } from '../../../shared/notes/merging/splits.ts'
+import { tables } from '../../../shared/notes/merging/tables.ts'
+import { Dice } from '../../../sim/editing/dice.ts'
+import { type Edits, ways } from './ways.ts'
+
+const otherSide = { first: 'second', second: 'first' } as const
+
+function swapped({ base, first, second, takesBack }: Edits): Edits {
+  return { base, first: second, second: first, takesBack: otherSide[takesBack] }
+}
+
+/** What `merge` alone gives. */
+function expectedOf(edits: Edits) {
+  const { base, first, second, takesBack } = edits
+  const { text, conflicts } = merge(base, first, second)
+  const last = takesBack ? merge(edits[takesBack], text, base).text : text
+  return {
+    met: [text, text],
+    parted: [last, last],
+    texts: [last, last, last, last],
+    conflicts: conflicts.map(({ committed, ours }) => ({
+      first: first.slice(committed.from, committed.to),
+      second: second.slice(ours.from, ours.to),
+    })),
+  }
+}
+
+async function expectOneResult(given: readonly Edits[]): Promise<void> {
+  const cases = given.flatMap((edits) => [edits, swapped(edits)])
+  const expected = cases.map(expectedOf)
+  for (const [way, play] of Object.entries(ways)) {
+    for (const [at, outcome] of (await play(cases)).entries()) {
+      const { base, first, second } = cases[at]
+      const label = `${way}: ${JSON.stringify(cases[at])}`
+      expect.soft(outcome, label).toEqual(expected[at])
+      const results = `${outcome.met[0]}\n${outcome.texts[0]}`
+      expect.soft(inventedWords(results, [base, first, second]), label).toEqual([])
+    }
+  }
+}
+
+test('a dose that both changed by one digit', () =>
+  expectOneResult([{ base: 'Take 5 mg\n', first: 'Take 15 mg\n', second: 'Take 50 mg\n' }]))
+
+test('an item that both added and one then deletes', () => {
+  const both = '- [ ] tea\n- [ ] milk\n'
+  const edits = { base: '- [ ] tea\n', first: both, second: both }
+  return expectOneResult([{ ...edits, takesBack: 'first' }])
+})
+
+test('the cases of cases.json', () => {
+  const file = new URL('../../../shared/notes/merging/cases.json', import.meta.url)
+  const { cases } = JSON.parse(readFileSync(file, 'utf8'))
+  return expectOneResult(cases.map(({ base, a, b }) => ({ base, first: a, second: b })))
+})
+
+test.each(Object.entries({ everyday, entries, markup, lists, splits, tables }))(
+  'the merge cases: %s',
+  (_, cases) =>
+    expectOneResult(cases.map(({ base, one, other }) => ({ base, first: one, second: other }))),
+)
+
+const batchSize = 50
+const firstSeed = Number(process.env.SEED ?? 1)
+const batches = Math.ceil(Number(process.env.RUNS ?? 100) / batchSize)
+
+test.each(Array.from({ length: batches }, (_, at) => firstSeed + at * batchSize))(
+  `${batchSize} generated cases from seed %i`,
+  (from) => {
+    const cases = Array.from({ length: batchSize }, (_, at) => {
+      const dice = new Dice(from + at)
+      const takesBack = dice.pick([undefined, 'first', 'second'] as const)
+      return { ...humanCase(() => dice.below(2 ** 32) / 2 ** 32), takesBack }
+    })
+    return expectOneResult(cases)
+  },
+)
