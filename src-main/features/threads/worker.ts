@@ -5,7 +5,7 @@ import { writeJson } from '../../../src-shared/base/json.ts'
 import { mentionsIn } from '../../../src-shared/links/mentions.ts'
 import { linksOf } from '../../../src-shared/markdown/links.ts'
 import { advance } from '../../../src-shared/notes/editing/advance.ts'
-import { receive } from '../../../src-shared/notes/editing/parcels/carrying.ts'
+import { receive, replayAll } from '../../../src-shared/notes/editing/parcels/carrying.ts'
 import { rebased, rebasedFile } from '../../../src-shared/notes/editing/rebase.ts'
 import { assemble } from '../../../src-shared/notes/replicated/apply-entry.ts'
 import { encodeCommand } from '../../../src-shared/notes/replicated/command-codec.ts'
@@ -41,6 +41,7 @@ export const works: readonly ((...args: never) => unknown)[] = [
   rebasedFile,
   reinsertion,
   remerged,
+  replayAll,
   reverted,
   textHash,
   walked,

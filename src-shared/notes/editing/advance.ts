@@ -73,14 +73,15 @@ export const longTextLength = 20_000
 
 /** Whether offline edits of a long text must be merged with remote changes. `advance` may then take seconds. */
 export function mergesLong(
-  { pending, client, offlineUpTo: before }: Document,
+  document: Document,
   note: Note,
   received: readonly AppliedChange[],
   offlineUpTo: number,
 ): boolean {
+  const { pending, client, offlineUpTo: before } = document
   if (pending.carried !== undefined) {
     const isBehind = note.rev < pending.base
-    return !isBehind && followedLength(pending, pending.carried, note) >= longTextLength
+    return !isBehind && followedLength(document, pending.carried, note) >= longTextLength
   }
   if (Math.max(pending.baseText.length, note.body.length) < longTextLength) return false
   const upTo = Math.max(before, offlineUpTo)

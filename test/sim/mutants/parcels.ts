@@ -42,8 +42,8 @@ export const parcelsMutants: readonly Mutant[] = [
   {
     name: '[G6] typing on top of parcels is not sealed before the text under it changes',
     file: `${parcels}/carrying.ts`,
-    from: 'const all = sealed(stack, document)',
-    to: 'const all = stack',
+    from: 'return restacked(document, note, sealed(stack, document))',
+    to: 'return restacked(document, note, stack)',
     tests: worlds,
   },
   {

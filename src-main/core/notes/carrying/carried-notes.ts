@@ -1,10 +1,12 @@
 import type { DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
+import { offloadFor } from '../../../../src-shared/base/offload.ts'
 import { longTextLength } from '../../../../src-shared/notes/editing/advance.ts'
 import type { Document } from '../../../../src-shared/notes/editing/document.ts'
 import {
   canCarry,
   heldBy,
   receive,
+  replayAll,
   seal,
 } from '../../../../src-shared/notes/editing/parcels/carrying.ts'
 import { keyOf, type Parcel } from '../../../../src-shared/notes/editing/parcels/parcel.ts'
@@ -35,6 +37,7 @@ export interface Offer {
 export class CarriedNotes {
   readonly #ports: DocumentsPorts
   readonly #notes: OpenNotes
+  readonly #replaying = new WeakSet<OpenNote>()
 
   constructor(ports: DocumentsPorts, notes: OpenNotes) {
     this.#ports = ports
@@ -45,6 +48,21 @@ export class CarriedNotes {
   seal(open: OpenNote): Promise<void> {
     if (open.late === null) this.#notes.moved(open, seal(open.document))
     return open.saving.catch(() => undefined) // the proposer has reported the error
+  }
+
+  /** Gives a screen that was kept while parcels were committed the text that every other holder shows [G11]. */
+  async replayKept(open: OpenNote): Promise<void> {
+    const { document } = open
+    if (open.late !== null || this.#replaying.has(open) || !canCarry(document)) return
+    if (isTyping(open, this.#ports.clock.now())) return
+    this.#replaying.add(open)
+    try {
+      const offload = offloadFor(this.#ports.offload, document.text.length)
+      const replayed = sharing(await offload.run(replayAll, document), document, document.note)
+      if (this.#mayReplace(open, document, replayed)) this.#notes.moved(open, replayed)
+    } finally {
+      this.#replaying.delete(open)
+    }
   }
 
   /** The note's parcels, as long as the outbox holds all of them [D1]. */
@@ -117,14 +135,19 @@ export class CarriedNotes {
     const received = isLong
       ? sharing(await this.#ports.offload.run(receive, document, arriving), document, document.note)
       : receive(document, arriving)
-    if (open.document !== document || this.#notes.byId.get(shipment.id) !== open) return false
-    const now = this.#ports.clock.now()
-    if (isTyping(open, now) || interruptsLine(open, received, now)) return false
+    if (!this.#mayReplace(open, document, received)) return false
     this.#notes.moved(open, received)
     return open.saving.then(
       () => !this.#ports.proposer.isStopped,
       () => false, // the proposer has reported the error
     )
+  }
+
+  /** `next` was worked out from `before`, perhaps on another thread. */
+  #mayReplace(open: OpenNote, before: Document, next: Document): boolean {
+    if (open.document !== before || this.#notes.byId.get(before.noteId) !== open) return false
+    const now = this.#ports.clock.now()
+    return !isTyping(open, now) && !interruptsLine(open, next, now)
   }
 
   async #rescue(document: Document): Promise<void> {

@@ -69,10 +69,13 @@ export class Carrier {
   }
 
   tick(): void {
-    const { peers, clock, pending, failed } = this.#ports
+    const { peers, clock, notes, pending, failed } = this.#ports
     if (!this.#ports.isCutOff()) return
     const online = peers.online().filter((id) => this.#meets(id))
     if (online.length === 0) return
+    for (const open of pending()) {
+      if (open.document.replay?.isKept) notes.replayKept(open).catch(failed)
+    }
     this.#sealTimes.watch(pending(), clock.now())
     for (const id of online) this.#senderTo(id).tick()?.catch(failed)
   }

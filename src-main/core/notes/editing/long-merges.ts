@@ -43,7 +43,7 @@ export function sharing(copy: Document, before: Document, note: Note | null): Do
     const [from, knownFrom] = [parcel.from, known.from]
     return (from && knownFrom ? areEqual(from, knownFrom) : from === knownFrom) ? known : parcel
   }
-  const { next, run, checkpoints } = copy.replay
+  const { next, checkpoints } = copy.replay
   const withShared = <T extends { parcel: Parcel }>(each: T) => ({
     ...each,
     parcel: shared(each.parcel),
@@ -51,6 +51,10 @@ export function sharing(copy: Document, before: Document, note: Note | null): Do
   return {
     ...document,
     pending: { ...document.pending, carried: { ...carried, parcels: carried.parcels.map(shared) } },
-    replay: { run, next: next && withShared(next), checkpoints: checkpoints.map(withShared) },
+    replay: {
+      ...copy.replay,
+      next: next && withShared(next),
+      checkpoints: checkpoints.map(withShared),
+    },
   }
 }

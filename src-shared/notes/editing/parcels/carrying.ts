@@ -12,16 +12,19 @@ import type { PendingNote } from '../pending.ts'
 import { usesNames } from '../preconditions.ts'
 import { raisesRev, textAfter, unsealedOf, withCommands } from '../queue.ts'
 import {
+  type Checkpoint,
   keyOf,
   type Parcel,
   type ParcelList,
   type Replay,
+  type RunMerge,
   type Stamp,
   staysHome,
 } from './parcel.ts'
 import { combined, filtered, packed, textAfterParcels } from './parcel-list.ts'
 import { proposalFor } from './proposal.ts'
-import { replayed } from './replay.ts'
+import { movedSpans, replayed } from './replay.ts'
+import { clockAfter, continuesRun, runEnd, type Screen } from './runs.ts'
 import { standingIn } from './slots.ts'
 
 /** A document's pending state while it is being changed. */
@@ -33,9 +36,18 @@ interface Stack {
   /** This device's highest seq that is sealed or applied. */
   readonly lastSeq: number
   readonly holders: readonly DeviceId[]
+  /** The last run met edits that it was not typed on. */
+  readonly endsInMerge: boolean
 }
 
-const noReplay: Replay = { next: null, run: null, checkpoints: [] }
+const noReplay: Replay = {
+  next: null,
+  run: null,
+  checkpoints: [],
+  conflicts: [],
+  endsInMerge: false,
+  isKept: false,
+}
 
 /** False while the note is older than the queue, and while a sent command that stays home holds its seq. */
 export function canCarry({ note, pending }: Document): boolean {
@@ -50,8 +62,11 @@ export function hasSealable(document: Document): boolean {
 /** Turns this device's commands into parcels. The caller writes `pending` to the outbox before any of them leaves [D1]. */
 export function seal(document: Document): Document {
   if (!hasSealable(document)) return document
-  const stack = sealed(stackOf(document), document)
-  return stacked(document, document.note, stack, document.replay ?? noReplay)
+  const { note, replay = noReplay } = document
+  const before = stackOf(document)
+  const stack = sealed(before, document)
+  const conflicts = movedSpans(replay.conflicts, before.shown, stack.shown)
+  return stacked(document, note, stack, { ...replay, conflicts, endsInMerge: stack.endsInMerge })
 }
 
 /** `seal` for a stored queue with parcels, whose note is not at hand. The sealed commands go on showing their own effect. */
@@ -77,31 +92,45 @@ export function receive(document: Document, arriving: ParcelList): Document {
   const news = filtered(arriving, ({ command }) => !held.has(keyOf(command)))
   if (news.parcels.length === 0) return document
   const list = combined(own.list, news)
-  const { text: shown, checkpoints } = replayed(note, list, replay)
-  const stack = { ...own, list, shown, holders: [] }
   const author = news.parcels.at(-1)?.command.client
-  return stacked(document, note, stack, { ...replay, checkpoints }, author)
+  return restacked(document, note, { ...own, list, holders: [] }, replay.checkpoints, author)
+}
+
+/**
+ * Ends a kept screen, when the leader was lost in the middle of the parcels. A device that has not seen the first of them could not
+ * arrive at the same text [G11].
+ */
+export function replayAll(document: Document): Document {
+  return restacked(document, document.note, sealed(stackOf(document), document))
 }
 
 /** `advance`, for a document with parcels. `stamps`: the commands that were applied since the last call, as far as known. */
 export function follow(document: Document, note: Note, stamps: readonly Stamp[]): Document {
-  const { pending, client, replay = noReplay } = document
+  const { pending, client, replay } = document
   const before = stackOf(document)
   const { list, applied } = withoutApplied(before.list, note, stamps)
-  const { next } = replay
-  const isNextApplied = next !== null && applied.includes(next.parcel)
-  const run = isNextApplied ? next.run : replay.run
   const lastSeq = Math.max(before.lastSeq, note.seqs[client]?.seq ?? 0)
   const stack = { ...before, list, lastSeq }
-  const kept = { next, run, checkpoints: [] }
-  if (
-    list.parcels.length === 0 ? note.body === before.shown : keepsScreen(pending, note, applied)
-  ) {
-    return stacked(document, note, stack, kept)
+  if (list.parcels.length === 0 && note.body === before.shown) {
+    return stacked(document, note, stack, noReplay)
   }
-  const all = sealed(stack, document)
-  const { text: shown, checkpoints } = replayed(note, all.list, kept)
-  return stacked(document, note, { ...all, shown }, { ...kept, checkpoints })
+  if (list.parcels.length === 0 || replay === undefined || !keepsScreen(pending, note, applied)) {
+    return restacked(document, note, sealed(stack, document))
+  }
+  const run = runAfter(replay, before.list, applied)
+  const isKept = replay.isKept || note !== document.note
+  return stacked(document, note, stack, { ...replay, run, isKept, checkpoints: [] })
+}
+
+/** A run goes on only behind this device's own proposal. */
+function runAfter(
+  { next, run }: Replay,
+  { parcels }: ParcelList,
+  applied: readonly Parcel[],
+): RunMerge | null {
+  if (applied.length === 0) return run
+  const isNextApplied = next !== null && applied.length === 1 && applied[0] === next.parcel
+  return isNextApplied && continuesRun(next.parcel, parcels[1]) ? next.run : null
 }
 
 /** If only parcels were applied, the screen holds the same edits as before. It gets their committed form with the last one. */
@@ -110,9 +139,16 @@ function keepsScreen({ base }: PendingNote, note: Note, applied: readonly Parcel
 }
 
 /** Roughly the work of `follow`, in UTF-16 units that are merged. */
-export function followedLength(pending: PendingNote, carried: ParcelList, note: Note): number {
+export function followedLength(
+  { pending, replay }: Document,
+  carried: ParcelList,
+  note: Note,
+): number {
   const { list, applied } = withoutApplied(carried, note, [])
-  const runs = keepsScreen(pending, note, applied) ? list.parcels.slice(0, 1) : list.parcels
+  const runs =
+    replay !== undefined && keepsScreen(pending, note, applied)
+      ? list.parcels.slice(0, 1)
+      : list.parcels
   const merges = runs.filter(({ from }) => from).length + Number(list.start !== note.body)
   return merges * Math.max(note.body.length, list.start.length)
 }
@@ -121,7 +157,7 @@ export function followedLength(pending: PendingNote, carried: ParcelList, note: 
 export function withProposal(document: Document): Document {
   const { carried, base } = document.pending
   if (carried === undefined || base > 0) return document
-  return { ...document, replay: { ...noReplay, next: proposalFor(null, carried, null) } }
+  return replayAll(document)
 }
 
 export function withoutApplied(
@@ -163,18 +199,26 @@ function mayYield({ command }: Parcel): boolean {
   return command.kind === 'note.change' && command.resolves !== undefined
 }
 
-function stackOf({ pending, note, client }: Pick<Document, 'pending' | 'note' | 'client'>): Stack {
+function stackOf({
+  pending,
+  note,
+  client,
+  replay,
+}: Pick<Document, 'pending' | 'note' | 'client' | 'replay'>): Stack {
   const { carried, baseText, commands } = pending
   const unsealed = unsealedOf(pending)
   if (carried === undefined) {
     const lastSeq = unsealed[0] ? unsealed[0].seq - 1 : (note?.seqs[client]?.seq ?? 0)
     const list = { start: baseText, parcels: [] }
-    return { list, shown: baseText, unsealed, lastSeq, holders: [] }
+    return { list, shown: baseText, unsealed, lastSeq, holders: [], endsInMerge: false }
   }
   const showing = commands.slice(0, carried.shownCount)
   const shown = textAfter(baseText, showing)
   const lastSeq = showing.at(-1)?.seq ?? 0
-  return { list: carried, shown, unsealed, lastSeq, holders: carried.holders }
+  const { start, parcels, holders } = carried
+  const endsInMerge =
+    replay?.endsInMerge ?? (start !== baseText || runEnd(parcels, 0) < parcels.length)
+  return { list: carried, shown, unsealed, lastSeq, holders, endsInMerge }
 }
 
 /** A command passes one that stays home, unless both concern the note's notebook or tags. */
@@ -198,11 +242,10 @@ function sealed(stack: Stack, { client, pending }: Pick<Document, 'pending' | 'c
   if (sealable.length === 0) return stack
   const parcels = [...stack.list.parcels]
   const last = parcels.at(-1)
-  // Keeping the clock keeps one device's typing together in the order.
-  const clock = last?.command.client === client ? last.clock : (last?.clock ?? 0) + 1
   const start = last === undefined ? stack.shown : stack.list.start
   let reached = textAfterParcels({ start, parcels })
   let { shown, lastSeq } = stack
+  const clock = clockAfter(last, client, screenOf(stack, reached))
   for (const each of sealable) {
     const command = { ...each, seq: ++lastSeq }
     const isOnCommitted = raisesRev(command) && pending.base > 0 && shown === pending.baseText
@@ -211,7 +254,27 @@ function sealed(stack: Stack, { client, pending }: Pick<Document, 'pending' | 'c
     if (command.kind === 'note.create') reached = shown = command.body
     if (command.kind === 'note.change') reached = shown = splice(shown, command.changes)
   }
-  return { list: { start, parcels }, shown, unsealed: home, lastSeq, holders: [] }
+  const list = { start, parcels }
+  return { list, shown, unsealed: home, lastSeq, holders: [], endsInMerge: false }
+}
+
+function screenOf({ shown, endsInMerge }: Stack, reached: string): Screen {
+  if (shown !== reached) return 'merge'
+  return endsInMerge ? 'merge-with-equal-text' : 'last-run'
+}
+
+/** `stacked`, with the text that a replay gives. Nothing that could be sealed may be left in `stack` [G6]. */
+function restacked(
+  document: Document,
+  note: Note | null,
+  stack: Stack,
+  checkpoints: readonly Checkpoint[] = [],
+  author?: string,
+): Document {
+  const { text: shown, ...findings } = replayed(note, stack.list, checkpoints)
+  // A proposal that is in flight stays, unless it rests on a run that only this device knows.
+  const next = document.replay?.run === null ? document.replay.next : null
+  return stacked(document, note, { ...stack, shown }, { ...noReplay, ...findings, next }, author)
 }
 
 /** The document for `stack` on top of `note`. Windows get any difference as one step. */

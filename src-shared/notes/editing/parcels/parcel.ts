@@ -1,12 +1,13 @@
 /** A parcel is a pending command that was sealed, so that other devices can hold it, show it and propose it. See README.md. */
 import type { DeviceId } from '../../../base/ids.ts'
+import type { Span } from '../../../markdown/span.ts'
 import type { NoteCommand } from '../../replicated/command.ts'
 import type { Changes } from '../../replicated/splice.ts'
 
 export interface Parcel {
   /** Never changes [G4]. A text change fits the text that it was typed on; its `base` means nothing. */
   readonly command: NoteCommand
-  /** Orders it behind every parcel that its author held. */
+  /** Orders it behind every parcel that its author held, and tells where a run begins (runs.ts). */
   readonly clock: number
   /** The committed revision that it was typed on; absent if that text had other pending edits. */
   readonly rev?: number
@@ -59,6 +60,7 @@ export interface Checkpoint {
   /** The text that `parcel` was typed on. */
   readonly before: string
   readonly text: string
+  readonly conflicts: readonly Span[]
 }
 
 /** The inputs of the merge of a run, whose parcels are being committed one by one. */
@@ -68,8 +70,7 @@ export interface RunMerge {
   readonly origin: { readonly rev: number; readonly text: string } | null
   readonly theirs: string
   readonly theirsRev: number
-  /** The run's own text and the merged one, after the parcels so far. */
-  readonly mine: string
+  /** The merged text after the parcels so far. */
   readonly merged: string
   /** The revision whose conflict record stands for the run until its end; null: none was needed. */
   readonly reportedRev: number | null
@@ -83,10 +84,20 @@ export interface Proposal {
   readonly run: RunMerge | null
 }
 
-/** What a document has worked out from its parcels. It is never stored. */
-export interface Replay {
-  readonly next: Proposal | null
-  /** Of the parcels that were applied last. */
-  readonly run: RunMerge | null
+/** What replaying the parcels has found, besides the text. */
+export interface Findings {
   readonly checkpoints: readonly Checkpoint[]
+  /** What the merges have listed, in the text that the committed note and the parcels give together. */
+  readonly conflicts: readonly Span[]
+  /** The last run met edits that it was not typed on. */
+  readonly endsInMerge: boolean
+}
+
+/** What a document has worked out from its parcels. It is never stored. */
+export interface Replay extends Findings {
+  /** Parcels were applied since the last replay, and the screen has kept its text. */
+  readonly isKept: boolean
+  readonly next: Proposal | null
+  /** The run that the first parcel goes on with; null: it begins one. */
+  readonly run: RunMerge | null
 }

@@ -9,13 +9,13 @@ import { merge } from '../merging/merge.ts'
 import { withoutSides } from '../queue.ts'
 import { isRemoval, removalFrom } from '../removal.ts'
 import { followingRewrites } from '../rewrites/follow.ts'
-import { doublesWord, mergeParcels } from './merge-parcels.ts'
 import { keyOf, type Parcel, type ParcelList, type Proposal, type RunMerge } from './parcel.ts'
 import { type Unpacked, unpacked } from './parcel-list.ts'
-import { createdAgain, rewritesAmong, runEnd } from './replay.ts'
+import { createdAgain, rewritesAmong } from './replay.ts'
+import { runEnd } from './runs.ts'
 import { aliasOf, slotOf } from './slots.ts'
 
-/** Null: the note's creation has yet to arrive. `run`: of the parcels that were applied last. */
+/** Null: the note's creation has yet to arrive. `run`: the one that the first parcel goes on with. */
 export function proposalFor(
   note: Note | null,
   list: ParcelList,
@@ -102,16 +102,16 @@ function mergedChange(
     ...(resolves && { resolves }),
     ...(receipt && { receipt: ownRecord(note, receipt) }),
   }
-  const goesOn = earlier !== null && earlier.mine === before && earlier.merged === note.body
+  const goesOn = earlier?.merged === note.body
   if (!goesOn && before === note.body) {
     return { parcel, command: { ...changeOf(note, sealed, sealed.changes), ...own }, run: null }
   }
   const begun = goesOn ? earlier : newRun(note, parcel, before)
   const { base, theirs } = begun
   const texts = followingRewrites([base, theirs, after], rewritesAmong(note, list))
-  const { text, conflicts } = mergeParcels(texts)
-  const hasSides = conflicts.length > 0
-  const origin = begun.origin ?? (hasSides ? originOf(note, begun, after) : null)
+  const { text, conflicts } = merge(...texts)
+  const hasConflict = conflicts.length > 0
+  const origin = begun.origin ?? (hasConflict ? originOf(note, begun, after) : null)
   const run = { ...begun, origin }
   const change = { ...changeOf(note, sealed, between(note.body, text)), ...own }
   const rest = list.parcels.slice(1, runEnd(list.parcels, 0))
@@ -119,18 +119,18 @@ function mergedChange(
   // The first conflict is reported at once, in case this device stops. The run's last command replaces that record.
   const open = note.conflicts.find(({ kind, rev }) => kind === 'text' && rev === run.reportedRev)
   const replaces = open !== undefined && isLast && resolves === undefined
-  const reports = (hasSides || doublesWord(texts, text)) && (open === undefined || replaces)
+  const reports = hasConflict && (open === undefined || replaces)
   const command: ChangeNote = {
     ...change,
-    ...(reports && { receipt: hasSides ? recordOf(note, run, after) : withoutSides(note.rev) }),
+    ...(reports && { receipt: recordOf(note, run, after) }),
     ...(replaces && { resolves: { receipt: open.index, as: 'done' } }),
   }
   const reportedRev = reports ? note.rev + 1 : run.reportedRev
-  return { parcel, command, run: { ...run, mine: after, merged: text, reportedRev } }
+  return { parcel, command, run: { ...run, merged: text, reportedRev } }
 }
 
 function newRun(note: Note, { rev }: Parcel, base: string): RunMerge {
-  const texts = { base, theirs: note.body, mine: base, merged: note.body }
+  const texts = { base, theirs: note.body, merged: note.body }
   const origin = rev !== undefined && rev < note.rev ? { rev, text: base } : null
   return { ...texts, origin, theirsRev: note.rev, reportedRev: null }
 }

@@ -1,33 +1,25 @@
 /** Works out the text that the committed text and the parcels give together. */
+
+import type { Span } from '../../../markdown/span.ts'
 import type { CreateNote } from '../../replicated/command.ts'
 import { textHash } from '../../replicated/forgetting.ts'
 import type { Note, Origin } from '../../replicated/note.ts'
 import { splice } from '../../replicated/splice.ts'
+import { diff } from '../diff.ts'
+import { mapRange } from '../map-range.ts'
+import { merge } from '../merging/merge.ts'
 import { followingRewrites } from '../rewrites/follow.ts'
 import { type Rewrite, rewritesIn } from '../rewrites/records.ts'
 import { isBareTemplate } from '../template-creation.ts'
 import { union } from '../union.ts'
-import { mergeParcels } from './merge-parcels.ts'
-import type { Checkpoint, Parcel, ParcelList, Replay } from './parcel.ts'
+import type { Checkpoint, Findings, Parcel, ParcelList } from './parcel.ts'
 import { textAfterParcels } from './parcel-list.ts'
+import { runEnd } from './runs.ts'
 
 /** Parcels that arrive are nearly always ordered among the last few runs. */
 export const checkpointsMax = 8
 
-/**
- * A run is a series of parcels, each typed on the result of the one before. It is merged as one edit, because nobody chose the
- * boundaries within it. A creation and a review choice stand alone: they may have no effect.
- */
-export function runEnd(parcels: readonly Parcel[], at: number): number {
-  const standsAlone = ({ command }: Parcel) =>
-    command.kind === 'note.create' || (command.kind === 'note.change' && 'resolves' in command)
-  let end = at + 1
-  if (standsAlone(parcels[at] as Parcel)) return end
-  for (let next = parcels[end]; next !== undefined; next = parcels[++end]) {
-    if (next.from !== undefined || standsAlone(next)) break
-  }
-  return end
-}
+const noSpans: readonly Span[] = []
 
 export function rewritesAmong(note: Note | null, { parcels }: ParcelList): readonly Rewrite[] {
   return rewritesIn(
@@ -44,12 +36,12 @@ export function createdAgain(text: string, origin: Origin | null, create: Create
   return splice(text, union(text, create.body).fromTheirs)
 }
 
-/** `checkpoints` must be those of this committed note. */
+/** The result depends on the note and the parcels alone [G11]. `earlier` must be checkpoints of this committed note. */
 export function replayed(
   note: Note | null,
   list: ParcelList,
-  { checkpoints: earlier, run }: Omit<Replay, 'next'>,
-): { readonly text: string; readonly checkpoints: readonly Checkpoint[] } {
+  earlier: readonly Checkpoint[] = [],
+): Findings & { readonly text: string } {
   const { parcels } = list
   const checkpoints = earlier.filter(({ at, parcel }) => parcels[at] === parcel)
   const rewrites = rewritesAmong(note, list)
@@ -58,26 +50,49 @@ export function replayed(
   const origin = note === null && first?.kind === 'note.create' ? first.origin : note?.origin
   const choices = new Set(note?.conflicts.map(({ index }) => index))
   let text = from?.text ?? note?.body ?? ''
+  let conflicts = from?.conflicts ?? []
   let reached = list.start
+  let endsInMerge = false
   for (let at = from?.at ?? 0; at < parcels.length; ) {
     const parcel = parcels[at] as Parcel
     const { command, from: lead } = parcel
     const typedOn = () => (lead === undefined ? reached : splice(reached, lead))
     const before = at === from?.at ? from.before : typedOn()
-    checkpoints.push({ at, parcel, before, text })
+    checkpoints.push({ at, parcel, before, text, conflicts })
     if (checkpoints.length > checkpointsMax) checkpoints.shift()
     const end = runEnd(parcels, at)
     const rest = [{ command, clock: 0 }, ...parcels.slice(at + 1, end)]
     reached = textAfterParcels({ start: before, parcels: rest })
     const choice = command.kind === 'note.change' ? command.resolves : undefined
+    let next = { text, spans: noSpans }
     if (command.kind === 'note.create') {
-      text = note === null && at === 0 ? reached : createdAgain(text, origin ?? null, command)
+      const isFirst = note === null && at === 0
+      next = isFirst ? { ...next, text: reached } : createdBeside(text, origin ?? null, command)
     } else if (choice === undefined || choices.has(choice.receipt)) {
-      const goesOn = run !== null && run.mine === before && run.merged === text
-      const [base, theirs] = goesOn ? [run.base, run.theirs] : [before, text]
-      text = mergeParcels(followingRewrites([base, theirs, reached], rewrites)).text
+      const merged = merge(...followingRewrites([before, text, reached], rewrites))
+      next = { text: merged.text, spans: merged.conflicts.map((each) => each.merged) }
     }
+    endsInMerge = before !== text
+    conflicts = [...movedSpans(conflicts, text, next.text), ...next.spans]
+    text = next.text
     at = end
   }
-  return { text, checkpoints }
+  return { text, checkpoints, conflicts, endsInMerge }
+}
+
+/** Two texts without a base are one conflict as a whole. */
+function createdBeside(
+  text: string,
+  origin: Origin | null,
+  create: CreateNote,
+): { readonly text: string; readonly spans: readonly Span[] } {
+  const both = createdAgain(text, origin, create)
+  const isConflict = both !== text && text !== ''
+  return { text: both, spans: isConflict ? [{ from: 0, to: both.length }] : noSpans }
+}
+
+export function movedSpans(spans: readonly Span[], before: string, after: string): readonly Span[] {
+  if (spans.length === 0 || before === after) return spans
+  const changes = diff(before, after)
+  return spans.map((span) => mapRange(span, changes))
 }

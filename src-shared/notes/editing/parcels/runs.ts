@@ -1,0 +1,45 @@
+/**
+ * A run is a series of parcels, each typed on the plain result of the one before. It is merged as one edit, because nobody chose the
+ * boundaries within it.
+ *
+ * Equal texts do not prove that. If two people add the same line and one then deletes it, the deletion fits the text of one addition,
+ * and a run of the two would change nothing. So a parcel says that it was typed on a merge, and says it in its clock, which every
+ * release passes on unchanged: a new clock is even on a merge, and odd otherwise.
+ */
+import type { DeviceId } from '../../../base/ids.ts'
+import type { Parcel } from './parcel.ts'
+
+/** What a device's screen holds, compared with the text that the last parcel leads to. */
+export type Screen = 'last-run' | 'merge-with-equal-text' | 'merge'
+
+/** The clock of the parcels that `client` seals behind `last`. */
+export function clockAfter(last: Parcel | undefined, client: DeviceId, screen: Screen): number {
+  if (last === undefined) return 1
+  // Keeping the clock keeps one device's typing together in the order.
+  if (last.command.client === client && screen !== 'merge-with-equal-text') return last.clock
+  const next = last.clock + 1
+  return isOnMerge(next) === (screen !== 'last-run') ? next : next + 1
+}
+
+function isOnMerge(clock: number): boolean {
+  return clock % 2 === 0
+}
+
+/** The end of the run that begins with the parcel `at`. */
+export function runEnd(parcels: readonly Parcel[], at: number): number {
+  let end = at + 1
+  while (continuesRun(parcels[end - 1] as Parcel, parcels[end])) end++
+  return end
+}
+
+export function continuesRun(last: Parcel, next: Parcel | undefined): boolean {
+  if (next === undefined) return false
+  if (next.from !== undefined || standsAlone(last) || standsAlone(next)) return false
+  const isSameTyping = next.clock === last.clock && next.command.client === last.command.client
+  return isSameTyping || !isOnMerge(next.clock)
+}
+
+/** A creation and a review choice may have no effect. */
+function standsAlone({ command }: Parcel): boolean {
+  return command.kind === 'note.create' || (command.kind === 'note.change' && 'resolves' in command)
+}
