@@ -32,7 +32,7 @@ export class GroupLog {
     this.commands.push({ index, command })
     if (note?.conflicts.some(({ kind }) => kind === 'text')) this.conflicted.add(note.id)
     // Rescued notes take the time of the first edit that they keep.
-    if (command.kind !== 'note.change' || !/^(\d+f+|a+|d+)$/.test(command.noteId)) return
+    if (command.kind !== 'note.change' || !/^(\d+f+|a+|b+|d+|e+)$/.test(command.noteId)) return
     const time = `${command.noteId} ${command.at}`
     if (this.#times.has(time)) this.repeated.push(command)
     this.#times.add(time)

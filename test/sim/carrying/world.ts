@@ -9,7 +9,8 @@ import { LyingDisk } from '../../support/lying-disk.ts'
 import { Dice } from '../editing/dice.ts'
 import { Device, type Surroundings } from './device.ts'
 import { GroupLog } from './group-log.ts'
-import { Promises, timesIn } from './promises.ts'
+import { People, plansId, shoppingId, shoppingList } from './people.ts'
+import { Promises } from './promises.ts'
 import { faultsOf } from './verdict.ts'
 import { diaryId, Writer } from './writer.ts'
 
@@ -26,6 +27,7 @@ export class CarryingWorld {
   readonly log: GroupLog
   readonly #promises = new Promises()
   readonly #writer: Writer
+  readonly #people: People
   readonly #devices = new Map<string, Device>()
   readonly #ids: string[]
   readonly #old = new Set<string>()
@@ -62,6 +64,7 @@ export class CarryingWorld {
     }
     const wall = () => new Date(Date.UTC(2026, 11, 1) + ++this.#now).toISOString()
     this.#writer = new Writer(dice, this.#promises, this.#climate, wall)
+    this.#people = new People(dice)
     this.#surroundings = {
       log: this.log,
       wall,
@@ -79,6 +82,8 @@ export class CarryingWorld {
     const [first] = this.#devices.values()
     this.#writer.create(first, diaryId, 'Log\n')
     this.#writer.create(first)
+    this.#writer.create(first, plansId, this.#people.plans)
+    this.#writer.create(first, shoppingId, shoppingList)
     await this.#calm(() => 0)
     for (let left = this.#climate.steps; left > 0; left--) await this.#troubledStep()
     await this.#checkPairs()
@@ -93,6 +98,7 @@ export class CarryingWorld {
     if (dice.chance(climate.move * 3)) this.#move(id, dice.pick([0, 1, 1, 2, 2, 3]))
     const isMember = !isTombstoned(device.state.members, id)
     for (let burst = isMember ? dice.below(3) : 0; burst > 0; burst--) this.#writer.act(device)
+    if (isMember && !this.#writer.restored.has(id) && dice.chance(60)) this.#people.act(device)
     if (dice.chance(climate.crash)) await this.#crash(device)
     else if (dice.chance(climate.destroy)) this.#lose(device)
     else if (dice.chance(climate.restore * 5)) await this.#backUpOrRestore(device)
@@ -135,6 +141,7 @@ export class CarryingWorld {
     if (device.isCut) return
     const members = this.#ids.filter((id) => this.#isMember(id))
     if (this.#isMember(device.id)) this.#promises.readBadges(device, members)
+    this.#faults.push(...this.#people.faultsOn(device))
     for (const [id, shown] of device.screens) {
       const text = device.textOf(id)
       if (text === null) device.close(id)
@@ -268,7 +275,7 @@ export class CarryingWorld {
     this.#isCalm = false
   }
 
-  /** Two devices that are alone long enough show the same words. */
+  /** Two devices that are alone long enough show the same text [G11]. */
   async #checkPairs(): Promise<void> {
     const able = this.#ids.filter((id) => this.#isMember(id) && !this.#old.has(id))
     if (able.length < 2) return
@@ -279,11 +286,9 @@ export class CarryingWorld {
       const isPurging = [one, other].some(({ documents }) =>
         documents.pending(id)?.pending.commands.some(({ kind }) => kind === 'note.purge'),
       )
-      const [here, there] = [one.textOf(id) ?? '', other.textOf(id) ?? '']
-      const differs = (fact) =>
-        !fact.isDeleted && timesIn(here, fact) > 0 !== timesIn(there, fact) > 0
-      const fact = isPurging ? undefined : this.#promises.facts.find(differs)
-      if (fact !== undefined) this.#faults.push(`only one of ${pair} shows ${fact.name}`)
+      const texts = [one, other].map((device) => device.textOf(id) ?? '')
+      if (isPurging || texts[0] === texts[1]) continue
+      this.#faults.push(`${pair} differ in ${id}: ${JSON.stringify(texts)}`)
     }
   }
 
@@ -299,7 +304,8 @@ export class CarryingWorld {
       this.trace?.(`${index} ${JSON.stringify(command).replaceAll('....', '')}`)
     }
     const aliased = log.commands.filter(({ command }) => !this.#ids.includes(command.client)).length
-    const counts = { ...this.#counts, facts: facts.length, carried, aliased, entries: log.length }
+    this.#faults.push(...this.#people.faultsIn(log.state))
+    const counts = { ...this.#counts, ...this.#people.counts, facts: facts.length, carried, aliased, entries: log.length }
     const faults = [...new Set([...this.#faults, ...faultsOf(log, facts, mayConflict)])]
     return { counts: { ...counts, conflicted: log.conflicted.size }, faults }
   }

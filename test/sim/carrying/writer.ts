@@ -4,6 +4,7 @@ import { templateMark } from '../../../src-shared/notes/editing/template-creatio
 import { replacing } from '../../../src-shared/notes/replicated/splice.ts'
 import type { Dice } from '../editing/dice.ts'
 import type { Device } from './device.ts'
+import { plansId, shoppingId } from './people.ts'
 import type { Fact, Promises } from './promises.ts'
 
 export const diaryId = 'd'.repeat(32)
@@ -42,7 +43,7 @@ export class Writer {
     const unfinished = this.#unfinished.get(device.id)
     this.#unfinished.delete(device.id)
     if (unfinished !== undefined) return this.#finish(device, unfinished)
-    const ids = device.noteIds.filter((id) => id !== diaryId)
+    const ids = device.noteIds.filter((id) => ![diaryId, plansId, shoppingId].includes(id))
     const id = ids.length === 0 ? null : dice.pick(ids)
     const roll = dice.below(100)
     if (id === null || (roll < 4 && ids.length < 4)) this.create(device)
