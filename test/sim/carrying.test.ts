@@ -7,7 +7,17 @@ test('20 worlds of devices that meet in pairs: every word that was promised stan
   expect(failed).toEqual([])
   // The worlds are not kinder than meant.
   expect(counts.carried).toBeGreaterThan(1_000)
-  for (const name of ['crashes', 'destroyed', 'removed', 'restored', 'snapshots', 'aliased', 'retyped', 'equalChanges', 'takenBack']) {
+  for (const name of [
+    'crashes',
+    'destroyed',
+    'removed',
+    'restored',
+    'snapshots',
+    'aliased',
+    'retyped',
+    'equalChanges',
+    'takenBack',
+  ]) {
     expect(counts[name], name).toBeGreaterThan(0)
   }
 }, 240_000)

@@ -61,6 +61,7 @@ export class CarryingWorld {
       ...{ destroy: upTo(3), restore: dice.chance(15) ? 2 : 0, move: 2 + dice.below(8) },
       ...{ hasRivals: dice.chance(40), purge: upTo(4), paste: dice.chance(3) ? 3 : 0 },
       steps: 60 + dice.below(140),
+      people: upTo(100),
     }
     const wall = () => new Date(Date.UTC(2026, 11, 1) + ++this.#now).toISOString()
     this.#writer = new Writer(dice, this.#promises, this.#climate, wall)
@@ -98,7 +99,8 @@ export class CarryingWorld {
     if (dice.chance(climate.move * 3)) this.#move(id, dice.pick([0, 1, 1, 2, 2, 3]))
     const isMember = !isTombstoned(device.state.members, id)
     for (let burst = isMember ? dice.below(3) : 0; burst > 0; burst--) this.#writer.act(device)
-    if (isMember && !this.#writer.restored.has(id) && dice.chance(60)) this.#people.act(device)
+    if (isMember && !this.#writer.restored.has(id) && dice.chance(climate.people))
+      this.#people.act(device)
     if (dice.chance(climate.crash)) await this.#crash(device)
     else if (dice.chance(climate.destroy)) this.#lose(device)
     else if (dice.chance(climate.restore * 5)) await this.#backUpOrRestore(device)
@@ -305,7 +307,14 @@ export class CarryingWorld {
     }
     const aliased = log.commands.filter(({ command }) => !this.#ids.includes(command.client)).length
     this.#faults.push(...this.#people.faultsIn(log.state))
-    const counts = { ...this.#counts, ...this.#people.counts, facts: facts.length, carried, aliased, entries: log.length }
+    const counts = {
+      ...this.#counts,
+      ...this.#people.counts,
+      facts: facts.length,
+      carried,
+      aliased,
+      entries: log.length,
+    }
     const faults = [...new Set([...this.#faults, ...faultsOf(log, facts, mayConflict)])]
     return { counts: { ...counts, conflicted: log.conflicted.size }, faults }
   }

@@ -102,4 +102,18 @@ export const parcelsMutants: readonly Mutant[] = [
     to: '  if (isIdle(command.changes)) return { parcel, command: emptyCommand(command), run: null }\n  const reportedRev = reports',
     tests,
   },
+  {
+    name: '[G11] an edit that was typed on a merge goes on with the run of one side',
+    file: `${parcels}/runs.ts`,
+    from: 'return isSameTyping || !isOnMerge(next.clock)',
+    to: 'return true',
+    tests: worlds,
+  },
+  {
+    name: '[G11] a screen that was kept during a commit is never replayed',
+    file: `${carrying}/carrier.ts`,
+    from: 'if (open.document.replay?.isKept)',
+    to: 'if (false)',
+    tests: ['test/core/notes/carrying/seen-edits.test.ts'],
+  },
 ]

@@ -119,10 +119,12 @@ function mergedChange(
   // The first conflict is reported at once, in case this device stops. The run's last command replaces that record.
   const open = note.conflicts.find(({ kind, rev }) => kind === 'text' && rev === run.reportedRev)
   const replaces = open !== undefined && isLast && resolves === undefined
-  const reports = hasConflict && (open === undefined || replaces)
+  // A command holds one record. If it has its own already, a later command reports the run's, or else its own is widened.
+  const isTaken = own.receipt !== undefined && !isLast
+  const reports = hasConflict && !isTaken && (open === undefined || replaces)
   const command: ChangeNote = {
     ...change,
-    ...(reports && { receipt: recordOf(note, run, after) }),
+    ...(reports && { receipt: widened(own.receipt, run) ?? recordOf(note, run, after) }),
     ...(replaces && { resolves: { receipt: open.index, as: 'done' } }),
   }
   const reportedRev = reports ? note.rev + 1 : run.reportedRev
@@ -166,6 +168,12 @@ function recordOf(
   if (text !== base && merge(text, theirs, edited).conflicts.length === 0)
     return withoutSides(note.rev)
   return trimConflictRecord({ base: rev, changes: diff(text, edited), over: [rev + 1, theirsRev] })
+}
+
+/** The record of a merge from before the seal, with the revisions that the run has met since. */
+function widened(receipt: MergedFrom | undefined, { theirsRev }: RunMerge): MergedFrom | null {
+  if (receipt === undefined || receipt.changes === null || isRemoval(receipt)) return null
+  return { ...receipt, over: [receipt.over[0], theirsRev] }
 }
 
 /** A record from before the seal may name revisions that pending changes were to get. */

@@ -62,7 +62,7 @@ async function play(cases: readonly Edits[]) {
 }
 
 /** What the review shows. */
-function reviewsOf(note) {
+export function reviewsOf(note) {
   return note.conflicts.flatMap(({ base, over, rev, changes }) => {
     if (changes === null) return ['a conflict without sides']
     const [original, theirs, result] = [base, over[1], rev].map((each) => textAt(note, each))
