@@ -3,20 +3,13 @@ import { expect, test } from 'vitest'
 import { create, edit, get, send } from '../features/upgrade/observe.ts'
 import { onlyWithin, separable } from '../support/circles.ts'
 import { type HeadlessDevice, leaderOf, startGroup, until } from '../support/headless-device.ts'
-import { atOnce, reunited, shows, textOn, votersOf } from '../support/meetings.ts'
+import { atOnce, isCarried, reunited, shows, textOn, votersOf } from '../support/meetings.ts'
 import { releaseOrSkip } from '../support/releases.ts'
 
 const plan = '# Trip\n\n- tent\n\nWe leave on Monday.\n'
 
 function append(device: HeadlessDevice, id: string, line: string): Promise<void> {
   return edit(device, id, (text) => `${text}${line}\n`, atOnce)
-}
-
-function isCarried(device: HeadlessDevice, id: string, by: HeadlessDevice): Promise<void> {
-  return until(`${by.name} to confirm`, async () => {
-    const { durability } = await get(device, `/v1/notes/${id}`)
-    return durability.state === 'saved' && durability.carriedBy?.join() === by.deviceId
-  })
 }
 
 test.concurrent('the trip: two laptops write in turn, and one is lost', async (context) => {

@@ -17,6 +17,13 @@ export function shows(device: HeadlessDevice, id: string, words: string): Promis
   )
 }
 
+export function isCarried(device: HeadlessDevice, id: string, by: HeadlessDevice): Promise<void> {
+  return until(`${by.name} to confirm`, async () => {
+    const { durability } = await get(device, `/v1/notes/${id}`)
+    return durability.state === 'saved' && durability.carriedBy?.join() === by.deviceId
+  })
+}
+
 /** Resolves to the file's name, which gets a suffix while no leader can tell that it is free. */
 export async function putFile(
   device: HeadlessDevice,
