@@ -10,6 +10,7 @@ import { appearance } from '../features/settings/appearance.ts'
 import { FailureStrip } from '../features/status/failure-strip.tsx'
 import { Locked } from '../features/status/locked.tsx'
 import { TroubleLine } from '../features/status/trouble-line.tsx'
+import { EditedInTrashBanner } from '../features/trash/edited-banner.tsx'
 import { IconButton } from '../ui/button.tsx'
 import { changedShortcuts } from '../ui/changed-shortcuts.ts'
 import { OpenDialog } from '../ui/dialogs.tsx'
@@ -79,7 +80,9 @@ function Frame({ bridge, browse, layout, unconfirmed, editRecovery, dialogs }: S
                   <FirstRun />
                 </>
               )}
-              <FailureStrip unsent={unconfirmed.unsent} otherDevice={editRecovery.otherDevice} />
+              <FailureStrip unsent={unconfirmed.unsent} otherDevice={editRecovery.otherDevice}>
+                <EditedInTrashBanner />
+              </FailureStrip>
             </>
           }
         >

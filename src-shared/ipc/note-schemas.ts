@@ -12,6 +12,8 @@ export const summaryFields = () => ({
   rev: int,
   tags: strings,
   trashed: boolean,
+  /** The note is in Trash, with edits that the device which moved it there had not seen. Absent otherwise. */
+  editedInTrash: z.literal(true).optional(),
   ...z.object(someFields).required().shape,
   createdAt: string,
   updatedAt: string,

@@ -6,6 +6,7 @@ import { assert } from '../base/assert.ts'
 import { fromUtf8, toUtf8 } from '../base/utf8.ts'
 import { fileLinkOf, pathIn } from '../files/links.ts'
 import { linksOf } from '../markdown/links.ts'
+import { isEditedInTrash } from './edited-in-trash.ts'
 import type { FieldMap } from './replicated/field-map.ts'
 import type { Note } from './replicated/note.ts'
 import { propertyTagsOf } from './tags-property.ts'
@@ -19,6 +20,7 @@ export interface EvictedText {
   readonly propertyTags: readonly string[]
   /** All links that may mean a file, if the text names a file ending at all. */
   readonly fileLinks: readonly string[]
+  readonly isEditedInTrash?: true
 }
 
 /** The fields of a note that leave memory. */
@@ -64,7 +66,19 @@ function evictedText(note: Note): EvictedText {
     head: headOfHeld(note),
     propertyTags: shared.list(propertyTagsOf(body).map(copyString)),
     fileLinks: shared.list(namesEnding(body) ? (parsedLinks.get(note) ?? fileLinksIn(body)) : none),
+    ...(isHeldEditedInTrash(note) && { isEditedInTrash: true }),
   }
+}
+
+const editedInTrash = new WeakMap<Note, boolean>()
+
+/** Worked out once, because it hashes the text. */
+export function isHeldEditedInTrash(note: HeldNote): boolean {
+  if (!note.trashed) return false
+  if (!isLoaded(note)) return note.body.isEditedInTrash === true
+  const isEdited = editedInTrash.get(note) ?? isEditedInTrash(note)
+  editedInTrash.set(note, isEdited)
+  return isEdited
 }
 
 function namesEnding(text: string): boolean {

@@ -98,10 +98,9 @@ test.concurrent('a device of 7250330 and a current one carry each other’s edit
       return (await get(carrier, `/v1/notes/${card}`)).trashed
     })
     expect(await reunited(group, [...home, carrier])).toEqual({ [id]: expected })
-    expect(await get(desktop, `/v1/notes/${card}`)).toMatchObject({
-      body: `Card from ${author.name}`,
-      trashed: true,
-    })
+    const trashed = await get(desktop, `/v1/notes/${card}`)
+    expect(trashed).toMatchObject({ body: `Card from ${author.name}`, trashed: true })
+    expect(trashed).not.toHaveProperty('editedInTrash')
   }
   expect(await reunited(group)).toEqual({ [id]: expected })
   expect((await get(desktop, `/v1/notes/${id}/receipts`)).receipts).toEqual([])

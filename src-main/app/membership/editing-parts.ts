@@ -1,6 +1,6 @@
 import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
 import type { WindowId } from '../../../src-shared/ipc/contract.ts'
-import { isTombstoned } from '../../../src-shared/members/table.ts'
+import { currentMembers, isTombstoned } from '../../../src-shared/members/table.ts'
 import { isDifference } from '../../core/cluster/failure.ts'
 import { Carrier } from '../../core/notes/carrying/carrier.ts'
 import { waitOf } from '../../core/notes/carrying/holders.ts'
@@ -104,6 +104,7 @@ export function createEditingParts(
   const writes = (by?: WindowId): Writes =>
     new Writes({
       ...{ documents, clock, offload, writeBlocker, by, ...hooks },
+      isAlone: () => currentMembers(state().members).length < 2,
       load: (id) => texts.load(id),
     })
   const renames: Renames = new Renames({

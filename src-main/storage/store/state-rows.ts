@@ -16,6 +16,7 @@ export function rowOf(note: EvictedNote) {
     ...([time(note.updatedAt), origin && originRow(origin), seqs, note.conflicts] as const),
     ...([note.historyStart ?? null, note.recent.length, body.length] as const),
     ...([body.head.title, body.head.preview, body.propertyTags, body.fileLinks] as const),
+    body.isEditedInTrash ? 1 : 0,
   ] as const
 }
 
@@ -52,6 +53,7 @@ export function noteOfRow(row: Row): EvictedNote {
       head: { title: row[16], preview: row[17] },
       propertyTags: shared.list(row[18]),
       fileLinks: shared.list(row[19]),
+      ...(row[20] === 1 && { isEditedInTrash: true }),
     },
   }
   return row[13] === null ? note : { ...note, historyStart: row[13] }

@@ -1,4 +1,4 @@
-import { Archive, GitMerge, Pin } from 'lucide-react'
+import { Archive, GitMerge, PencilLine, Pin } from 'lucide-react'
 import { type DragEvent, type MouseEvent, memo } from 'react'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
@@ -112,7 +112,14 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
             }
           />
         )}
-        {note.archived && (hit !== null || note.trashed) ? (
+        {note.editedInTrash ? (
+          <span
+            className="note-row-archived is-edited"
+            title={t('Edited while another device moved it to Trash')}
+          >
+            <PencilLine size={12} aria-hidden /> {t('New edits')}
+          </span>
+        ) : note.archived && (hit !== null || note.trashed) ? (
           <span className="note-row-archived">
             <Archive size={12} aria-hidden /> {t('Archived')}
           </span>

@@ -9,7 +9,7 @@ import { useNoteStore } from '../../notes/notes-store.ts'
 import { useOrganise } from '../../notes/organise.ts'
 import type { NoteSession } from '../../session/session.ts'
 import { useNotices } from '../../ui/announce.ts'
-import { Button } from '../../ui/button.tsx'
+import { Button, classes } from '../../ui/button.tsx'
 import { useSelected, useStore } from '../../ui/store.ts'
 import { type PageProps, Slot } from '../../workspace/feature.tsx'
 import { useRouter } from '../../workspace/router.ts'
@@ -122,8 +122,12 @@ function NoteStrip({ session, note }: SessionProps) {
   }
   if (note?.trashed !== true) return null
   return (
-    <div className="note-strip" role="status">
-      <p>{t('This note is in Trash.')}</p>
+    <div className={classes('note-strip', note.editedInTrash && 'is-waiting')} role="status">
+      <p>
+        {note.editedInTrash
+          ? t('This note is in Trash. It was edited while another device moved it there.')
+          : t('This note is in Trash.')}
+      </p>
       <Button onClick={() => void trash.restore([note.id])}>
         <RotateCcw size={14} aria-hidden /> {t('Restore')}
       </Button>

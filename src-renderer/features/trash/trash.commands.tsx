@@ -18,6 +18,7 @@ import { useStore } from '../../ui/store.ts'
 import { displayTitle } from '../../workspace/open-button.tsx'
 import type { Services } from '../../workspace/services.ts'
 import { useTrash } from '../../workspace/trash.ts'
+import { EditedWarning } from './edited-warning.tsx'
 import './trash.css'
 
 export function commands(services: Services): CommandTable {
@@ -95,6 +96,7 @@ function PurgeDialog({ onClose }: DialogProps) {
       confirmLabel={t('Delete permanently')}
       onConfirm={() => void trash.purge(ids).then(orphans.purge)}
     >
+      <EditedWarning ids={ids} onClose={onClose} />
       <p>
         {count === 1
           ? t('“{title}” will be deleted from all your devices. This can’t be undone.', { title })
@@ -186,6 +188,7 @@ function EmptyTrashDialog({ onClose }: DialogProps) {
       blocked={ids.length === 0 ? t('Trash is empty.') : null}
       onConfirm={() => void trash.purge(ids).then(orphans.purge)}
     >
+      <EditedWarning ids={ids} onClose={onClose} />
       <p>
         {t(
           '{count, plural, one {# note} other {# notes}} will be deleted from all your devices. This can’t be undone.',

@@ -3,8 +3,10 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { growthBytesMin } from '../../../src-main/storage/store/state-file.ts'
 import { noteOfRow, rowOf } from '../../../src-main/storage/store/state-rows.ts'
-import { asEvicted } from '../../../src-shared/notes/evicted-text.ts'
+import { trashRecordOf } from '../../../src-shared/notes/edited-in-trash.ts'
+import { asEvicted, isHeldEditedInTrash } from '../../../src-shared/notes/evicted-text.ts'
 import { digestHex } from '../../../src-shared/notes/replicated/digest.ts'
+import { withField } from '../../../src-shared/notes/replicated/field-map.ts'
 import { freeze, loadedNote } from '../../../src-shared/notes/replicated/state.ts'
 import { at, EvictionBench } from '../../app/support/eviction.ts'
 import { originAt, setting } from '../../shared/notes/commands.ts'
@@ -261,6 +263,32 @@ test.each([undefined, null, [5, [0, '!']]])('a row keeps every field (changes: %
   })
   expect(note.body).toMatchObject({ propertyTags: ['b'], fileLinks: ['pic.png'] })
   expect(noteOfRow(JSON.parse(JSON.stringify(rowOf(note))))).toStrictEqual(note)
+})
+
+test('a row tells without the text that its note was edited in Trash', () => {
+  const trashedAs = (text: string) =>
+    asEvicted({
+      id: noteId(1),
+      rev: 2,
+      index: 9,
+      chain: 'c'.repeat(64),
+      title: null,
+      trashed: true,
+      tags: [],
+      createdAt: at,
+      updatedAt: at,
+      recent: [],
+      origin: null,
+      conflicts: [],
+      body: 'Take 6 mg',
+      fields: withField({}, trashRecordOf({ title: null, text })),
+      seqs: { 7: { seq: 2, at, rev: 2, index: 2 }, 8: { seq: 2, at, rev: 2, index: 9 } },
+    })
+  const stored = ['Take 5 mg', 'Take 6 mg'].map((text) => JSON.stringify(rowOf(trashedAs(text))))
+  expect(stored.map((row) => isHeldEditedInTrash(noteOfRow(JSON.parse(row))))).toEqual([
+    true,
+    false,
+  ])
 })
 
 test('a note that is longer than a read, and a command that has half arrived, are stored', async () => {

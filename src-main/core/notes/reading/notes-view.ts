@@ -10,6 +10,7 @@ import type {
   NoteSummary,
   SearchResult,
 } from '../../../../src-shared/ipc/contract.ts'
+import { isDraftEditedInTrash } from '../../../../src-shared/notes/edited-in-trash.ts'
 import { type Document, draftOfDocument } from '../../../../src-shared/notes/editing/document.ts'
 import type { NoteDraft } from '../../../../src-shared/notes/editing/draft.ts'
 import { pendingCount } from '../../../../src-shared/notes/editing/queue.ts'
@@ -17,6 +18,7 @@ import {
   copyString,
   type HeldNote,
   headOfHeld,
+  isHeldEditedInTrash,
   isLoaded,
 } from '../../../../src-shared/notes/evicted-text.ts'
 import { fieldsWithDefaults } from '../../../../src-shared/notes/fields.ts'
@@ -261,6 +263,7 @@ export class NotesView {
       ...head,
       titleDerived: title === null,
       ...(note.origin?.path ? { hasFileName: true } : {}),
+      ...(isHeldEditedInTrash(note) && { editedInTrash: true }),
       pending: 0,
       reviews: note.conflicts.length,
     }
@@ -302,6 +305,7 @@ export class NotesView {
       index,
       tags: this.#tags(id, tags),
       trashed,
+      ...(isDraftEditedInTrash(document, draft) && { editedInTrash: true }),
       ...fieldsWithDefaults(fields),
       createdAt: note?.createdAt ?? createdAt,
       updatedAt,

@@ -3,6 +3,7 @@
 import { fail, ok } from '../../../../src-shared/base/outcome.ts'
 import { userError } from '../../../../src-shared/i18n/fields.ts'
 import type { TagsEdit } from '../../../../src-shared/ipc/contract.ts'
+import { noTrashRecord, trashRecordOf } from '../../../../src-shared/notes/edited-in-trash.ts'
 import { type Document, draftOfDocument } from '../../../../src-shared/notes/editing/document.ts'
 import {
   applyMetadataEdit,
@@ -36,6 +37,19 @@ export function keepingDate(before: Document, after: Edited, at: string): Edited
   const updatedAt = draftOfDocument(before)?.updatedAt
   if (!after.ok || updatedAt === undefined) return after
   return withMetadataEdits(after.value, [{ kind: 'dates', updatedAt }], at)
+}
+
+/** A move to Trash records the text that this device saw, unless the device is alone in its group. A restore drops that record. */
+export function withTrashRecord(
+  document: Document,
+  edit: MetadataEdit,
+  isAlone: boolean,
+): readonly MetadataEdit[] {
+  if (edit.kind === 'restore') return [edit, settingEdit(noTrashRecord)]
+  const draft = edit.kind === 'trash' ? draftOfDocument(document) : null
+  if (draft === null || draft.trashed) return [edit]
+  const seen = { title: draft.title, text: document.text }
+  return [settingEdit(isAlone ? noTrashRecord : trashRecordOf(seen)), edit]
 }
 
 export function metadataEditsOf(document: Document, request: EditNote): readonly MetadataEdit[] {

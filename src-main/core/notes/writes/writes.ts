@@ -13,7 +13,7 @@ import type { Documents } from '../editing/documents.ts'
 import { awaitedSeqOf, type Fate, type OpenNote, type Waiter } from '../editing/open-note.ts'
 import { type IsLive, planChanges, planText } from './based-edit.ts'
 import { type ImportedFile, planFile } from './imported-file.ts'
-import { doesNotFit, keepingDate, withMetadataEdits } from './metadata-edit.ts'
+import { doesNotFit, keepingDate, withMetadataEdits, withTrashRecord } from './metadata-edit.ts'
 import { type Edit, offloaded, type PlannedEdit } from './planned-edit.ts'
 import { withNoteEdit, withoutDroppedTags } from './tag-edits.ts'
 import { appended, planMerge, type TextMerge } from './text-edits.ts'
@@ -28,6 +28,8 @@ export interface WritesPorts {
   load(id: NoteId): Promise<void> | null
   /** Why writes are refused now; null: they are allowed. */
   writeBlocker(): ApiError | null
+  /** Whether the group has no other device. Absent: it may have. */
+  isAlone?(): boolean
   /** The newest revision that has this text; null: none is known here. */
   revisionOf?(id: NoteId, text: string): Promise<number | null>
   /** The requesting window. The steps carry its id, so that it can undo them. */
@@ -135,7 +137,10 @@ export class Writes {
 
   /** Trash, restore, purge, or forget older versions everywhere. */
   editMetadata(id: NoteId, edit: MetadataEdit, wait: Wait): Promise<Result> {
-    return this.#edit(id, wait, (document, at) => withMetadataEdits(document, [edit], at))
+    return this.#edit(id, wait, (document, at) => {
+      const isAlone = this.#ports.isAlone?.() ?? false
+      return withMetadataEdits(document, withTrashRecord(document, edit, isAlone), at)
+    })
   }
 
   /** Any edit, as it is: `amend` adds nothing to it. */

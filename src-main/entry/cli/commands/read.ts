@@ -89,6 +89,7 @@ export const show: Command<{ raw?: boolean }> = {
     if (context.out.isJson) return context.out.result(note, [])
     context.out.text(note.body, raw)
     if (note.trashed) context.out.notice('This note is in the Trash.')
+    if (note.editedInTrash) context.out.notice('It was edited while another device moved it there.')
   },
 }
 

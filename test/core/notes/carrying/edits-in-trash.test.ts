@@ -1,0 +1,120 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import {
+  isDraftEditedInTrash,
+  isEditedInTrash,
+  trashedAsField,
+} from '../../../../src-shared/notes/edited-in-trash.ts'
+import { draftOfDocument } from '../../../../src-shared/notes/editing/document.ts'
+import { applyMetadataEdit } from '../../../../src-shared/notes/editing/metadata-edits.ts'
+import { loadedNote } from '../../../../src-shared/notes/replicated/state.ts'
+import type { Device } from '../../../sim/carrying/device.ts'
+import { id, now, Stage } from './stage.ts'
+
+const note = '# Pills\n\nTake 5 mg.\n\n- morning\n'
+const swap = (from: string, to: string) => (text: string) => text.replace(from, to)
+const trash = (device: Device) => device.writes.editMetadata(id, { kind: 'trash' }, now)
+const restore = (device: Device) => device.writes.editMetadata(id, { kind: 'restore' }, now)
+
+function isReportedOn(device: Device): boolean {
+  const document = device.documents.pending(id)
+  if (document === null) return isEditedInTrash(loadedNote(device.state, id))
+  return isDraftEditedInTrash(document, draftOfDocument(document))
+}
+
+/** As an earlier release does it. */
+async function trashWithoutRecord({ documents }: Device): Promise<void> {
+  const open = documents.find(id)
+  const trashed = applyMetadataEdit(open.document, { kind: 'trash' }, '2026-12-01T00:00:01.000Z')
+  if (!trashed.ok) throw new Error(trashed.error.reason)
+  await documents.edit(open, trashed.value)
+}
+
+const edits = {
+  'a new line': (stage: Stage, device: Device) =>
+    stage.write(device, swap('- morning\n', '- morning\n- evening\n')),
+  'a changed digit': (stage: Stage, device: Device) => stage.write(device, swap('5 mg', '6 mg')),
+  'a new title': (_stage: Stage, device: Device) => device.writes.edit(id, { title: 'Dose' }, now),
+}
+const others = {
+  nothing: async () => undefined,
+  'a pin': (_stage: Stage, device: Device) => device.writes.edit(id, { pinned: true }, now),
+  'a tag': (_stage: Stage, device: Device) => device.writes.edit(id, { tags: ['health'] }, now),
+}
+
+test('a note is reported exactly if it has an edit that was not seen, by every way and in every order', async () => {
+  const story = fc.record({
+    edit: fc.constantFrom(null, ...Object.keys(edits)),
+    other: fc.constantFrom(...Object.keys(others)),
+    isSeen: fc.boolean(),
+    editsBeforeTrashing: fc.boolean(),
+    meets: fc.boolean(),
+    restarts: fc.boolean(),
+    isEditorFirst: fc.boolean(),
+  })
+  const property = fc.asyncProperty(story, async (told) => {
+    const { stage, a, b, home } = await Stage.withNote(note)
+    let editor = a
+    let trasher = b
+    if (told.edit !== null) await edits[told.edit](stage, editor)
+    await others[told.other](stage, editor)
+    if (told.isSeen) await stage.meet(editor, trasher)
+    if (told.editsBeforeTrashing) await stage.write(trasher, swap('# Pills', '# Old pills'))
+    await trash(trasher)
+    expect(isReportedOn(trasher)).toBe(false)
+    const isUnseen = told.edit !== null && !told.isSeen
+    if (told.meets) await stage.meet(editor, trasher)
+    if (told.restarts) {
+      editor = await stage.restart(editor)
+      trasher = await stage.restart(trasher)
+    }
+    if (told.meets) expect([editor, trasher].map(isReportedOn)).toEqual([isUnseen, isUnseen])
+    for (const device of told.isEditorFirst ? [editor, trasher] : [trasher, editor]) {
+      await stage.lead(device)
+    }
+    expect(stage.note.trashed).toBe(true)
+    expect([editor, trasher, home].map(isReportedOn)).toEqual([isUnseen, isUnseen, isUnseen])
+  })
+  await fc.assert(property, { seed: 59, numRuns: 60 })
+})
+
+test('a restore ends the report, and moving the note to Trash again does not bring it back', async () => {
+  const { stage, a, home } = await Stage.withNote(note)
+  await stage.write(a, swap('5 mg', '6 mg'))
+  await trash(home)
+  await stage.lead(a)
+  await trash(home)
+  await stage.lead(a)
+  expect(isReportedOn(home)).toBe(true)
+  await restore(home)
+  expect(isReportedOn(home)).toBe(false)
+  await stage.lead(a)
+  expect(stage.note.fields).not.toHaveProperty(trashedAsField)
+  await trash(home)
+  await stage.lead(a)
+  expect([stage.note.trashed, isReportedOn(a)]).toEqual([true, false])
+})
+
+test('a script that edits a note in Trash is not reported while no other device has written the note', async () => {
+  const { stage, home } = await Stage.withNote(note)
+  await trash(home)
+  await home.writes.appendText(id, '- evening\n', now)
+  expect(isReportedOn(home)).toBe(false)
+  await stage.lead(home)
+  expect([stage.note.body, isReportedOn(home)]).toEqual([`${note}- evening\n`, false])
+})
+
+test('without a record, an edit is reported if it came after the move to Trash', async () => {
+  const { stage, a, b, home } = await Stage.withNote(note)
+  await stage.write(b, swap('morning', 'noon'))
+  await stage.lead(b)
+  await stage.write(a, swap('5 mg', '6 mg'))
+  await trashWithoutRecord(home)
+  await stage.lead(b)
+  expect([stage.note.trashed, isReportedOn(home)]).toEqual([true, false])
+  a.learn(stage.log.length)
+  await stage.pass(1)
+  expect([a.documents.pending(id) !== null, isReportedOn(a)]).toEqual([true, true])
+  await stage.lead(a)
+  expect([a, b, home].map(isReportedOn)).toEqual([true, true, true])
+})
