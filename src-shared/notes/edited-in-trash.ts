@@ -2,9 +2,7 @@
  * Tells whether a note in Trash has words that the device which moved it there had not seen. The log cannot tell if the edit came
  * first, so that device records a hash of what it saw in a note field, which every release replicates without knowing it.
  */
-import type { Document } from './editing/document.ts'
-import type { NoteDraft } from './editing/draft.ts'
-import { hasText, unsealedOf } from './editing/queue.ts'
+import type { NoteCommand } from './replicated/command.ts'
 import type { FieldSetting } from './replicated/field-map.ts'
 import { textHash } from './replicated/forgetting.ts'
 import type { Note } from './replicated/note.ts'
@@ -14,13 +12,23 @@ export const trashedAsField = 'trashedAs'
 const hashLength = 16
 
 /** Goes before the command that moves the note to Trash. */
-export function trashRecordOf({ title, text }: Pick<NoteDraft, 'title' | 'text'>): FieldSetting {
+export function trashRecordOf({
+  title,
+  text,
+}: {
+  readonly title: string | null
+  readonly text: string
+}): FieldSetting {
   const value = textHash(JSON.stringify([title, text])).slice(0, hashLength)
   return { field: trashedAsField, value }
 }
 
-/** Follows a restore: an earlier release, which records nothing, may move the note to Trash next. */
+/** Goes before a restore: an earlier release, which records nothing, may move the note to Trash next. */
 export const noTrashRecord: FieldSetting = { field: trashedAsField, value: null }
+
+export function isTrashRecord(command: NoteCommand): boolean {
+  return command.kind === 'note.set' && command.field === trashedAsField
+}
 
 export function isEditedInTrash(note: Note): boolean {
   if (!note.trashed || Object.keys(note.seqs).length < 2) return false
@@ -29,23 +37,8 @@ export function isEditedInTrash(note: Note): boolean {
   return recorded !== trashRecordOf({ title: note.title, text: note.body }).value
 }
 
-/** The same for a note with pending commands. `draft` is that of the document. */
-export function isDraftEditedInTrash(document: Document, draft: NoteDraft): boolean {
-  if (!draft.trashed || authorsOf(document).size < 2) return false
-  const { note, pending, text } = document
-  const recorded = draft.fields[trashedAsField]
-  if (recorded !== undefined) return recorded !== trashRecordOf({ title: draft.title, text }).value
-  return note?.trashed === true && (hasText(pending) || endsWithEdit(note))
-}
-
 /** Without a record, only an edit that came after the move to Trash shows. */
-function endsWithEdit({ recent, index }: Note): boolean {
+export function endsWithEdit({ recent, index }: Note): boolean {
   const last = recent.at(-1)
   return last?.index === index && !isIdle(last.changes)
-}
-
-function authorsOf({ note, pending }: Document): ReadonlySet<string> {
-  const sealed = pending.carried?.parcels.map(({ command }) => command) ?? []
-  const waiting = [...sealed, ...unsealedOf(pending)].map(({ client }) => client)
-  return new Set([...Object.keys(note?.seqs ?? {}), ...waiting])
 }

@@ -26,6 +26,8 @@ test('the API tells of it in either order, after a kill, and beside a device of 
   await onlyWithin(group, [desktop, server])
   for (const id of [editFirst, seen]) await send(laptop, 'DELETE', `/v1/notes/${id}${atOnce}`)
   for (const id of [trashFirst, byRelease]) await edit(laptop, id, raise, atOnce)
+  expect((await get(laptop, '/v1/status')).outbox.pending).toBe(4)
+  expect((await get(laptop, `/v1/notes/${seen}`)).pending).toBe(1)
   await edit(desktop, editFirst, raise)
   await send(desktop, 'DELETE', `/v1/notes/${trashFirst}`)
   await send(server, 'DELETE', `/v1/notes/${byRelease}`)

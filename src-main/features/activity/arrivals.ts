@@ -2,7 +2,7 @@
 
 import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
 import type { NoteKind } from '../../../src-shared/ipc/activity.ts'
-import { trashedAsField } from '../../../src-shared/notes/edited-in-trash.ts'
+import { isTrashRecord } from '../../../src-shared/notes/edited-in-trash.ts'
 import { authorIn } from '../../../src-shared/notes/editing/parcels/authors.ts'
 import type { Stamp } from '../../../src-shared/notes/editing/parcels/parcel.ts'
 import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
@@ -64,7 +64,7 @@ export class Arrivals {
     const { noteId } = command
     const client = this.#authorOf(command)
     if (note !== null && note.index !== index) return // it changed nothing
-    if (command.kind === 'note.set' && command.field === trashedAsField) return
+    if (isTrashRecord(command)) return
     if (client !== selfId) {
       this.#add(kindsOfCommands[command.kind] ?? 'arrived', client, noteId, index)
       if (

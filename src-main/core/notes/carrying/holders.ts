@@ -1,4 +1,5 @@
 import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import { isTrashRecord } from '../../../../src-shared/notes/edited-in-trash.ts'
 import type { Carried } from '../../../../src-shared/notes/editing/parcels/parcel.ts'
 import type { PendingNote } from '../../../../src-shared/notes/editing/pending.ts'
 import { unsealedOf } from '../../../../src-shared/notes/editing/queue.ts'
@@ -23,8 +24,9 @@ export function takesParcels(version: string | null): boolean {
 /** How many of the note's pending edits one of these `others` is known to hold. An author holds its own. */
 export function carriedCount({ carried }: PendingNote, others: readonly DeviceId[]): number {
   if (carried === undefined) return 0
-  if (carried.holders.some((id) => others.includes(id))) return carried.parcels.length
-  return carried.parcels.filter(({ command }) => others.includes(command.client)).length
+  const edits = carried.parcels.filter(({ command }) => !isTrashRecord(command))
+  if (carried.holders.some((id) => others.includes(id))) return edits.length
+  return edits.filter(({ command }) => others.includes(command.client)).length
 }
 
 /** The other members that hold every pending edit of the note [G9]. */

@@ -4,8 +4,8 @@ import type { Offload } from '../../../../src-shared/base/offload.ts'
 import type { Outcome } from '../../../../src-shared/base/outcome.ts'
 import type { Carried } from '../../../../src-shared/notes/editing/parcels/parcel.ts'
 import type { PendingNote } from '../../../../src-shared/notes/editing/pending.ts'
-import { pendingCount } from '../../../../src-shared/notes/editing/queue.ts'
 import { markSent, proposals, resend } from '../../../../src-shared/notes/editing/sending.ts'
+import { pendingEditCount } from '../../../../src-shared/notes/editing/trash-draft.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import type { TransientFailure } from '../../../storage/disk/disk.ts'
 import { isTransient } from '../../../storage/disk/durable.ts'
@@ -77,7 +77,7 @@ export class Proposer {
     let commands = 0
     let oldest: string | null = null
     for (const { document } of this.#pending.values()) {
-      commands += pendingCount(document.pending)
+      commands += pendingEditCount(document.pending)
       const at = document.pending.commands[0]?.at ?? null
       if (at !== null && (oldest === null || at < oldest)) oldest = at
     }

@@ -10,10 +10,12 @@ import type {
   NoteSummary,
   SearchResult,
 } from '../../../../src-shared/ipc/contract.ts'
-import { isDraftEditedInTrash } from '../../../../src-shared/notes/edited-in-trash.ts'
 import { type Document, draftOfDocument } from '../../../../src-shared/notes/editing/document.ts'
 import type { NoteDraft } from '../../../../src-shared/notes/editing/draft.ts'
-import { pendingCount } from '../../../../src-shared/notes/editing/queue.ts'
+import {
+  isDraftEditedInTrash,
+  pendingEditCount,
+} from '../../../../src-shared/notes/editing/trash-draft.ts'
 import {
   copyString,
   type HeldNote,
@@ -288,7 +290,7 @@ export class NotesView {
     const { noteId: id, note, pending: queue, text } = document
     const head = headOf({ title: draft.title, body: text, origin: draft.origin })
     const { title, tags, trashed, fields, createdAt, updatedAt } = draft
-    const pending = pendingCount(queue)
+    const pending = pendingEditCount(queue)
     const index = note?.index ?? 0
     const { documents } = this.#ports
     const isUnsaved = documents.isUnsaved(id)

@@ -45,9 +45,9 @@ export function withTrashRecord(
   edit: MetadataEdit,
   isAlone: boolean,
 ): readonly MetadataEdit[] {
-  if (edit.kind === 'restore') return [edit, settingEdit(noTrashRecord)]
-  const draft = edit.kind === 'trash' ? draftOfDocument(document) : null
-  if (draft === null || draft.trashed) return [edit]
+  const draft = draftOfDocument(document)
+  if (edit.kind === 'restore' && draft?.trashed) return [settingEdit(noTrashRecord), edit]
+  if (edit.kind !== 'trash' || draft === null || draft.trashed) return [edit]
   const seen = { title: draft.title, text: document.text }
   return [settingEdit(isAlone ? noTrashRecord : trashRecordOf(seen)), edit]
 }

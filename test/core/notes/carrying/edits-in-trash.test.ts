@@ -1,12 +1,9 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import {
-  isDraftEditedInTrash,
-  isEditedInTrash,
-  trashedAsField,
-} from '../../../../src-shared/notes/edited-in-trash.ts'
+import { isEditedInTrash, trashedAsField } from '../../../../src-shared/notes/edited-in-trash.ts'
 import { draftOfDocument } from '../../../../src-shared/notes/editing/document.ts'
 import { applyMetadataEdit } from '../../../../src-shared/notes/editing/metadata-edits.ts'
+import { isDraftEditedInTrash } from '../../../../src-shared/notes/editing/trash-draft.ts'
 import { loadedNote } from '../../../../src-shared/notes/replicated/state.ts'
 import type { Device } from '../../../sim/carrying/device.ts'
 import { id, now, Stage } from './stage.ts'
