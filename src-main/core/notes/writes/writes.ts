@@ -28,7 +28,7 @@ export interface WritesPorts {
   load(id: NoteId): Promise<void> | null
   /** Why writes are refused now; null: they are allowed. */
   writeBlocker(): ApiError | null
-  /** Whether the group has no other device. Absent: it may have. */
+  /** Whether the group has no other device. Absent: it has none. */
   isAlone?(): boolean
   /** The newest revision that has this text; null: none is known here. */
   revisionOf?(id: NoteId, text: string): Promise<number | null>
@@ -138,7 +138,7 @@ export class Writes {
   /** Trash, restore, purge, or forget older versions everywhere. */
   editMetadata(id: NoteId, edit: MetadataEdit, wait: Wait): Promise<Result> {
     return this.#edit(id, wait, (document, at) => {
-      const isAlone = this.#ports.isAlone?.() ?? false
+      const isAlone = this.#ports.isAlone?.() ?? true
       return withMetadataEdits(document, withTrashRecord(document, edit, isAlone), at)
     })
   }

@@ -1,8 +1,12 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import {
+  withMetadataEdits,
+  withTrashRecord,
+} from '../../../../src-main/core/notes/writes/metadata-edit.ts'
 import { isEditedInTrash, trashedAsField } from '../../../../src-shared/notes/edited-in-trash.ts'
 import { draftOfDocument } from '../../../../src-shared/notes/editing/document.ts'
-import { applyMetadataEdit } from '../../../../src-shared/notes/editing/metadata-edits.ts'
+import type { MetadataEdit } from '../../../../src-shared/notes/editing/metadata-edits.ts'
 import { isDraftEditedInTrash } from '../../../../src-shared/notes/editing/trash-draft.ts'
 import { loadedNote } from '../../../../src-shared/notes/replicated/state.ts'
 import type { Device } from '../../../sim/carrying/device.ts'
@@ -10,21 +14,23 @@ import { id, now, Stage } from './stage.ts'
 
 const note = '# Pills\n\nTake 5 mg.\n\n- morning\n'
 const swap = (from: string, to: string) => (text: string) => text.replace(from, to)
-const trash = (device: Device) => device.writes.editMetadata(id, { kind: 'trash' }, now)
-const restore = (device: Device) => device.writes.editMetadata(id, { kind: 'restore' }, now)
+const trash = (device: Device) => inGroup(device, { kind: 'trash' })
+const restore = (device: Device) => inGroup(device, { kind: 'restore' })
+/** As an earlier release does it, and a device that is alone. */
+const trashWithoutRecord = ({ writes }: Device) => writes.editMetadata(id, { kind: 'trash' }, now)
+
+function inGroup({ writes }: Device, edit: MetadataEdit) {
+  return writes.change(
+    id,
+    (document, at) => withMetadataEdits(document, withTrashRecord(document, edit, false), at),
+    now,
+  )
+}
 
 function isReportedOn(device: Device): boolean {
   const document = device.documents.pending(id)
   if (document === null) return isEditedInTrash(loadedNote(device.state, id))
   return isDraftEditedInTrash(document, draftOfDocument(document))
-}
-
-/** As an earlier release does it. */
-async function trashWithoutRecord({ documents }: Device): Promise<void> {
-  const open = documents.find(id)
-  const trashed = applyMetadataEdit(open.document, { kind: 'trash' }, '2026-12-01T00:00:01.000Z')
-  if (!trashed.ok) throw new Error(trashed.error.reason)
-  await documents.edit(open, trashed.value)
 }
 
 const edits = {
