@@ -1,6 +1,7 @@
 /** A client for the local API, over TCP or the private channel. It uses `node:http`: `fetch` loads slowly and gives up on long calls. */
 import { stat } from 'node:fs/promises'
 import { type IncomingMessage, type OutgoingHttpHeaders, request } from 'node:http'
+import { connect } from 'node:net'
 import { Readable } from 'node:stream'
 import type { Routes } from '../operations/operations.ts'
 import { type ChannelAddress, readApiFile, readChannelFile } from './api-file.ts'
@@ -131,9 +132,20 @@ export async function findRunningDevice(
 }
 
 /** After a crash and a restart of the machine, another user could create a socket of the same name. */
-async function localChannel(dataDir: string): Promise<ChannelAddress | null> {
+export async function localChannel(dataDir: string): Promise<ChannelAddress | null> {
   const channel = await readChannelFile(dataDir)
   if (channel === null || process.platform === 'win32') return channel
   const socket = await stat(channel.socket).catch(() => null)
   return socket?.uid === channel.uid ? channel : null
+}
+
+/** Connects and leaves. True if a process listens, even one that is too busy to answer. */
+export function knock(socket: string): Promise<boolean> {
+  return new Promise((resolve) => {
+    const probe = connect(socket, () => {
+      probe.destroy()
+      resolve(true)
+    })
+    probe.on('error', () => resolve(false))
+  })
 }

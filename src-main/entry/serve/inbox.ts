@@ -12,7 +12,7 @@ import { makeDurableDir, replaceFile } from '../../storage/disk/durable.ts'
 import { retryWhileBusy } from '../../storage/host/busy-retry.ts'
 import { withDisk } from '../../storage/host/node-disk.ts'
 import { systemRandom } from '../../storage/host/system-random.ts'
-import { findRunningDevice } from './api-client.ts'
+import { findRunningDevice, knock, localChannel } from './api-client.ts'
 
 /** How long `quire add` waits for a running Quire, and its poll interval, in ms. */
 const importWaitMsMax = 5_000
@@ -47,7 +47,10 @@ export async function addFromTerminal(
   } catch (error) {
     return fail(`Couldn’t save the text: ${error instanceof Error ? error.message : error}`)
   }
-  const isAdded = isAppRunning()
+  // The channel comes first: asking for Chromium's single-instance lock kills an app that does not answer for 20 seconds.
+  const channel = await localChannel(notes)
+  const isAppTold = (channel !== null && (await knock(channel.socket))) || isAppRunning()
+  const isAdded = isAppTold
     ? await waitUntilImported(file, importWaitMsMax)
     : await Promise.race([isHandedOver(notes, id, text), wait(importWaitMsMax, false)])
   if (isAdded) rmSync(file, { force: true })

@@ -5,16 +5,17 @@
 import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { mkdtempSync, rmdirSync, rmSync } from 'node:fs'
-import { connect } from 'node:net'
 import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import type { Device } from '../../app/device/open-device.ts'
+import { knock } from './api-client.ts'
 import {
   type ChannelAddress,
   readChannelFile,
   removeApiFile,
   writeChannelFile,
 } from './api-file.ts'
+import { importInbox } from './inbox.ts'
 import { createChannelServer } from './server.ts'
 
 export interface PrivateChannel {
@@ -26,11 +27,15 @@ const socketName = 'quire.sock'
 /** macOS allows a socket's path 104 bytes. */
 const parentBytesMax = 75
 
-export async function openChannel(device: Device): Promise<PrivateChannel> {
+export async function openChannel(
+  device: Device,
+  onConnection: () => void = () => undefined,
+): Promise<PrivateChannel> {
   const token = randomBytes(32).toString('hex')
   const socket = newSocketPath()
   const remove = (): void => removeSocket(socket)
   const server = createChannelServer(device, token)
+  server.on('connection', onConnection)
   process.once('exit', remove)
   await once(server.listen(socket), 'listening')
   server.on('error', (error) => device.log.warn(`serve: channel error: ${error.message}`))
@@ -52,12 +57,16 @@ export function publishChannel(device: Device, dataDir: string): () => Promise<v
     device.log.error(`serve: the quire command cannot reach this device: ${String(error)}`)
     return null
   }
+  // `quire add` connects to say that it has left a text.
+  const readInbox = (): void => {
+    importInbox(dataDir, device).catch((error) => device.log.warn(`serve: inbox: ${String(error)}`))
+  }
   const publish = async (): Promise<PrivateChannel> => {
-    const channel = await openChannel(device)
+    const channel = await openChannel(device, readInbox)
     const stale = await readChannelFile(dataDir)
     await writeChannelFile(dataDir, channel.address).catch(log)
     // A copied data directory may name the socket of an app that still runs.
-    if (stale !== null && (await isAbandoned(stale.socket))) removeSocket(stale.socket)
+    if (stale !== null && !(await knock(stale.socket))) removeSocket(stale.socket)
     return channel
   }
   const published = publish().catch(log)
@@ -79,16 +88,6 @@ function newSocketPath(): string {
     }
   }
   return join(mkdtempSync('/tmp/quire-'), socketName)
-}
-
-function isAbandoned(socket: string): Promise<boolean> {
-  return new Promise((resolve) => {
-    const probe = connect(socket, () => {
-      probe.destroy()
-      resolve(false)
-    })
-    probe.on('error', () => resolve(true))
-  })
 }
 
 function removeSocket(socket: string): void {
