@@ -33,6 +33,15 @@ jobs:
           node-version: 24
           cache: npm
       - run: npm ci
+      - name: Download Electron
+        run: node node_modules/electron/install.js
+      - name: Prepare the desktop tests
+        if: runner.os == 'Linux'
+        run: |
+          sudo apt-get update -qq
+          sudo apt-get install -y -qq --no-install-recommends dbus gnome-keyring imagemagick libglib2.0-bin libsecret-tools openbox poppler-utils x11-utils xdotool xvfb
+          # Ubuntu forbids the user namespaces that Chromium's sandbox needs.
+          sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: npm test
 
   desktop:
@@ -65,14 +74,13 @@ jobs:
         run: node node_modules/electron/install.js
       - run: npm run build
 
-      - name: Test in Electron, on a virtual display
+      - name: Prepare the display
         if: runner.os == 'Linux'
         run: |
-          # Ubuntu forbids the user namespaces that Chromium's sandbox needs.
+          sudo apt-get update -qq
+          sudo apt-get install -y -qq --no-install-recommends imagemagick openbox x11-utils xdotool xvfb
           sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-          xvfb-run --auto-servernum npx vitest run test/entry/shell/electron.test.ts
       - name: Test in Electron
-        if: runner.os != 'Linux'
         run: npx vitest run test/entry/shell/electron.test.ts
 
       - name: Build the installers
@@ -83,7 +91,7 @@ jobs:
         if: runner.os == 'macOS'
         run: codesign --verify --deep --strict release/mac*/Quire.app
       - name: Start the packaged app
-        run: ${{ runner.os == 'Linux' && 'xvfb-run --auto-servernum' || '' }} npx vitest run test/entry/shell/packaged.test.ts
+        run: npm run test:window -- shell/packaged
         env:
           QUIRE_PACKAGED_APP: ${{ matrix.app }}
       - uses: actions/upload-artifact@v4

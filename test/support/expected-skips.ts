@@ -1,7 +1,7 @@
 /** With `QUIRE_STRICT_SKIPS=1`, as in `.ci/run`, a run fails if it skips a test for any other reason than these. */
 const expected = [
-  /^Electron’s runtime is not installed$/,
-  /^QUIRE_PACKAGED_APP names no packaged app$/,
+  // `.ci/run` sets this after both ways to get the runtime have failed.
+  ...(process.env.QUIRE_NO_ELECTRON === '1' ? [/^Electron’s runtime is not installed$/] : []),
   /^third-party data is missing/,
 ]
 

@@ -1,41 +1,20 @@
-/** The built main process and preload script, unchanged, over the stand-in for Electron: what a person does, and what goes wrong. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { expect, test } from '@playwright/test'
-import { Machine, type Shell } from './shell.ts'
+/** Starting and stopping the desktop app, and what goes wrong. */
+import { existsSync, readdirSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { expect } from '@playwright/test'
+import { readText } from '../../../src-main/entry/launch/read-text.ts'
+import { test } from './support/fixture.ts'
+import { type } from './support/page.ts'
+import { nodeWithTypes, root, runtime } from './support/runtime.ts'
+import { Shell } from './support/shell.ts'
 
-// Each start is two programs; on a busy machine they take their time.
-test.describe.configure({ timeout: 300_000 })
-
-let machine: Machine
-test.beforeEach(() => {
-  machine = new Machine()
-})
-test.afterEach(async () => machine.close())
-
-async function typeNote(shell: Shell, text: string): Promise<void> {
-  await shell.run(async ({ stand }, typed) => {
-    await stand.pages[0]?.locator('.cm-content').click()
-    await stand.pages[0]?.keyboard.type(typed)
-  }, text)
-  await shell.until('the note is saved', ({ stand }) =>
-    stand.pages[0]?.getByText('Saved here').first().isVisible(),
-  )
-}
-
-function textInEditor(shell: Shell, text: string): Promise<unknown> {
-  return shell.until(
-    `the editor shows ${text}`,
-    ({ stand }, expected) =>
-      stand.pages[0]?.locator('.cm-content').getByText(expected).first().isVisible(),
-    text,
-  )
-}
-
-test('from source the app keeps its notes where the installed one does, apart from Chromium’s files', async () => {
-  const shell = machine.start()
-  await shell.opened()
-  await typeNote(shell, 'first words')
+test('from source the app keeps its notes where the installed one does, apart from Chromium’s files', async ({
+  machine,
+}) => {
+  const shell = Shell.start(machine)
+  const page = await shell.opened()
+  await type(page, 'first words')
+  await page.getByText('Saved here').first().waitFor()
   expect(await shell.quit()).toBe(0)
   expect(readdirSync(machine.notes).sort()).toEqual([
     'history',
@@ -47,108 +26,46 @@ test('from source the app keeps its notes where the installed one does, apart fr
     'snap',
     'wal',
   ])
-  expect(readdirSync(machine.profile)).toEqual(expect.arrayContaining(['Default', 'desktop.json']))
-})
-
-test('a second launch during startup opens no second window and leaves no process', async () => {
-  const first = machine.start()
-  const isFirst = () => existsSync(join(machine.profile, 'first-instance'))
-  await expect.poll(isFirst, { timeout: 0 }).toBe(true)
-  const second = machine.start()
-  expect(await second.ended).toBe(0)
-  await first.opened()
-  await first.until('the click was heard', ({ stand }) => stand.log.includes('focused'))
-  const windows = await first.run(({ BrowserWindow }) =>
-    BrowserWindow.getAllWindows().map(({ shown }) => shown.visible),
+  expect(readdirSync(machine.profile)).toEqual(
+    expect.arrayContaining(['Local Storage', 'desktop.json']),
   )
-  expect(windows).toEqual([true])
-  await first.run(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.close())
-  expect(await first.ended).toBe(0)
 })
 
-test('a missing key ring always leaves a way to start without losing notes', async () => {
-  const vault = (): string => {
-    const text = readFileSync(join(machine.notes, 'identity/identity.json'), 'utf8')
-    return JSON.parse(text).identity.key.vault
-  }
-  const quit = async (shell: Shell): Promise<void> => {
-    expect(await shell.quit()).toBe(0)
-  }
-  // Without one nothing is written before the person has agreed.
-  const none = machine.start([], { ring: null })
-  expect(await none.answer('Quit')).toBe('Store this device’s key in a file?')
-  expect(await none.ended).toBe(0)
-  expect(existsSync(join(machine.notes, 'identity/identity.json'))).toBe(false)
-
-  const retried = machine.start([], { ring: null })
-  await retried.answer('Try again')
-  expect(await retried.output).toMatch(/^again: /)
-
-  const first = machine.start([], { ring: 1 })
+test('a second launch during startup opens no second window and leaves no process', async ({
+  machine,
+}) => {
+  const first = Shell.start(machine, [], {
+    // The first instance stays in its startup until it has heard of the second.
+    prepare: ({ app, electron, observe }) => {
+      const ready = app.whenReady()
+      const heard = new Promise((resolve) => app.once('second-instance', resolve))
+      app.whenReady = () => Promise.all([ready, heard]).then(() => undefined)
+      observe(electron.BrowserWindow.prototype, 'focus', () => {
+        globalThis.wasFocused = true
+      })
+    },
+  })
+  await first.until('the lock', ({ app }) => app.hasSingleInstanceLock())
+  expect(await machine.start().ended).toBe(0)
   await first.opened()
-  await typeNote(first, 'kept through it all')
-  await quit(first)
-  expect(vault()).toBe('system-key-ring')
-
-  // Unlocking helps only a new process, so "Try again" starts one.
-  const locked = machine.start([], { ring: null })
-  await locked.until('the dialog', ({ stand }) => stand.dialogs.length === 1)
-  await locked.run(({ stand }) => Object.assign(stand, { ring: 1 }).ring)
-  expect(await locked.answer('Try again')).toBe('This device’s key is locked')
-  expect(await locked.output).toMatch(/^again: /)
-
-  const without = machine.start([], { ring: null })
-  await without.answer('Create a new key')
-  await without.answer('Store in a file')
-  await without.opened()
-  await textInEditor(without, 'kept through it all')
-  await without.until('the caution', ({ stand }) =>
-    stand.pages[0]?.getByText('can’t use the system’s keyring').isVisible(),
-  )
-  await quit(without)
-  expect(vault()).toBe('file')
-
-  const other = machine.start([], { ring: 2 })
-  await other.opened()
-  await quit(other)
-  expect(vault()).toBe('system-key-ring')
+  await first.until('the click was heard', () => globalThis.wasFocused)
+  expect(await first.run(({ windows }) => windows().map((each) => each.isVisible()))).toEqual([
+    true,
+  ])
+  await first.closeWindow()
+  expect(await first.app.ended).toBe(0)
+  const commands = () => machine.processes().map((pid) => readText(`/proc/${pid}/cmdline`))
+  await expect.poll(commands).toEqual([])
 })
 
-test('a startup error is shown with a way to diagnose it, and leaves nothing locked', async () => {
-  const broken = machine.start([], { ring: 1, refuses: 'tray' })
-  expect(await broken.answer('Copy details')).toBe('Quire couldn’t start')
-  await broken.answer('Open data folder')
-  const { copied, opened } = await broken.run(({ stand }) => ({
-    copied: stand.copied,
-    opened: stand.opened,
-  }))
-  expect(copied[0]).toContain('the system refuses a tray icon')
-  expect(opened).toEqual([machine.notes])
-  const next = machine.start()
-  await broken.answer('Quit')
-  expect(await broken.ended).toBe(1)
-  await next.kill()
-  await machine.start().opened()
-})
-
-test('Ctrl-C in the terminal of npm start ends the app once, and in order', async () => {
-  const shell = machine.startFromSource()
-  await shell.opened()
+test('Ctrl-C in the terminal of npm start ends the app once, and in order', async ({ machine }) => {
+  const app = machine.start([], {
+    command: [...nodeWithTypes, join(root, 'src-main/entry/launch/start.ts')],
+    env: { ELECTRON_OVERRIDE_DIST_PATH: dirname(runtime ?? '') },
+  })
+  await machine.display.drawn(await machine.display.window('Quire'))
   expect(existsSync(join(machine.notes, 'lock'))).toBe(true)
-  process.kill(-(shell.child.pid ?? 0), 'SIGINT')
-  expect(await shell.ended).toBe(0)
+  process.kill(-Number(app.child.pid), 'SIGINT')
+  expect(await app.ended).toBe(0)
   expect(existsSync(join(machine.notes, 'lock'))).toBe(false)
-})
-
-test('a window whose process dies comes back with its text', async () => {
-  const shell = machine.start()
-  await shell.opened()
-  await typeNote(shell, 'typed before')
-  // A note that the window is busy with when it dies counts as the cause, and is not opened again.
-  await shell.until('the window is idle', ({ stand }) =>
-    stand.pages[0]?.evaluate(() => !Object.keys(localStorage).join().includes('quire.busy.')),
-  )
-  await shell.run(({ stand }) => void stand.pages[0]?.goto('chrome://crash').catch(() => undefined))
-  await shell.until('it died', ({ stand }) => stand.log.includes('page died'))
-  await textInEditor(shell, 'typed before')
 })

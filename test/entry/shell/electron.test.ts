@@ -1,70 +1,52 @@
-/** The built app in a real Electron. Skipped without its runtime, unless QUIRE_REQUIRE_ELECTRON is set. */
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { createRequire } from 'node:module'
-import { tmpdir } from 'node:os'
-import { dirname, join, resolve } from 'node:path'
+/** The built app in Electron, on any system. Skipped without the runtime, unless QUIRE_REQUIRE_ELECTRON is set. */
+import { once } from 'node:events'
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
 import { _electron, type ElectronApplication, type Page } from '@playwright/test'
 import { afterEach, beforeEach, expect } from 'vitest'
-import { findElectron } from '../../../src-main/entry/launch/desktop-runtime.ts'
-import { SettingsFile } from '../../../src-main/entry/shell/desktop-settings.ts'
 import { testIf } from '../../support/skipping.ts'
+import { createPlace, type Place, prepareStart } from './support/any-system.ts'
+import { listed, type } from './support/page.ts'
+import { desktopSkipReason, noRuntime, root, runtime } from './support/runtime.ts'
+import { hangMs } from './support/until.ts'
 
-const root = resolve(import.meta.dirname, '../../..')
-const runtime = findElectron({
-  env: process.env,
-  packageDir: dirname(createRequire(import.meta.url).resolve('electron/package.json')),
-  exists: existsSync,
-  read: (path) => (existsSync(path) ? readFileSync(path, 'utf8') : null),
-})
-if (runtime === null && process.env.QUIRE_REQUIRE_ELECTRON)
-  throw new Error('Electron’s runtime is missing')
-const test = testIf(runtime !== null, 'Electron’s runtime is not installed')
-const patience = { timeout: 120_000, interval: 200 }
+const needsDisplay = process.platform === 'linux'
+const skipReason = runtime === null ? noRuntime : needsDisplay ? desktopSkipReason() : null
+if (skipReason !== null && process.env.QUIRE_REQUIRE_ELECTRON) throw new Error(skipReason)
+const test = testIf(skipReason === null, skipReason ?? '')
+const patience = { timeout: hangMs, interval: 200 }
 
-let folder: string
-const running = new Set<ElectronApplication>()
-beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'quire-electron-'))
+let place: Place
+const started: { app: ElectronApplication; ended: Promise<unknown> }[] = []
+beforeEach(async () => {
+  if (skipReason === null) place = await createPlace()
 })
 afterEach(async () => {
-  // `exit` asks no question, whatever state a failed test has left.
-  for (const app of running) await app.evaluate(({ app }) => app.exit()).catch(() => undefined)
-  running.clear()
-  rmSync(folder, { recursive: true, force: true, maxRetries: 20 })
+  for (const { app, ended } of started.splice(0)) {
+    // `exit` asks no question, whatever state a failed test has left.
+    await app.evaluate(({ app }) => app.exit()).catch(() => undefined)
+    await ended
+  }
+  await place?.close()
 })
 
 async function start(name: string): Promise<{ app: ElectronApplication; page: Page }> {
-  const dataDir = join(folder, name)
-  // No test can press a native dialog's button: agree beforehand to a key file, for machines without a keyring.
-  mkdirSync(`${dataDir}-window`, { recursive: true })
-  new SettingsFile(`${dataDir}-window`).change({ isOpenKeyAgreed: true })
   const app = await _electron.launch({
     executablePath: runtime,
-    args: [
-      root,
-      `--data-dir=${dataDir}`,
-      `--name=${name}`,
-      '--no-discovery',
-      '--peer-host=127.0.0.1',
-      '--lang=en-GB',
-      '--use-mock-keychain',
-    ],
+    args: [root, `--name=${name}`, ...prepareStart(join(place.home, name))],
+    cwd: place.home,
+    env: place.env,
+    timeout: hangMs,
   })
-  running.add(app)
-  const page = await app.firstWindow()
+  started.push({ app, ended: once(app.process(), 'exit') })
+  app.context().setDefaultTimeout(hangMs)
+  const page = await app.firstWindow({ timeout: hangMs })
   await page.locator('.cm-content').waitFor()
   return { app, page }
 }
 
-async function type(page: Page, text: string): Promise<void> {
-  await page.locator('.cm-content').click()
-  await page.keyboard.type(text)
-}
-
 const call = (page: Page, name: string, request: unknown = null) =>
   page.evaluate(([called, given]) => globalThis.quire.call(called, given), [name, request])
-const listed = (page: Page, text: string) =>
-  page.locator('[data-pane="list"]').getByText(text).first().waitFor(patience)
 
 test('the app starts with a visible, sandboxed window that cannot leave its page', async () => {
   const { app, page } = await start('Laptop')
@@ -87,10 +69,9 @@ test('the app starts with a visible, sandboxed window that cannot leave its page
 test('typed text is saved, and is there after a restart', async () => {
   const { app, page } = await start('Laptop')
   await type(page, 'Buy milk')
-  await page.getByText('Saved here').first().waitFor(patience)
+  await page.getByText('Saved here').first().waitFor()
   await app.close()
-  running.delete(app)
-  expect(existsSync(join(folder, 'Laptop/lock'))).toBe(false)
+  expect(existsSync(join(place.home, 'Laptop/lock'))).toBe(false)
   await listed((await start('Laptop')).page, 'Buy milk')
 })
 
@@ -104,7 +85,7 @@ test('two instances pair, and each shows what is typed in the other', async () =
   })
   await listed(desktop, 'Written on the laptop')
   await desktop.locator('[data-pane="list"]').getByText('Written on the laptop').first().click()
-  await desktop.locator('.cm-content', { hasText: 'Written on the laptop' }).waitFor(patience)
+  await desktop.locator('.cm-content', { hasText: 'Written on the laptop' }).waitFor()
   await type(desktop, ' and the desktop')
-  await laptop.locator('.cm-content', { hasText: 'and the desktop' }).waitFor(patience)
+  await laptop.locator('.cm-content', { hasText: 'and the desktop' }).waitFor()
 })

@@ -6,14 +6,13 @@ import { afterAll, expect, test, vi } from 'vitest'
 import { askForFolder } from '../../../src-main/entry/shell/file-dialogs.ts'
 import { saveFile } from '../../../src-main/entry/shell/files-out.ts'
 import { saveHtml, savePdf } from '../../../src-main/entry/shell/note-out.ts'
-import { app, BrowserWindow, stand } from './stand-in/electron.ts'
+import { app, BrowserWindow, system } from './support/mock-electron.ts'
 
-vi.mock('electron', () => import('./stand-in/electron.ts'))
+vi.mock('electron', () => import('./support/mock-electron.ts'))
 
 const folder = mkdtempSync(join(tmpdir(), 'quire-dialogs-'))
 afterAll(() => rmSync(folder, { recursive: true }))
-vi.stubEnv('XDG_CONFIG_HOME', folder)
-app.becomeReady()
+system.home = folder
 const window = new BrowserWindow({})
 const sender = window.webContents
 const documents = app.getPath('documents')
@@ -28,7 +27,7 @@ test('every file dialog belongs to the window that asked, and saving asks before
   await savePdf(sender, 'Plan')
   await askForFolder(sender)
   const having = (name) => ({ parent: sender.id, properties: expect.arrayContaining([name]) })
-  expect(stand.fileDialogs).toEqual([
+  expect(system.fileDialogs).toEqual([
     ...Array(3).fill(having('showOverwriteConfirmation')),
     having('openDirectory'),
   ])

@@ -15,7 +15,7 @@ import { dirname, join } from 'node:path'
 import { listPackage } from '@electron/asar'
 import { expect, test } from '@playwright/test'
 import { appVersion } from '../../../src-main/app/version.ts'
-import { root } from './shell.ts'
+import { root } from './support/runtime.ts'
 
 test.describe.configure({ mode: 'serial', timeout: 600_000 })
 
@@ -50,7 +50,7 @@ test.beforeAll(() => {
     'chrome-sandbox': '',
   })
   write(tools, {
-    fpm: script('stand-in/fpm.ts'),
+    fpm: script('support/fpm.ts'),
     // What would be squashed into one file is laid aside to be looked at.
     mksquashfs: `#!/bin/sh\ncp -r "$1" "${staged}"\necho squashed > "$2"\n`,
     'desktop-file-validate': '#!/bin/sh\nexit 0\n',

@@ -1,34 +1,22 @@
 /** The PDF viewer in the desktop app, whose page has a stricter policy than a browser's. */
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { samplePdf } from '../../support/sample-pdfs.ts'
-import { Machine } from './shell.ts'
+import { test } from './support/fixture.ts'
+import { pasteFiles, type } from './support/page.ts'
+import { Shell } from './support/shell.ts'
 
-test.describe.configure({ timeout: 400_000 })
-
-const machine = new Machine()
-test.afterAll(async () => machine.close())
-
-test('a PDF that needs character maps is shown, although the page may fetch nothing', async () => {
-  const shell = machine.start()
-  await shell.opened()
-  await shell.run(async ({ stand }, base64) => {
-    const text = stand.pages[0]?.locator('.cm-content')
-    await text?.click()
-    await text?.pressSequentially('Papers ')
-    await text?.evaluate((target, encoded) => {
-      const data = new DataTransfer()
-      data.items.add(new File([Uint8Array.fromBase64(encoded)], 'lease.pdf'))
-      target.dispatchEvent(
-        new ClipboardEvent('paste', { clipboardData: data, bubbles: true, cancelable: true }),
-      )
-    }, base64)
-    await stand.pages[0]?.getByRole('button', { name: 'Open lease.pdf' }).click()
-  }, samplePdf('reportlab-chinese').toString('base64'))
-  await shell.until('the Chinese text', ({ stand }) =>
-    stand.pages[0]?.locator('.textLayer', { hasText: '租赁合同' }).isVisible(),
-  )
-  expect(
-    await shell.run(({ stand }) => stand.log.filter((line) => line.startsWith('network '))),
-  ).toEqual([])
+test('a PDF that needs character maps is shown, although the page may fetch nothing', async ({
+  machine,
+}) => {
+  const shell = Shell.start(machine)
+  const page = await shell.opened()
+  const requested: string[] = []
+  page.context().on('request', (request) => requested.push(request.url()))
+  await type(page, 'Papers ')
+  await pasteFiles(page, [{ name: 'lease.pdf', type: '', content: samplePdf('reportlab-chinese') }])
+  await page.getByRole('button', { name: 'Open lease.pdf' }).click()
+  await page.locator('.textLayer', { hasText: '租赁合同' }).first().waitFor()
+  expect(requested).not.toEqual([])
+  expect(requested.filter((url) => !/^(quire|quire-file|blob|data):/.test(url))).toEqual([])
   expect(await shell.quit()).toBe(0)
 })

@@ -1,4 +1,4 @@
-/** What the shell does on macOS and Windows, against the stand-in without a browser. */
+/** What the shell does on macOS and Windows, against a mock of Electron. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
@@ -21,9 +21,15 @@ import {
 import { notice, showQuestion } from '../../../src-main/entry/shell/question.ts'
 import { afterPack } from '../../../src-main/entry/shell/resources/after-pack.mjs'
 import { currentLocale, setLanguage } from '../../../src-shared/i18n/translate.ts'
-import { app, BrowserWindow, safeStorage, stand } from './stand-in/electron.ts'
+import {
+  app,
+  BrowserWindow,
+  safeStorage,
+  system,
+  systemPreferences,
+} from './support/mock-electron.ts'
 
-vi.mock('electron', () => import('./stand-in/electron.ts'))
+vi.mock('electron', () => import('./support/mock-electron.ts'))
 
 const folder = mkdtempSync(join(tmpdir(), 'quire-platforms-'))
 const builder = parse(readFileSync('electron-builder.yml', 'utf8'))
@@ -34,8 +40,7 @@ afterEach(() => {
   runOn(platform)
   process.argv = argv
 })
-app.on('window-all-closed', () => undefined)
-app.becomeReady()
+system.home = folder
 
 test('on macOS a dialog never blocks the device, with a minimised window or with none', async () => {
   runOn('darwin')
@@ -44,7 +49,8 @@ test('on macOS a dialog never blocks the device, with a minimised window or with
   for (const window of [null, minimised]) {
     const withdraw = new AbortController()
     const response = showQuestion(notice('Title', 'Detail'), window, withdraw.signal)
-    expect([stand.dialogs.length, stand.isBlocked]).toEqual([1, false])
+    // Without a parent, it would stop the event loop.
+    expect(system.questions).toEqual([{ parent: expect.any(BrowserWindow) }])
     withdraw.abort()
     expect(await response).toBe('ok')
     expect(BrowserWindow.getAllWindows()).toEqual([minimised])
@@ -53,7 +59,6 @@ test('on macOS a dialog never blocks the device, with a minimised window or with
 
 test('a keychain that the user denies counts as no key ring', async () => {
   runOn('darwin')
-  stand.ring = null
   const { vault, caution } = await keyRing(safeStorage, 'darwin')
   expect([vault.name, caution === null]).toEqual(['file', false])
 })
@@ -61,7 +66,11 @@ test('a keychain that the user denies counts as no key ring', async () => {
 test('on macOS the app opts out of App Nap, from source and when packaged', () => {
   runOn('darwin')
   preparePlatform()
-  expect(stand.userDefaults.get('NSAppSleepDisabled')).toBe(true)
+  expect(systemPreferences.setUserDefault).toHaveBeenCalledWith(
+    'NSAppSleepDisabled',
+    'boolean',
+    true,
+  )
   expect(builder.mac.extendInfo.NSAppSleepDisabled).toBe(true)
 })
 
@@ -105,7 +114,7 @@ test('packing gives the macOS executable a stable UUID of its own, and changes n
 test('on Windows a data folder with a space is quoted once in the command that runs at login', () => {
   process.argv = ['quire', '--data-dir', '/my notes']
   openAtLogin('win32', true)
-  expect(stand.loginCommand).toBe('"--data-dir=/my notes" --background')
+  expect(system.loginCommand).toBe('"--data-dir=/my notes" --background')
   expect(opensAtLogin('win32')).toBe(true)
 })
 
@@ -115,9 +124,9 @@ test('on Windows Ctrl-C quits in order', () => {
   preparePlatform()
   const [[signal, listener]] = once.mock.calls
   once.mockRestore()
-  app.once('before-quit', (event) => event.preventDefault())
   listener()
-  expect([signal, stand.log.at(-1)]).toEqual(['SIGINT', 'quit asked'])
+  expect(signal).toBe('SIGINT')
+  expect(app.quit).toHaveBeenCalledOnce()
 })
 
 test('the packaged app takes its About icon from outside the archive', () => {
@@ -126,20 +135,22 @@ test('the packaged app takes its About icon from outside the archive', () => {
   const built = '/opt/Quire/resources/app.asar/dist'
   new Preferences({ settings: new SettingsFile(folder), notes: folder, built })
   app.isPackaged = false
-  expect(stand.log).toContain('about icon /opt/Quire/resources/icon.png')
+  expect(app.setAboutPanelOptions).toHaveBeenLastCalledWith(
+    expect.objectContaining({ iconPath: '/opt/Quire/resources/icon.png' }),
+  )
 })
 
 test('web images use the proxy that the system names', async () => {
   const setProxyResolver = vi.fn()
   prepareSession(folder, { setProxyResolver })
-  Object.assign(stand.setting, { proxy: 'PROXY cache.example:3128' })
+  system.proxy = 'PROXY cache.example:3128'
   const [[proxyFor]] = setProxyResolver.mock.calls
   expect(await proxyFor('https://example.com/')).toEqual({ host: 'cache.example', port: 3128 })
 })
 
 test('the shell speaks the chosen language, else the first of the system’s that it knows', async () => {
   onTestFinished(() => setLanguage('en', {}))
-  Object.assign(stand.setting, { languages: ['fr-FR', 'de-AT', 'en-GB'] })
+  system.languages = ['fr-FR', 'de-AT', 'en-GB']
   await applyLanguage('system')
   expect(currentLocale()).toBe('de')
   await Promise.all([applyLanguage('zh-Hans'), applyLanguage('en')])

@@ -1,46 +1,27 @@
-import { execFileSync, spawnSync } from 'node:child_process'
-import { existsSync, mkdirSync, readFileSync } from 'node:fs'
+import { execFileSync } from 'node:child_process'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, test } from '@playwright/test'
-import { SettingsFile } from '../../../src-main/entry/shell/desktop-settings.ts'
-import { Machine } from './shell.ts'
+import { expect } from '@playwright/test'
+import { test } from './support/fixture.ts'
+import { drawing, listed, pasteFiles, type } from './support/page.ts'
+import { isOnPath } from './support/runtime.ts'
+import { Shell } from './support/shell.ts'
 
-test.describe.configure({ timeout: 400_000 })
+const documents = (shell: Shell): Promise<string> =>
+  shell.run(({ app }) => app.getPath('documents'))
 
-const machine = new Machine()
-test.afterAll(async () => machine.close())
-
-test('the desktop app saves a note as PDF, and as HTML with its picture', async () => {
-  const shell = machine.start()
-  await shell.opened()
-  await shell.run(async ({ stand }) => {
-    const text = stand.pages[0]?.locator('.cm-content')
-    await text?.click()
-    await text?.pressSequentially('Papers\n')
-    await text?.evaluate((target) => {
-      const clipboardData = new DataTransfer()
-      const drawing = '<svg xmlns="http://www.w3.org/2000/svg" width="50" height="40"></svg>'
-      clipboardData.items.add(new File([drawing], 'plan.svg', { type: 'image/svg+xml' }))
-      target.dispatchEvent(
-        new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }),
-      )
-    })
-  })
-  await shell.until('the picture', ({ stand }) =>
-    stand.pages[0]?.getByRole('img', { name: 'plan.svg' }).isVisible(),
-  )
+test('the desktop app saves a note as PDF, and as HTML with its picture', async ({ machine }) => {
+  const shell = Shell.start(machine)
+  const page = await shell.opened()
+  await type(page, 'Papers\n')
+  await pasteFiles(page, [drawing])
+  await page.getByRole('img', { name: 'plan.svg' }).waitFor()
+  await listed(page, 'Papers')
   const save = async (ending: string): Promise<string> => {
-    await shell.run(
-      ({ BrowserWindow }, id) =>
-        BrowserWindow.getAllWindows()[0]?.webContents.send('desktop/command', id),
-      `note.${ending}`,
-    )
-    const path = await shell.until(
-      'the dialog',
-      ({ stand }, end) => stand.log.find((line) => line.endsWith(end))?.slice('saved as '.length),
-      `Papers.${ending}`,
-    )
-    await expect.poll(() => existsSync(path), { timeout: 120_000 }).toBe(true)
+    await shell.choose('app', `note.${ending}`)
+    await machine.display.acceptFileDialog()
+    const path = join(await documents(shell), `Papers.${ending}`)
+    await shell.app.until(path, () => existsSync(path))
     return readFileSync(path, 'latin1')
   }
   expect(await save('pdf')).toMatch(/^%PDF-.*\/MediaBox \[0 0 595.*\/Count 1\b/s)
@@ -50,47 +31,39 @@ test('the desktop app saves a note as PDF, and as HTML with its picture', async 
   expect(await shell.quit()).toBe(0)
 })
 
-test('in dark mode, two PDFs that are asked for at once each hold their note on white paper', async () => {
-  test.info().skip(spawnSync('pdftoppm', ['-v']).status !== 0, 'pdftoppm is not installed')
-  const dark = new Machine()
-  try {
-    mkdirSync(dark.profile, { recursive: true })
-    new SettingsFile(dark.profile).change({ colours: 'dark' })
-    const shell = dark.start()
-    await shell.opened()
-    await shell.run(async ({ stand, BrowserWindow }) => {
-      const [page] = stand.pages
-      const run = (id) => BrowserWindow.getAllWindows()[0].webContents.send('desktop/command', id)
-      await page.emulateMedia({ colorScheme: 'dark' })
-      stand.fileChosen = new Promise((resolve) => stand.once('chosen', resolve))
-      for (const title of ['Buy milk', 'Private diary']) {
-        await page.locator('.cm-content').click()
-        await page.keyboard.type(`${title}\n\n==Marked words== and more`)
-        await page.locator('[data-pane="list"]').getByText(title).first().waitFor()
-        run('note.pdf')
-        run('note.new')
-        await page.locator('.cm-content', { hasText: title }).waitFor({ state: 'hidden' })
-      }
-      stand.emit('chosen')
+test('in dark mode, two PDFs that are asked for at once each hold their note on white paper', async ({
+  machine,
+}) => {
+  test.info().skip(!isOnPath('pdftoppm'), 'pdftoppm is not installed')
+  const titles = ['Buy milk', 'Private diary']
+  const shell = Shell.start(machine)
+  const page = await shell.opened()
+  await page.evaluate(() => globalThis.quire.choose('dark'))
+  await page.waitForFunction(() => matchMedia('(prefers-color-scheme: dark)').matches)
+  for (const title of titles) {
+    await type(page, `${title}\n\n==Marked words== and more`)
+    await listed(page, title)
+    // Both at once, before a dialog can block the menu.
+    await shell.run(({ windows }) => {
+      for (const id of ['note.pdf', 'note.new'])
+        windows()[0].webContents.send('desktop/command', id)
     })
-    for (const title of ['Buy milk', 'Private diary']) {
-      const pdf = join(dark.home, 'config/documents', `${title}.pdf`)
-      await expect.poll(() => existsSync(pdf), { timeout: 120_000 }).toBe(true)
-      expect(String(execFileSync('pdftotext', [pdf, '-']))).toContain(title)
-      const sheet = execFileSync('pdftoppm', ['-scale-to-x', '400', '-scale-to-y', '600', pdf])
-      const pixels =
-        sheet
-          .subarray(-400 * 600 * 3)
-          .toString('hex')
-          .match(/.{6}/g) ?? []
-      expect(pixels.filter((pixel) => pixel === 'ffffff').length / pixels.length).toBeGreaterThan(
-        0.9,
-      )
-      // The highlight keeps its yellow.
-      const colors = [...new Set(pixels)].map((pixel) => Buffer.from(pixel, 'hex'))
-      expect(colors.some(([red, , blue]) => red - blue > 40)).toBe(true)
-    }
-  } finally {
-    await dark.close()
+    await page.locator('.cm-content', { hasText: title }).waitFor({ state: 'hidden' })
+  }
+  for (const _title of titles) await machine.display.acceptFileDialog()
+  for (const title of titles) {
+    const pdf = join(await documents(shell), `${title}.pdf`)
+    await shell.app.until(pdf, () => existsSync(pdf))
+    expect(String(execFileSync('pdftotext', [pdf, '-']))).toContain(title)
+    const sheet = execFileSync('pdftoppm', ['-scale-to-x', '400', '-scale-to-y', '600', pdf])
+    const pixels =
+      sheet
+        .subarray(-400 * 600 * 3)
+        .toString('hex')
+        .match(/.{6}/g) ?? []
+    expect(pixels.filter((pixel) => pixel === 'ffffff').length / pixels.length).toBeGreaterThan(0.9)
+    // The highlight keeps its yellow.
+    const colors = [...new Set(pixels)].map((pixel) => Buffer.from(pixel, 'hex'))
+    expect(colors.some(([red, , blue]) => red - blue > 40)).toBe(true)
   }
 })

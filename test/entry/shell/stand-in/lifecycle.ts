@@ -57,7 +57,9 @@ class App extends EventEmitter {
   })
   showAboutPanel = (): void => stand.record('about panel')
   setAppUserModelId = (): void => undefined
-  readonly commandLine = { appendSwitch: (): void => undefined }
+  readonly commandLine = { appendSwitch: (): void => undefined, hasSwitch: (): boolean => false }
+  getName = (): string => this.name
+  setName = (): void => undefined
   /** Said where it is read when the process is gone. */
   relaunch = ({ args }: { args: readonly string[] }): void =>
     void process.stdout.write(`again: ${args.join(' ')}\n`)

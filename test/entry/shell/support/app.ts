@@ -1,8 +1,12 @@
 import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
+import { finished } from 'node:stream/promises'
 import { type Browser, chromium, type Page } from '@playwright/test'
 import { type ApiClient, findRunningDevice } from '../../../../src-main/entry/serve/api-client.ts'
 import { hangMs, until } from './until.ts'
+
+/** Turns the debugger's address, as the app prints it, into one that the test can connect to. */
+type Reach = (address: string) => Promise<string>
 
 /** A process of the desktop app. */
 export class App {
@@ -12,10 +16,14 @@ export class App {
   /** What it has printed so far. */
   stdout = ''
   stderr = ''
+  /** What its pages have thrown since `pages` was first called. */
+  readonly pageErrors: string[] = []
   readonly #notes: string
+  readonly #reach: Reach
   #browser: Promise<Browser> | null = null
 
-  constructor(child: ChildProcess, notes: string) {
+  constructor(child: ChildProcess, notes: string, reach: Reach = async (address) => address) {
+    this.#reach = reach
     this.child = child
     this.#notes = notes
     this.ended = once(child, 'exit').then(([code, signal]) => code ?? signal)
@@ -68,7 +76,22 @@ export class App {
       'the pages’ debugger',
       () => /DevTools listening on (ws:\S+)\n/.exec(this.stderr)?.[1],
     )
-    return chromium.connectOverCDP(address, { noDefaults: true, timeout: hangMs })
+    const browser = await chromium.connectOverCDP(await this.#reach(address), {
+      noDefaults: true,
+      timeout: hangMs,
+    })
+    for (const context of browser.contexts()) {
+      context.setDefaultTimeout(hangMs)
+      context.on('weberror', (thrown) => this.pageErrors.push(String(thrown.error().stack)))
+    }
+    return browser
+  }
+
+  /** Waits for the exit, and returns all that it has printed. */
+  async output(): Promise<string> {
+    await this.ended
+    if (this.child.stdout !== null) await finished(this.child.stdout)
+    return this.stdout
   }
 
   /** Sends the main process a signal, and waits for its exit. */

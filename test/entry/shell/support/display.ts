@@ -110,8 +110,32 @@ export class Display {
   async focus(window: XWindow): Promise<void> {
     await until(`${window.title} to get the focus`, async () => {
       await this.xdotool('windowactivate', window.id)
-      return (await this.xdotool('getwindowfocus').catch(() => '')) === window.id
+      return this.hasFocus(window)
     })
+  }
+
+  async hasFocus(window: XWindow): Promise<boolean> {
+    return (await this.xdotool('getwindowfocus').catch(() => '')) === window.id
+  }
+
+  /** Clicks a button of the newest question, and waits for it to close. GTK gives the buttons equal parts of the bottom edge. */
+  async clickButton(index: number, count: number): Promise<void> {
+    const dialog = await this.dialog()
+    await this.drawn(dialog)
+    await this.focus(dialog)
+    const { width, height } = await this.bounds(dialog)
+    await this.click(dialog, (width * (index + 0.5)) / count, height - 15)
+    await this.closed(dialog)
+  }
+
+  /** Clicks Save or Open, in the corner of the newest file dialog. */
+  async acceptFileDialog(): Promise<void> {
+    const dialog = await this.dialog()
+    await this.drawn(dialog)
+    await this.focus(dialog)
+    const { width, height } = await this.bounds(dialog)
+    await this.click(dialog, width - 45, height - 22)
+    await this.closed(dialog)
   }
 
   /** Presses keys in turn, named as X names them: `ctrl+n`, `Return`, `alt+F4`. */

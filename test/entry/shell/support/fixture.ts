@@ -1,8 +1,10 @@
-import { test as base } from '@playwright/test'
+import { test as base, expect } from '@playwright/test'
 import { Machine } from './machine.ts'
 import { desktopSkipReason } from './runtime.ts'
 
 const skipReason = desktopSkipReason()
+/** A test may start the app many times, on a busy machine. */
+const testMsMax = 400_000
 
 interface Fixtures {
   /** For a test with several machines. */
@@ -15,6 +17,7 @@ export const test = base.extend<Fixtures>({
   // biome-ignore lint/correctness/noEmptyPattern: Playwright reads a fixture's needs from this pattern.
   createMachine: async ({}, use, info) => {
     info.skip(skipReason !== null, skipReason ?? '')
+    info.setTimeout(Math.max(info.timeout, testMsMax))
     const machines: Machine[] = []
     await use(async () => {
       const machine = await Machine.create()
@@ -29,6 +32,8 @@ export const test = base.extend<Fixtures>({
       }
       await machine.close()
     }
+    const thrown = machines.flatMap(({ apps }) => apps).flatMap((app) => app.pageErrors)
+    expect(thrown, 'uncaught errors in the pages').toEqual([])
   },
   machine: async ({ createMachine }, use) => use(await createMachine()),
 })

@@ -1,14 +1,24 @@
 import { type ChildProcess, spawn } from 'node:child_process'
-import { mkdirSync, mkdtempSync, readdirSync, readlinkSync, realpathSync, rmSync } from 'node:fs'
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readlinkSync,
+  realpathSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { readText } from '../../../../src-main/entry/launch/read-text.ts'
 import {
   type DesktopSettings,
   SettingsFile,
 } from '../../../../src-main/entry/shell/desktop-settings.ts'
 import { App } from './app.ts'
 import { Display } from './display.ts'
-import { noRuntime, root, runtime } from './runtime.ts'
+import { nodeWithTypes, noRuntime, root, runtime } from './runtime.ts'
 import { until } from './until.ts'
 
 export interface StartOptions {
@@ -23,8 +33,8 @@ export interface StartOptions {
   readonly namespace?: string
 }
 
-const loopbackOnly = ['--no-discovery', '--peer-host=127.0.0.1']
-const chromiumFlags = [
+export const loopbackOnly = ['--no-discovery', '--peer-host=127.0.0.1']
+export const chromiumFlags = [
   // Chromium looks up no name, so nothing is fetched, not even a dictionary.
   '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1',
   // Xvfb has no graphics card.
@@ -52,8 +62,10 @@ export class Machine {
     this.profile = `${this.notes}-window`
     const temporary = join(home, 'tmp')
     mkdirSync(temporary, { mode: 0o700 })
+    mkdirSync(join(home, 'bin'))
+    this.#install('xdg-open', 'echo "$1" >> "$HOME/opened"')
     this.env = {
-      PATH: process.env.PATH,
+      PATH: `${join(home, 'bin')}:${process.env.PATH}`,
       HOME: home,
       TMPDIR: temporary,
       XDG_RUNTIME_DIR: temporary,
@@ -68,7 +80,24 @@ export class Machine {
 
   static async create(): Promise<Machine> {
     const home = realpathSync(mkdtempSync(join(tmpdir(), 'quire-shell-')))
-    return new Machine(home, await Display.start(home))
+    // openbox works in its home folder, and must not count among `processes`.
+    const displayHome = join(home, '.display')
+    mkdirSync(displayHome)
+    return new Machine(home, await Display.start(displayHome))
+  }
+
+  #install(program: string, script: string): void {
+    writeFileSync(join(this.home, 'bin', program), `#!/bin/sh\n${script}\n`, { mode: 0o755 })
+  }
+
+  /** From now on, the app is told that the desktop has a tray. */
+  addTray(): void {
+    this.#install('gdbus', "echo '(<true>,)'")
+  }
+
+  /** The files and addresses that were handed to other programs. */
+  opened(): string[] {
+    return (readText(join(this.home, 'opened')) ?? '').split('\n').slice(0, -1)
   }
 
   /** Changes the desktop's options for the next start. */
@@ -88,9 +117,22 @@ export class Machine {
         ? [...command, ...loopbackOnly]
         : ['ip', 'netns', 'exec', namespace, ...command]
     if (options.showsPages) line.push('--remote-debugging-port=0')
-    const app = new App(this.spawn([...line, ...chromiumFlags, ...args], options.env), this.notes)
+    const child = this.spawn([...line, ...chromiumFlags, ...args], options.env)
+    const app = new App(child, this.notes, async (address) =>
+      namespace === undefined ? address : this.#forward(namespace, address),
+    )
     this.apps.push(app)
     return app
+  }
+
+  /** A namespace has a loopback of its own, which the test reaches through a socket file. */
+  async #forward(namespace: string, address: string): Promise<string> {
+    const { port, pathname } = new URL(address)
+    const socket = join(this.home, `port-${port}`)
+    const forwarder = [...nodeWithTypes, join(root, 'test/lan/port-forward.ts'), socket, port]
+    this.spawn(['ip', 'netns', 'exec', namespace, ...forwarder])
+    await until('the forwarded port', () => existsSync(socket))
+    return `ws+unix://${socket}:${pathname}`
   }
 
   /** Starts any program, in a process group of its own as a terminal does. It ends with the machine. */

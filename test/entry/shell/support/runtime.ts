@@ -8,6 +8,13 @@ import { readText } from '../../../../src-main/entry/launch/read-text.ts'
 
 export const root = resolve(import.meta.dirname, '../../../..')
 
+/** Runs a TypeScript file from any working directory. */
+export const nodeWithTypes = [
+  process.execPath,
+  '--import',
+  join(root, 'node_modules/tsx/dist/loader.mjs'),
+]
+
 const packageDir = dirname(createRequire(import.meta.url).resolve('electron/package.json'))
 const cacheDir = process.env.XDG_CACHE_HOME || join(homedir(), '.cache')
 const cached = join(cacheDir, 'quire-electron/electron')

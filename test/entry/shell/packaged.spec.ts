@@ -1,0 +1,43 @@
+/** The packaged app, on any system: the executable that QUIRE_PACKAGED_APP names, or on Linux one that the test builds. */
+import { spawn } from 'node:child_process'
+import { join, resolve } from 'node:path'
+import { expect, test } from '@playwright/test'
+import { readText } from '../../../src-main/entry/launch/read-text.ts'
+import { createPlace, prepareStart } from './support/any-system.ts'
+import { App } from './support/app.ts'
+import { packagedApp } from './support/packaged.ts'
+import { type } from './support/page.ts'
+import { desktopSkipReason } from './support/runtime.ts'
+
+const named = process.env.QUIRE_PACKAGED_APP
+
+test('the packaged app starts, saves typed text, and runs its worker thread', async () => {
+  const reason = named ? null : desktopSkipReason()
+  test.info().skip(reason !== null, reason ?? '')
+  test.slow()
+  const executable = named ? resolve(named) : await packagedApp()
+  const place = await createPlace()
+  const notes = join(place.home, 'notes')
+  const args = [...prepareStart(notes), '--remote-debugging-port=0']
+  const app = new App(spawn(executable, args, { cwd: place.home, env: place.env }), notes)
+  try {
+    const page = await app.page()
+    await type(page, 'Buy milk')
+    await page.getByText('Saved here').first().waitFor()
+
+    // A device whose worker cannot start does the work itself, and only its log tells.
+    await page.locator('.cm-content').evaluate((target) => {
+      const clipboardData = new DataTransfer()
+      clipboardData.setData('text/plain', '\n\nA line of a long note.'.repeat(50_000))
+      target.dispatchEvent(
+        new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }),
+      )
+    })
+    const log = () => readText(join(notes, 'logs/quire.log')) ?? ''
+    await app.until('the worker', () => /ran in a thread|the worker thread failed/.test(log()))
+    expect(log()).not.toContain('the worker thread failed')
+  } finally {
+    await app.end('SIGKILL') // an orderly quit may ask a question
+    await place.close()
+  }
+})

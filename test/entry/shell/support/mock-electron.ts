@@ -1,0 +1,134 @@
+/** The module `electron` for tests of single modules, above all of what they do on macOS and Windows. It only keeps what it is told. */
+import { EventEmitter } from 'node:events'
+import { mkdirSync } from 'node:fs'
+import { join } from 'node:path'
+import type { MessageBoxOptions, SaveDialogOptions } from 'electron'
+import { vi } from 'vitest'
+
+/** The system around the app, which a test sets and reads. */
+export const system = {
+  /** Holds the folders that `app.getPath` names. */
+  home: '',
+  languages: ['en-GB'],
+  /** As Chromium reports it. */
+  proxy: 'DIRECT',
+  /** Windows: the command line that runs at login. */
+  loginCommand: null as string | null,
+  /** The open questions. `parent` is null for one without a window. */
+  questions: [] as { parent: BrowserWindow | null }[],
+  /** All file dialogs that were shown. `parent` is the id of their window's contents. */
+  fileDialogs: [] as { parent: number; properties: readonly string[] }[],
+}
+
+export const app = Object.assign(new EventEmitter(), {
+  isPackaged: false,
+  commandLine: { appendSwitch: vi.fn(), hasSwitch: () => false },
+  quit: vi.fn(),
+  focus: vi.fn(),
+  setAppUserModelId: vi.fn(),
+  setAboutPanelOptions: vi.fn(),
+  getPreferredSystemLanguages: () => system.languages,
+  getLocaleCountryCode: () => 'GB',
+  getPath(name: string): string {
+    const path = join(system.home, name)
+    mkdirSync(path, { recursive: true })
+    return path
+  },
+  setLoginItemSettings({ openAtLogin, args }: { openAtLogin: boolean; args: string[] }): void {
+    system.loginCommand = openAtLogin ? commandLine(args) : null
+  },
+  getLoginItemSettings: ({ args = [] }: { args?: string[] } = {}) => ({
+    openAtLogin: system.loginCommand === commandLine(args),
+  }),
+})
+
+/** Electron quotes and escapes each argument for Windows (shell/browser/browser_win.cc). */
+function commandLine(args: readonly string[]): string {
+  const quoted = (arg: string) =>
+    `"${arg.replace(/(\\*)("|$)/g, (_all, slashes, quote) => `${slashes}${slashes}${quote && '\\"'}`)}"`
+  return args.map((arg) => (/[ \\"]/.test(arg) ? quoted(arg) : arg)).join(' ')
+}
+
+const windows = new Set<BrowserWindow>()
+let lastId = 0
+
+export class BrowserWindow {
+  static getAllWindows = (): BrowserWindow[] => [...windows]
+  static fromWebContents = (contents: unknown): BrowserWindow | null =>
+    [...windows].find(({ webContents }) => webContents === contents) ?? null
+
+  readonly webContents = { id: ++lastId }
+  #isMinimized = false
+
+  constructor() {
+    windows.add(this)
+  }
+
+  isVisible = (): boolean => true
+  isMinimized = (): boolean => this.#isMinimized
+  destroy = (): void => void windows.delete(this)
+  minimize(): void {
+    this.#isMinimized = true
+  }
+  restore(): void {
+    this.#isMinimized = false
+  }
+}
+
+/** A dialog is hidden together with its window. */
+function assertVisible(parent: BrowserWindow | null): void {
+  if (parent?.isMinimized()) throw new Error('nobody sees the dialog')
+}
+
+/** Returns the proposed path. */
+function showFileDialog(parent: BrowserWindow, options: SaveDialogOptions): string {
+  assertVisible(parent)
+  system.fileDialogs.push({ parent: parent.webContents.id, properties: options.properties ?? [] })
+  return options.defaultPath ?? app.getPath('documents')
+}
+
+export const dialog = {
+  /** Stays open until its signal closes it. */
+  showMessageBox(...args: [MessageBoxOptions] | [BrowserWindow, MessageBoxOptions]) {
+    const [parent, options] = args.length === 1 ? [null, args[0]] : args
+    assertVisible(parent)
+    const question = { parent }
+    system.questions.push(question)
+    return new Promise((resolve) => {
+      options.signal?.addEventListener('abort', () => {
+        system.questions.splice(system.questions.indexOf(question), 1)
+        resolve({ response: options.cancelId })
+      })
+    })
+  },
+  showSaveDialog: async (parent: BrowserWindow, options: SaveDialogOptions) => ({
+    canceled: false,
+    filePath: showFileDialog(parent, options),
+  }),
+  showOpenDialog: async (parent: BrowserWindow, options: SaveDialogOptions) => ({
+    canceled: false,
+    filePaths: [showFileDialog(parent, options)],
+  }),
+}
+
+/** A keychain to which the user denies access. "Available" says nothing about that. */
+export const safeStorage = {
+  isAsyncEncryptionAvailable: async () => true,
+  encryptStringAsync: () => Promise.reject(new Error('Error while encrypting')),
+}
+
+export const session = {
+  defaultSession: {
+    resolveProxy: async () => system.proxy,
+    setPermissionRequestHandler: vi.fn(),
+    setPermissionCheckHandler: vi.fn(),
+    setDevicePermissionHandler: vi.fn(),
+    setSpellCheckerEnabled: vi.fn(),
+    setSpellCheckerDictionaryDownloadURL: vi.fn(),
+  },
+}
+
+export const Menu = { buildFromTemplate: vi.fn(), setApplicationMenu: vi.fn() }
+export const nativeTheme = {}
+export const protocol = { handle: vi.fn() }
+export const systemPreferences = { setUserDefault: vi.fn() }
