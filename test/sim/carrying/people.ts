@@ -6,12 +6,7 @@ import { diff } from '../../../src-shared/notes/editing/diff.ts'
 import { draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
 import { merge } from '../../../src-shared/notes/editing/merging/merge.ts'
 import { loadedNote, type NotesState } from '../../../src-shared/notes/replicated/state.ts'
-import {
-  humanEdit,
-  humanNote,
-  inventedWords,
-  wordsIn,
-} from '../../shared/notes/merging/human-edits.ts'
+import { humanEdit, humanNote, wordsIn } from '../../shared/notes/merging/human-edits.ts'
 import type { Dice } from '../editing/dice.ts'
 import type { Device } from './device.ts'
 
@@ -68,7 +63,7 @@ export class People {
   }
 
   #faults(plans: string | null, shopping: string | null, tags: readonly string[] = []): string[] {
-    const invented = inventedWords(plans ?? '', [[...this.#written].join(' and ')])
+    const invented = wordsIn(plans ?? '').filter((word) => !this.#written.has(word))
     const faults = invented.map((word) => `invented: ${word}`)
     for (const { line, witnesses, isDeleted, deletion } of shopping === null ? [] : this.#items) {
       const count = shopping.split(line).length - 1
@@ -94,7 +89,8 @@ export class People {
     if (after === before) return
     this.counts[kind]++
     this.#edits.push({ before, after })
-    for (const word of inventedWords(after, [before])) this.#written.add(word)
+    const shown = new Set(wordsIn(before))
+    for (const word of wordsIn(after)) if (!shown.has(word)) this.#written.add(word)
     type(device, plansId, after)
   }
 
