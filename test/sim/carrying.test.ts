@@ -20,4 +20,7 @@ test('20 worlds of devices that meet in pairs: every word that was promised stan
   ]) {
     expect(counts[name], name).toBeGreaterThan(0)
   }
+  for (const name of ['rescues', 'returnsByLog', 'returnsBySnapshot']) {
+    expect(counts[name], name).toBeGreaterThan(0)
+  }
 }, 240_000)

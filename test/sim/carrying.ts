@@ -1,4 +1,5 @@
 /** `npm run sim -- carrying --runs N [--seed N] [--trace]`: pending edits that pass between devices without a majority. */
+import { lateReturns } from './carrying/late-returns.ts'
 import { CarryingWorld } from './carrying/world.ts'
 import { firstSeed } from './group.ts'
 
@@ -15,9 +16,11 @@ export async function runCarrying(
 ): Promise<CarryingTotals> {
   const totals: CarryingTotals = { counts: {}, failed: [] }
   for (let seed = first; seed < first + runs; seed++) {
-    const { counts, faults } = await new CarryingWorld(seed, trace)
-      .run()
-      .catch((error) => ({ counts: {}, faults: [String(error.stack ?? error)] }))
+    const crashed = (error) => ({ counts: {}, faults: [String(error.stack ?? error)] })
+    const world = await new CarryingWorld(seed, trace).run().catch(crashed)
+    const returns = await lateReturns(seed).catch(crashed)
+    const counts = { ...world.counts, ...returns.counts }
+    const faults = [...world.faults, ...returns.faults]
     for (const [name, count] of Object.entries(counts)) {
       totals.counts[name] = (totals.counts[name] ?? 0) + count
     }

@@ -11,6 +11,7 @@ import { type FoundLogs, OutboxWriter } from './outbox-writer.ts'
 import {
   type CommitPosition,
   commandCount,
+  hasContent,
   noneOf,
   type OutboxChange,
   pendingLength,
@@ -25,6 +26,9 @@ export const garbageBytesMax = 4 * 1024 * 1024
 export const batchLengthMax = 4 * 1024 * 1024
 /** File bytes per UTF-16 unit before compaction. Above six, because a JSON escape takes six bytes. */
 const bytesPerUnitMax = 8
+
+/** Stands for a note in a log that has none. */
+const noNoteId: NoteId = '0'.repeat(32)
 
 /** Counts durable data only, not queued puts. */
 export interface OutboxSizes {
@@ -52,6 +56,11 @@ export class LoggedOutbox {
   #queue = new Map<NoteId, Waiting>()
   /** Removals of committed commands, deferred to the next write. Safe, because a repeated command is recognized by its number. */
   #deferred = new Map<NoteId, Waiting>()
+  /** Notes of which the file holds anything, pending or not. */
+  #logged: Set<NoteId>
+  /** Notes whose earlier states must leave the file. */
+  readonly #erased = new Set<NoteId>()
+  #isScrubDue = false
   /** The failure after which nothing is written any more. */
   #failed: { readonly cause: unknown } | null = null
   #draining: Promise<void> | null = null
@@ -68,6 +77,7 @@ export class LoggedOutbox {
     this.#garbageBytesMax = options.garbageBytesMax ?? garbageBytesMax
     for (const pending of found.pending) this.#known.put(pending, 0)
     this.#committed = found.committed
+    this.#logged = new Set(found.logged)
   }
 
   /**
@@ -103,6 +113,29 @@ export class LoggedOutbox {
     if (this.#deferred.size > 0) this.#draining ??= this.#drain()
   }
 
+  /** Text of the note was deleted for good: the next `scrub` removes all but what is pending of it then [O5]. */
+  erase(noteId: NoteId): void {
+    // A write in progress may be the note's first.
+    if (this.#logged.has(noteId) || this.#draining !== null) this.#erased.add(noteId)
+  }
+
+  /** The notes that `erase` may concern. */
+  get loggedNoteIds(): readonly NoteId[] {
+    return [...this.#logged]
+  }
+
+  /** Also after a crash between a compaction and the removal of the old file. */
+  get needsScrub(): boolean {
+    return this.#failed === null && (this.#erased.size > 0 || this.#writer.hasLeftovers)
+  }
+
+  /** Compacts the log, after the puts that wait. If the disk is full or a file is busy, `needsScrub` stays true. */
+  scrub(): void {
+    if (!this.needsScrub || this.#isClosed) return
+    this.#isScrubDue = true
+    this.#draining ??= this.#drain()
+  }
+
   /** Reports an applied entry. Later puts may depend on it, so they also record that it is committed. */
   applied(at: CommitPosition): void {
     if (at.index > this.#committed.index) this.#committed = at
@@ -115,6 +148,7 @@ export class LoggedOutbox {
 
   /** Waits for earlier puts. A put after closing is a bug. */
   async close(): Promise<void> {
+    if (this.#erased.size > 0) this.scrub()
     this.#isClosed = true
     this.settle()
     await this.#draining
@@ -135,8 +169,26 @@ export class LoggedOutbox {
         if (!isTransient(cause)) this.#failed ??= { cause }
         for (const waiting of batch.values()) this.#reject(waiting, cause)
       }
-    } while (this.#queue.size > 0)
+      if (this.#isScrubDue && this.#queue.size === 0) await this.#scrub()
+    } while (this.#queue.size > 0 || this.#isScrubDue)
     this.#draining = null
+  }
+
+  async #scrub(): Promise<void> {
+    this.#isScrubDue = false
+    // A note whose removal is deferred waits for the next scrub.
+    const erased = [...this.#erased].filter((noteId) => !this.#deferred.has(noteId))
+    for (const noteId of erased) this.#erased.delete(noteId)
+    const logged = erased.filter((noteId) => this.#logged.has(noteId))
+    if (this.#failed !== null || (logged.length === 0 && !this.#writer.hasLeftovers)) return
+    const pending = new Set(this.#known.pending.map(({ noteId }) => noteId))
+    const cleared = logged.filter((noteId) => !pending.has(noteId)).map(noneOf)
+    try {
+      if (await this.#switch(cleared)) return
+    } catch (cause) {
+      if (!isTransient(cause)) this.#failed ??= { cause }
+    }
+    for (const noteId of logged) this.#erased.add(noteId)
   }
 
   #dequeueBatch(): Map<NoteId, Waiting> {
@@ -167,6 +219,7 @@ export class LoggedOutbox {
     if (updates.length === 0) return
     if (this.#isTimeToSwitch() && (await this.#switch(batch))) return
     const bytes = await Promise.all(updates.map(({ update }) => this.#encoded(update)))
+    for (const { update } of updates) if (hasContent(update)) this.#logged.add(update.noteId)
     const sequence = await this.#writer.append(bytes)
     for (const { pending, update } of updates) {
       this.#known.put(pending, sequence, update)
@@ -196,13 +249,16 @@ export class LoggedOutbox {
       return false
     }
     this.#known = next
+    const written = next.all.filter((pending) => pendingLength(pending) > 0)
+    this.#logged = new Set(written.map(({ noteId }) => noteId))
     this.#switchAtBytes = 0
     return true
   }
 
   /** Encodes lazily, to limit memory use. */
   async *#wholes(notes: readonly PendingNote[], committed: CommitPosition) {
-    for (const pending of notes) {
+    // Only updates record the commit position, so there must be one [O3].
+    for (const pending of notes.length > 0 ? notes : [noneOf(noNoteId)]) {
       const update = { ...updateFrom(noneOf(pending.noteId), pending), after: 0, committed }
       yield { pending, bytes: await this.#encoded(update) }
     }
@@ -219,6 +275,7 @@ export class LoggedOutbox {
 interface FoundPending extends FoundLogs {
   readonly pending: readonly PendingNote[]
   readonly committed: CommitPosition
+  readonly logged: readonly NoteId[]
 }
 
 interface Waiting {

@@ -11,7 +11,7 @@ import {
   frameHeaderBytes,
   headerBytes,
 } from './frame.ts'
-import { type CommitPosition, noneOf, type OutboxChange, updated } from './update.ts'
+import { type CommitPosition, hasContent, noneOf, type OutboxChange, updated } from './update.ts'
 import { decodeUpdates } from './update-codec.ts'
 
 export interface LogFile {
@@ -31,6 +31,8 @@ export interface OutboxRead {
   readonly lastFrame: readonly [from: number, to: number]
   /** Notes with a delta that could not be applied, because its base update is lost. */
   readonly behind: readonly NoteId[]
+  /** Notes of which the file holds anything, pending or not. */
+  readonly logged: readonly NoteId[]
   /** The state of the previous file, from this file's header. */
   readonly before: Before
 }
@@ -58,6 +60,7 @@ export async function readLog(disk: Disk, file: LogFile): Promise<OutboxRead | N
   let isDamaged = !isWhole
   let firstBadByte = isWhole ? null : 0
   let sequence = 0
+  const logged = new Set<NoteId>()
   let lastFrame = emptyLog.lastFrame
   for await (const { at, frame } of framesIn(disk, file, bytes)) {
     if (frame?.sequence !== sequence + 1) firstBadByte ??= at
@@ -67,6 +70,7 @@ export async function readLog(disk: Disk, file: LogFile): Promise<OutboxRead | N
     sequence = frame.sequence
     const updates = decodeUpdates(frame.payload)
     for (const update of updates) applyUpdate(replay, update, sequence)
+    for (const { noteId } of updates.filter(hasContent)) logged.add(noteId)
     replay.committed = updates.at(-1)?.committed ?? replay.committed
     lastFrame = [at, at + frameHeaderBytes + frame.length]
   }
@@ -77,6 +81,7 @@ export async function readLog(disk: Disk, file: LogFile): Promise<OutboxRead | N
     offset: firstBadByte ?? file.size,
     lastFrame,
     behind: [...replay.behind].sort(),
+    logged: [...logged],
     before: isWhole ? header.before : 'damaged',
   }
 }
@@ -89,6 +94,7 @@ export const emptyLog: OutboxRead = {
   offset: 0,
   lastFrame: [0, 0],
   behind: [],
+  logged: [],
   before: 'sound',
 }
 

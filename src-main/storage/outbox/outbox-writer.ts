@@ -64,6 +64,11 @@ export class OutboxWriter {
     return this.#isAppendable
   }
 
+  /** A replaced or half-written file still waits to be deleted. */
+  get hasLeftovers(): boolean {
+    return this.#leftovers.some(({ state }) => state === 'sound')
+  }
+
   get size(): number {
     return this.#size
   }

@@ -77,6 +77,7 @@ async function open(
     leftovers: leftoversOf(files, state === 'damaged' ? 'damaged' : read.before),
     pending,
     committed,
+    logged: read.logged,
     highestGeneration: files.highestGeneration,
   })
   return ok({ outbox, pending, committed, notices: noticesOf(name, read) })

@@ -7,6 +7,7 @@
  *   3  the conditions of a command: `seen`, `chain`, `replaces` and `renameId`. A purge without `seen` counts as having seen no
  *      change of another device (withdrawal.ts).
  *   4  `carried`: the note's parcels.
+ *   5  `covers` in a purge. One without it has seen no parcel (covering.ts).
  */
 import type { Parcel } from '../../../src-shared/notes/editing/parcels/parcel.ts'
 import { withLoadedNames, withStoredNames } from '../../../src-shared/notes/stored-names.ts'

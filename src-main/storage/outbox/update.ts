@@ -114,6 +114,11 @@ function spliceBetween(before: string, after: string): Splice {
   return [from, before.length - from - same, after.slice(from, after.length - same)]
 }
 
+/** False for an update that only clears its note. */
+export function hasContent({ text, changes, commands, carried }: OutboxChange): boolean {
+  return text[2] !== '' || changes !== undefined || commands.length > 0 || carried !== undefined
+}
+
 export function commandCount(pending: readonly PendingNote[]): number {
   return pending.reduce((sum, each) => sum + pendingCount(each), 0)
 }

@@ -18,7 +18,9 @@ import {
   trimConflictRecord,
 } from './merge-offline.ts'
 import { follow, followedLength } from './parcels/carrying.ts'
+import { withCoveredSeen } from './parcels/covering.ts'
 import type { Stamp } from './parcels/parcel.ts'
+import { isMarking, repeatsRescue } from './parcels/rescue-marks.ts'
 import { mapOver, pendingTextLength, textAfter, withCommands } from './queue.ts'
 import { rewritesIn } from './rewrites/records.ts'
 import { isBareTemplate } from './template-creation.ts'
@@ -41,7 +43,10 @@ export function advance(
   // A member that replays its log passes through revisions older than the text on screen.
   // Until it catches up, title and tags come from the old revision.
   if (note.rev < pending.base) return document.note === null ? { ...document, note } : document
-  if (pending.carried !== undefined) return follow(document, note, [...stamps, ...received])
+  if (pending.carried !== undefined) {
+    const followed = follow(document, note, [...stamps, ...received])
+    return { ...followed, pending: withCoveredSeen(pending, followed.pending, note) }
+  }
   const walk = newWalk(document, note, offlineUpTo)
   const isCreated = pending.commands[0]?.kind === 'note.create'
   settleCreation(walk)
@@ -165,6 +170,10 @@ function settleCreation(walk: Walk): void {
     confirm(walk, 1)
     return
   }
+  if (repeatsRescue(rest, walk.note.fields.rescued)) {
+    const later = rest.filter((command) => !isMarking(command))
+    return dropCreation(walk, create, { text: create.body, rev: 1, later })
+  }
   const start = isBareTemplate(create)
     ? { text: create.body, rev: 1, later: rest }
     : commonFile(create, rest, walk.note)
@@ -172,7 +181,7 @@ function settleCreation(walk: Walk): void {
   else dropCreation(walk, create, start)
 }
 
-/** Our template or file stands in for the note's first text: what was written into it is merged with what the note holds now. */
+/** Our template, file or rescued text stands in for the note's first text: what was written into it is merged with what the note holds now. */
 function dropCreation(walk: Walk, create: CreateNote, { text, rev, later }: CommonStart): void {
   const { note, client } = walk
   const { noteId, at } = create

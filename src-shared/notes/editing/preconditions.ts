@@ -1,6 +1,7 @@
 import type { NoteCommand } from '../replicated/command.ts'
 import type { Note } from '../replicated/note.ts'
 import { touchedAt } from '../replicated/purging.ts'
+import { foreignParcelCount } from './parcels/covering.ts'
 import type { PendingNote } from './pending.ts'
 
 /** Whether the command names a notebook or a tag, so that a rename may concern it. */
@@ -29,8 +30,9 @@ export function withSeen(pending: PendingNote, note: Note | null, lastRename: nu
   const commands = pending.commands.map((command): NoteCommand => {
     if (!isNew(command)) return command
     if (command.kind !== 'note.purge') return { ...command, seen: lastRename }
-    if (note?.rev !== pending.base) return { ...command, seen: 0 }
-    return { ...command, seen: touchedAt(note), chain: note.chain }
+    const covers = pending.carried && { covers: foreignParcelCount(pending, command.client) }
+    if (note?.rev !== pending.base) return { ...command, ...covers, seen: 0 }
+    return { ...command, ...covers, seen: touchedAt(note), chain: note.chain }
   })
   return { ...pending, commands }
 }

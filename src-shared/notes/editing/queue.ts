@@ -193,9 +193,11 @@ export function pendingTextLength(pending: PendingNote): number {
 }
 
 export function hasText(pending: PendingNote): boolean {
-  return pending.commands.some(
-    (command) =>
-      command.kind === 'note.create' ||
-      (command.kind === 'note.change' && !isIdle(command.changes)),
+  return pending.commands.some(writesText)
+}
+
+export function writesText(command: NoteCommand): boolean {
+  return (
+    command.kind === 'note.create' || (command.kind === 'note.change' && !isIdle(command.changes))
   )
 }

@@ -2,15 +2,19 @@
 import type { NoteId } from '../../base/ids.ts'
 import { toUtf8 } from '../../base/utf8.ts'
 import { reviewedAlready } from '../replicated/apply.ts'
-import type { NoteCommand, Result } from '../replicated/command.ts'
+import type { CreateNote, NoteCommand, Result } from '../replicated/command.ts'
+import type { FieldMap } from '../replicated/field-map.ts'
 import { tagsMax } from '../replicated/limits.ts'
+import type { Note, Purged } from '../replicated/note.ts'
 import { sha256Hex } from '../replicated/sha256.ts'
 import { areEqual, type Changes, invert, removedBy } from '../replicated/splice.ts'
 import { pendingCreation } from './creation.ts'
 import { type Document, draftOfDocument, isPurging, withSteps } from './document.ts'
 import { emptyCommand } from './empty-command.ts'
+import { repeatsRescue } from './parcels/rescue-marks.ts'
 import type { PendingNote } from './pending.ts'
-import { hasText, withCommands } from './queue.ts'
+import { usesNames } from './preconditions.ts'
+import { withCommands, writesText } from './queue.ts'
 import { withoutChoice } from './resolving.ts'
 import { resend } from './sending.ts'
 import { composeAll } from './text.ts'
@@ -94,12 +98,30 @@ function reverseChanges(pending: PendingNote): Changes {
 }
 
 /**
- * The note was purged. If text changes are pending, returns a new note with this device's text, unless this device is purging the
- * note too. The caller then drops the document and its pending note.
+ * The note was purged; `document.note` is its newest known state. If a text change may not have reached it, returns a new note with
+ * this device's text, unless this device is purging the note too. The caller then drops the document and its pending note.
  */
-export function bury(document: Document): PendingNote | null {
-  if (!hasText(document.pending) || isPurging(document)) return null
+export function bury(document: Document, purged?: Purged): PendingNote | null {
+  if (isPurging(document) || !hasUnreachedText(document.pending, document.note, purged)) return null
   return rescuedFrom(document)
+}
+
+/** For a queue without parcels. A command may have been applied although its device never heard of it. */
+export function hasUnreachedText(
+  { commands }: PendingNote,
+  note: Note | null,
+  purged?: Purged,
+): boolean {
+  const seqs = purged?.seqs ?? note?.seqs
+  const isApplied = ({ client, seq, at }: NoteCommand) =>
+    [
+      seqs?.[client],
+      note?.recent.findLast((each) => each.client === client && each.at === at),
+    ].some((applied) => applied?.seq === seq && applied.at === at)
+  const isRepeat = repeatsRescue(commands, purged?.rescued)
+  return commands
+    .slice(commands.findLastIndex(isApplied) + 1)
+    .some((command) => writesText(command) && !(isRepeat && command.kind === 'note.create'))
 }
 
 /** `id`: of the new note; by default it follows from the first pending edit. */
@@ -110,7 +132,9 @@ export function rescuedFrom(document: Document, id?: NoteId): PendingNote {
   const noteId = id ?? sha256Hex(toUtf8(`rescued ${from} ${client} ${seq} ${at}`)).slice(0, 32)
   const draft = draftOfDocument(document)
   const isFromFile = edit?.kind === 'note.create' && draft !== null && draft.origin !== null
-  return pendingCreation({
+  const notebook = draft?.fields.notebook
+  const filed: FieldMap = notebook === undefined ? {} : { notebook }
+  const create: CreateNote = {
     kind: 'note.create',
     noteId,
     client,
@@ -120,7 +144,15 @@ export function rescuedFrom(document: Document, id?: NoteId): PendingNote {
     body: text,
     tags: (draft?.tags ?? []).slice(0, tagsMax),
     // The id of a file's note may be one that another device has purged. The file must still find its note.
-    fields: isFromFile ? draft.fields : {},
+    fields: isFromFile ? draft.fields : filed,
     origin: isFromFile ? draft.origin : null,
-  })
+  }
+  const seen = usesNames(create) ? namesSeenBy(document) : 0
+  return pendingCreation(seen === 0 ? create : { ...create, seen })
+}
+
+/** The log index at which the note had its notebook and tags, so that the new note follows later renames. 0: unknown. */
+function namesSeenBy({ note, pending }: Document): number {
+  const naming = pending.commands.filter(usesNames)
+  return naming.reduce((most, { seen = 0 }) => Math.max(most, seen), note?.index ?? 0)
 }

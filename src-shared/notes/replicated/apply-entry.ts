@@ -85,6 +85,7 @@ function applyDecoded(
   if (decoded.kind === 'rename') return applyRename(state, decoded.command, decoded.seen, at)
   if (decoded.kind === 'part') return applyPart(state, decoded, at, assembled)
   if (decoded.kind === 'replace') return applyFiles(state, decoded.command, at.index)
+  if (decoded.kind === 'purge') return applyPurge(state, decoded, at)
   const { command, seen } = decoded
   if (isNoteCommand(command)) {
     return needsEvictedText(state, command) ?? applyCommand(state, command, at, seen)
@@ -93,6 +94,18 @@ function applyDecoded(
   const { table, result } = applyDeviceCommand(state.members, command, at.index)
   putMembers(state, table)
   return { kind: 'device', command, result }
+}
+
+/** The switch comes first, because it decides what the tombstone keeps. */
+function applyPurge(
+  state: NotesState,
+  { command, seen }: Extract<Decoded, { kind: 'purge' }>,
+  at: LogPosition,
+): Applied {
+  const evicted = needsEvictedText(state, command)
+  if (evicted !== null) return evicted
+  switchToFormat(state, 4)
+  return applyCommand(state, command, at, seen)
 }
 
 function applyFiles(state: NotesState, command: FileCommand | ReplaceFile, index: number): Applied {

@@ -34,7 +34,7 @@ import {
   recentLengthMax,
 } from './limits.ts'
 import type { AppliedChange, ConflictRecord, LastSeq, Note } from './note.ts'
-import { changedSinceSeen, isChangedByOthers } from './purging.ts'
+import { changedSinceSeen, isChangedByOthers, remainsOf } from './purging.ts'
 import { misfit, removedBy, splice, weightOf } from './splice.ts'
 import { loadedNote, type NotesState, putNote, putPurged } from './state.ts'
 
@@ -61,7 +61,8 @@ export function applyNote(
     if (note !== null && seen !== undefined && isChangedByOthers(note, client, seen)) {
       return { result: invalid(changedSinceSeen), note, change: null }
     }
-    putPurged(state, { id, index: at.index, client, seq })
+    const remains = note !== null && state.format >= 4 ? remainsOf(note) : {}
+    putPurged(state, { id, index: at.index, client, seq, ...remains })
     const rev = note?.rev ?? 0
     return { result: { kind: 'applied', rev, index: at.index }, note: null, change: null }
   }

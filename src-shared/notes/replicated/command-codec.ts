@@ -6,7 +6,8 @@
  * plain UTF-8: escaping would make 8 MiB of text into twice as much.
  *
  * An entry of format 2 has six bytes after the version: the log index that its author had seen, big-endian. Then comes the same as
- * in format 1, or a rename. An entry of format 3 is the version and the tuple of a file's replacement.
+ * in format 1, or a rename. An entry of format 3 is the version and the tuple of a file's replacement. An entry of format 4
+ * is a purge, laid out as in format 2.
  *
  * [C1] An entry carries at most `entryBytesMax` of a command.
  * [C2] What one version writes, the same version reads back equal; a newer version is told apart from damage.
@@ -18,7 +19,7 @@ import { fail, malformed, type Outcome, ok } from '../../base/outcome.ts'
 import { fromUtf8, toUtf8 } from '../../base/utf8.ts'
 import { replaceFrom, replaceToTuple } from '../../files/codec.ts'
 import type { ReplaceFile } from '../../files/command.ts'
-import type { NoteCommand } from './command.ts'
+import type { NoteCommand, PurgeNote } from './command.ts'
 import { type Command, commandFromTuple, commandToTuple, isNoteCommand } from './command-tuple.ts'
 import { commandBytesMax, entryBytesMax, partsMax } from './limits.ts'
 import { type RenameNames, renameCommandFrom } from './renaming.ts'
@@ -26,7 +27,7 @@ import { sha256Hex } from './sha256.ts'
 import { insertedBy, insertedLength, type Section } from './splice.ts'
 
 /** The newest format that this app reads. Every member announces its own in the log (see "Formats" in ../README.md). */
-export const commandVersion = 3
+export const commandVersion = 4
 
 /** A slice of a long command. Parts of one series are slices of the same bytes, whoever proposed them and however often. */
 export interface CommandPart {
@@ -41,11 +42,12 @@ export interface CommandPart {
   readonly bytes: Uint8Array
 }
 
-/** Only format 2 has `seen`. */
+/** Only formats 2 and 4 have `seen`. */
 export type Decoded =
   | { readonly kind: 'command'; readonly command: Command; readonly seen?: number }
   | { readonly kind: 'part'; readonly part: CommandPart; readonly seen?: number }
   | { readonly kind: 'rename'; readonly command: RenameNames; readonly seen: number }
+  | { readonly kind: 'purge'; readonly command: PurgeNote; readonly seen: number }
   | { readonly kind: 'replace'; readonly command: ReplaceFile; readonly seen?: never }
 
 type InFormat1 = Extract<Decoded, { readonly kind: 'command' | 'part' }>
@@ -77,6 +79,11 @@ export function inFormat2(entry: Uint8Array, seen: number): Uint8Array {
   return joined([head, entry.subarray(1)])
 }
 
+/** A purge of format 1, with the log index that its author had seen. From this entry on, tombstones keep their notes' seqs. */
+export function inFormat4(entry: Uint8Array, seen: number): Uint8Array {
+  return inFormat2(entry, seen).fill(4, 0, 1)
+}
+
 export function encodeRename(command: RenameNames, seen: number): Uint8Array {
   const { id, client, at, what, from, to } = command
   return inFormat2(framed([writeJson([renameMark, id, client, at, what, from, to])]), seen)
@@ -99,6 +106,11 @@ export function decodeEntry(bytes: Uint8Array): Outcome<Decoded, EntryError> {
   const view = new DataView(bytes.buffer, bytes.byteOffset)
   const seen = view.getUint16(1) * 2 ** 32 + view.getUint32(3)
   const rest = bytes.subarray(1 + seenBytes)
+  if (version === 4) {
+    const command = commandFromTuple(readJson(rest))
+    const isPurge = command?.kind === 'note.purge'
+    return isPurge ? ok({ kind: 'purge', command, seen }) : malformed('not a purge')
+  }
   const decoded = decodeFormat1(rest)
   if (decoded.ok) return ok({ ...decoded.value, seen })
   const tuple = readJson(rest)

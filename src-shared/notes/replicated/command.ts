@@ -109,6 +109,8 @@ export interface PurgeNote extends CommandHeader {
   readonly kind: 'note.purge'
   /** Only in the outbox: the chain of the note that the author saw. */
   readonly chain?: string
+  /** Only in the outbox: how many parcels of other devices the author saw, and are not applied yet. */
+  readonly covers?: number
 }
 
 /** Every device deletes the revisions before `before`. `text` is the hash of the text at that revision, from the proposer. */

@@ -11,6 +11,7 @@ import type { MemberEntry } from '../../members/member.ts'
 import type { HeldNote } from '../evicted-text.ts'
 import { originToTuple } from './command-tuple.ts'
 import type { Purged, Series } from './note.ts'
+import { purgedToTuple } from './purging.ts'
 import { type Rename, renameToTuple } from './renaming.ts'
 import { type Hashed, sha256Hex } from './sha256.ts'
 
@@ -78,7 +79,7 @@ export function noteFingerprint(note: HeldNote): string {
 }
 
 export function purgedFingerprint(purged: Purged): string {
-  return JSON.stringify(['purged', purged.id, purged.index, purged.client, purged.seq])
+  return JSON.stringify(['purged', ...purgedToTuple(purged)])
 }
 
 export function seriesFingerprint(series: Series): string {

@@ -13,6 +13,11 @@ export function usesFormat2(state: Pick<NotesState, 'members' | 'format'>): bool
   return !isSoleMember(state) && currentMembers(state.members).every(({ reads = 1 }) => reads >= 2)
 }
 
+/** Whether a purge is proposed in format 4. The first such entry switches the group, for good. */
+export function usesFormat4(state: Pick<NotesState, 'members' | 'format'>): boolean {
+  return state.format >= 4 || (!isSoleMember(state) && membersBehind(state, 4).length === 0)
+}
+
 /** The members that have not announced that they read this format. A replacement waits for them, even once the group has switched. */
 export function membersBehind({ members }: Pick<NotesState, 'members'>, format: number) {
   return currentMembers(members).filter(({ reads = 1 }) => reads < format)

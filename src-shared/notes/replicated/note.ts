@@ -127,6 +127,10 @@ export interface Purged {
   readonly index: number
   readonly client: DeviceId
   readonly seq: number
+  /** From format 4 on: the note's last seqs. They tell a device that returns by snapshot which of its edits the note had. */
+  readonly seqs?: Note['seqs']
+  /** From format 4 on: the note's field `rescued`, if it had one. It names edits, and holds none of their text. */
+  readonly rescued?: string
 }
 
 /** A long command whose parts have not all arrived. At most one per client. */

@@ -108,10 +108,22 @@ function readChange(value: unknown): AppliedChange | null {
 }
 
 export function readPurged(value: unknown): Purged | null {
-  if (!Array.isArray(value) || value.length !== 4) return null
-  const [id, index, client, seq] = value as readonly unknown[]
+  if (!Array.isArray(value) || (value.length !== 4 && value.length !== 6)) return null
+  const [id, index, client, seq, lasts, rescued] = value as readonly unknown[]
   if (!isId(id, isNoteId) || !isId(client, isDeviceId)) return null
-  return isCount(index) && isCount(seq) ? { id, index, client, seq } : null
+  if (!isCount(index) || !isCount(seq)) return null
+  if (value.length === 4) return { id, index, client, seq }
+  const entries = listOf(lasts, lastSeqEntry)
+  const seqs = entries && readSeqs(Object.fromEntries(entries))
+  if (seqs === null) return null
+  if (rescued === null) return { id, index, client, seq, seqs }
+  return typeof rescued === 'string' ? { id, index, client, seq, seqs, rescued } : null
+}
+
+function lastSeqEntry(value: unknown): readonly [string, Fields] | null {
+  if (!Array.isArray(value) || value.length !== 5) return null
+  const [client, seq, at, rev, index] = value as readonly unknown[]
+  return typeof client === 'string' ? [client, { seq, at, rev, index }] : null
 }
 
 export function readMember(value: unknown): MemberEntry | null {

@@ -18,6 +18,7 @@ import { sortedMembers } from '../../members/table.ts'
 import { originToTuple } from './command-tuple.ts'
 import { digestFromHex, digestHex } from './digest.ts'
 import type { Note, Series } from './note.ts'
+import { purgedToTuple } from './purging.ts'
 import { listOf, readMember, readNote, readPurged, readSeries } from './record-fields.ts'
 import { renameFromTuple, renameToTuple } from './renaming.ts'
 import { isDigestHex } from './sha256.ts'
@@ -34,8 +35,11 @@ import {
   switchToFormat,
 } from './state.ts'
 
-/** The newest version that this app reads. The head has the group's format as its version, and from 2 on holds the renames. Other records have version 1. */
-export const snapshotVersion = 3
+/**
+ * The newest version that this app reads. The head has the group's format as its version, and from 2 on holds the renames. In
+ * format 4 the record of the purged notes has version 4, and may hold their seqs. Other records have version 1.
+ */
+export const snapshotVersion = 4
 
 export interface KeyedRecord {
   /** "head", "members", "purged", "note/ID", "series/CLIENT" or "files/NUMBER". */
@@ -77,7 +81,9 @@ export function* encodeHead({
     members: sortedMembers(members).map(inOneOrder).map(serializeMember),
   })
   const buried = [...purged].sort((a, b) => (a.id < b.id ? -1 : 1))
-  yield keyed('purged', 'purged', { purged: buried.map((p) => [p.id, p.index, p.client, p.seq]) })
+  const tombstones = keyed('purged', 'purged', { purged: buried.map(purgedToTuple) })
+  if (format >= 4) tombstones.bytes[0] = 4
+  yield tombstones
 }
 
 /** Fixes the order of the optional keys, so that equal tables give equal bytes. */
@@ -173,7 +179,7 @@ export function readRecord(
   const { header, raw } = partsOf(bytes)
   const kind = kinds[(bytes[1] as number) - 1]
   if (!isFields(header) || kind === undefined) return malformed('no header')
-  if (kind === 'head' && (version === 2 || version === 3)) {
+  if (kind === 'head' && (version === 2 || version === 3 || version === 4)) {
     const renames = listOf(header.renames, renameFromTuple)
     if (renames === null) return malformed('invalid renames')
     switchToFormat(reading.state, version)

@@ -22,7 +22,7 @@ import {
 import type { Note, Purged, Series } from './note.ts'
 import type { Rename } from './renaming.ts'
 
-export type Format = 1 | 2 | 3
+export type Format = 1 | 2 | 3 | 4
 
 /**
  * The replicated state. The maps are mutated in place but their values are immutable, so a shallow copy (`freeze`) is a

@@ -4,6 +4,7 @@ import {
   applyMembers,
 } from '../../../src-shared/notes/replicated/apply-entry.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
+import { commandVersion } from '../../../src-shared/notes/replicated/command-codec.ts'
 import { type NotesState, newState } from '../../../src-shared/notes/replicated/state.ts'
 
 type Entry = Uint8Array | { readonly added: string[]; readonly removed: string[] }
@@ -17,6 +18,8 @@ export class GroupLog {
   readonly conflicted = new Set<string>()
   /** Text changes that were applied although one with their time had been. */
   readonly repeated: NoteCommand[] = []
+  /** The format that every member reads. Set it before the first entry. */
+  reads = commandVersion
   readonly #times = new Set<string>()
 
   get length(): number {
@@ -42,7 +45,7 @@ export class GroupLog {
     const entry = this.#entries[index - 1] as Entry
     if (entry instanceof Uint8Array) return applyEntry(state, entry, { index, term: 1 })
     const [id = ''] = [...entry.added, ...entry.removed]
-    const context = { id, name: null, addresses: null, pin: null, by: id, reads: 2 }
+    const context = { id, name: null, addresses: null, pin: null, by: id, reads: this.reads }
     applyMembers(state, { ...entry, kept: [] }, context, index)
     return { kind: 'empty' }
   }

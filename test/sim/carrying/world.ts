@@ -11,6 +11,7 @@ import { Device, type Surroundings } from './device.ts'
 import { GroupLog } from './group-log.ts'
 import { People, plansId, shoppingId, shoppingList } from './people.ts'
 import { Promises } from './promises.ts'
+import { PurgeWatch } from './purge-watch.ts'
 import { faultsOf } from './verdict.ts'
 import { diaryId, Writer } from './writer.ts'
 
@@ -26,6 +27,7 @@ export class CarryingWorld {
   readonly #climate
   readonly log: GroupLog
   readonly #promises = new Promises()
+  readonly #purges = new PurgeWatch()
   readonly #writer: Writer
   readonly #people: People
   readonly #devices = new Map<string, Device>()
@@ -55,6 +57,7 @@ export class CarryingWorld {
     this.log = new GroupLog()
     this.#ids = Array.from({ length: 4 + dice.below(2) }, (_, at) => String(1001 + at))
     if (dice.chance(30)) this.#old.add(dice.pick(this.#ids))
+    if (this.#old.size > 0) this.log.reads = 2
     // In percent of the steps or messages; `power` in percent of the disk's calls.
     this.#climate = {
       ...{ loss: upTo(25), late: upTo(30), crash: upTo(4), power: upTo(3), snapshot: upTo(40) },
@@ -117,6 +120,7 @@ export class CarryingWorld {
     this.#mail = this.#mail.filter((each) => !due.includes(each))
     for (const { entry } of due) this.log.append(entry)
     for (const device of [...this.#devices.values()]) {
+      this.#purges.look(device, this.log)
       if (device.isCut) await this.#crash(device)
       else this.#teach(device, !this.#isCalm && dice.chance(climate.snapshot))
     }
@@ -300,6 +304,7 @@ export class CarryingWorld {
     for (const { id, proposer } of this.#devices.values()) {
       if (this.#isMember(id) && proposer.sizes.commands > 0) this.#faults.push(`${id} is stuck`)
     }
+    this.#faults.push(...this.#purges.faultsOf(log))
     const { facts, carried } = this.#promises
     const mayConflict = this.#climate.hasRivals
     for (const { index, command } of this.trace === null ? [] : log.commands) {

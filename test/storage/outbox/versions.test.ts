@@ -22,6 +22,7 @@ function fixture(version: number): Buffer {
 /** Two notes in full, then a delta that retains a command. From version 4 on, then two deltas with parcels. */
 function states(version: number): PendingNote[] {
   const seen = version === 2 ? {} : { seen: 8, chain: 'c' }
+  const covers = version < 5 ? {} : { covers: 2 }
   const rename = version === 2 ? {} : { replaces: 'old', renameId: 'r' }
   const edit = typed(b, 1, 1, [1_100, [0, 'x']])
   const long = pendingNote(b, { baseText: 'a'.repeat(1_100), commands: [edit] })
@@ -33,7 +34,7 @@ function states(version: number): PendingNote[] {
   const sealed = [carried, { ...carried, parcels: [first, second], holders: [] }].map((each) => {
     return { ...moved, sentCount: 1, carried: each }
   })
-  const purged = pendingNote(a, { commands: [{ ...purge, ...seen }] })
+  const purged = pendingNote(a, { commands: [{ ...purge, ...seen, ...covers }] })
   return [purged, long, moved, ...(version < 4 ? [] : sealed)]
 }
 
@@ -44,16 +45,16 @@ async function diskWith(bytes: Uint8Array): Promise<WatchedDisk> {
   return disk
 }
 
-test('a log with conditional commands and parcels is written as exactly the bytes of version 4', async () => {
+test('a log with conditional commands and parcels is written as exactly the bytes of version 5', async () => {
   const disk = new WatchedDisk()
   const { outbox } = await opened(disk)
   outbox.applied(committed)
-  for (const state of states(4)) await outbox.put(state)
-  expect(Buffer.from(disk.get(file)).toString('latin1')).toBe(fixture(4).toString('latin1'))
+  for (const state of states(5)) await outbox.put(state)
+  expect(Buffer.from(disk.get(file)).toString('latin1')).toBe(fixture(5).toString('latin1'))
 })
 
-test.each([2, 3, 4])(
-  'a log of version %i opens unchanged, and the first write makes it version 4',
+test.each([2, 3, 4, 5])(
+  'a log of version %i opens unchanged, and the first write makes it version 5',
   async (version) => {
     const disk = await diskWith(fixture(version))
     expect(decodeHeader(disk.get(file))?.version).toBe(version)
@@ -67,7 +68,7 @@ test.each([2, 3, 4])(
     expect(Buffer.from(disk.get(file))).toEqual(fixture(version))
     const added = pendingNote(noteId(3))
     await first.outbox.put(added)
-    expect(disk.fileNames().map((name) => decodeHeader(disk.get(name))?.version)).toEqual([4])
+    expect(disk.fileNames().map((name) => decodeHeader(disk.get(name))?.version)).toEqual([5])
     const second = await reopened(first.outbox, disk)
     expect([second.pending, second.committed]).toEqual([[purged, moved, added], committed])
   },

@@ -1,7 +1,7 @@
 import type { DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
 import { offloadFor } from '../../../../src-shared/base/offload.ts'
 import { longTextLength } from '../../../../src-shared/notes/editing/advance.ts'
-import type { Document } from '../../../../src-shared/notes/editing/document.ts'
+import { type Document, draftOfDocument } from '../../../../src-shared/notes/editing/document.ts'
 import {
   canCarry,
   heldBy,
@@ -12,16 +12,22 @@ import {
 import { keyOf, type Parcel } from '../../../../src-shared/notes/editing/parcels/parcel.ts'
 import { withoutEffect } from '../../../../src-shared/notes/editing/parcels/proposal.ts'
 import {
-  outlivesPurge,
   rescueIdOf,
+  type Unreached,
+  unreachedOf,
   withRescued,
+  withRescueMarked,
 } from '../../../../src-shared/notes/editing/parcels/rescue.ts'
+import {
+  rescuedField,
+  unmarked,
+} from '../../../../src-shared/notes/editing/parcels/rescue-marks.ts'
 import { isSameForm, rescuedFrom } from '../../../../src-shared/notes/editing/rejected-commands.ts'
 import { reviewedAlready } from '../../../../src-shared/notes/replicated/apply.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import type { Purged } from '../../../../src-shared/notes/replicated/note.ts'
 import { sharing } from '../editing/long-merges.ts'
-import type { OpenNote } from '../editing/open-note.ts'
+import { beforePurge, type OpenNote } from '../editing/open-note.ts'
 import type { DocumentsPorts, OpenNotes } from '../editing/open-notes.ts'
 import { appliedIndexOf, fromShipment, type Shipment } from './parcel-codec.ts'
 import { interruptsLine, isTyping } from './typing.ts'
@@ -109,7 +115,9 @@ export class CarriedNotes {
     const { next } = replay
     const { client, seq } = next.command
     if (reason === reviewedAlready || !isSameForm(next.command, { ...command, client, seq })) return
-    if (command.kind === 'note.change') await this.#rescue(open.document)
+    if (command.kind === 'note.change') {
+      await this.#rescue(open.document, { parcels: [], hasUnsealed: true })
+    }
     this.#ports.gaveUp(noteId, reason)
     const now = open.document.replay
     if (now?.next !== next) return
@@ -119,9 +127,10 @@ export class CarriedNotes {
 
   /** Resolves when the text that the purged note lacked is durable in another note. */
   async rescuePurged(open: OpenNote, purged: Purged): Promise<void> {
-    const { document, applied } = open
-    if (!outlivesPurge(document, purged, applied.note ?? document.note, applied.stamps)) return
-    await this.#rescue(document)
+    const document = beforePurge(open)
+    const unreached = unreachedOf(document, purged, open.applied.stamps)
+    if (unreached.parcels.length === 0 && !unreached.hasUnsealed) return
+    if (!(await this.#rescue(document, unreached))) return
     this.#ports.gaveUp(document.noteId, 'the note was permanently deleted on another device')
   }
 
@@ -150,20 +159,30 @@ export class CarriedNotes {
     return !isTyping(open, now) && !interruptsLine(open, next, now)
   }
 
-  async #rescue(document: Document): Promise<void> {
+  /** False: another holder has rescued all of it before. */
+  async #rescue(document: Document, { parcels, hasUnsealed }: Unreached): Promise<boolean> {
     const { state, proposer, clock, load } = this.#ports
     let id = rescueIdOf(document.noteId)
+    let left = parcels
     for (; ; id = rescueIdOf(id)) {
       await load(id)
-      if (!state().purged.has(id)) break
+      const purged = state().purged.get(id)
+      if (purged === undefined) break
+      left = unmarked(left, purged.rescued)
     }
     const known = this.#notes.find(id)
-    if (known !== null) {
-      this.#notes.moved(known, withRescued(known.document, document.text, clock.wall()))
+    if (known !== null) left = unmarked(left, draftOfDocument(known.document)?.fields[rescuedField])
+    const isNeeded = hasUnsealed || left.length > 0
+    const open = known ?? (isNeeded ? this.#notes.rescue(rescuedFrom(document, id)) : null)
+    if (open === null) return false
+    if (isNeeded) {
+      const at = clock.wall()
+      const whole = known === null ? open.document : withRescued(known.document, document.text, at)
+      this.#notes.moved(open, withRescueMarked(whole, left, at))
     }
-    const open = known ?? this.#notes.rescue(rescuedFrom(document, id))
-    if (open === null) return
+    // Also if an earlier call has made the rescue: the parcels must not leave the disk before it is there.
     await proposer.whenDurable(open)
     this.#notes.release(open)
+    return isNeeded
   }
 }

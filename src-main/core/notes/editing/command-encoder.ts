@@ -1,6 +1,6 @@
 import type { Offload } from '../../../../src-shared/base/offload.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
-import { encodeCommand, inFormat2 } from '../../../../src-shared/notes/replicated/command-codec.ts'
+import { encodeCommand } from '../../../../src-shared/notes/replicated/command-codec.ts'
 import { commandLength } from '../../../storage/outbox/update.ts'
 
 /** Turns commands into log entries; long ones in a thread. */
@@ -30,10 +30,9 @@ export class CommandEncoder {
     return false
   }
 
-  /** In format 2 if `seen` is given. Null: the command is too long, which validation should have refused. */
-  entries(command: NoteCommand, seen: number | null): readonly Uint8Array[] | null {
+  /** In format 1. Null: the command is too long, which validation should have refused. */
+  entries(command: NoteCommand): readonly Uint8Array[] | null {
     const entries = this.#encoded.get(command) ?? encodeCommand(command)
-    if (!entries.ok) return null
-    return seen === null ? entries.value : entries.value.map((entry) => inFormat2(entry, seen))
+    return entries.ok ? entries.value : null
   }
 }

@@ -54,3 +54,8 @@ export class DiskRetry {
     for (const goOn of waiting) goOn()
   }
 }
+
+/** The proposer was stopped while the disk was still full. */
+export class Stopped extends Error {
+  override readonly name = 'Stopped'
+}

@@ -20,7 +20,7 @@ import { applyMetadataEdit } from '../../../../src-shared/notes/editing/metadata
 import { type Creation, createDocument } from '../../../../src-shared/notes/editing/opening.ts'
 import type { PendingNote } from '../../../../src-shared/notes/editing/pending.ts'
 import { withSeen } from '../../../../src-shared/notes/editing/preconditions.ts'
-import { bury } from '../../../../src-shared/notes/editing/rejected-commands.ts'
+import { bury, hasUnreachedText } from '../../../../src-shared/notes/editing/rejected-commands.ts'
 import {
   missedSince,
   type PushError,
@@ -75,6 +75,7 @@ export class Documents {
       if (this.#ports.state().purged.has(noteId)) this.#notes.bury(open)
       else this.#notes.moved(open, this.#notes.withoutOutdated(open))
     }
+    this.#notes.eraseDeleted()
   }
 
   /** See `GroupContact.isLive`. */
@@ -212,13 +213,14 @@ export class Documents {
 
   /**
    * Takes over commands that this device left pending under a former id in this group. Resolves when they are durable; false:
-   * the group has no such note, and no parcel makes it.
+   * their text needs a new note, because the group has no such note and no parcel makes it.
    */
   async adopt(left: PendingNote, former: Omit<Former, 'now'>): Promise<boolean> {
     const { client: now, state } = this.#ports
     const note = this.#notes.committedNote(left.noteId)
-    const pending = adopted(left, note, { ...former, now }, state().purged.has(left.noteId))
-    if (pending === null) return false
+    const purged = state().purged.get(left.noteId)
+    const pending = adopted(left, note, { ...former, now }, purged !== undefined)
+    if (pending === null) return purged !== undefined && !hasUnreachedText(left, null, purged)
     if (pending.commands.length > 0) await this.enqueue(pending)
     return true
   }

@@ -21,6 +21,10 @@ import type { DocumentsPorts, OpenNotes } from './open-notes.ts'
 
 type AppliedToNote = Extract<Applied, { kind: 'note' }>
 
+function deletesText({ command, result }: AppliedToNote): boolean {
+  return result.kind === 'applied' && ['note.purge', 'note.forget'].includes(command.kind)
+}
+
 /** Brings the open notes up to date with what the group has applied, and merges their pending edits with it. */
 export class LogFollower {
   readonly #ports: DocumentsPorts
@@ -42,6 +46,7 @@ export class LogFollower {
         if (applied.change !== null && applied.change.client !== this.#ports.client) {
           this.#ports.contact.arrived(applied.command.noteId, applied.change.rev)
         }
+        if (deletesText(applied)) this.#ports.proposer.scrubber.erase(applied.command.noteId)
         if (this.#notes.byId.has(applied.command.noteId)) this.#appliedTo(applied)
         return
       case 'torn': {
@@ -71,6 +76,7 @@ export class LogFollower {
 
   /** The whole state was replaced. `isSuspect`: the previous state may have been damaged. */
   restored(isSuspect = false): void {
+    this.#notes.eraseDeleted()
     for (const open of [...this.#notes.byId.values()]) {
       // Base -1 matches no revision, which forces a diff between the old text and the new one.
       const { document } = open
@@ -98,6 +104,7 @@ export class LogFollower {
     this.#appliedInBatch.set(command.noteId, received)
     const open = this.#notes.byId.get(command.noteId)
     if (open === undefined) return
+    open.applied.note = applied.note ?? open.applied.note
     const isOurs = command.client === this.#ports.client
     if (isOurs && result.kind === 'removed') return settleWaiters(open, { kind: 'removed' })
     if (open.document.pending.carried !== undefined) return this.#appliedToCarried(open, applied)
@@ -112,10 +119,9 @@ export class LogFollower {
     this.#ports.gaveUp(command.noteId, response.rejection)
   }
 
-  #appliedToCarried(open: OpenNote, { command, result, note, byRename }: AppliedToNote): void {
+  #appliedToCarried(open: OpenNote, { command, result, byRename }: AppliedToNote): void {
     const { client, seq, at } = command
     if (result.kind === 'applied' && !byRename) open.applied.stamps.push({ client, seq, at })
-    open.applied.note = note ?? open.applied.note
     if (result.kind !== 'invalid') return
     this.#carried.refused(open, command, result.reason).catch(this.#ports.failed)
   }

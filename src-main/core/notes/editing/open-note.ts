@@ -3,6 +3,7 @@ import type { Document } from '../../../../src-shared/notes/editing/document.ts'
 import type { Stamp } from '../../../../src-shared/notes/editing/parcels/parcel.ts'
 import type { PendingNote } from '../../../../src-shared/notes/editing/pending.ts'
 import type { AppliedChange, Note } from '../../../../src-shared/notes/replicated/note.ts'
+import { touchedAt } from '../../../../src-shared/notes/replicated/purging.ts'
 
 /** A caller that waits for its pending commands to be applied. */
 export interface Waiter {
@@ -37,7 +38,7 @@ export interface OpenNote {
   made: readonly Made[]
   /** Changes applied during a long merge; null: no such merge is running. */
   late: readonly AppliedChange[] | null
-  /** While the note has parcels: the commands applied since its document caught up, and the note after them. */
+  /** The commands applied since the document caught up, while it has parcels, and the note after the last command. */
   applied: { stamps: Stamp[]; note: Note | null; hasHistory: boolean }
   /** When another device last made progress with the note's parcels, or a leader came. Monotonic. */
   yieldedAt: number
@@ -96,6 +97,14 @@ export function newlyOpen(document: Document, durable: PendingNote | null): Open
     yieldedAt: Number.NEGATIVE_INFINITY,
     stopBurst: null,
   }
+}
+
+/** The document of a purged note, with the newest state of the note that this device has seen. */
+export function beforePurge({ document, applied }: OpenNote): Document {
+  const { note } = applied
+  const isNewer =
+    note !== null && (document.note === null || touchedAt(note) > touchedAt(document.note))
+  return isNewer ? { ...document, note } : document
 }
 
 export function noneApplied(): OpenNote['applied'] {

@@ -17,6 +17,7 @@ import type { GroupContact } from './group-contact.ts'
 import type { LongMerges } from './long-merges.ts'
 import {
   awaitedSeqOf,
+  beforePurge,
   isIdle,
   newlyOpen,
   noteWhenMade,
@@ -158,11 +159,11 @@ export class OpenNotes {
     this.#ports.proposer.moved(open)
   }
 
-  /** Handles a purged note. If another device purged it, the text of pending edits becomes a new note. */
+  /** Handles a purged note. If another device purged it, the text of edits that it lacked becomes a new note. */
   bury(open: OpenNote, isRescued = false): void {
     const { document } = open
     const purged = this.#ports.state().purged.get(document.noteId)
-    const rescued = isRescued ? null : bury(document)
+    const rescued = isRescued ? null : bury(beforePurge(open), purged)
     if (rescued !== null) {
       this.rescue(rescued)
       this.#ports.gaveUp(document.noteId, 'the note was permanently deleted on another device')
@@ -174,6 +175,12 @@ export class OpenNotes {
     open.windows.clear()
     const { carried: _dropped, ...pending } = document.pending
     this.moved(open, { ...document, note: null, pending: { ...pending, commands: [] } })
+  }
+
+  /** See `Scrubber.eraseDeleted`. An open note is erased when it is buried. */
+  eraseDeleted(): void {
+    const { proposer, state } = this.#ports
+    proposer.scrubber.eraseDeleted(state(), (id) => this.#open.has(id))
   }
 
   /** Null: the rescued note exists already. */

@@ -1,7 +1,12 @@
 import type { Document } from '../../../../src-shared/notes/editing/document.ts'
 import { isMove, usesNames } from '../../../../src-shared/notes/editing/preconditions.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
-import { isSoleMember, usesFormat2 } from '../../../../src-shared/notes/replicated/format.ts'
+import { inFormat2, inFormat4 } from '../../../../src-shared/notes/replicated/command-codec.ts'
+import {
+  isSoleMember,
+  usesFormat2,
+  usesFormat4,
+} from '../../../../src-shared/notes/replicated/format.ts'
 import type { NotesState } from '../../../../src-shared/notes/replicated/state.ts'
 
 export interface ProposalGatePorts {
@@ -44,6 +49,14 @@ export class ProposalGate {
     const state = this.#ports.state()
     if (kind === 'note.purge') return usesFormat2(state) ? seen : null
     return state.format >= 2 && seen > 0 ? seen : null
+  }
+
+  /** An entry of the command, given in format 1, in the format in which it is proposed. */
+  inFormat(command: NoteCommand, entry: Uint8Array): Uint8Array {
+    const seen = this.seenOf(command)
+    if (seen === null) return entry
+    const keepsSeqs = command.kind === 'note.purge' && usesFormat4(this.#ports.state())
+    return keepsSeqs ? inFormat4(entry, seen) : inFormat2(entry, seen)
   }
 
   async #retryCaughtUp(noteId: string, retry: () => void): Promise<void> {

@@ -11,10 +11,11 @@ import type { TransientFailure } from '../../../storage/disk/disk.ts'
 import { isTransient } from '../../../storage/disk/durable.ts'
 import type { Outbox } from '../../../storage/outbox/outbox.ts'
 import { CommandEncoder } from './command-encoder.ts'
-import { DiskRetry } from './disk-retry.ts'
+import { DiskRetry, Stopped } from './disk-retry.ts'
 import { Flights } from './flights.ts'
 import { isIdle, type OpenNote } from './open-note.ts'
 import type { ProposalGate } from './proposal-gate.ts'
+import { Scrubber } from './scrubber.ts'
 
 export interface ProposerPorts {
   readonly outbox: Outbox
@@ -22,7 +23,7 @@ export interface ProposerPorts {
   readonly offload: Offload
   /** Hands an entry to the leader, or refuses when there is none. */
   propose(entry: Uint8Array): Outcome<void, unknown>
-  readonly gate: Pick<ProposalGate, 'admits' | 'seenOf'>
+  readonly gate: Pick<ProposalGate, 'admits' | 'inFormat'>
   isRemoved(id: DeviceId): boolean
   /** How long to leave these parcels to the other holders, in ms. */
   waitFor(carried: Carried): number
@@ -42,16 +43,12 @@ export const resendMsMax = 20_000
 /** Committed commands leave the outbox with the next keystroke's write. Only a pause this long is worth an fsync of its own. */
 export const typingPauseMs = 500
 
-/** The proposer was stopped while the disk was still full. */
-export class Stopped extends Error {
-  override readonly name = 'Stopped'
-}
-
 /**
  * Writes a note's pending commands durably to the outbox, then proposes them until they are applied. No other module may send a
  * note's command from this device.
  */
 export class Proposer {
+  readonly scrubber: Scrubber
   readonly #ports: ProposerPorts
   /** Notes with commands pending. */
   readonly #pending = new Map<NoteId, OpenNote>()
@@ -68,6 +65,7 @@ export class Proposer {
 
   constructor(ports: ProposerPorts) {
     this.#ports = ports
+    this.scrubber = new Scrubber(ports.outbox)
     this.#encoder = new CommandEncoder(ports.offload, ports.failed)
     this.#diskRetry = new DiskRetry(ports.clock, (reason) => ports.blocked(reason))
   }
@@ -124,6 +122,8 @@ export class Proposer {
     open.handed = pending
     this.#putAt = this.#ports.clock.now()
     open.saving = this.#put(open, pending)
+    // The note was purged, perhaps before its creation was ever sent.
+    if (pending.commands.length === 0 && open.document.note === null) this.scrubber.erase(noteId)
     return open.saving
   }
 
@@ -180,6 +180,7 @@ export class Proposer {
   tick(): void {
     const now = this.#ports.clock.now()
     if (now - this.#putAt >= typingPauseMs) this.#ports.outbox.settle()
+    if (!this.#isStopped) this.scrubber.tick(now)
     if (this.#diskRetry.isDue()) this.#saveAll()
     if (!this.#isLed) return
     const needed = Math.max(resendMs, this.#flying.bytes / resendBytesPerMs)
@@ -278,9 +279,9 @@ export class Proposer {
   #proposeAll(commands: readonly NoteCommand[]): number | null {
     let bytes = 0
     for (const command of commands) {
-      const entries = this.#encoder.entries(command, this.#ports.gate.seenOf(command))
+      const entries = this.#encoder.entries(command)
       if (entries === null) return null
-      for (const entry of entries) {
+      for (const entry of entries.map((each) => this.#ports.gate.inFormat(command, each))) {
         if (!this.#ports.propose(entry).ok) return null
         bytes += entry.length
       }

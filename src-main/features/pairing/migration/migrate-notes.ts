@@ -118,7 +118,9 @@ async function migrateAsNew(sides: Sides, draft: MigratedNote): Promise<void> {
   const { documents, machine, texts } = sides.to
   if (!machine.state.notes.has(id) && (await migrateWhole(sides, draft))) return
   await texts.load(id)
-  await documents.migrate(id, { title, body, tags, fields: {}, origin, at }, trashed)
+  // The text of a purged note gets another id, which `setLacking` does not know.
+  const fields = machine.state.purged.has(id) ? draft.fields : {}
+  await documents.migrate(id, { title, body, tags, fields, origin, at }, trashed)
 }
 
 interface Move extends Sides {

@@ -1,46 +1,102 @@
 /** Keeps the text of parcels that can no longer be applied. Several devices may hold them, and they all make the same note. */
 import type { NoteId } from '../../../base/ids.ts'
+import type { NoteCommand } from '../../replicated/command.ts'
 import type { Note, Purged } from '../../replicated/note.ts'
 import { sha256Hex } from '../../replicated/sha256.ts'
 import { isIdle, splice } from '../../replicated/splice.ts'
-import { type Document, isPurging, nextHeader, withSteps } from '../document.ts'
-import { addChanges, raisesRev, revAfter, unsealedOf, withoutSides } from '../queue.ts'
+import { type Document, draftOfDocument, isPurging, nextHeader, withSteps } from '../document.ts'
+import { applyMetadataEdit, type MetadataEdit } from '../metadata-edits.ts'
+import { addChanges, revAfter, unsealedOf, withoutSides, writesText } from '../queue.ts'
 import { union } from '../union.ts'
-import { withoutApplied } from './carrying.ts'
-import type { Stamp } from './parcel.ts'
+import { coveringPurge } from './covering.ts'
+import type { Parcel, Stamp } from './parcel.ts'
+import { isEarlier, repeatsRescue, rescuedField, withMarks } from './rescue-marks.ts'
+import { aliasOf, standingIn } from './slots.ts'
 
 export function rescueIdOf(noteId: NoteId): NoteId {
   return sha256Hex(`rescued parcels ${noteId}`).slice(0, 32)
 }
 
-/** Whether the purged note lacked some text of the document. `note`: the newest known state before the purge. */
-export function outlivesPurge(
+/** The text edits that a note is not known to have had. */
+export interface Unreached {
+  readonly parcels: readonly NoteCommand[]
+  /** There are some that only this device holds. */
+  readonly hasUnsealed: boolean
+}
+
+/**
+ * For a document with parcels, whose `note` is the newest known state before the purge. What this device has deleted itself needs
+ * no rescue. `stamps`: commands that are known to have been applied.
+ */
+export function unreachedOf(
   document: Document,
+  purged: Purged,
+  stamps: readonly Stamp[],
+): Unreached {
+  const { pending, client, note } = document
+  if (coveringPurge(pending) !== null) return { parcels: [], hasUnsealed: false }
+  const held = pending.carried?.parcels ?? []
+  const hasReached = reachedIn(purged, note, stamps, held)
+  const isRepeat = repeatsRescue(pending.commands, purged.rescued)
+  const isDeleting = isPurging(document)
+  const needsRescue = (command: NoteCommand) =>
+    writesText(command) &&
+    !(isDeleting && command.client === client) &&
+    !(isRepeat && command.kind === 'note.create')
+  const left = held.filter((parcel) => !hasReached(parcel)).map(({ command }) => command)
+  return { parcels: left.filter(needsRescue), hasUnsealed: unsealedOf(pending).some(needsRescue) }
+}
+
+function reachedIn(
   purged: Purged,
   note: Note | null,
   stamps: readonly Stamp[],
-): boolean {
-  const { pending, client } = document
-  const held = pending.carried ?? { start: '', parcels: [] }
-  const { parcels } = note === null ? held : withoutApplied(held, note, stamps).list
-  const isPurgers = ({ client: author, seq }: Stamp) => author === purged.client && seq < purged.seq
-  const left = parcels.flatMap(({ command, isDisplaced }) =>
-    isPurgers(command) && !isDisplaced ? [] : [command],
-  )
-  return [...left, ...unsealedOf(pending)].some(
-    (command) => raisesRev(command) && !(isPurging(document) && command.client === client),
-  )
+  held: readonly Parcel[],
+): (parcel: Parcel) => boolean {
+  const seqs = purged.seqs ?? note?.seqs ?? {}
+  const standingOf = standingIn({ seqs, recent: note?.recent ?? [] }, stamps)
+  const times = new Set(held.map(({ command }) => command.at))
+  return (parcel) => {
+    const { client, seq, at } = parcel.command
+    const standing = standingOf(parcel)
+    if (standing === 'applied') return true
+    if (standing === 'displaced' || parcel.isDisplaced) return false
+    // A tombstone of an older format has only the seq of the purge itself.
+    if (standing === 'waiting') return client === purged.client && seq < purged.seq
+    const last = seqs[aliasOf(client)] ?? seqs[client]
+    return last !== undefined && isEarlier(at, last.at, times)
+  }
 }
 
-/** Another holder has made the note already. Adds the lines that it lacks; the texts have no known base, so that is a conflict. */
+/** Records in the new note which parcels it holds [G13]. */
+export function withRescueMarked(
+  document: Document,
+  parcels: readonly NoteCommand[],
+  at: string,
+): Document {
+  if (parcels.length === 0) return document
+  const value = withMarks(draftOfDocument(document)?.fields[rescuedField], parcels)
+  return withEdit(document, { kind: 'set', field: rescuedField, value }, at)
+}
+
+/**
+ * Another holder has made the note already. Adds the lines that it lacks; the texts have no known base, so that is a conflict. The
+ * note leaves the trash, because whoever moved it there had not seen them.
+ */
 export function withRescued(document: Document, text: string, at: string): Document {
   const changes = union(document.text, text).fromTheirs
   if (isIdle(changes)) return document
   const { pending, client } = document
   const header = { ...nextHeader(document), at }
-  return {
+  const added = {
     ...withSteps(document, [{ author: client, changes }]),
     pending: addChanges(pending, header, changes, withoutSides(revAfter(pending))),
     text: splice(document.text, changes),
   }
+  return withEdit(added, { kind: 'restore' }, at)
+}
+
+function withEdit(document: Document, edit: MetadataEdit, at: string): Document {
+  const edited = applyMetadataEdit(document, edit, at)
+  return edited.ok ? edited.value : document
 }

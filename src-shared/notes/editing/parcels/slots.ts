@@ -17,7 +17,7 @@ export function aliasOf(name: string): DeviceId {
 /** `isRemoved`: the group has removed its author, which froze the author's last seq. */
 export function slotOf(
   parcel: Parcel,
-  note: Note | null,
+  note: Pick<Note, 'seqs'> | null,
   isRemoved: boolean,
   alias = aliasOf,
 ): Slot {
@@ -31,7 +31,10 @@ export function slotOf(
 export type Standing = 'waiting' | 'applied' | 'assumed' | 'displaced'
 
 /** Judges parcels by the applied note alone [G7]. `stamps`: commands that are known to have been applied to it. */
-export function standingIn(note: Note, stamps: readonly Stamp[]): (parcel: Parcel) => Standing {
+export function standingIn(
+  note: Pick<Note, 'seqs' | 'recent'>,
+  stamps: readonly Stamp[],
+): (parcel: Parcel) => Standing {
   const lasts = Object.entries(note.seqs).map(([client, last]) => ({ ...last, client }))
   const times = new Map<string, string>()
   for (const each of [...stamps, ...note.recent, ...lasts]) {

@@ -33,9 +33,10 @@ export class Stage {
     failed: (error) => this.failures.push(error),
   }
 
-  /** All have the note, and only `home` has a leader. */
-  static async withNote(body: string) {
+  /** All have the note, and only `home` has a leader. `reads`: the newest format of the members. */
+  static async withNote(body: string, reads?: number) {
     const stage = new Stage()
+    stage.log.reads = reads ?? stage.log.reads
     for (const each of ['1', '2', '3']) stage.log.append({ added: [each], removed: [] })
     const [a, b, home] = await Promise.all(['1', '2', '3'].map((each) => stage.start(each)))
     await home.writes.create({ ...blank, body }, now, id)
@@ -49,6 +50,12 @@ export class Stage {
     const device = await Device.start(name, disk, this.#world, { known, isOld })
     this.devices.set(name, device)
     return device
+  }
+
+  /** A further member, without a leader. */
+  add(name: string): Promise<Device> {
+    this.log.append({ added: [name], removed: [] })
+    return this.start(name)
   }
 
   /** After a power cut. `known`: how far its log knows the commit index. */
@@ -71,6 +78,21 @@ export class Stage {
     const pushed = device.documents.push({ id: noteId, version, steps }, 'window')
     if (!pushed.ok) throw new Error(JSON.stringify(pushed.error))
     await device.documents.whenDurable(noteId)
+  }
+
+  async purge(device: Device, noteId = id): Promise<void> {
+    device.close(noteId)
+    const purged = await device.writes.editMetadata(noteId, { kind: 'purge' }, now)
+    if (!purged.ok) throw new Error(JSON.stringify(purged.error))
+    await this.pass(2)
+  }
+
+  /** All bytes in the device's outbox, after a quiet while. */
+  async outboxOf({ disk }: Device): Promise<string> {
+    await this.pass(6)
+    const files = await disk.list('outbox')
+    const contents = files.map(({ name, size }) => disk.read(`outbox/${name}`, 0, size))
+    return Buffer.concat(await Promise.all(contents)).toString()
   }
 
   link(...devices: Device[]): void {
