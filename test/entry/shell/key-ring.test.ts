@@ -1,6 +1,6 @@
 import type { SafeStorage } from 'electron'
 import { expect, test } from 'vitest'
-import { keyRing } from '../../../src-main/entry/shell/key-ring.ts'
+import { keyRing, needsSecretService } from '../../../src-main/entry/shell/key-ring.ts'
 import {
   createIdentity,
   identityFile,
@@ -107,4 +107,70 @@ test('a key that an earlier version sealed with a well-known password is opened 
   await createIdentity(disk, early, soloIdentity(seededRandom(6), 'Laptop'))
   expect(await openIdentity(disk, (await ringOf(none)).vault)).toMatchObject({ ok: true })
   expect(Buffer.from(disk.get(identityFile) ?? []).toString()).toContain('"vault":"file"')
+})
+
+/** The calls of Electron 41, with the same key and format as `FakeKeyRing`. */
+function synchronousCalls(hasService: boolean) {
+  const reversed = (text: string) => [...text].reverse().join('')
+  const check = (): void => {
+    if (!hasService) throw new Error('Encryption is not available.')
+  }
+  return {
+    isEncryptionAvailable: () => hasService,
+    encryptString: (plain: string) => {
+      check()
+      return Buffer.from(`v11${reversed(plain)}`)
+    },
+    decryptString: (sealed: Buffer) => {
+      check()
+      return reversed(sealed.toString().slice(3))
+    },
+  }
+}
+
+test('a key that one kind of calls sealed opens with the other', async () => {
+  const secret = Uint8Array.from({ length: 32 }, (_, at) => 255 - at)
+  const kinds = [synchronousCalls(true), new FakeKeyRing(true)]
+  const vaults = await Promise.all(kinds.map(async (kind) => (await keyRing(kind, 'linux')).vault))
+  for (const sealing of vaults) {
+    expect(sealing.name).toBe('system-key-ring')
+    const sealed = await sealing.seal(secret)
+    for (const opening of vaults) expect(await opening.open(sealed, sealing.name)).toEqual(secret)
+  }
+})
+
+test('with both kinds of calls, the synchronous ones open a key that the others cannot', async () => {
+  const secret = new Uint8Array(32).fill(7)
+  const { vault: earlier } = await keyRing(synchronousCalls(true), 'linux')
+  const both = Object.assign(new FakeKeyRing(false), synchronousCalls(true))
+  const { vault } = await keyRing(both, 'linux')
+  expect(await vault.open(await earlier.seal(secret), earlier.name)).toEqual(secret)
+})
+
+test('the reason is reported when the key ring does not seal or does not open', async () => {
+  const reasons: string[] = []
+  const report = (reason: string) => void reasons.push(reason)
+  const denying = new FakeKeyRing(true)
+  denying.isDenied = true
+  await keyRing(denying, 'darwin', report)
+  const { vault } = await keyRing(synchronousCalls(false), 'linux', report)
+  expect(await vault.open(Buffer.from('v11key'), 'system-key-ring')).toBe(null)
+  expect(reasons).toEqual([
+    'Error: refused',
+    'it is missing or locked',
+    'Error: Encryption is not available.',
+  ])
+})
+
+test('only the synchronous calls are pointed to the secret service, and never under KDE', () => {
+  const desktops = [
+    {},
+    { XDG_CURRENT_DESKTOP: 'sway' },
+    { XDG_CURRENT_DESKTOP: 'KDE' },
+    { DESKTOP_SESSION: 'kde-plasma' },
+    { KDE_FULL_SESSION: 'true' },
+  ]
+  const needs = desktops.map((env) => needsSecretService(synchronousCalls(true), env))
+  expect(needs).toEqual([true, true, false, false, false])
+  expect(needsSecretService(new FakeKeyRing(true), {})).toBe(false)
 })
