@@ -25,6 +25,12 @@ export function notice(message: string, detail: string): Question<'ok'> {
   return { type: 'info', message, detail, choices: [[t('OK'), 'ok']], usual: 'ok', cancel: 'ok' }
 }
 
+/**
+ * On Linux the answer to a dialog is delivered only with the process's next task (electron/electron#51049), and without a window
+ * there may be none. A timer supplies one at this interval.
+ */
+const wakeMs = 50
+
 export async function showQuestion<Choice extends string>(
   question: Question<Choice>,
   window?: BrowserWindow | null,
@@ -35,6 +41,7 @@ export async function showQuestion<Choice extends string>(
   const at = (choice: Choice) => choices.findIndex(([, meant]) => meant === choice)
   const options: MessageBoxOptions = {
     type,
+    title: 'Quire',
     message,
     detail,
     buttons: choices.map(([label]) => label),
@@ -43,8 +50,13 @@ export async function showQuestion<Choice extends string>(
     noLink: true,
     ...(signal === undefined ? {} : { signal }),
   }
-  const { response } = await showMessageBox(options, window ?? null)
-  return choices[response]?.[1] ?? cancel
+  const awake = setInterval(() => undefined, wakeMs)
+  try {
+    const { response } = await showMessageBox(options, window ?? null)
+    return choices[response]?.[1] ?? cancel
+  } finally {
+    clearInterval(awake)
+  }
 }
 
 async function showMessageBox(

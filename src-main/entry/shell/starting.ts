@@ -18,8 +18,14 @@ export async function openWithRetry(
   early: (device: Device) => void,
 ): Promise<Device | 'again' | null> {
   const { dataDir } = options
+  const keyRingErrors = new Set<string>()
+  const report = (reason: string): void => {
+    if (!keyRingErrors.has(reason)) process.stderr.write(`Quire’s keyring: ${reason}\n`)
+    keyRingErrors.add(reason)
+  }
+  let hasJustAgreed = false
   for (let isKeyLost = false; ; ) {
-    const { vault, caution } = await keyRing(safeStorage, process.platform)
+    const { vault, caution } = await keyRing(safeStorage, process.platform, report)
     const isUnprotected = caution !== null && (isKeyLost || !(await isKeyLocked(dataDir, vault)))
     if (isUnprotected && !settings.get().isOpenKeyAgreed) {
       const choice = await askChoice(openKeyQuestion(process.platform), {
@@ -29,6 +35,7 @@ export async function openWithRetry(
       if (choice === 'quit') return null
       if (choice === 'again') return 'again'
       settings.change({ isOpenKeyAgreed: true })
+      hasJustAgreed = true
     }
     let isVisible = false
     const opened = await openDevice({
@@ -41,7 +48,13 @@ export async function openWithRetry(
         early(device)
       },
     })
-    if (opened.ok) return opened.value
+    if (opened.ok) {
+      const device = opened.value
+      for (const reason of keyRingErrors) device.log.warn(`shell: keyring: ${reason}`)
+      // The window's banner would repeat the question.
+      if (hasJustAgreed) device.dismiss('caution')
+      return device
+    }
     const { kind, message } = opened.error
     const choice = await askChoice(openErrorQuestion(opened.error, process.platform), {
       notes: dataDir,
@@ -60,9 +73,19 @@ export async function askChoice(
 ): Promise<Exclude<Choice, 'folder' | 'copy'>> {
   for (;;) {
     const choice = await showQuestion(question)
-    if (choice === 'folder') await openPath(notes)
-    else if (choice === 'copy') clipboard.writeText(`${versions()}\n${details}`)
+    // On Linux, Electron never reports that it has opened a path.
+    if (choice === 'folder') void openPath(notes)
+    else if (choice === 'copy') await copy(`${versions()}\n${details}`)
     else return choice
+  }
+}
+
+/** Newer versions of Electron write asynchronously. If that fails, the terminal gets the text. */
+async function copy(text: string): Promise<void> {
+  try {
+    await clipboard.writeText(text)
+  } catch (error) {
+    process.stderr.write(`Couldn’t copy the details (${error}):\n${text}\n`)
   }
 }
 
