@@ -136,7 +136,7 @@ function run(options: ServeOptions, settings: SettingsFile): void {
   // By default Electron only prints a warning, which the user does not see.
   process.on('unhandledRejection', failed)
   registerScheme()
-  preparePlatform()
+  preparePlatform(settings.get().colours)
   const started = app.whenReady().then(start)
   /** A request during startup waits until the app has started. A request during shutdown relaunches the app. */
   const handleStart = async (argv: readonly string[]): Promise<void> => {

@@ -1,9 +1,11 @@
 import { t, tIn } from '../../../src-shared/i18n/translate.ts'
+import { useBridge } from '../../bridge/bridge.ts'
 import { Choices } from '../../ui/setting-controls.tsx'
 import { useStore } from '../../ui/store.ts'
-import { appearance } from './appearance.ts'
+import { appearance, wasDarkAtStart } from './appearance.ts'
 
 export function AppearancePage() {
+  const isLinuxApp = useBridge().shell === 'desktop' && navigator.userAgent.includes('Linux')
   const { theme, face, size, width, accent } = useStore(appearance)
   return (
     <>
@@ -13,6 +15,11 @@ export function AppearancePage() {
         value={theme}
         onChange={(next) => appearance.merge({ theme: next })}
       />
+      {isLinuxApp && wasDarkAtStart !== (theme === 'dark') ? (
+        <p className="appearance-hint" role="status">
+          {t('Restart Quire to apply this theme to the menu bar too.')}
+        </p>
+      ) : null}
       <div className="accents">
         <Choices
           label={t('Accent color')}

@@ -34,6 +34,9 @@ function read(): Appearance {
 
 export const appearance: Store<Appearance> = createStored(key, { read, isShared: true })
 
+/** On Linux, the desktop app's menu bar keeps the colours that it started with. */
+export const wasDarkAtStart = appearance.get().theme === 'dark'
+
 /** Keeps the page's appearance as the user chose it. */
 export function applyAppearance(): void {
   const dark = matchMedia('(prefers-color-scheme: dark)')
