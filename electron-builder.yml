@@ -13,7 +13,8 @@ files:
 # GTK and other programs open these, and cannot read inside the archive.
 extraResources:
   - { from: dist/licences.txt, to: licences.txt }
-  - { from: dist/icons/icon.png, to: icon.png }
+  # Not from dist: a file that is named here is left out of the archive, where the windows look for their icon.
+  - { from: src-main/entry/shell/resources/icons/256x256.png, to: icon.png }
 directories: { output: release, buildResources: src-main/entry/shell/resources }
 # A placeholder: electron-builder makes no deb without a homepage.
 extraMetadata: { homepage: https://quire.example }
@@ -46,6 +47,8 @@ linux:
   # Shown by software centres, and by menus below the name.
   description: Keeps your notes in sync on all your devices, with no cloud and no account.
 deb:
+  # electron-builder's own list, and the last two: without them Electron does not start.
+  depends: [libgtk-3-0, libnotify4, libnss3, libxss1, libxtst6, xdg-utils, libatspi2.0-0, libuuid1, libsecret-1-0, libasound2, libgbm1]
   # Only an installed app is found by its command's name.
   desktop:
     entry: { Keywords: notes;markdown;writing;, Actions: QuickNote; }

@@ -92,6 +92,7 @@ test('the deb has its menu entry, icons, licences and nothing that only a termin
   expect(control).toMatch(/^Package: quire$/m)
   expect(control).toMatch(/^Maintainer: The Quire authors$/m)
   expect(control).toMatch(/^Homepage: https:/m)
+  expect(control).toMatch(/^Depends: libgtk-3-0, .*libsecret-1-0, libasound2, libgbm1$/m)
 
   const desktop = join(unpacked, 'usr/share/applications/app.quire.Quire.desktop')
   desktopFiles.push(desktop)
@@ -116,6 +117,7 @@ test('the deb has its menu entry, icons, licences and nothing that only a termin
     expect.arrayContaining([
       '/dist/main.js',
       '/dist/preload.cjs',
+      '/dist/icons/icon.png',
       '/dist/icons/tray.png',
       '/package.json',
     ]),
