@@ -13,6 +13,8 @@ import './styles/touch.css'
 import { App } from './app/app.tsx'
 import { createServices } from './app/create-services.ts'
 import { createFeatures } from './app/features.ts'
+import { closeQuickNoteOnEscape } from './app/quick-note.ts'
+import { takesKeys } from './app/takes-keys.ts'
 import { openBridge } from './bridge/bridge.ts'
 import { createCommands } from './commands/commands.ts'
 import { editorExtensions } from './editor/editor-setup.ts'
@@ -37,6 +39,7 @@ sessions.configure([editorExtensions(nonceOfPage()), features.map(({ editor = []
 workspace.start()
 followAddress(services)
 followTitle(services)
+closeQuickNoteOnEscape(services)
 keepFocus(document.body, '[data-pane]')
 for (const feature of features) feature.start?.()
 
@@ -63,6 +66,7 @@ const container = document.getElementById('page')
 if (container !== null) {
   await facesLoaded()
   createRoot(container).render(<App {...{ services, features, commands }} />)
+  if (bridge.shell === 'desktop') void takesKeys(services).then(bridge.ready)
   await listAnswered()
   // Safari has no idle callback.
   if (typeof requestIdleCallback === 'function')

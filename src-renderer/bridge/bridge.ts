@@ -64,6 +64,10 @@ export interface WindowBridge extends Bridge {
   /** Sets the theme of the native window frame and menus. */
   setTheme(theme: 'system' | 'light' | 'dark'): void
   onCommand(listener: (command: CommandId) => void): () => void
+  /** The desktop shell shows a window once its page says that it takes keys. */
+  ready(): void
+  /** Closes the desktop's quick note. */
+  dismiss(): void
   /** The desktop shell calls the listener to flush edits before the window closes. A browser never calls it. */
   onLeaving(listener: () => Promise<Unconfirmed>): () => void
 }
@@ -124,6 +128,8 @@ function desktopBridge(desktop: DesktopBridge): WindowBridge {
     openNote: (id) => void desktop.openNote?.(id),
     setTheme: (theme) => void desktop.choose?.(theme),
     onCommand: (listener) => desktop.onCommand?.(listener) ?? (() => {}),
+    ready: () => void desktop.ready?.(),
+    dismiss: () => void desktop.dismiss?.(),
     onLeaving: (listener) => desktop.onLeaving?.(listener) ?? (() => {}),
   }
 }
@@ -210,6 +216,8 @@ function browserBridge(): WindowBridge {
     openNote: (id) => void window.open(`${location.pathname}${noteHash(id)}`, '_blank'),
     setTheme: () => {},
     onCommand: () => () => {},
+    ready: () => {},
+    dismiss: () => {},
     onLeaving: () => () => {},
   }
 }

@@ -42,6 +42,10 @@ export function isPlainStart(): boolean {
   return wasPlainStart
 }
 
+export function isQuickNote(): boolean {
+  return roleOfWindow() === 'quick-note'
+}
+
 export function loadTabs(): Tabs {
   const named = noteInHash(location.hash)
   const isExpected = named !== null && localStorage.getItem(expectedKey) === named

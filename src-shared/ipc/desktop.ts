@@ -72,6 +72,10 @@ export interface DesktopBridge extends Bridge {
   openNote?(note: NoteId): Promise<void>
   /** Sets the theme of native menus, dialogs and the window frame. */
   choose?(colours: 'system' | 'light' | 'dark'): Promise<void>
+  /** The page takes keys now, so its window may be shown. */
+  ready?(): Promise<void>
+  /** Closes this window if it is the quick note. */
+  dismiss?(): Promise<void>
   /**
    * The listener runs before a window closes or the app quits. It sends the page's remaining edits, and reports within a second
    * which are not yet durable. Returns a function that unsubscribes.

@@ -31,6 +31,8 @@ export const channels = {
   language: 'desktop/language',
   shortcuts: 'desktop/shortcuts',
   pauseShortcuts: 'desktop/pause-shortcuts',
+  ready: 'desktop/ready',
+  dismiss: 'desktop/dismiss',
   leaving: 'desktop/leaving',
   left: 'desktop/left',
   command: 'desktop/command',

@@ -35,6 +35,7 @@ const { platform } = process
 const closeMsMax = 20_000
 /** Linux gives an app five seconds before it shuts down, of which the device needs most. */
 const shutdownMsMax = 1_000
+const quitSignals = ['SIGTERM', 'SIGINT', 'SIGHUP'] as const
 
 /** The running app: one device, its windows, menus and tray icon. */
 export class DesktopApp {
@@ -43,6 +44,8 @@ export class DesktopApp {
   readonly #preferences: Preferences
   readonly #tray: TrayIcon
   readonly #flushing = new Flushing()
+  /** Aborted by a signal to quit. */
+  readonly #signalled = new AbortController()
   /** Quitting waits for an answer from the user or from the windows. */
   #isLeaving = false
   #ending: Promise<void> | null = null
@@ -63,6 +66,9 @@ export class DesktopApp {
       changed: (placements) => settings.change({ windows: placements }),
       opened: (window) => {
         this.#preferences.offerMenu(window.webContents)
+        // A dead page has nothing left to save. A signal to all of the app's processes ends the pages too.
+        const { id } = window.webContents
+        window.webContents.on('render-process-gone', () => this.#flushing.left(id, null))
         // Windows tells each window of a shutdown; the other systems tell `powerMonitor`.
         window.on('query-session-end', (event) => this.#shutDown(event))
       },
@@ -84,6 +90,8 @@ export class DesktopApp {
     })
     serveIpc(device, {
       openNote: (note) => this.#windows.openNote(note),
+      ready: (contentsId) => this.#windows.pageReady(contentsId),
+      dismiss: (contentsId) => this.#windows.closeQuick(contentsId),
       left: (contentsId, unconfirmed) => this.#flushing.left(contentsId, unconfirmed),
       erased: () => forgetPages(),
     })
@@ -94,6 +102,8 @@ export class DesktopApp {
     powerMonitor.on('suspend', () => device.sleeping())
     powerMonitor.on('resume', () => device.woke())
     powerMonitor.on('shutdown', (event?: Electron.Event) => this.#shutDown(event))
+    // These replace Electron's handlers, which quit as the menu does. A second signal of a kind ends the process at once.
+    for (const signal of quitSignals) process.once(signal, () => this.#quitOnSignal())
   }
 
   async begin(request: StartRequest): Promise<void> {
@@ -134,13 +144,24 @@ export class DesktopApp {
   async #leave({ isConfirmed }: { readonly isConfirmed: boolean }): Promise<void> {
     if (this.#isLeaving || this.#ending !== null) return
     this.#isLeaving = true
-    const state = isConfirmed ? null : await this.#groupState()
-    const choice =
-      state === null || state.unsent === 0
-        ? 'quit'
-        : await showQuestion(quitQuestion(state), this.#windows.front)
-    if (choice === 'quit' && (await this.#flushEdits(this.#windows.all))) await this.#end()
+    const mayLeave = isConfirmed || (await this.#confirmUnsent())
+    if (mayLeave && (await this.#flushEdits(this.#windows.all))) await this.#end()
     this.#isLeaving = false
+  }
+
+  /** Warns of edits that only this device has. False: the user chose to stay. */
+  async #confirmUnsent(): Promise<boolean> {
+    const { signal } = this.#signalled
+    const state = await this.#groupState()
+    if (state.unsent === 0 || signal.aborted) return true
+    const choice = await showQuestion(quitQuestion(state), this.#windows.front, signal)
+    return choice === 'quit' || signal.aborted
+  }
+
+  /** Edits that wait for other devices are on disk, so a signal asks only about text that would be lost. */
+  #quitOnSignal(): void {
+    this.#signalled.abort()
+    void this.#leave({ isConfirmed: true })
   }
 
   /** During system shutdown the user cannot be asked. Pages get `shutdownMsMax` to flush their edits. */

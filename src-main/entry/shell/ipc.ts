@@ -23,6 +23,10 @@ type IpcHandler = (event: IpcMainInvokeEvent, ...args: unknown[]) => Promise<unk
 /** Shell actions that a window can trigger. */
 export interface ShellActions {
   openNote(note: NoteId): void
+  /** The page takes keys now. */
+  ready(contentsId: number): void
+  /** Escape was pressed in a quick note, and the page had no use for it. */
+  dismiss(contentsId: number): void
   /** A page's reply to the request to flush its edits before closing. */
   left(contentsId: number, unconfirmed: Unconfirmed): void
   /** This device was erased. */
@@ -53,6 +57,8 @@ export function serveIpc(device: Device, actions: ShellActions): void {
   guarded(channels.openNote, async (_event, note) => {
     if (typeof note === 'string' && isNoteId(note)) actions.openNote(note)
   })
+  guarded(channels.ready, async (event) => actions.ready(event.sender.id))
+  guarded(channels.dismiss, async (event) => actions.dismiss(event.sender.id))
   guarded(channels.left, async (event, unconfirmed) =>
     actions.left(event.sender.id, parseUnconfirmed(unconfirmed)),
   )

@@ -1,8 +1,8 @@
-import { BrowserWindow, nativeTheme, screen } from 'electron'
+import { app, BrowserWindow, nativeTheme, screen } from 'electron'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { CommandId } from '../../../src-shared/ipc/commands.ts'
-import { channels } from './channels.ts'
+import { appId, channels } from './channels.ts'
 import { addressOf, mayNavigate, noteAt, quickNoteAddress } from './navigation.ts'
 import { boundsOn, noteSize, type Placement, quickSize, windowOptions } from './window-options.ts'
 
@@ -27,6 +27,8 @@ export interface WindowsPorts {
 /** A page that crashes more than `deathsMax` times within `deathsWithinMs` is not reloaded again. */
 export const deathsMax = 3
 export const deathsWithinMs = 60_000
+/** A loaded page that has not said by then that it takes keys is shown as it is. */
+export const readyMsMax = 10_000
 
 interface Opening {
   readonly note?: NoteId | null
@@ -40,6 +42,8 @@ export class Windows {
   readonly #prompting = new Set<BrowserWindow>()
   /** Windows whose closing has been approved. */
   readonly #closing = new Set<BrowserWindow>()
+  /** What shows each window that still waits for its page, by the page's id. */
+  readonly #unshown = new Map<number, () => void>()
   #quick: BrowserWindow | null = null
   /** Quire had no window before the quick note opened, so closing the quick note must not quit. */
   #isQuickGuest = false
@@ -114,7 +118,10 @@ export class Windows {
 
   /** Opens a small window with a draft. Escape closes it; any typed text is kept as a note. */
   openQuick({ isStart = false } = {}): void {
-    if (this.#quick !== null) return bringToFront(this.#quick)
+    if (this.#quick !== null) {
+      if (!this.#unshown.has(this.#quick.webContents.id)) bringToFront(this.#quick)
+      return
+    }
     this.#isQuickGuest = this.#all.size === 0 && !isStart
     const window = this.#make(quickSize, quickNoteAddress)
     this.#quick = window
@@ -122,9 +129,17 @@ export class Windows {
     window.once('closed', () => {
       this.#quick = null
     })
-    window.webContents.on('before-input-event', (_event, { type, key, isComposing }) => {
-      if (type === 'keyDown' && key === 'Escape' && !isComposing) window.close()
-    })
+  }
+
+  /** The page decides about Escape, because only it knows whether a list or a dialog is open. */
+  closeQuick(contentsId: number): void {
+    if (this.#quick?.webContents.id === contentsId) this.#quick.close()
+  }
+
+  /** Shows the page's window, if it is new. A window that is shown earlier takes the keyboard, and drops what is typed. */
+  pageReady(contentsId: number): void {
+    this.#unshown.get(contentsId)?.()
+    this.#unshown.delete(contentsId)
   }
 
   bringToFront(): void {
@@ -154,7 +169,7 @@ export class Windows {
     isMinimised = false,
   ): BrowserWindow {
     const dark = nativeTheme.shouldUseDarkColors
-    const window = new BrowserWindow({
+    const window = createWindow({
       ...windowOptions(this.#ports.preload, bounds, dark),
       icon: this.#ports.icon,
     })
@@ -162,7 +177,10 @@ export class Windows {
     this.#all.add(window)
     fence(window)
     this.#reopenAfterDeath(window)
-    showWhenLoaded(window, isMinimised)
+    this.#unshown.set(id, () => show(window, isMinimised))
+    window.webContents.once('did-finish-load', () => {
+      setTimeout(() => this.pageReady(id), readyMsMax).unref()
+    })
     window.on('close', (event) => {
       this.#remember()
       if (this.#closing.has(window)) return
@@ -173,6 +191,7 @@ export class Windows {
     window.on('closed', () => {
       this.#all.delete(window)
       this.#closing.delete(window)
+      this.#unshown.delete(id)
       this.#remember()
       this.#ports.closed(id)
     })
@@ -209,7 +228,7 @@ export class Windows {
   /** Reloads a crashed page. The main process owns the text, so all edits that the old page had sent are kept. */
   #reopenAfterDeath(window: BrowserWindow): void {
     const deaths: number[] = []
-    window.webContents.on('render-process-gone', (_event, { reason }) => {
+    const reopen = (reason: string): void => {
       if (reason === 'clean-exit' || window.isDestroyed()) return
       const now = performance.now()
       deaths.push(now)
@@ -217,22 +236,34 @@ export class Windows {
       if (recent.length > deathsMax)
         this.#ports.broken(t('The window keeps crashing ({reason}).', { reason }))
       else window.webContents.reload()
+    }
+    // Chromium is still clearing the dead page away during this event, and aborts the whole app if a load starts inside it.
+    window.webContents.on('render-process-gone', (_event, { reason }) => {
+      setImmediate(reopen, reason)
     })
   }
 }
 
-/** Under Wayland `ready-to-show` may never come (electron/electron#48859), so the end of loading counts too. */
-function showWhenLoaded(window: BrowserWindow, isMinimised: boolean): void {
-  let isVisible = false
-  const show = (): void => {
-    if (isVisible || window.isDestroyed()) return
-    isVisible = true
-    if (!isMinimised) return window.show()
-    window.showInactive() // a window must be shown before it can be minimised
-    window.minimize()
+/**
+ * On Linux a window's class must be the `StartupWMClass` of the menu entry. Newer versions of Electron take it from the entry's
+ * name, older ones from the app's name at this moment. That name also selects the keyring's item, so it is put back.
+ */
+function createWindow(options: Electron.BrowserWindowConstructorOptions): BrowserWindow {
+  if (process.platform !== 'linux') return new BrowserWindow(options)
+  const name = app.getName()
+  app.setName(appId)
+  try {
+    return new BrowserWindow(options)
+  } finally {
+    app.setName(name)
   }
-  window.once('ready-to-show', show)
-  window.webContents.once('did-finish-load', show)
+}
+
+function show(window: BrowserWindow, isMinimised: boolean): void {
+  if (window.isVisible() || window.isMinimized()) return
+  if (!isMinimised) return window.show()
+  window.showInactive() // a window must be shown before it can be minimised
+  window.minimize()
 }
 
 function placementOf(window: BrowserWindow): Placement {
