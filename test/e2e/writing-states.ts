@@ -38,7 +38,7 @@ const afterClick = (name: string) => async (page: Page) => {
   await page.getByRole('button', { name, exact: true }).click()
 }
 
-/** The editor. `writing-1440-light.png` is the README's picture. */
+/** The editor. */
 export const writingStates: readonly State[] = [
   {
     name: 'writing',

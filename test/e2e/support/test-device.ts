@@ -63,6 +63,10 @@ export class TestDevice {
     return device
   }
 
+  get dataDir(): string {
+    return this.#dataDir
+  }
+
   /** Starts a device that is not in the group, and is closed with this one. */
   startStranger(name: string): Promise<Device> {
     return this.#household.start(name, undefined, { offload: noOffload })

@@ -1,0 +1,36 @@
+/** Takes the README's picture: the desktop app in a group of three. After `npm run build`: `npx tsx test/entry/shell/picture.ts`. */
+import { join } from 'node:path'
+import { someNotes } from '../../e2e/support/sample-library.ts'
+import { showcase } from '../../e2e/support/sample-notes.ts'
+import { TestDevice } from '../../e2e/support/test-device.ts'
+import { screenSize } from './support/display.ts'
+import { Machine } from './support/machine.ts'
+import { root } from './support/runtime.ts'
+
+const laptop = await TestDevice.start('Laptop')
+const machine = await Machine.create()
+try {
+  await laptop.addDevice('Desktop')
+  await laptop.addDevice('NAS')
+  const [first, ...others] = someNotes
+  await laptop.addAll([{ ...first, body: showcase, tags: ['kitchen'], age: 0 }, ...others])
+  await laptop.synced()
+  await laptop.stop()
+
+  const { display } = machine
+  const args = [`--data-dir=${laptop.dataDir}`, '--name=Laptop']
+  const app = machine.start(args, { asksForKey: true, showsPages: true })
+  await display.clickButton(0, 3)
+  const window = await display.window(/ · Quire$/)
+  await display.xdotool('mousemove', 0, 0)
+  await display.xdotool('windowsize', window.id, screenSize.width - 2, screenSize.height - 25)
+  await display.xdotool('windowmove', window.id, 0, 0)
+  const page = await app.page()
+  await page.getByText('All notes are on all 3 devices.').first().waitFor()
+  await page.locator('.md-diagram img').waitFor()
+  await page.screenshot() // waits for a frame
+  await display.screenshot(join(root, 'docs/window.png'))
+} finally {
+  await machine.close()
+  await laptop.close()
+}
