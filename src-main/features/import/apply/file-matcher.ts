@@ -5,6 +5,7 @@ import { nameOf } from '../../../../src-shared/notes/file-path.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
 import { type FileToMatch, matchFiles, type NoteToMatch } from '../../matching/match-files.ts'
 import type { FileName, KnownFile, KnownFiles, KnownNote } from './known-files.ts'
+import { RewrittenFiles } from './rewritten-files.ts'
 import { compare, importedText, type NoteTexts, type SameNote } from './same-note.ts'
 import { type Listing, toFilePath, toOriginPath, type Vault, Vaults } from './vaults.ts'
 
@@ -30,6 +31,7 @@ type Candidate = NoteToMatch & { readonly note: KnownNote }
 export class FileMatcher {
   readonly #known: KnownFiles
   readonly #texts: NoteTexts
+  readonly #rewritten: RewrittenFiles
   readonly #members = new Map<KnownNote, Member>()
   readonly #membersByPath = new Map<string, KnownNote[]>()
   readonly #sizes = new Map<Vault, number>()
@@ -42,6 +44,7 @@ export class FileMatcher {
   constructor(known: KnownFiles, texts: NoteTexts, source: string, listing: Listing | null) {
     this.#known = known
     this.#texts = texts
+    this.#rewritten = new RewrittenFiles(known.all, source, listing)
     if (listing === null) return
     const vaults = new Vaults(source, listing)
     for (const note of known.all) {
@@ -67,6 +70,7 @@ export class FileMatcher {
 
   /** The note that a manifest or a key names, or else one at the file's path for which the file holds nothing new. */
   async identify(file: KnownFile): Promise<SameNote | null> {
+    if (file.keyedId === undefined) this.#rewritten.count()
     const named = this.#known.get(file.keyedId ?? file.entry?.id)
     const members = this.#membersByPath.get(file.path.normalize()) ?? []
     const atPath = () =>
@@ -81,8 +85,9 @@ export class FileMatcher {
   }
 
   /** Whether the rest of the listing may change which note the file is. */
-  dependsOnRest({ path }: FileName): boolean {
-    return this.mayHaveMoves || (this.#members.size > 0 && this.#known.hasNameOf(path))
+  dependsOnRest(file: FileName): boolean {
+    if (this.mayHaveMoves || this.#rewritten.hasNoteAt(file)) return true
+    return this.#members.size > 0 && this.#known.hasNameOf(file.path)
   }
 
   /** Among the notes at the file's path only, because it is not known which files are gone. */
@@ -134,6 +139,11 @@ export class FileMatcher {
     for (const [{ file }, { note }] of final) {
       this.#found.add(note)
       matches.set(file, { note, movedTo: this.#movedTo(file, note) })
+    }
+    const unmatched = held.filter((file) => !matches.has(file))
+    for (const [file, note] of this.#rewritten.match(unmatched, this.#found)) {
+      this.#found.add(note)
+      matches.set(file, { note, movedTo: null })
     }
     return matches
   }

@@ -99,7 +99,7 @@ export class NoteImporter {
         else await this.#attachment(item.file, report, item.source)
       }
       await tasks.end()
-      if (this.#isWhole && !this.#control.isCancelled) await this.#importHeld(tasks, report)
+      if (!this.#control.isCancelled) await this.#importHeld(tasks, report)
     } finally {
       await tasks.end().catch(() => undefined)
       for (const { content } of this.#held.attachments.splice(0)) this.#ports.files.drop(content)
@@ -109,7 +109,8 @@ export class NoteImporter {
   }
 
   async #importHeld(tasks: Tasks, report: Report): Promise<void> {
-    const { notes, attachments } = this.#held
+    const { attachments } = this.#held
+    const notes = this.#held.notes.splice(0)
     const rejected = report.refused.map(({ path }) => path)
     const matches = await this.#matcher.matchRest(notes, rejected)
     const { vaults, hasFoundAny } = this.#matcher

@@ -84,6 +84,38 @@ test('[I3] after random moves, edits, copies and new files, each file has one no
   )
 })
 
+test('[I4] whichever files are rewritten, each keeps its note and what was written in Quire', async () => {
+  const anyChange = fc.record({
+    path: anyPath,
+    isRewritten: fc.boolean(),
+    isEditedInQuire: fc.boolean(),
+  })
+  const anyChanges = fc.uniqueArray(anyChange, {
+    selector: ({ path }) => path,
+    minLength: 1,
+    maxLength: topics.length,
+  })
+  await fc.assert(
+    fc.asyncProperty(anyChanges, async (changes) => {
+      const bench = await ImportBench.open()
+      const files = changes.map((change, n) => {
+        const before = `- ask about ${topics[n]}\n`
+        const after = change.isRewritten ? `- pay bill ${n}\n` : before
+        const mine = change.isEditedInQuire ? '\nWritten in Quire\n' : ''
+        return { path: change.path, before, after, mine }
+      })
+      await importZip(bench, Object.fromEntries(files.map(({ path, before }) => [path, before])))
+      const ids = new Map(bench.notes().map(({ id, origin }) => [origin?.path, id]))
+      for (const { path, before, mine } of files) await bench.write(ids.get(path), before + mine)
+      await importZip(bench, Object.fromEntries(files.map(({ path, after }) => [path, after])))
+      expect(new Map(bench.notes().map(({ id, body }) => [id, body]))).toEqual(
+        new Map(files.map(({ path, after, mine }) => [ids.get(path), after + mine])),
+      )
+    }),
+    { seed: Number(process.env.SEED ?? 44), numRuns: Number(process.env.RUNS ?? 25) },
+  )
+})
+
 test('moved files are found although their texts are too long to be held', async () => {
   const bench = await ImportBench.open()
   const filler = Buffer.from(Array.from({ length: 300_000 }, (_, n) => (n * n) % 251)).toString(
