@@ -104,7 +104,16 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
       if (utf8.ok) return utf8.value
       throw new MirrorError(utf8.error)
     },
-    async create(path: string, { text, bom }: MarkdownText, modifiedAt: string): Promise<NoteId> {
+    /** [I10] Another device may have made the note since the file was identified. If it has had no file here, it is the result. */
+    async create(
+      path: string,
+      { text, bom }: MarkdownText,
+      modifiedAt: string,
+      hadFile: (id: NoteId) => boolean,
+    ): Promise<NoteId> {
+      const lacksFile = (id: NoteId) => view.metadata(id)?.trashed === false && !hadFile(id)
+      const preferredId = derivedId(path, text, (id) => documents.isGiven(id) && !lacksFile(id))
+      if (preferredId !== null && exists(preferredId)) return preferredId
       const metadata = frontMatterMetadataOf(text)
       const { tags = [] } = validMetadata({ path, title: null, text, tags: metadata.tags })
       const note = {
@@ -115,7 +124,6 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
         origin: { path, bom, imported: { source: mirrorSource, text: textHash(text), rev: 1 } },
         ...datesOf(metadata, { modifiedAt }, clock.wall()),
       }
-      const preferredId = derivedId(path, text, (id) => documents.isGiven(id))
       const { id } = accepted(await writes.create(note, saved, preferredId))
       known.add(id)
       return id

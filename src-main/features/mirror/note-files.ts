@@ -114,16 +114,17 @@ export async function mergeSaved(
   id: NoteId | null,
   isLatest: boolean,
 ): Promise<NewEntry> {
-  const { notes } = session
+  const { notes, records } = session
   const seen =
     id === null || !notes.exists(id) ? null : await seenBy(session, path, saved, id, isLatest)
   const links = seen?.links ?? []
   const text = withOriginalLinks(saved.text, links)
   const isMerged =
     id !== null && seen !== null && (await notes.merge(id, seen.text, text, seen.isUnsure))
+  const hadFile = (each: NoteId) => records.pathsOf(each).length > 0
   const noteId = isMerged
     ? id
-    : await notes.create(path, { bom: saved.bom, text }, saved.modifiedAt)
+    : await notes.create(path, { bom: saved.bom, text }, saved.modifiedAt, hadFile)
   const { hash, stamp, inode } = saved
   return {
     hash,

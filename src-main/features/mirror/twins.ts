@@ -52,14 +52,17 @@ async function handOver({ records, layout }: Session, path: string, noteId: Note
   layout.filesChanged()
 }
 
-/** A duplicate that somebody made in Quire is younger than its model; the note that a file was written for is not. */
 function mayBeTwin(twin: ExportedNote, original: ExportedNote): boolean {
   const { origin } = twin
-  return (
+  const isAsFound =
     origin?.imported.source === mirrorSource &&
     origin.imported.text === sha256(twin.body) &&
-    origin.path === preferredPath(twin) &&
-    original.origin?.imported.source !== mirrorSource &&
-    Date.parse(original.createdAt) <= Date.parse(twin.createdAt) + timeStepMs
-  )
+    origin.path === preferredPath(twin)
+  if (!isAsFound) return false
+  const youngerByMs = Date.parse(twin.createdAt) - Date.parse(original.createdAt)
+  // A duplicate that somebody made in Quire is younger than its model; the note that a file was written for is not.
+  if (original.origin?.imported.source !== mirrorSource) return youngerByMs >= -timeStepMs
+  // Two mirrors took in the file. No edit changes this order, so the devices never trash one note each.
+  const isYounger = youngerByMs > 0 || (youngerByMs === 0 && twin.id > original.id)
+  return isYounger && original.origin.path.normalize() === origin.path.normalize()
 }

@@ -2,10 +2,12 @@
 
 import * as fs from 'node:fs'
 import { dirname, join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { applied, Household, textOf, until, value, wait } from '../../app/support/devices.ts'
 import { FastClock } from '../../app/support/fast-clock.ts'
 import { backupsOn, notesOn, versionsOf } from '../../app/support/operations.ts'
+import { agreed } from '../import/vault.ts'
 
 let house: Household
 beforeEach(() => {
@@ -137,4 +139,20 @@ test('two mirrors that another tool keeps alike give one note for a file, even i
     ])
     expect(await live(device)).toContain(id)
   }
+})
+
+test('files that are saved one by one into two mirrors that another tool keeps alike give one note each', async () => {
+  const devices = await house.group('Laptop', 'Desktop')
+  const dirs = await Promise.all(devices.map((device) => mirrored(device)))
+  const names = Array.from({ length: Number(process.env.FILES ?? 10) }, (_, at) => `Day ${at}.md`)
+  for (const [at, name] of names.entries()) {
+    for (const dir of dirs) write(dir, name, `- call mum\n- walk ${at} miles\n`)
+    // Spreads the saves over the mirrors' scans.
+    await sleep(Number(process.env.GAP_MS ?? 300))
+  }
+  await soon(async () => (await live(devices[0])).length).toBeGreaterThanOrEqual(names.length)
+  await agreed(...devices)
+  for (const device of devices) await settled(device)
+  expect(await devices[0].notes.all()).toHaveLength(names.length)
+  expect(dirs.map(filesIn)).toEqual([names.toSorted(), names.toSorted()])
 })
