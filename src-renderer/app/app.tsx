@@ -6,6 +6,7 @@ import { keysIn, listenForCommands } from '../commands/keys.ts'
 import { DevicesScreen } from '../features/devices/devices-screen.tsx'
 import { ContextMenu } from '../features/list/context-menu.tsx'
 import { ListPane } from '../features/list/list-pane.tsx'
+import { RenameProgress } from '../features/list/rename-progress.tsx'
 import { appearance } from '../features/settings/appearance.ts'
 import { FailureStrip } from '../features/status/failure-strip.tsx'
 import { Locked } from '../features/status/locked.tsx'
@@ -91,7 +92,9 @@ function Frame({ bridge, browse, layout, unconfirmed, editRecovery, dialogs }: S
       </div>
       <Slot name="window" />
       <OpenDialog dialogs={dialogs} />
-      <NoticeBar />
+      <NoticeBar>
+        <RenameProgress />
+      </NoticeBar>
       {kind === 'locked' ? <Locked /> : null}
     </>
   )

@@ -1,5 +1,5 @@
 import { X } from 'lucide-react'
-import { useEffect } from 'react'
+import { type ReactNode, useEffect } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { type Notices, useNotices } from './announce.ts'
 import { listenForUndo } from './announce-keys.ts'
@@ -11,13 +11,15 @@ const noticeMs = 7_000
 /** How often to check whether the pointer or focus has left the notice, in ms. */
 const leftMs = 1_000
 
-export function NoticeBar() {
+/** `children`: the progress of long work, which stands above the notice. */
+export function NoticeBar({ children }: { readonly children?: ReactNode }) {
   const notices = useNotices()
   const notice = useStore(notices)
   useEffect(() => listenForUndo(notices), [notices])
   useEffect(() => (notice === null ? undefined : clearLater(notices)), [notices, notice])
   return (
     <div className="notice-area" role="status" aria-live="polite">
+      {children}
       {notice === null ? null : (
         <div className="notice" key={notice.id}>
           <span className="notice-text">{notice.text}</span>

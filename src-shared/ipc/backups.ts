@@ -67,6 +67,9 @@ export const mirrorStatus = named('MirrorStatus', () => ({
   /** Why the folder cannot be updated now. Quire keeps trying. */
   error: stringOrNull,
   errorI18n: translation,
+  /** Present while a device of another group mirrors the folder too. */
+  warning: string.optional(),
+  warningI18n: translation,
   /** The first files that could not be read or written. */
   skipped: reportLines,
   /** The number of notes that the folder's changes would create or rewrite, while the mirror waits for that to be confirmed. */

@@ -93,6 +93,14 @@ const diagnostics = object(() => ({
 export type KeptNote = Public<typeof keptNote>
 const keptNote = object(() => ({ id: string, title: string, trashed: boolean }))
 
+export type RenameProgress = Public<typeof renameProgress>
+const renameProgress = object(() => ({
+  what: z.enum(['notebook', 'tag']),
+  from: string,
+  to: string,
+  percent: int,
+}))
+
 export const deviceStatus = named('Status', () => ({
   device: z.object({ id: string, name: string, role }),
   cluster: z.object({
@@ -125,6 +133,8 @@ export const deviceStatus = named('Status', () => ({
   keptNotes: z.array(keptNote),
   /** Attachments whose new content is only on this device, and why. Absent: none. */
   replacements: reportLines.optional(),
+  /** The rename of a notebook or a tag that this device is busy with. Absent: none. */
+  renaming: renameProgress.optional(),
   diagnostics,
 }))
 

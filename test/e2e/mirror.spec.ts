@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import AxeBuilder from '@axe-core/playwright'
 import { expect } from '@playwright/test'
-import { until, value } from '../app/support/devices.ts'
+import { Household, until, value } from '../app/support/devices.ts'
 import { openSettings } from './settings-states.ts'
 import { test } from './support/device-fixture.ts'
 
@@ -59,4 +59,33 @@ test('a skipped file’s long name fits a narrow window, and a pause has its rea
   await expect(dialog.getByText(name)).toBeInViewport({ ratio: 1 })
   writeFileSync(join(folder, '.git/HEAD'), `${'a'.repeat(40)}\n`)
   await expect(dialog).toContainText('The mirror is pausedGit has a detached HEAD')
+})
+
+test('a folder that a device of another group mirrors is used only after a question', async ({
+  page,
+  device,
+}) => {
+  const folder = join(root, 'shared')
+  const house = new Household()
+  try {
+    value(await (await house.start('Office')).mirror.choose(folder))
+    await page.goto(device.open)
+    await page.locator('.cm-content').waitFor({ state: 'attached' })
+    await openSettings(page, 'mirror')
+    await page.getByLabel('Mirror folder').fill(folder)
+    const question = page.getByRole('dialog', { name: 'Share this folder with another device?' })
+    await page.getByRole('button', { name: 'Start mirroring' }).click()
+    await expect(question).toContainText('“Office” also mirrors this folder')
+    expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations).toEqual([])
+    await question.getByRole('button', { name: 'Cancel' }).click()
+    expect(device.api.mirror.status).toBeNull()
+    await page.getByRole('button', { name: 'Start mirroring' }).click()
+    await question.getByRole('button', { name: 'Mirror anyway' }).click()
+    await expect(page.getByRole('button', { name: 'Stop mirroring' })).toBeVisible()
+    await expect(page.getByRole('dialog')).toContainText('“Office” also mirrors this folder')
+    await page.keyboard.press('Escape')
+    await expect(page.getByRole('button', { name: 'The mirror folder is shared' })).toBeVisible()
+  } finally {
+    await house.close()
+  }
 })

@@ -186,3 +186,19 @@ test('a full disk shows in the status, and the mirror catches up when it has spa
     spawnSync('umount', ['-l', small])
   }
 })
+
+test('the flag and the route warn of a device of another group, and still start', async () => {
+  const shared = join(root, 'shared')
+  await send('PUT', '/v1/mirror', { folder: shared })
+  const office = new HeadlessDevice('Office', join(root, 'office'), ['--mirror', shared])
+  try {
+    await office.start()
+    await soon(() => office.errors).toContain('Warning: “NAS” also mirrors this folder')
+    expect(await device.call('PUT', '/v1/mirror', { folder: shared })).toMatchObject({
+      status: 200,
+      body: { mirror: { folder: shared, error: null, warning: expect.stringContaining('Office') } },
+    })
+  } finally {
+    await office.end('SIGKILL')
+  }
+})

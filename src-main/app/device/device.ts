@@ -125,6 +125,11 @@ export class Device {
         this.activity.check()
       },
       parts: member,
+      group: async () => ({
+        id: (await member()).identity.clusterId,
+        deviceName: name(),
+        formerIds: await memberships.formerGroups(),
+      }),
       subscribe: (mirror) =>
         this.subscribe(
           ({ name, event }) => {
@@ -336,7 +341,13 @@ export class Device {
       isUnreachable: this.#discovery.isUnreachable,
       isJoining: this.pairing.isJoining,
     })
-    return { ...status, backup: this.backup.backups.status, mirror: this.mirror.status }
+    const renaming = this.#memberships.current.allRenames.progress
+    return {
+      ...status,
+      ...(renaming && { renaming }),
+      backup: this.backup.backups.status,
+      mirror: this.mirror.status,
+    }
   }
 
   #onStatusChanged(): void {
@@ -349,8 +360,9 @@ export class Device {
       this.#settings.save({ name: memberName })
   }
 
-  #startLinks({ links }: Membership): void {
+  #startLinks({ links, allRenames }: Membership): void {
     links.start((event) => this.#events.emit({ name: 'links', event }))
+    allRenames.resume()
   }
 
   #replaced(before: Membership, now: Membership, isErased: boolean): void {

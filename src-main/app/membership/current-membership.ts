@@ -3,6 +3,7 @@ import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import { TextError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { StoredRemoval } from '../../features/data-dir/device-settings.ts'
+import { formerGroups } from '../../features/data-dir/former-groups.ts'
 import { forgetJoining, joiningDir, takeOver } from '../../features/data-dir/layout.ts'
 import { type Parent, readParent } from '../../features/data-dir/parent-file.ts'
 import type { RecoverError } from '../../features/data-dir/recover.ts'
@@ -57,6 +58,7 @@ export class CurrentMembership {
   entering: EnteringMembership | null = null
   #parent: Parent | null = null
   #upgrade: UpgradeNotice | null = null
+  readonly #formerGroups = new WeakMap<Membership, readonly string[]>()
   /** Blocks reads and writes until the log is read; null afterwards. */
   #opening: Promise<void> | null
   #hasOpened: () => void = () => undefined
@@ -81,6 +83,15 @@ export class CurrentMembership {
   /** The group that this one was recovered from; null: none. */
   get parent(): Parent | null {
     return this.#parent
+  }
+
+  /** The ids of the groups that this device's notes come from. Those that cannot be read are left out. */
+  async formerGroups(): Promise<readonly string[]> {
+    const member = await this.settled()
+    const ids =
+      this.#formerGroups.get(member) ?? (await formerGroups(this.ports.disk).catch(() => []))
+    this.#formerGroups.set(member, ids)
+    return ids
   }
 
   /** Set from the conversion of the directory until the user dismisses it, or another membership takes over. */

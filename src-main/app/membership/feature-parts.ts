@@ -9,6 +9,7 @@ import { DeletedSearches } from '../../features/history/deleted/searches.ts'
 import { HistoryFetcher } from '../../features/history/history-fetcher.ts'
 import { HistoryView } from '../../features/history/history-view.ts'
 import { createLinks, type Links } from '../../features/links/links.ts'
+import { AllRenames } from '../../features/links/rename-all.ts'
 import { PdfTexts } from '../../features/pdf-text/pdf-texts.ts'
 import { carriedOf } from '../../features/status/sharing.ts'
 import { BaseRenames } from '../../features/views/base-renames.ts'
@@ -85,6 +86,13 @@ export function createFeatureParts(parts: EditingParts) {
     view,
     links,
     baseRenames,
+    allRenames: new AllRenames({
+      ...parts,
+      links,
+      baseRenames,
+      progressed: () => events.status(),
+      warn: (error) => log.warn(`app: an interrupted rename was refused: ${String(error)}`),
+    }),
     views: lazyViews(() => ({
       ...{ ...links, attachments, now: () => clock.wall() },
       storedLength: (id) => machine.state.notes.get(id)?.body.length ?? 0,

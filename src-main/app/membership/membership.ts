@@ -31,7 +31,7 @@ export interface Membership
     Pick<ReplicationParts, 'replica' | 'roster' | 'network' | 'replication' | 'isAlone'>,
     Omit<EditingParts, keyof ReplicationParts>,
     Pick<FeatureParts, 'view' | 'links' | 'views' | 'attachments' | 'historyView' | 'fetcher'>,
-    Pick<FeatureParts, 'pdfs' | 'deletedSearches' | 'derived' | 'baseRenames'>,
+    Pick<FeatureParts, 'pdfs' | 'deletedSearches' | 'derived' | 'baseRenames' | 'allRenames'>,
     Pick<GroupParts, 'group' | 'memberAddresses' | 'outdatedMembers' | 'arrivals'> {
   readonly lifecycle: Lifecycle
   readonly reports: Reports

@@ -29,12 +29,13 @@ export function statusLines(status: Status): readonly string[] {
 /** A device without a window has no sidebar to say this. */
 function mirrorLines(mirror: Status['mirror']): readonly string[] {
   if (!mirror) return []
-  const { folder, error, isUpToDate, skipped, unconfirmed } = mirror
+  const { folder, error, warning, isUpToDate, skipped, unconfirmed } = mirror
   const running =
     skipped.length > 0 ? 'skipped some files' : isUpToDate ? 'is up to date' : 'is updating'
   return [
     `The mirror in ${folder} ${error === null ? `${running}.` : `is paused. ${error}`}`,
     ...(unconfirmed === undefined ? [] : ['To import them, open Settings → Mirror.']),
+    ...(warning === undefined ? [] : [`Warning: ${warning}`]),
     ...skipped.map(({ path, reason }) => `Skipped ${path}: ${reason}`),
   ].map((line) => printableField(line))
 }

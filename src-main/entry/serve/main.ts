@@ -44,6 +44,8 @@ export async function serveMain(main: ServeMain): Promise<void> {
     }
     return exitWith(kind === 'locked' ? keyLockedText(dataDir) : message)
   }
+  const warning = opened.value.mirror.status?.warning
+  if (warning !== undefined) process.stderr.write(`Warning: ${warning}\n`)
   await importInbox(dataDir, opened.value)
   await serve(opened.value)
 }

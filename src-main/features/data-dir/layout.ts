@@ -38,7 +38,7 @@ const erasedDirs = [...membershipDirs, 'files'] as const
 export const joiningDir = 'joining'
 /** While this file exists, the next start resumes the join. */
 export const invitationFile = `${joiningDir}/invitation.json`
-const oldDir = 'old'
+export const oldDir = 'old'
 export const intentFile = 'switch.json'
 /** Version 2 may name `renames`, and erases `mirror/` too. Version 1 is read as it is. */
 const intentVersion = 2

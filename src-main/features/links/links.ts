@@ -54,7 +54,7 @@ export interface LinksPorts extends Pick<RenamesPorts, 'renamed'> {
   readonly derived: DerivedCache
   readonly byIndex: Pick<NotesByIndex, 'indexOf'>
   readonly attachments: Pick<Attachments, 'names'>
-  readonly renames: Pick<NameRenames, 'rename'>
+  readonly renames: Pick<NameRenames, 'rename' | 'requests'>
   readonly conditions: ConditionWaiter
   writes(): Writes
   /** The inline tags of a note have changed. */
@@ -93,6 +93,10 @@ export function createLinks(member: LinksPorts): Links {
       member.attachments.names.resolve(link, homeOfNote(origin)) !== null,
     write: (id, edit) => member.writes().change(id, edit, { ms: 0 }),
     retag: (change) => member.renames.rename({ what: 'tag', ...change }, { ms: 0 }),
+    isLeftAsRequest: ({ from, to }) =>
+      member.renames.requests.all.some(
+        (request) => request.what === 'tag' && request.from === from && request.to === to,
+      ),
     committed: async (ids) => {
       while (!member.self.isClosed) {
         if (await conditions.until(() => ids.every(isCommitted), commitWaitMs)) return true

@@ -92,6 +92,9 @@ export interface Precedents {
   readonly earlier?: readonly Repair[]
 }
 
+/** Told after each note whose text is read for the plan, and then after each that is rewritten. */
+export type OnProgress = (step: 'planning' | 'rewriting', done: number, total: number) => void
+
 export interface PlanPorts {
   readonly index: LinkIndex
   readonly notes: NoteReader
@@ -116,6 +119,7 @@ export async function planRename(
   ports: PlanPorts,
   requests: readonly NameRequest[],
   precedents: Precedents = {},
+  onProgress?: OnProgress,
 ): Promise<RenamePlan & { readonly undo: readonly NameRequest[]; readonly renaming: Renaming }> {
   const { index } = ports
   const steps: Step[] = []
@@ -125,7 +129,7 @@ export async function planRename(
   }
   const listed = steps.filter(({ note }) => !note.trashed)
   const names = index.names.with(listed.map(({ after }) => after))
-  const repairs = await repairsOf(ports, listed, names, precedents)
+  const repairs = await repairsOf(ports, listed, names, precedents, onProgress)
   const changes = steps.map((step) => changeOf(step, names, steps.length <= recordedMovesMax))
   const undo = steps.map(({ note, request, before }) => ({
     id: note.id,
@@ -195,6 +199,7 @@ async function repairsOf(
   steps: readonly Step[],
   names: NameTable,
   { preferred = [], earlier }: Precedents,
+  onProgress?: OnProgress,
 ): Promise<readonly Repair[]> {
   const { index, slices } = ports
   const byNote = (repairs: readonly Repair[]) => new Map(repairs.map((r) => [r.id, r.rewrites]))
@@ -208,13 +213,14 @@ async function repairsOf(
   ])
   const slice = slices()
   const repairs: Repair[] = []
-  for (const id of ids) {
+  for (const [at, id] of [...ids].entries()) {
     const rules = {
       preferred: preferredIn.get(id) ?? [],
       ...(earlier === undefined ? {} : { earlier: earlierIn.get(id) ?? [] }),
     }
     const repair = await repairOf(ports, id, { before: index.names, after: names }, rules)
     if (repair !== null) repairs.push(repair)
+    onProgress?.('planning', at + 1, ids.size)
     await slice()
   }
   return repairs

@@ -20,6 +20,7 @@ import type { JournalEntry, RenameJournal } from './rename-journal.ts'
 import {
   filingOf,
   type NameChange,
+  type OnProgress,
   type PlanPorts,
   planRename,
   type RenamePlan,
@@ -39,6 +40,8 @@ export interface RenamesPorts extends PlanPorts {
   write(id: NoteId, edit: Edit): Promise<Done>
   /** Renames the tag where it is a note's property. Resolves when that is saved here. */
   retag(change: TagChange): Promise<Done>
+  /** Whether an earlier run has left this rename of a tag as a request, which has changed nothing yet. */
+  isLeftAsRequest(change: TagChange): boolean
   /** Why writes are refused now; null: they are allowed. */
   writeBlocker(): ApiError | null
   /** Whether the note has no pending edits. */
@@ -86,7 +89,12 @@ export class RenameRunner {
   }
 
   /** Call in turn. `write` makes the change itself, in place of the plan's notebooks. If it is refused, nothing else is done. `moved`: see `RenamePlan.witness`. */
-  async run(planned: RenamePlan, write?: () => Promise<Done>, moved?: NoteId): Promise<Updated> {
+  async run(
+    planned: RenamePlan,
+    write?: () => Promise<Done>,
+    moved?: NoteId,
+    onProgress?: OnProgress,
+  ): Promise<Updated> {
     const { journal, notes, writeBlocker } = this.#ports
     const error = writeBlocker()
     if (error !== null) return fail(error)
@@ -101,7 +109,7 @@ export class RenameRunner {
     const written = (await write?.()) ?? ok(null)
     const changes = write === undefined ? plan.changes : plan.changes.map(withoutNotebook)
     const named = written.ok ? await this.#name(changes, write !== undefined) : written
-    const updated = named.ok ? await this.#repair(planned.repairs, plan.tag) : named
+    const updated = named.ok ? await this.#repair(planned.repairs, plan.tag, onProgress) : named
     if (number === null) return updated
     const isRejected = !written.ok && written.error !== notSaved
     if (updated.ok) await this.#saved({ number, plan, isSaved: false })
@@ -127,7 +135,11 @@ export class RenameRunner {
     return results.find((result) => !result.ok && result.error.kind !== 'not-found') ?? ok(null)
   }
 
-  async #repair(repairs: readonly Repair[], tag?: TagChange): Promise<Updated> {
+  async #repair(
+    repairs: readonly Repair[],
+    tag?: TagChange,
+    onProgress?: OnProgress,
+  ): Promise<Updated> {
     const renamed = tag && ((name: string) => renamedTag(name, tag.from, tag.to))
     const updated: NoteId[] = []
     const slice = this.#ports.slices()
@@ -144,6 +156,7 @@ export class RenameRunner {
         return ok(withFormerName(this.#ports, document, after.value, at))
       }
       writing.push(this.#ports.write(id, edit))
+      onProgress?.('rewriting', writing.length, repairs.length)
       await slice()
     }
     const failures = (await Promise.all(writing)).filter((result) => !result.ok)
@@ -159,7 +172,8 @@ export class RenameRunner {
     if (!entry.isSaved) {
       const { changes, repairs, tag, witness } = entry.plan
       // The rename was refused, or the crash came before it was saved: nothing has changed.
-      if (witness && witness.filing === filingOf(this.#ports.notes.note(witness.id))) {
+      const isUnmoved = witness && witness.filing === filingOf(this.#ports.notes.note(witness.id))
+      if (isUnmoved || (tag && this.#ports.isLeftAsRequest(tag))) {
         await this.#onDisk(this.#ports.journal.end(entry.number))
         return
       }

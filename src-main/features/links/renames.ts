@@ -10,6 +10,7 @@ import { doesNotFit } from '../../core/notes/writes/metadata-edit.ts'
 import { type ApiError, noSuchNote, notNow } from '../../core/requests/errors.ts'
 import {
   type NameRequest,
+  type OnProgress,
   type Precedents,
   planRename,
   type Repair,
@@ -23,6 +24,7 @@ export interface RenameOptions extends Precedents {
   /** See `RenameRunner.run`. */
   write?(): Promise<Done>
   readonly moved?: NoteId | undefined
+  readonly onProgress?: OnProgress
   /** Replaces the usual undo, which reverses the requests. */
   undo?(requests: readonly NameRequest[], precedents: Precedents): Promise<Result>
 }
@@ -90,8 +92,10 @@ export class Renames {
   }
 
   async #run(requests: readonly NameRequest[], options: RenameOptions): Promise<Result> {
-    const { undo: reverse, renaming, ...plan } = await planRename(this.#ports, requests, options)
-    const updated = await this.#runner.run(plan, options.write, options.moved)
+    const { write, moved, onProgress } = options
+    const planned = await planRename(this.#ports, requests, options, onProgress)
+    const { undo: reverse, renaming, ...plan } = planned
+    const updated = await this.#runner.run(plan, write, moved, onProgress)
     if (!updated.ok) return updated
     await this.#ports.renamed(renaming)
     const preferred = undoing(plan.repairs)

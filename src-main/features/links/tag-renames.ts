@@ -14,7 +14,13 @@ import { renamedName } from '../../../src-shared/notes/replicated/renaming.ts'
 import { isSameName, isUnderTag } from '../../../src-shared/notes/scope.ts'
 import type { ApiError } from '../../core/requests/errors.ts'
 import type { IndexedNote } from './link-index.ts'
-import { type PlanPorts, type Repair, type TagChange, undoing } from './rename-plan.ts'
+import {
+  type OnProgress,
+  type PlanPorts,
+  type Repair,
+  type TagChange,
+  undoing,
+} from './rename-plan.ts'
 import type { Done, RenameRunner, Updated } from './rename-runner.ts'
 
 export class TagRenames {
@@ -53,6 +59,7 @@ export class TagRenames {
     ids: readonly NoteId[],
     { from, to }: TagChange,
     write: () => Promise<Done>,
+    onProgress: OnProgress,
   ): Promise<Done> {
     this.#undo = []
     if (ids.length === 0) return write()
@@ -68,10 +75,16 @@ export class TagRenames {
           ...tagEdits(now, plan(now)),
         ]
         repairs.push({ id, rewrites: detached(plan(text)), editsOf })
+        onProgress('planning', repairs.length, ids.length)
         await slice()
       }
       const tag = { from, to }
-      const updated = await this.#runner.run({ tag, changes: [], repairs }, write, this.#moved(tag))
+      const updated = await this.#runner.run(
+        { tag, changes: [], repairs },
+        write,
+        this.#moved(tag),
+        onProgress,
+      )
       if (updated.ok) this.#undo = undoing(repairs)
       return updated
     })

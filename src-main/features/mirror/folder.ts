@@ -14,7 +14,7 @@ import {
 } from './file-system.ts'
 
 /** Holds each device's mark, and a folder with its staged and kept files. Without the mark, the folder counts as unplugged. */
-const metaDir = '.quire-mirror'
+export const metaDir = '.quire-mirror'
 /** What editors and downloads leave for a moment. */
 const temporaryName = /(?:~|\.(?:tmp|swp|swx|bak|part|crdownload))$|^~\$|^#.*#$|^4913$/i
 
@@ -209,6 +209,12 @@ export class MirrorFolder {
       // It is not empty.
     }
     return true
+  }
+
+  /** Writes one of Quire's hidden files in place. */
+  async writeHidden(path: string, bytes: Uint8Array): Promise<void> {
+    if ((await this.#lstat(path))?.isFile() === false) return // [I3]
+    await this.#files.write(join(this.root, path), bytes)
   }
 
   /** Deletes one of Quire's hidden files for good, unless its stamp differs from a given one. */

@@ -12,6 +12,7 @@ import { readSmallFile, removeForGood } from '../../storage/disk/durable.ts'
 import { isWithin } from '../../storage/host/paths.ts'
 import { type FileSystem, nodeFileSystem } from './file-system.ts'
 import { MirrorError, MirrorFolder } from './folder.ts'
+import { GroupMarks, type OwnGroup } from './group-marks.ts'
 import { KeptFiles } from './kept-files.ts'
 import { Mirror, messageOf } from './mirror.ts'
 import type { MirroredNotes, MirrorParts } from './mirrored-notes.ts'
@@ -22,6 +23,7 @@ import { StoppedMirror } from './stopped-mirror.ts'
 export interface MirrorApiPorts {
   readonly clock: Clock
   parts(): Promise<MirrorParts>
+  group(): Promise<OwnGroup>
   readonly dataDir: string
   readonly disk: Disk
   readonly install: string
@@ -85,6 +87,7 @@ export class MirrorApi {
   choose(folder: string | null, confirm = false): Result<MirrorStatus | null> {
     const choosing = this.#turn.then(async () => {
       await this.#choose(folder)
+      await this.#mirror?.checkGroups()
       if (confirm) this.#mirror?.confirm()
     })
     this.#turn = choosing.catch(() => undefined)
@@ -93,6 +96,11 @@ export class MirrorApi {
       (error: unknown) =>
         failWith('not-now', messageOf(error, folder ?? message('mirror.name', 'The mirror'))),
     )
+  }
+
+  /** What the status would warn of if the folder were chosen; null: nothing. Changes nothing. */
+  async warningFor(folder: string): Promise<Text | null> {
+    return isAbsolute(folder) ? this.#marks(folder).warning(await this.#ports.group()) : null
   }
 
   async close(): Promise<void> {
@@ -124,7 +132,9 @@ export class MirrorApi {
       folder === null
         ? before && { ...before, state: 'off' as const }
         : await this.#claim(folder, before)
+    const left = before?.folder ?? this.#mirror?.status.folder
     await this.#stop()
+    if (left !== undefined) await this.#marks(left).remove()
     this.#failed = null
     if (settings === null) await removeForGood(disk, settingsFile)
     else {
@@ -168,11 +178,17 @@ export class MirrorApi {
     return new MirrorFolder(files, folder, install)
   }
 
+  #marks(folder: string): GroupMarks {
+    const { install, clock } = this.#ports
+    return new GroupMarks(this.#open(folder), install, clock)
+  }
+
   #run(settings: MirrorSettings): void {
     const { disk, subscribe, files = nodeFileSystem } = this.#ports
     const ports = {
       ...{ ...this.#ports, files, settings },
       folder: this.#open(settings.folder),
+      marks: this.#marks(settings.folder),
       notes: () => this.#notes(settings.folder),
       adopted: () => saveSettings(disk, { ...settings, state: 'on' }),
     }

@@ -9,6 +9,7 @@ import { removeDeletedAttachments, removeDeletedTexts } from './deleted-texts.ts
 import type { FileSystem } from './file-system.ts'
 import { MirrorError, type MirrorFolder } from './folder.ts'
 import { isGitBusy } from './git.ts'
+import type { GroupMarks, OwnGroup } from './group-marks.ts'
 import { Incoming } from './incoming.ts'
 import { loadRecords } from './interrupted-writes.ts'
 import { KeptFiles } from './kept-files.ts'
@@ -44,11 +45,13 @@ const runaway = (count: number): Text =>
 
 export interface MirrorPorts {
   readonly folder: MirrorFolder
+  readonly marks: GroupMarks
   readonly files: FileSystem
   readonly settings: MirrorSettings
   readonly disk: Disk
   readonly clock: Clock
   notes(): Promise<MirroredNotes>
+  group(): Promise<OwnGroup>
   changed(): void
   /** The files that the folder had when it was chosen are taken in. */
   adopted(): Promise<void>
@@ -76,6 +79,7 @@ export class Mirror {
   #areFilesUnchecked = true
   readonly #folded = new Set<NoteId>()
   #error: Text | null = null
+  #warning: Text | null = null
   /** Replaced attachments that the group does not have yet. */
   #pending: readonly (readonly [string, { readonly reason: Text }])[] = []
   /** As last reported. */
@@ -100,6 +104,7 @@ export class Mirror {
       folder: this.#ports.folder.root,
       isUpToDate: isComplete && !this.#isBehind && !this.#hasNews && this.#error === null,
       ...textField('error', this.#error ?? (held && runaway(held.notes))),
+      ...(this.#warning === null ? {} : textField('warning', this.#warning)),
       ...(held === null ? {} : { unconfirmed: held.notes }),
       skipped: [...failed, ...leftOut]
         .slice(0, skippedListedMax)
@@ -124,6 +129,14 @@ export class Mirror {
     this.#isConfirmed = Boolean(this.#open?.incoming.held)
     this.#scanAt = 0
     this.changed([])
+  }
+
+  /** Says in the folder which group mirrors it, and looks for other groups. */
+  async checkGroups(): Promise<void> {
+    const { marks, group } = this.#ports
+    const own = await group()
+    await marks.renew(own)
+    this.#warning = await marks.warning(own)
   }
 
   /** The device has changed groups. */
@@ -189,6 +202,7 @@ export class Mirror {
     await session.layout.update(pause)
     const hasForeign = await this.#dropForeign(open)
     if (clock.now() >= this.#scanAt) {
+      await this.checkGroups()
       const isConfirmed = this.#isConfirmed
       const lastScanMs = await incoming.scan(isConfirmed || this.#isAdopting)
       if (isConfirmed) this.#isConfirmed = false

@@ -98,6 +98,12 @@ async function checkIdentityFile(disk: Disk): Promise<IdentityError | null> {
   return stored.ok ? null : stored.error
 }
 
+/** Undefined if there is no readable identity. Needs no key. */
+export async function readClusterId(disk: Disk): Promise<ClusterId | undefined> {
+  const stored = await readStored(disk)
+  return stored.ok ? stored.value?.clusterId : undefined
+}
+
 /** As of the last start; changes nothing. */
 export async function readIdentity(
   disk: Disk,

@@ -1,5 +1,6 @@
 import { CircleAlert, ShieldCheck } from 'lucide-react'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import type { MirrorStatus } from '../../../src-shared/ipc/backups.ts'
 import { useStatusStore } from '../../bridge/status.ts'
 import { useCommands } from '../../commands/commands.ts'
 import { classes } from '../../ui/button.tsx'
@@ -34,13 +35,18 @@ export function BackupLine() {
 export function MirrorLine() {
   const { run } = useCommands()
   const status = useSelected(useStatusStore(), (all) => all?.mirror)
-  if (!status || (status.error === null && status.skipped.length === 0)) return null
+  const problem = status ? problemOf(status) : null
+  if (problem === null) return null
   return (
     <button type="button" className="backup-line attention" onClick={() => run('mirror.open')}>
       <CircleAlert size={15} aria-hidden />
-      <span>
-        {status.error === null ? t('The mirror skipped some files') : t('The mirror is paused')}
-      </span>
+      <span>{problem}</span>
     </button>
   )
+}
+
+function problemOf({ error, warning, skipped }: MirrorStatus): string | null {
+  if (error !== null) return t('The mirror is paused')
+  if (warning !== undefined) return t('The mirror folder is shared')
+  return skipped.length > 0 ? t('The mirror skipped some files') : null
 }

@@ -5,6 +5,7 @@ import type { MirrorStatus } from '../../../src-shared/ipc/backups.ts'
 import { unlessLost, useBridge } from '../../bridge/bridge.ts'
 import { useStatus } from '../../bridge/status.ts'
 import { Button, classes } from '../../ui/button.tsx'
+import { Confirm } from '../../ui/confirm.tsx'
 import { FolderField } from './fields.tsx'
 import './backup.css'
 
@@ -17,12 +18,20 @@ function MirrorSettings({ status }: { readonly status: MirrorStatus | null }) {
   const bridge = useBridge()
   const [folder, setFolder] = useState(status?.folder ?? '')
   const [rejection, setRejection] = useState<string | null>(null)
+  const [question, setQuestion] = useState<{ folder: string; warning: string } | null>(null)
   const path = folder.trim()
   const isOn = status !== null && (path === status.folder || path === '')
   const choose = (request: { folder: string | null; confirm?: boolean }): void => {
     bridge
       .call('mirror/choose', request)
       .then((chosen) => setRejection(chosen.ok ? null : errorText(chosen.error)), unlessLost)
+  }
+  const start = (): void => {
+    bridge.call('mirror/check', { folder: path }).then((checked) => {
+      const warning = fieldText(checked, 'warning')
+      if (warning === null) choose({ folder: path })
+      else setQuestion({ folder: path, warning })
+    }, unlessLost)
   }
   return (
     <div className="backups">
@@ -32,6 +41,9 @@ function MirrorSettings({ status }: { readonly status: MirrorStatus | null }) {
       <p className="mirror-pause" role="status">
         {status && fieldText(status, 'error')}
       </p>
+      <p className="mirror-pause attention" role="status">
+        {status && fieldText(status, 'warning')}
+      </p>
       {status?.unconfirmed === undefined ? null : (
         <div className="backup-actions">
           <Button variant="main" onClick={() => choose({ folder: status.folder, confirm: true })}>
@@ -39,7 +51,7 @@ function MirrorSettings({ status }: { readonly status: MirrorStatus | null }) {
           </Button>
         </div>
       )}
-      <p className={classes(Boolean(status?.error) && 'backup-section')}>
+      <p className={classes(Boolean(status?.error ?? status?.warning) && 'backup-section')}>
         {t(
           'Quire keeps a copy of your notes in this folder as Markdown files, for use with other apps or Git. Files that you add or edit there are imported. Deleting a file doesn’t delete its note.',
         )}
@@ -49,7 +61,7 @@ function MirrorSettings({ status }: { readonly status: MirrorStatus | null }) {
         <Button
           variant={isOn ? 'plain' : 'main'}
           blocked={isOn || path !== '' ? null : t('Choose a folder first.')}
-          onClick={() => choose({ folder: isOn ? null : path })}
+          onClick={isOn ? () => choose({ folder: null }) : start}
         >
           {isOn ? t('Stop mirroring') : t('Start mirroring')}
         </Button>
@@ -57,6 +69,20 @@ function MirrorSettings({ status }: { readonly status: MirrorStatus | null }) {
       <p className="backup-message attention" role="status">
         {rejection}
       </p>
+      {question === null ? null : (
+        <Confirm
+          title={t('Share this folder with another device?')}
+          confirmLabel={t('Mirror anyway')}
+          destroys
+          onConfirm={() => choose({ folder: question.folder })}
+          onClose={() => setQuestion(null)}
+        >
+          <p>{question.warning}</p>
+          <p>
+            {t('If the device is yours, add it under Devices first, or choose another folder.')}
+          </p>
+        </Confirm>
+      )}
       {status === null || status.skipped.length === 0 ? null : (
         <ul className="backup-list" aria-label={t('Skipped files')}>
           {status.skipped.map((file) => (

@@ -1,7 +1,23 @@
 import { z } from 'zod'
+import { userError } from '../../../../src-shared/i18n/fields.ts'
+import { message } from '../../../../src-shared/i18n/message.ts'
+import { notNow } from '../../requests/errors.ts'
 
 /** The most renames that wait for the group, and the most whose late arrivals are watched for. */
 export const renameJobsMax = 64
+
+export const tooManyRenames = notNow(
+  message(
+    'rename.too-many',
+    '{count} renames are already waiting to sync. Try again when your other devices are online.',
+    { count: renameJobsMax },
+  ),
+)
+
+export const notStored = userError(
+  'stopped',
+  message('rename.disk', 'Couldn’t write to the disk. Nothing was renamed.'),
+)
 
 export const renameJobSchema = z.object({
   id: z.string(),

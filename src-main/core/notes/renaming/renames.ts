@@ -2,8 +2,6 @@ import type { ConditionWaiter } from '../../../../src-shared/base/condition-wait
 import { type NoteId, newEpoch } from '../../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import type { Random } from '../../../../src-shared/base/random.ts'
-import { userError } from '../../../../src-shared/i18n/fields.ts'
-import { message } from '../../../../src-shared/i18n/message.ts'
 import { draftOfDocument } from '../../../../src-shared/notes/editing/document.ts'
 import { changesIn, withMoves } from '../../../../src-shared/notes/editing/moves.ts'
 import { isMove } from '../../../../src-shared/notes/editing/preconditions.ts'
@@ -12,7 +10,7 @@ import { validateTag } from '../../../../src-shared/notes/replicated/command-che
 import { encodeRename } from '../../../../src-shared/notes/replicated/command-codec.ts'
 import { isSoleMember, usesFormat2 } from '../../../../src-shared/notes/replicated/format.ts'
 import type { NameChange } from '../../../../src-shared/notes/replicated/renaming.ts'
-import { type ApiError, notNow } from '../../requests/errors.ts'
+import type { ApiError } from '../../requests/errors.ts'
 import type { Wait } from '../../requests/wait.ts'
 import type { Documents } from '../editing/documents.ts'
 import { resendMs } from '../editing/proposer.ts'
@@ -20,7 +18,14 @@ import { StoredList, type StoredListPorts } from '../stored-list.ts'
 import { doesNotFit } from '../writes/metadata-edit.ts'
 import { LateArrivals, type LateArrivalsPorts } from './late-arrivals.ts'
 import { LateTexts } from './late-texts.ts'
-import { type RenameJob, renameJobSchema, renameJobsMax } from './rename-job.ts'
+import {
+  notStored,
+  type RenameJob,
+  renameJobSchema,
+  renameJobsMax,
+  tooManyRenames,
+} from './rename-job.ts'
+import { type RenameRequest, RenameRequests } from './rename-requests.ts'
 
 export interface RenamesPorts extends StoredListPorts, LateArrivalsPorts {
   readonly random: Random
@@ -49,6 +54,7 @@ export interface RenamedNames {
 export class Renames {
   readonly #ports: RenamesPorts
   readonly #jobs: StoredList<RenameJob>
+  readonly requests: RenameRequests
   readonly lateArrivals: LateArrivals
   readonly lateTexts: LateTexts
   /** Renames are queued one at a time, because each works on the result of the one before. */
@@ -59,22 +65,25 @@ export class Renames {
   constructor(ports: RenamesPorts) {
     this.#ports = ports
     this.#jobs = new StoredList(ports, 'renames.json', renameJobSchema)
+    this.requests = new RenameRequests(ports)
     this.lateArrivals = new LateArrivals(ports, this.#jobs)
     this.lateTexts = new LateTexts(ports)
   }
 
   /** Call after the outbox was resumed. Completes a rename that a crash interrupted. */
   async open(): Promise<void> {
+    await this.requests.open()
     await this.#jobs.open()
     for (const job of this.#unsent) this.lateTexts.made(job.id, job.checked)
     for (const job of this.#jobs.items) {
+      await this.requests.remove(job.id)
       if (job.stage === 'moving') await this.#move(job)
     }
     if (!this.isRenaming) this.#ports.released()
   }
 
-  settled(): Promise<void> {
-    return this.#jobs.settled()
+  async settled(): Promise<void> {
+    await Promise.all([this.requests.settled(), this.#jobs.settled()])
   }
 
   /** Whether a rename has not reached the group yet, or may not have. */
@@ -86,7 +95,10 @@ export class Renames {
     return this.#jobs.items.filter(({ stage }) => stage !== 'watching')
   }
 
-  async rename(change: NameChange, wait: Wait): Promise<Outcome<RenamedNames, ApiError>> {
+  async rename(
+    change: NameChange | RenameRequest,
+    wait: Wait,
+  ): Promise<Outcome<RenamedNames, ApiError>> {
     const { conditions, documents, applied } = this.#ports
     const queuing = this.#queue.then(() => this.#begin(change))
     this.#queue = queuing.catch(() => undefined) // the caller gets the error
@@ -114,13 +126,13 @@ export class Renames {
   }
 
   async #begin(
-    change: NameChange,
+    change: NameChange | RenameRequest,
   ): Promise<Outcome<{ readonly id: string; readonly notes: readonly NoteId[] }, ApiError>> {
     const { writeBlocker, random, clock, state, applied } = this.#ports
     const error = writeBlocker() ?? this.#renameBlocker(change)
     if (error !== null) return fail(error)
     const { what, from, to } = change
-    const id = newEpoch(random)
+    const id = 'id' in change ? change.id : newEpoch(random)
     if (from === to) return ok({ id, notes: [] })
     const job: RenameJob = {
       ...{ id, what, from, to, at: clock.wall(), seen: state().renames.at(-1)?.index ?? 0 },
@@ -129,13 +141,9 @@ export class Renames {
     this.lateTexts.made(id, job.checked)
     // The oldest are dropped, and those are being watched: `#renameBlocker` limits the others.
     if (!(await this.#jobs.update((jobs) => [...jobs, job].slice(-2 * renameJobsMax)))) {
-      return fail(
-        userError(
-          'stopped',
-          message('rename.disk', 'Couldn’t write to the disk. Nothing was renamed.'),
-        ),
-      )
+      return fail(notStored)
     }
+    await this.requests.remove(id)
     return ok({ id, notes: await this.#move(job) })
   }
 
@@ -146,14 +154,7 @@ export class Renames {
       const error = validate(name)
       if (error !== null) return doesNotFit(error)
     }
-    if (this.#unsent.length < renameJobsMax) return null
-    return notNow(
-      message(
-        'rename.too-many',
-        '{count} renames are already waiting to sync. Try again when your other devices are online.',
-        { count: renameJobsMax },
-      ),
-    )
+    return this.#unsent.length < renameJobsMax ? null : tooManyRenames
   }
 
   /** The names that change in each note, as this device shows it. */

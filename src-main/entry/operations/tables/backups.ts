@@ -3,6 +3,7 @@
 import { isAbsolute } from 'node:path'
 import { z } from 'zod'
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { textField } from '../../../../src-shared/i18n/fields.ts'
 import {
   passphraseLengthMax,
   validatePassphrase,
@@ -133,6 +134,10 @@ export const backupOperations = [
       advised(await backup.restore(path, ids, { ...how, wait })),
   }),
 
+  // What the user should know before choosing this folder.
+  call('mirror/check', z.strictObject({ folder: path }), async ({ folder }, { mirror }) =>
+    textField('warning', await mirror.warningFor(folder)),
+  ),
   fallible('mirror/choose', folderOrNone.extend({ confirm }), ({ folder, confirm }, { mirror }) =>
     mirror.choose(folder, confirm),
   ).route('PUT /v1/mirror', 'Choose the mirror folder, or turn the mirror off', {

@@ -39,7 +39,6 @@ import { listLimitDefault, listLimitMax } from '../../../core/notes/reading/note
 import type { EditNote } from '../../../core/notes/writes/write-requests.ts'
 import { failWith, type Result } from '../../../core/requests/errors.ts'
 import type { Wait } from '../../../core/requests/wait.ts'
-import { renameAll } from '../../../features/links/rename-all.ts'
 import { call, fallible, nothing, route, write } from '../operation.ts'
 import { flag, integer, note, noteWrite, oneOf, text, wait } from '../parameters.ts'
 import { file, isPending, oneNote, publicFile, saved, written } from '../shared-schemas.ts'
@@ -201,7 +200,7 @@ export const noteOperations = [
 
   // Renames a notebook or a tag, and those nested in it, also in notes that arrive later.
   write('names/rename', nameChange, async (change, device, { wait }) =>
-    renameAll(await device.member(), change, wait),
+    (await device.member()).allRenames.rename(change, wait),
   ),
   // Takes a rename back in the views that have followed it.
   write('names/restore-in-views', nameChange, async (change, device) => {
@@ -226,7 +225,7 @@ function renameRoute<What extends 'notebook' | 'tag'>(what: What) {
     })),
     isPending,
     run: async (names, device, { wait }) => {
-      const renamed = await renameAll(await device.member(), { what, ...names }, wait)
+      const renamed = await (await device.member()).allRenames.rename({ what, ...names }, wait)
       if (!renamed.ok) return renamed
       const { index } = renamed.value
       const progress = index === null ? ({ state: 'saved' } as const) : { index }

@@ -172,6 +172,7 @@ export class MirroredDesk {
     this.mirror = new MirrorApi({
       ...{ clock: desk.clock, disk, dataDir: '/data', install: 'one', changed: () => undefined },
       files: this.files.port(() => this.desk !== desk || this.#crashed !== null),
+      group: async () => ({ id: 'home', deviceName: 'Laptop', formerIds: [] }),
       parts: async () => this.#parts(desk),
       subscribe: (subscriber) => {
         this.#subscriber = subscriber

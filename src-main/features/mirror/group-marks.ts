@@ -1,0 +1,75 @@
+/** While a device mirrors a folder, a file there names its group, so that a device of another group can warn its user. */
+import { z } from 'zod'
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import { parseJson, writeJson } from '../../../src-shared/base/json.ts'
+import type { Text } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
+import { deviceNameSchema } from '../../../src-shared/ipc/schemas.ts'
+import { type MirrorFolder, metaDir } from './folder.ts'
+
+/** A device renews its mark daily. One that was lost or uninstalled cannot remove it. */
+export const groupMarkMs = 30 * 24 * 60 * 60_000
+const markBytesMax = 4_096
+const prefix = 'group-'
+
+const schema = z.object({
+  version: z.literal(1),
+  group: z.string(),
+  name: deviceNameSchema,
+  day: z.iso.date(),
+})
+
+export interface OwnGroup {
+  readonly id: string
+  readonly deviceName: string
+  /** Their notes are this device's own. */
+  readonly formerIds: readonly string[]
+}
+
+/** A mark is only advice, so no error of the folder gets out of here. The mirror meets and reports those itself. */
+export class GroupMarks {
+  readonly #folder: MirrorFolder
+  readonly #clock: Clock
+  readonly #own: string
+
+  constructor(folder: MirrorFolder, install: string, clock: Clock) {
+    this.#folder = folder
+    this.#clock = clock
+    this.#own = `${metaDir}/${prefix}${install}`
+  }
+
+  async renew({ id, deviceName }: OwnGroup): Promise<void> {
+    const day = this.#clock.wall().slice(0, 10)
+    const bytes = writeJson({ version: 1, group: id, name: deviceName, day })
+    if ((await this.#read(this.#own))?.equals(bytes)) return
+    await this.#folder.writeHidden(this.#own, bytes).catch(() => undefined)
+  }
+
+  async remove(): Promise<void> {
+    await this.#folder.discard(this.#own).catch(() => undefined)
+  }
+
+  /** Null: no device of another group mirrors the folder. */
+  async warning({ id, formerIds }: OwnGroup): Promise<Text | null> {
+    const since = Date.parse(this.#clock.wall()) - groupMarkMs
+    for (const name of await this.#folder.names(metaDir).catch(() => [])) {
+      const path = `${metaDir}/${name}`
+      if (!name.startsWith(prefix) || path === this.#own) continue
+      const mark = parseJson(await this.#read(path), schema)
+      if (mark === null || Date.parse(mark.day) < since) continue
+      if (mark.group === id || formerIds.includes(mark.group)) continue
+      return message(
+        'mirror.other-group',
+        '“{name}” also mirrors this folder, and isn’t paired with this device. If both use it, each gets a copy of all the other’s notes.',
+        { name: mark.name },
+      )
+    }
+    return null
+  }
+
+  async #read(path: string): Promise<Buffer | null> {
+    const file = await this.#folder.find(path).catch(() => null)
+    if (file === null || file.size > markBytesMax) return null
+    return this.#folder.readIfThere(path).catch(() => null)
+  }
+}
