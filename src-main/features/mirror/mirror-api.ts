@@ -184,16 +184,24 @@ export class MirrorApi {
   }
 
   #run(settings: MirrorSettings): void {
-    const { disk, subscribe, files = nodeFileSystem } = this.#ports
+    const { subscribe, files = nodeFileSystem } = this.#ports
     const ports = {
       ...{ ...this.#ports, files, settings },
       folder: this.#open(settings.folder),
       marks: this.#marks(settings.folder),
       notes: () => this.#notes(settings.folder),
-      adopted: () => saveSettings(disk, { ...settings, state: 'on' }),
+      adopted: () => this.#adopted(settings),
     }
     this.#running = settings.state === 'off' ? new StoppedMirror(ports) : new Mirror(ports)
     this.#unsubscribe = subscribe(this.#running)
+  }
+
+  /** Does not bring back the settings of a device that was erased meanwhile. */
+  async #adopted(settings: MirrorSettings): Promise<void> {
+    const { disk, parts } = this.#ports
+    await parts()
+    if ((await readSmallFile(disk, settingsFile)) !== null)
+      await saveSettings(disk, { ...settings, state: 'on' })
   }
 
   async #stop(): Promise<void> {

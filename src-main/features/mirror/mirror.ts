@@ -203,6 +203,8 @@ export class Mirror {
     const hasForeign = await this.#dropForeign(open)
     if (clock.now() >= this.#scanAt) {
       await this.checkGroups()
+      // That has waited for a change of groups to end, and these are the notes of the former one.
+      if (this.#open !== open) return 0
       const isConfirmed = this.#isConfirmed
       const lastScanMs = await incoming.scan(isConfirmed || this.#isAdopting)
       if (isConfirmed) this.#isConfirmed = false

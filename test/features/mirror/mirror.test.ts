@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path'
 import { Readable } from 'node:stream'
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { MirrorFolder } from '../../../src-main/features/mirror/folder.ts'
+import { Incoming } from '../../../src-main/features/mirror/incoming.ts'
 import { Records } from '../../../src-main/features/mirror/records.ts'
 import { applied, Household, until, value, wait } from '../../app/support/devices.ts'
 import { FastClock } from '../../app/support/fast-clock.ts'
@@ -221,6 +222,27 @@ test.for([true, false])(
     expect([await count(), names()]).toEqual([0, ['Secret.md']])
   },
 )
+
+test('a device that is erased while its folder is first taken in stops mirroring', async () => {
+  const [other, removed] = await house.group('Desktop', 'Old')
+  device = removed
+  await create('Secret\n')
+  value(await membersOn(other).remove(removed.id))
+  await until('it knows', async () => (await removed.status()).device.role === 'removed')
+  const { scan } = Incoming.prototype
+  // The second scan ends the taking in.
+  const spy = vi
+    .spyOn(Incoming.prototype, 'scan')
+    .mockImplementationOnce(scan)
+    .mockImplementationOnce(async () => {
+      value(await removed.group.erase('Old'))
+      return 0
+    })
+  onTestFinished(() => spy.mockRestore())
+  value(await device.mirror.choose(folder))
+  await soon(() => removed.mirror.status).toBeNull()
+  expect(await count()).toBe(0)
+})
 
 test.each([true, false])(
   'a mirror that is still loading notices that the device is erased (mirroring: %s)',
