@@ -89,6 +89,7 @@ export class MirrorApi {
       await this.#choose(folder)
       await this.#mirror?.checkGroups()
       if (confirm) this.#mirror?.confirm()
+      this.#ports.changed()
     })
     this.#turn = choosing.catch(() => undefined)
     return choosing.then(
