@@ -2,8 +2,14 @@
 import { pushTo } from '../../../base/collections.ts'
 import { linksBetween } from './correspondence.ts'
 import { linksByEntry, type SegmentLink } from './entries.ts'
-import { type Range, spaceBefore, type TextVersion, type TextVersions } from './fragments.ts'
-import type { Segment } from './segments.ts'
+import {
+  type Range,
+  spaceBefore,
+  type TextVersion,
+  type TextVersions,
+  textOfRange,
+} from './fragments.ts'
+import { type Segment, unnumberedText } from './segments.ts'
 import { isWord, tokensOf } from './tokens.ts'
 
 /** Segments of one side, by index. */
@@ -30,14 +36,35 @@ export function blocksOf(versions: TextVersions): readonly Block[] {
   const links = withoutMovesBetween(base, all, ours, allOurLinks)
   const ourLinks = withoutMovesBetween(base, allOurLinks, committed, all)
   const ranges = joined(base.length, [...links, ...ourLinks])
-  const became = withMoves(base, committed, ranges, becameIn(ranges, links))
-  const ourBecame = withMoves(base, ours, ranges, becameIn(ranges, ourLinks))
+  const moved = withMoves(base, committed, ranges, becameIn(ranges, links))
+  const ourMoved = withMoves(base, ours, ranges, becameIn(ranges, ourLinks))
+  // A side that made the other's change and moved the line has it in the other's words.
+  const became = withMoves(ours, committed, changedIn(versions, 'ours', ranges, ourMoved), moved)
+  const ourBecame = withMoves(
+    committed,
+    ours,
+    changedIn(versions, 'committed', ranges, moved),
+    ourMoved,
+  )
   const blocks = ranges.map((range, at) => ({
     ...range,
     committed: became[at] ?? null,
     ours: ourBecame[at] ?? null,
   }))
   return withRuns(versions, blocks)
+}
+
+/** For each range what the side changed it into; null if it deleted the range or left it unchanged. */
+function changedIn(
+  versions: TextVersions,
+  side: 'committed' | 'ours',
+  ranges: readonly Range[],
+  became: readonly (Became | null)[],
+): readonly (Range | null)[] {
+  return became.map((range, at) => {
+    const before = textOfRange(versions.base, ranges[at] as Range)
+    return range === null || textOfRange(versions[side], range) === before ? null : range
+  })
 }
 
 /** Joins unchanged blocks that are adjacent in all three versions, so that most of a long text costs almost nothing. */
@@ -133,13 +160,14 @@ function becameIn(ranges: readonly Range[], links: readonly SegmentLink[]): (Bec
   })
 }
 
-/** Detects moves: deleted segments whose words reappear as new segments. */
+/** Detects moves: deleted segments whose words, those of their range in `base`, reappear as new segments. */
 function withMoves(
   base: readonly Segment[],
   side: readonly Segment[],
-  ranges: readonly Range[],
+  ranges: readonly (Range | null)[],
   became: readonly (Became | null)[],
 ): readonly (Became | null)[] {
+  if (ranges.every((range, at) => range === null || became[at] !== null)) return became
   const isUsed = new Uint8Array(side.length)
   for (const range of became) if (range !== null) isUsed.fill(1, range.from, range.to)
   const words = side.map((segment, at) => (isUsed[at] === 1 ? '' : wordsIn(segment)))
@@ -147,9 +175,10 @@ function withMoves(
   words.forEach((key, at) => {
     if (key !== '') pushTo(newOnes, key, at)
   })
-  const found = ranges.map(({ from, to }, at) => {
+  const found = ranges.map((range, at) => {
     const known = became[at] ?? null
-    if (known !== null) return known
+    if (known !== null || range === null) return known
+    const { from, to } = range
     const key = base.slice(from, to).map(wordsIn)
     const positions = newOnes.get(key[0] ?? '') ?? []
     while (isUsed[positions[0] ?? -1] === 1) positions.shift()
@@ -164,9 +193,10 @@ function withMoves(
   })
   const free = words.flatMap((key, at) => (key === '' || isUsed[at] === 1 ? [] : at))
   if (free.length * found.filter((each) => each === null).length > movedPairsMax) return found
-  return ranges.map(({ from, to }, at) => {
-    const [known = null, segment] = [found[at], base[from] as Segment]
-    if (known !== null || to - from > 1) return known
+  return ranges.map((range, at) => {
+    const known = found[at] ?? null
+    if (known !== null || range === null || range.to - range.from > 1) return known
+    const segment = base[range.from] as Segment
     const key = wordsIn(segment)
     const [position, rival] = free.filter(
       (each) =>
@@ -192,7 +222,9 @@ function isWrittenInto(key: string, longer: string): boolean {
 }
 
 /** A row gets a prefix, so that it matches only other rows. */
-function wordsIn({ form, text }: Segment): string {
-  const words = tokensOf(text).flatMap((token) => (isWord(token) ? [token.text] : []))
-  return words.length > 0 && form === 'row' ? `| ${words.join(' ')}` : words.join(' ')
+function wordsIn(segment: Segment): string {
+  const words = tokensOf(unnumberedText(segment)).flatMap((token) =>
+    isWord(token) ? [token.text] : [],
+  )
+  return words.length > 0 && segment.form === 'row' ? `| ${words.join(' ')}` : words.join(' ')
 }

@@ -1,7 +1,7 @@
 /** Finds the counterpart of each segment in a later version of the text. */
 import { countsOf } from '../../../base/collections.ts'
 import { repeatedTexts, type SegmentLink } from './entries.ts'
-import { type Item, match } from './matching.ts'
+import { itemFor, match } from './matching.ts'
 import { type Moved, movedAmong } from './moved-segments.ts'
 import { isListed, type Segment, untickedText } from './segments.ts'
 import { type SharedWords, withoutStrays } from './stray-words.ts'
@@ -52,12 +52,6 @@ export function linksBetween(
 
 /** A line that repeats says little about where it belongs: the date above a checklist outweighs the whole list. */
 const repeatedWeight = 1 / 256
-
-function itemFor(names: Map<string, number>, text: string, weight: number): Item {
-  const name = names.get(text) ?? names.size
-  names.set(text, name)
-  return { name, weight }
-}
 
 interface Word {
   readonly text: string

@@ -4,6 +4,7 @@
  */
 import type { Span } from '../../../markdown/span.ts'
 import { align } from '../align.ts'
+import { itemFor } from './matching.ts'
 import type { MergedText } from './merged-text.ts'
 import { inOriginals, replaced } from './replacements.ts'
 import { type Segment, segmentsOf } from './segments.ts'
@@ -87,8 +88,7 @@ function linesOf(text: string, names: Map<string, number>) {
   const starts = [0]
   const lines = text.split('\n').map((line) => {
     starts.push((starts.at(-1) as number) + line.length + 1)
-    if (!names.has(line)) names.set(line, names.size)
-    return names.get(line) as number
+    return itemFor(names, line, 1).name
   })
   const spanOf = (from: number, to: number): Span => ({
     from: starts[from] as number,

@@ -7,6 +7,13 @@ export interface Item {
   readonly weight: number
 }
 
+/** `names` gives equal texts the same name. */
+export function itemFor(names: Map<string, number>, text: string, weight: number): Item {
+  const name = names.get(text) ?? names.size
+  names.set(text, name)
+  return { name, weight }
+}
+
 /** Limit on the dynamic programming table. Above it a bounded search is used, which ignores weights. */
 export const cellsMax = 250_000
 const effortMax = 500

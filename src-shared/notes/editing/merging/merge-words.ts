@@ -1,7 +1,7 @@
 /** Merges two edits of the same segments word by word. */
 import { countsOf } from '../../../base/collections.ts'
 import { isCorrection, isNumber } from './correspondence.ts'
-import { type Item, match } from './matching.ts'
+import { type Item, itemFor, match } from './matching.ts'
 import {
   begins,
   comparisonKey,
@@ -82,10 +82,7 @@ function editsOf(
   const itemsAt = (tokens: readonly Token[], all: readonly number[]) =>
     all.map((at): Item => {
       const token = tokens[at] as Token
-      const text = token.text.toLowerCase()
-      const name = names.get(text) ?? names.size
-      names.set(text, name)
-      return { name, weight: lettersOf(token) }
+      return itemFor(names, token.text.toLowerCase(), lettersOf(token))
     })
   const edits: Edit[] = []
   let [at, otherAt] = [0, 0]

@@ -1,5 +1,6 @@
 /** Three-way merge of Markdown text. The rules are in README.md. */
 import { withBothVersions } from './check/both-versions.ts'
+import { withDoublesListed } from './check/doubles.ts'
 import { faultsIn } from './check/faults.ts'
 import { withHalfTyped } from './half-typed.ts'
 import { mergeLines } from './merge-lines.ts'
@@ -30,6 +31,11 @@ function mergeBody(texts: Three<string>): MergedText {
     return known.get(text) as Outline
   }
   const versions = mapThree(texts, outline)
+  const { text, conflicts } = mergeChecked(versions, outline)
+  return withDoublesListed(outline(text), conflicts, versions)
+}
+
+function mergeChecked(versions: Three<Outline>, outline: (text: string) => Outline): MergedText {
   const byLists = (rest: Three<string>) => withLists(mapThree(rest, outline), mergeLines)
   const byTables = (rest: Three<string>) => withTables(mapThree(rest, outline), byLists)
   const checked = (sides: Three<Outline>) => {

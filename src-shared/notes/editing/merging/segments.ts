@@ -197,3 +197,8 @@ export function keyOf({ form, text }: Segment): string | null {
 export function untickedText({ form, text }: Segment): string {
   return form === 'task' ? text.replace(/\[[xX]\]/, '[ ]') : text
 }
+
+/** An item's number is a position, not a word. */
+export function unnumberedText({ text }: Segment): string {
+  return text.replace(/^\s*\d{1,9}[.)]\s/, '')
+}

@@ -177,8 +177,8 @@ function editedAt(text: string, spot: Spot, random: Random): string {
     return /[\p{L}\p{N}]/u.test(line) && !isTableHead && !line.endsWith(':') ? [at] : []
   })
   const at = editable[Math.floor(spot.line * editable.length)]
-  if (at === undefined) return `${text}${text === '' || end ? '' : '\n'}${sentence(random)}\n`
-  for (;;) {
+  // Some edits do not fit the line, and a property without a value takes none.
+  for (let tries = 0; at !== undefined && tries < 50; tries++) {
     const edited =
       at < bodyFrom
         ? withPropertyEdit(lines, at, spot, random)
@@ -186,6 +186,7 @@ function editedAt(text: string, spot: Spot, random: Random): string {
     const result = edited.join('\n') + end
     if (result !== text) return result
   }
+  return `${text}${text === '' || end ? '' : '\n'}${sentence(random)}\n`
 }
 
 /** Keeps the front matter valid YAML. */
