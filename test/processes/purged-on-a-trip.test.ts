@@ -75,7 +75,7 @@ async function outgrowLog(devices: readonly HeadlessDevice[], index: number): Pr
   }
 }
 
-test.concurrent('deleted notes stay deleted when a device returns by snapshot, and leave every outbox', async (context) => {
+test('deleted notes stay deleted when a device returns by snapshot, and leave every outbox', async (context) => {
   const group = await startGroup(names, separable)
   context.onTestFinished(group.close)
   const note = (body: string) => create(group.device(0), { body, notebook: 'Travel' })
@@ -102,7 +102,7 @@ test.concurrent('deleted notes stay deleted when a device returns by snapshot, a
   for (const device of group.devices) await leavesOutbox(device, 'Safe 471')
 }, 300_000)
 
-test.concurrent('beside 0.4.0 they stay deleted when a device returns by log, and all have one digest', async (context) => {
+test('beside 0.4.0 they stay deleted when a device returns by log, and all have one digest', async (context) => {
   const group = await startGroup(names, separable, { A: await releaseOrSkip(context, '7250330') })
   context.onTestFinished(group.close)
   const old = group.device(0)

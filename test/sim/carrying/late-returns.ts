@@ -10,6 +10,7 @@ import type { CarryingOutcome } from './world.ts'
 
 const lines = ['- [ ] milk', 'Take 5 mg.', 'We meet at six.', '']
 const unseenLine = 'Nobody at home saw this.'
+const unsharedLine = 'Only the last one has this.'
 const notebook = 'Trips/Rome'
 
 export async function lateReturns(seed: number): Promise<CarryingOutcome> {
@@ -18,6 +19,7 @@ export async function lateReturns(seed: number): Promise<CarryingOutcome> {
     reads: dice.pick([3, 4, 4, 4]),
     purger: dice.pick(['carrier on the trip', 'carrier at home', 'home']),
     hasUnseenEdit: dice.chance(50),
+    hasUnsharedEdit: dice.chance(30),
     rescuedNoteIs: dice.pick(['left', 'rewritten', 'trashed', 'purged']),
   }
   const counts = { purges: 1, rescues: 0, returnsByLog: 0, returnsBySnapshot: 0 }
@@ -39,6 +41,7 @@ export async function lateReturns(seed: number): Promise<CarryingOutcome> {
     await stage.write(dice.pick(late), (text) => `${text}${unseenLine}\n`)
     await stage.meet(...late)
   }
+  if (story.hasUnsharedEdit) await stage.write(late[1], (text) => `${text}${unsharedLine}\n`)
   const lateText = b.textOf(id)
   await stage.lead(dice.chance(30) ? await stage.restart(carrier) : carrier)
   if (story.purger !== 'carrier on the trip') {
@@ -85,7 +88,12 @@ export async function lateReturns(seed: number): Promise<CarryingOutcome> {
   const shown = () => JSON.stringify(notes().map(({ id, body, trashed }) => [id, body, trashed]))
   const before = shown()
   await comeBack(late[1])
-  if (story.reads >= 4 && shown() !== before) faults.push(`the second return left ${shown()}`)
+  if (story.hasUnsharedEdit) {
+    const copies = shown().split(unsharedLine).length - 1
+    if (copies !== 1 || notes().length > 1) faults.push(`the last edit ended in ${shown()}`)
+  } else if (story.reads >= 4 && shown() !== before) {
+    faults.push(`the second return left ${shown()}`)
+  }
   for (const device of stage.devices.values()) {
     if (device.proposer.sizes.commands > 0) faults.push(`${device.id} is stuck`)
     if (notes().length === 0 && (await stage.outboxOf(device)).includes('Rome')) {

@@ -12,6 +12,7 @@ import {
 import { keyOf, type Parcel } from '../../../../src-shared/notes/editing/parcels/parcel.ts'
 import { withoutEffect } from '../../../../src-shared/notes/editing/parcels/proposal.ts'
 import {
+  rescuedParcels,
   rescueIdOf,
   type Unreached,
   unreachedOf,
@@ -22,7 +23,7 @@ import {
   rescuedField,
   unmarked,
 } from '../../../../src-shared/notes/editing/parcels/rescue-marks.ts'
-import { isSameForm, rescuedFrom } from '../../../../src-shared/notes/editing/rejected-commands.ts'
+import { isSameForm } from '../../../../src-shared/notes/editing/rejected-commands.ts'
 import { reviewedAlready } from '../../../../src-shared/notes/replicated/apply.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import type { Purged } from '../../../../src-shared/notes/replicated/note.ts'
@@ -115,9 +116,7 @@ export class CarriedNotes {
     const { next } = replay
     const { client, seq } = next.command
     if (reason === reviewedAlready || !isSameForm(next.command, { ...command, client, seq })) return
-    if (command.kind === 'note.change') {
-      await this.#rescue(open.document, { parcels: [], hasUnsealed: true })
-    }
+    if (command.kind === 'note.change') await this.#rescue(open.document, null)
     this.#ports.gaveUp(noteId, reason)
     const now = open.document.replay
     if (now?.next !== next) return
@@ -129,7 +128,7 @@ export class CarriedNotes {
   async rescuePurged(open: OpenNote, purged: Purged): Promise<void> {
     const document = beforePurge(open)
     const unreached = unreachedOf(document, purged, open.applied.stamps)
-    if (unreached.parcels.length === 0 && !unreached.hasUnsealed) return
+    if (unreached.parcels.length + unreached.unsealed.length === 0) return
     if (!(await this.#rescue(document, unreached))) return
     this.#ports.gaveUp(document.noteId, 'the note was permanently deleted on another device')
   }
@@ -159,8 +158,9 @@ export class CarriedNotes {
     return !isTyping(open, now) && !interruptsLine(open, next, now)
   }
 
-  /** False: another holder has rescued all of it before. */
-  async #rescue(document: Document, { parcels, hasUnsealed }: Unreached): Promise<boolean> {
+  /** False: another holder has rescued all of it before. `unreached`: null if the note still exists, and keeps its parcels. */
+  async #rescue(document: Document, unreached: Unreached | null): Promise<boolean> {
+    const { parcels = [], unsealed = [] } = unreached ?? {}
     const { state, proposer, clock, load } = this.#ports
     let id = rescueIdOf(document.noteId)
     let left = parcels
@@ -172,13 +172,16 @@ export class CarriedNotes {
     }
     const known = this.#notes.find(id)
     if (known !== null) left = unmarked(left, draftOfDocument(known.document)?.fields[rescuedField])
-    const isNeeded = hasUnsealed || left.length > 0
-    const open = known ?? (isNeeded ? this.#notes.rescue(rescuedFrom(document, id)) : null)
+    // Unsealed edits are marked too, or another holder's note would pass for one that has them.
+    const edits = [...left, ...unsealed]
+    const isNeeded = unreached === null || edits.length > 0
+    const open =
+      known ?? (isNeeded ? this.#notes.rescue(rescuedParcels(document, id, edits)) : null)
     if (open === null) return false
-    if (isNeeded) {
+    if (isNeeded && known !== null) {
       const at = clock.wall()
-      const whole = known === null ? open.document : withRescued(known.document, document.text, at)
-      this.#notes.moved(open, withRescueMarked(whole, left, at))
+      const whole = withRescued(known.document, document.text, at)
+      this.#notes.moved(open, withRescueMarked(whole, edits, at))
     }
     // Also if an earlier call has made the rescue: the parcels must not leave the disk before it is there.
     await proposer.whenDurable(open)

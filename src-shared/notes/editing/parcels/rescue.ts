@@ -1,12 +1,22 @@
 /** Keeps the text of parcels that can no longer be applied. Several devices may hold them, and they all make the same note. */
 import type { NoteId } from '../../../base/ids.ts'
-import type { NoteCommand } from '../../replicated/command.ts'
+import type { NoteCommand, SetField } from '../../replicated/command.ts'
+import { withField } from '../../replicated/field-map.ts'
 import type { Note, Purged } from '../../replicated/note.ts'
 import { sha256Hex } from '../../replicated/sha256.ts'
 import { isIdle, splice } from '../../replicated/splice.ts'
 import { type Document, draftOfDocument, isPurging, nextHeader, withSteps } from '../document.ts'
 import { applyMetadataEdit, type MetadataEdit } from '../metadata-edits.ts'
-import { addChanges, revAfter, unsealedOf, withoutSides, writesText } from '../queue.ts'
+import type { PendingNote } from '../pending.ts'
+import {
+  addChanges,
+  revAfter,
+  unsealedOf,
+  withCommands,
+  withoutSides,
+  writesText,
+} from '../queue.ts'
+import { rescuedFrom } from '../rejected-commands.ts'
 import { union } from '../union.ts'
 import { coveringPurge } from './covering.ts'
 import type { Parcel, Stamp } from './parcel.ts'
@@ -20,8 +30,8 @@ export function rescueIdOf(noteId: NoteId): NoteId {
 /** The text edits that a note is not known to have had. */
 export interface Unreached {
   readonly parcels: readonly NoteCommand[]
-  /** There are some that only this device holds. */
-  readonly hasUnsealed: boolean
+  /** Only this device holds them. */
+  readonly unsealed: readonly NoteCommand[]
 }
 
 /**
@@ -34,7 +44,7 @@ export function unreachedOf(
   stamps: readonly Stamp[],
 ): Unreached {
   const { pending, client, note } = document
-  if (coveringPurge(pending) !== null) return { parcels: [], hasUnsealed: false }
+  if (coveringPurge(pending) !== null) return { parcels: [], unsealed: [] }
   const held = pending.carried?.parcels ?? []
   const hasReached = reachedIn(purged, note, stamps, held)
   const isRepeat = repeatsRescue(pending.commands, purged.rescued)
@@ -44,7 +54,7 @@ export function unreachedOf(
     !(isDeleting && command.client === client) &&
     !(isRepeat && command.kind === 'note.create')
   const left = held.filter((parcel) => !hasReached(parcel)).map(({ command }) => command)
-  return { parcels: left.filter(needsRescue), hasUnsealed: unsealedOf(pending).some(needsRescue) }
+  return { parcels: left.filter(needsRescue), unsealed: unsealedOf(pending).filter(needsRescue) }
 }
 
 function reachedIn(
@@ -68,14 +78,41 @@ function reachedIn(
   }
 }
 
-/** Records in the new note which parcels it holds [G13]. */
+/**
+ * The new note, which names the edits that it holds [G13]. A creation with the whole text does so itself, for holders that see
+ * it before the next entry. The setting is for the case that another holder's creation comes first.
+ */
+export function rescuedParcels(
+  document: Document,
+  id: NoteId,
+  edits: readonly NoteCommand[],
+): PendingNote {
+  const pending = rescuedFrom(document, id)
+  const [create, ...rest] = pending.commands
+  if (edits.length === 0 || create?.kind !== 'note.create') return pending
+  const setting = { field: rescuedField, value: withMarks(undefined, edits) }
+  const fields = rest.length === 0 ? withField(create.fields, setting) : create.fields
+  const { client, at } = create
+  const set: SetField = {
+    kind: 'note.set',
+    noteId: id,
+    client,
+    seq: 0,
+    at,
+    merge: 'last',
+    ...setting,
+  }
+  return withCommands(pending, [{ ...create, fields }, ...rest, set])
+}
+
+/** Records in a note that another holder has made that it holds these edits too. */
 export function withRescueMarked(
   document: Document,
-  parcels: readonly NoteCommand[],
+  edits: readonly NoteCommand[],
   at: string,
 ): Document {
-  if (parcels.length === 0) return document
-  const value = withMarks(draftOfDocument(document)?.fields[rescuedField], parcels)
+  if (edits.length === 0) return document
+  const value = withMarks(draftOfDocument(document)?.fields[rescuedField], edits)
   return withEdit(document, { kind: 'set', field: rescuedField, value }, at)
 }
 

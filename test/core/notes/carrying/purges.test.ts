@@ -130,11 +130,9 @@ describe.each(Object.entries(returns))('a device that returns %s', (_, comeBack)
       if (fate === 'trashed') await trash(home, rescued)
       if (fate === 'purged') await stage.purge(home, rescued)
       await stage.lead(home)
-      const shown = () =>
-        notesOf(stage).map(({ id, rev, body, trashed }) => [id, rev, body, trashed])
-      const before = shown()
+      const before = notesOf(stage)
       await comeBack(stage, b)
-      expect(shown()).toEqual(before)
+      expect(notesOf(stage)).toEqual(before)
     },
   )
 
@@ -209,6 +207,16 @@ describe.each(Object.entries(returns))('a device that returns %s', (_, comeBack)
     await comeBack(stage, a)
     for (const device of [a, home]) expect(await stage.outboxOf(device)).not.toContain('4711')
   })
+})
+
+test('a rescue that comes second keeps the words that only its device had [G13]', async () => {
+  const { stage, a, b, home } = await trip()
+  await stage.write(b, add('Three.'))
+  await stage.purge(home)
+  b.learn(stage.log.length)
+  await stage.lead(a)
+  await stage.lead(b)
+  expect(notesOf(stage)).toMatchObject([{ body: `${plan}One.\nTwo.\nThree.\n` }])
 })
 
 test('new words take a rescued note out of Trash', async () => {
