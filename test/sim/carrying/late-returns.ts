@@ -75,8 +75,10 @@ export async function lateReturns(seed: number): Promise<CarryingOutcome> {
   if (!story.hasUnseenEdit && isKnown && rescued) faults.push('a needless rescue')
   if (rescued) {
     counts.rescues++
-    // On the way through the log, what was written at home may be merged in.
-    if (rescued.body.replace('At home.\n', '') !== lateText) faults.push('the text is not whole')
+    // On the way through the log, what was written at home may be merged in, also as a conflict.
+    const isMerged = rescued.body.includes('At home.')
+    const isWhole = isMerged ? hasLinesOf(rescued.body, lateText) : rescued.body === lateText
+    if (!isWhole) faults.push('the text is not whole')
     if (rescued.fields.notebook !== notebook) faults.push('the rescue is not in its notebook')
     if (story.rescuedNoteIs === 'rewritten') await stage.write(home, () => 'Short.\n', rescued.id)
     if (story.rescuedNoteIs === 'trashed')
@@ -101,4 +103,11 @@ export async function lateReturns(seed: number): Promise<CarryingOutcome> {
     }
   }
   return { counts, faults: faults.map((fault) => `${fault} in ${JSON.stringify(story)}`) }
+}
+
+/** In their order. */
+function hasLinesOf(text: string, other: string): boolean {
+  const missing = other.split('\n')
+  for (const line of text.split('\n')) if (line === missing[0]) missing.shift()
+  return missing.length === 0
 }
