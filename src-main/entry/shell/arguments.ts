@@ -2,7 +2,7 @@ import { resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome } from '../../../src-shared/base/outcome.ts'
-import { noteInLink } from '../../../src-shared/ipc/note-link.ts'
+import { noteInLink, noteLink } from '../../../src-shared/ipc/note-link.ts'
 import { type ServeOptions, serveFlags, serveOptionsOf } from '../serve/options.ts'
 
 /** What the command line requests, from this process or from the instance that is already running. */
@@ -28,6 +28,25 @@ export function parseStartRequest(argv: readonly string[]): StartRequest {
     isBackground: argv.includes(backgroundFlag),
     isAdding: positionalsOf(argv).some(({ value }) => value === addVerb),
   }
+}
+
+/** Options that hold for one start only. */
+const oneTimeOptions = ['quick-note', 'background', 'restore', 'partial', 'passphrase-file']
+
+/**
+ * The arguments for a new process that takes this one's place to serve a request. They are made from this process's own, because in
+ * those of a second instance Chromium has separated the options from their values.
+ */
+export function argumentsFor(request: StartRequest, own: readonly string[]): string[] {
+  const dropped = tokensOf(own).flatMap((token) => {
+    if (token.kind !== 'option' || !oneTimeOptions.includes(token.name)) return []
+    return token.inlineValue === false ? [token.index, token.index + 1] : [token.index]
+  })
+  return [
+    ...own.filter((each, index) => !dropped.includes(index) && noteInLink(each) === null),
+    ...(request.isQuickNote ? [quickNoteFlag] : []),
+    ...(request.note === null ? [] : [noteLink(request.note)]),
+  ]
 }
 
 /** The text of `quire add TEXT…`. Empty: read it from standard input. Null: the command is not `add`. */

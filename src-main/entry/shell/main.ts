@@ -9,7 +9,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Device } from '../../app/device/open-device.ts'
 import { addFromTerminal } from '../serve/inbox.ts'
 import type { ServeOptions } from '../serve/options.ts'
-import { deviceOptions, parseStartRequest, textToAdd } from './arguments.ts'
+import { argumentsFor, deviceOptions, parseStartRequest, textToAdd } from './arguments.ts'
 import { DesktopApp } from './desktop.ts'
 import { SettingsFile } from './desktop-settings.ts'
 import { applyLanguage } from './language.ts'
@@ -140,19 +140,17 @@ function run(options: ServeOptions, settings: SettingsFile): void {
   const started = app.whenReady().then(start)
   /** A request during startup waits until the app has started. A request during shutdown relaunches the app. */
   const handleStart = async (argv: readonly string[]): Promise<void> => {
-    const isDone = await (await started)?.handleStartRequest(parseStartRequest(argv))
-    if (isDone === false) startAgain(argv.slice(1))
+    const request = parseStartRequest(argv)
+    const isDone = await (await started)?.handleStartRequest(request)
+    if (isDone === false) startAgain(argumentsFor(request, process.argv.slice(1)))
   }
-  const launchArguments = process.defaultApp
-    ? [process.execPath, app.getAppPath()]
-    : [process.execPath]
 
   app.on('second-instance', (_event, argv) => void handleStart(argv))
   app.on('open-url', (event, address) => {
     event.preventDefault()
-    void handleStart([...launchArguments, address])
+    void handleStart([address])
   })
-  app.on('activate', () => void handleStart(launchArguments))
+  app.on('activate', () => void handleStart([]))
   app.on('before-quit', (event) => {
     if (desktop !== null && !hasFailed && !desktop.mayQuit()) event.preventDefault()
   })

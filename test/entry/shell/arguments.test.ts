@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import {
+  argumentsFor,
   deviceOptions,
   parseStartRequest,
   textToAdd,
@@ -61,4 +62,14 @@ test('the options of a device are those of the headless one, beside Chromium’s
     value: { dataDir: '/home/a/b', discovery: false },
   })
   expect(read('--peer-port=x').ok).toBe(false)
+})
+
+test('a relaunch keeps the lasting options, and takes only the new request', () => {
+  const lasting = ['/project', '--data-dir', '/my notes', '--no-sandbox']
+  const oneTime = ['--background', '--restore', '/backup', '--partial', '--passphrase-file=/key']
+  const own = [...lasting, ...oneTime, '--quick-note', noteLink('f'.repeat(32))]
+  const after = (...argv: string[]) => argumentsFor(parseStartRequest(argv), own)
+  expect(after('--data-dir', '--no-sandbox', '/my notes')).toEqual(lasting)
+  expect(after('--quick-note')).toEqual([...lasting, '--quick-note'])
+  expect(after(noteLink(id))).toEqual([...lasting, noteLink(id)])
 })

@@ -93,25 +93,31 @@ test('a system shutdown waits for the last edits to be saved, without a prompt',
   await listed(await Shell.start(machine).opened(), 'the last words')
 })
 
-test('a click on the icon while Quire ends starts it anew', async ({ machine }) => {
+test('a click on the icon while Quire ends starts it anew, with the arguments in their order', async ({
+  machine,
+}) => {
   const { display } = machine
-  const shell = Shell.start(machine)
+  const folder = ['--data-dir', machine.notes]
+  const shell = Shell.start(machine, folder)
   await shell.opened()
-  await shell.run(({ app, observe, windows }) => {
-    observe(app, 'relaunch', (_result, { args }) => console.info(`again: ${args.at(-1)}`))
-    // No real process could be timed to start at this moment.
-    windows()[0].once('closed', () => {
-      app.emit('second-instance', {}, [...process.argv, '--quick-note'], '/', null)
-      app.emit('second-instance', {}, [...process.argv, 'add', 'words'], '/', null)
-    })
+  await shell.run(({ app, observe }) => {
+    globalThis.relaunches = []
+    observe(app, 'relaunch', (_result, { args }) => globalThis.relaunches.push(args))
+    app.once('will-quit', (event) => event.preventDefault())
+    app.quit()
   })
+  await closed(shell)
+  await machine.start([...folder, 'add', 'words']).ended
+  const click = machine.start([...folder, '--quick-note'], { showsPages: true })
+  expect(await click.ended).toBe(0)
+  const relaunches = await shell.until(
+    'a relaunch',
+    () => globalThis.relaunches.length > 0 && globalThis.relaunches,
+  )
+  expect(relaunches).toEqual([click.child.spawnargs.slice(1)])
   expect(await shell.quit()).toBe(0)
   const quick = await display.window(/Quire$/)
-  expect(await display.property(quick, '_NET_WM_PID')).not.toMatch(
-    new RegExp(`= ${shell.app.child.pid}$`),
-  )
   await expect.poll(() => display.property(quick, '_NET_WM_STATE')).toContain('ABOVE')
-  expect(shell.app.stdout).toBe('again: --quick-note\n')
 })
 
 test('a folder that cannot be created and an unhandled error are both reported', async ({

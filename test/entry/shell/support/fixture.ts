@@ -26,7 +26,10 @@ export const test = base.extend<Fixtures>({
     })
     for (const [index, machine] of machines.entries()) {
       if (info.status !== info.expectedStatus) {
-        await machine.display.screenshot(info.outputPath(`screen-${index + 1}.png`))
+        // After Ctrl-C the display is gone.
+        await machine.display
+          .screenshot(info.outputPath(`screen-${index + 1}.png`))
+          .catch(() => undefined)
         const body = machine.apps.map((app) => app.stderr).join('\n')
         await info.attach(`stderr-${index + 1}`, { body })
       }
