@@ -13,6 +13,8 @@ test('from source the app keeps its notes where the installed one does, apart fr
 }) => {
   const shell = Shell.start(machine)
   const page = await shell.opened()
+  // This machine has no keyring, and this start asked no question.
+  await expect(page.getByText('can’t use the system’s keyring')).toBeVisible()
   await type(page, 'first words')
   await page.getByText('Saved here').first().waitFor()
   expect(await shell.quit()).toBe(0)
