@@ -19,6 +19,25 @@ export interface CommittedCursors {
   readonly cursors: readonly Cursor[]
 }
 
+/** In the text on screen at `version`. */
+export interface ScreenCursors {
+  readonly version: number
+  readonly cursors: readonly Cursor[]
+}
+
+/** Maps cursors to the newest version. They move past the insertions of the authors that `isOwner` accepts. Null: too old. */
+export function followingSteps(
+  document: Document,
+  { version, cursors }: ScreenCursors,
+  isOwner: (author: string) => boolean,
+): ScreenCursors | null {
+  const missed = missedSince(document, version)
+  if (missed === null) return null
+  const forward = (at: number) =>
+    missed.reduce((to, { author, changes }) => mapPosition(changes, to, isOwner(author) ? 1 : -1), at)
+  return { version: document.version, cursors: eachEnd(cursors, forward) }
+}
+
 /** Maps cursors from a window's `version` to the committed text. Null if that version is no longer known. */
 export function toCommitted(
   document: Document,
@@ -28,7 +47,7 @@ export function toCommitted(
   const missed = missedSince(document, version)
   if (missed === null) return null
   const pending = changesOf(document.pending.commands).toReversed()
-  const carried = each(cursors, (at) => {
+  const carried = eachEnd(cursors, (at) => {
     let position = at
     for (const { changes } of missed) position = mapPosition(changes, position, -1)
     for (const changes of pending) position = positionBefore(changes, position)
@@ -48,7 +67,7 @@ export function toScreen(
   const since = note.recent.filter((change) => change.rev > rev && change.rev <= pending.base)
   if (since.length !== pending.base - rev) return null
   const waiting = changesOf(pending.commands)
-  return each(cursors, (at) => {
+  return eachEnd(cursors, (at) => {
     let position = at
     // A cursor moves past its owner's insertions, and stays before the insertions of other devices.
     for (const change of since) {
@@ -59,11 +78,11 @@ export function toScreen(
   })
 }
 
-function changesOf(commands: readonly NoteCommand[]) {
+export function changesOf(commands: readonly NoteCommand[]) {
   return commands.flatMap((command) => (command.kind === 'note.change' ? [command.changes] : []))
 }
 
-function each(cursors: readonly Cursor[], move: (at: number) => number): readonly Cursor[] {
+export function eachEnd(cursors: readonly Cursor[], move: (at: number) => number): readonly Cursor[] {
   return cursors.map(({ anchor, head }) => {
     const moved = move(head)
     return { anchor: anchor === head ? moved : move(anchor), head: moved }
