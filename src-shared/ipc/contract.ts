@@ -22,8 +22,10 @@ export interface NoteSummary extends Public<z.ZodObject<ReturnType<typeof summar
   readonly hasFileName?: true
   /** Commands of this note that this device still holds in its outbox. */
   readonly pending: number
-  /** Number of unreviewed merges. */
+  /** Number of unreviewed merges; at least 1 with `hasCarriedConflicts`. */
   readonly reviews: number
+  /** Present if edits that no majority has yet are in conflict. That cannot be reviewed until they are committed. */
+  readonly hasCarriedConflicts?: true
 }
 
 /** A window loads the list in parts of this many notes, each of which takes a few milliseconds. */

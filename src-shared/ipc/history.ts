@@ -142,6 +142,16 @@ const conflict = object(() => ({
   to: int,
 }))
 
+/** Where a conflict stands, without its sides. The fields are those of `ReviewConflict`. */
+export type ConflictExcerpt = Public<typeof conflictExcerpt>
+export const conflictExcerpt = object(() => ({
+  now: string,
+  before: string,
+  after: string,
+  from: int,
+  to: int,
+}))
+
 /** The user's choice for one conflict; `both` keeps the merged text. */
 export type ConflictChoice = 'mine' | 'theirs' | 'both' | { readonly text: string }
 

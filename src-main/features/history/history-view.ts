@@ -4,12 +4,14 @@ import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type {
+  ConflictExcerpt,
   HistoryPage,
   NoteVersion,
   RetainedHistory,
   Review,
   VersionWithText,
 } from '../../../src-shared/ipc/history.ts'
+import { hasCarriedConflicts } from '../../../src-shared/notes/editing/carried-conflicts.ts'
 import type { Document } from '../../../src-shared/notes/editing/document.ts'
 import type { MetadataEdit } from '../../../src-shared/notes/editing/metadata-edits.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
@@ -22,6 +24,7 @@ import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'
 import type { Documents } from '../../core/notes/editing/documents.ts'
 import { type ApiError, noSuchNote } from '../../core/requests/errors.ts'
+import { carriedConflictsOf } from './carried-conflicts.ts'
 import type { HistoryFetcher } from './history-fetcher.ts'
 import { type ReviewedHistory, withMerges } from './remerge.ts'
 import { extentOf } from './replacements.ts'
@@ -171,6 +174,15 @@ export class HistoryView {
     const history = await this.forReview(note)
     const document = await this.document(id)
     return document === null ? fail(noSuchNote) : ok(reviewsOf(history, document))
+  }
+
+  /** The conflicts among edits that no majority has yet; null: there are none. One whose place is unknown here is not listed. */
+  async carriedConflicts(id: NoteId): Promise<readonly ConflictExcerpt[] | null> {
+    const { documents, offload } = this.#ports
+    const known = documents.get(id)
+    if (known === undefined || !hasCarriedConflicts(known)) return null
+    const history = known.note && (await this.forReview(known.note))
+    return carriedConflictsOf(history, documents.get(id) ?? known, offload)
   }
 
   /** The history with the base texts of the note's conflicts, if this device or a connected member has them. */

@@ -3,7 +3,12 @@ import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import type { ConflictChoice, Review, ReviewConflict } from '../../../src-shared/ipc/history.ts'
+import type {
+  ConflictChoice,
+  ConflictExcerpt,
+  Review,
+  ReviewConflict,
+} from '../../../src-shared/ipc/history.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import type { Document } from '../../../src-shared/notes/editing/document.ts'
 import { mapRange } from '../../../src-shared/notes/editing/map-range.ts'
@@ -87,17 +92,23 @@ interface CurrentConflict extends Omit<Conflict, 'swaps'> {
 }
 
 function toReviewConflict({ keeping, ...conflict }: CurrentConflict, text: string): ReviewConflict {
-  const { from, to } = conflict
   const [keepingMine, keepingTheirs] = [keeping('mine'), keeping('theirs')]
+  return {
+    ...conflict,
+    ...excerptOf(conflict, text),
+    ...(keepingMine !== conflict.mine && { keepingMine }),
+    ...(keepingTheirs !== conflict.theirs && { keepingTheirs }),
+  }
+}
+
+export function excerptOf({ from, to }: Span, text: string): ConflictExcerpt {
   const start = Math.max(text.lastIndexOf('\n', from - 1) + 1, from - contextLengthMax, 0)
   const newline = text.indexOf('\n', to)
   const end = Math.min(newline < 0 ? text.length : newline, to + contextLengthMax)
-  const now = text.slice(from, to)
   return {
-    ...conflict,
-    now,
-    ...(keepingMine !== conflict.mine && { keepingMine }),
-    ...(keepingTheirs !== conflict.theirs && { keepingTheirs }),
+    from,
+    to,
+    now: text.slice(from, to),
     before: text.slice(from === 0 ? 0 : start, from),
     after: text.slice(to, end),
   }

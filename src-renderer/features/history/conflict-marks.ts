@@ -8,11 +8,11 @@ import {
   type Text,
 } from '@codemirror/state'
 import { Decoration, EditorView } from '@codemirror/view'
-import type { Review, ReviewConflict } from '../../../src-shared/ipc/history.ts'
+import type { ConflictExcerpt, Review } from '../../../src-shared/ipc/history.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 
 export interface ConflictPlace {
-  /** `Review.id`. */
+  /** `Review.id`, or `carriedReview`. */
   readonly review: string
   /** The position among that review's conflicts. */
   readonly place: number
@@ -24,6 +24,9 @@ interface Marked {
   readonly marks: readonly ConflictMark[]
   readonly open: (place: ConflictPlace) => void
 }
+
+/** Stands for the review that a conflict among carried edits does not have yet. */
+export const carriedReview = 'carried'
 
 /** Further conflicts are only in the review. */
 export const conflictMarksMax = 100
@@ -83,15 +86,21 @@ export const conflictMarks: Extension = [
 ]
 
 /** The device's offsets lag behind while the user types. A mark then stays where the edits have moved it. */
-export function marksFor(state: EditorState, reviews: readonly Review[]): readonly ConflictMark[] {
+export function marksFor(
+  state: EditorState,
+  reviews: readonly Review[],
+  carried: readonly ConflictExcerpt[] = [],
+): readonly ConflictMark[] {
   const known = markedIn(state).marks
-  const conflicts = reviews.flatMap((each) =>
+  const committed = reviews.flatMap((each) =>
     (each.kind === 'text' ? (each.places ?? []) : []).map((conflict, place) => ({
       review: each.id,
       place,
       conflict,
     })),
   )
+  const waiting = carried.map((conflict, place) => ({ review: carriedReview, place, conflict }))
+  const conflicts = [...committed, ...waiting]
   return conflicts.slice(0, conflictMarksMax).flatMap(({ review, place, conflict }) => {
     const span = isInPlace(state.doc, conflict)
       ? conflict
@@ -106,13 +115,13 @@ function withLineFeeds(text: string): string {
   return text.replaceAll('\r', '\n')
 }
 
-function isInPlace(doc: Text, { from, to, before, now, after }: ReviewConflict): boolean {
+function isInPlace(doc: Text, { from, to, before, now, after }: ConflictExcerpt): boolean {
   if (to > doc.length) return false
   const found = doc.sliceString(from - before.length, to + after.length)
   return withLineFeeds(found) === withLineFeeds(before + now + after)
 }
 
-function nearest(doc: Text, { from, before, now, after }: ReviewConflict): Span | null {
+function nearest(doc: Text, { from, before, now, after }: ConflictExcerpt): Span | null {
   const [text, wanted] = [withLineFeeds(doc.toString()), withLineFeeds(before + now + after)]
   const [start] = [text.lastIndexOf(wanted, from), text.indexOf(wanted, from)]
     .filter((at) => at >= 0)

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react'
+import { useCallback, useEffect, useState } from 'react'
 import { flushSync } from 'react-dom'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
@@ -12,17 +12,19 @@ import { useStore } from '../../ui/store.ts'
 import { useNow } from '../../ui/time.ts'
 import { useRouter } from '../../workspace/router.ts'
 import { usePane, useWorkspace } from '../../workspace/workspace.ts'
-import { type ConflictPlace, markAtCursor, markedIn } from './conflict-marks.ts'
+import { type ConflictPlace, carriedReview, markAtCursor, markedIn } from './conflict-marks.ts'
 import { resolvedText } from './resolved-text.ts'
 import type { ResolvedAs, ReviewDialogProps } from './review-dialog.tsx'
 import { timingSentence } from './review-labels.ts'
-import { reviewSentence, useReviews } from './reviews.ts'
+import { carriedSentence, reviewSentence, useCarriedConflicts, useReviews } from './reviews.ts'
 import { takeBack } from './take-back.ts'
 import { useConflictMarks } from './use-conflict-marks.ts'
 
 const ReviewDialog = deferred<ReviewDialogProps>(
   async () => (await import('./review-dialog.tsx')).ReviewDialog,
 )
+
+const notYet = (): string => t('You can review this conflict once your other devices are back.')
 
 /** Tells the user that several devices edited the same place, and offers an optional review. */
 export function ReviewStrip({ note }: { readonly note: NoteSummary }) {
@@ -45,16 +47,34 @@ function PendingReviews({ note }: { readonly note: NoteSummary }) {
   /** The id of the review that the user is resolving by hand. */
   const [edited, setEdited] = useState<string | null>(null)
   const reviews = useReviews(note, opened !== null)
-  useConflictMarks(session, reviews, open)
+  const carried = useCarriedConflicts(note)
+  const isOnlyCarried = note.hasCarriedConflicts === true && reviews?.length === 0
+  const isUndecided = note.hasCarriedConflicts === true && reviews === null
+  const show = useCallback(
+    (place: ConflictPlace | 'first'): void => {
+      if (place === 'first' || place.review !== carriedReview) open(place)
+      else notices.notify(notYet())
+    },
+    [notices],
+  )
+  useConflictMarks(session, reviews, carried, show)
   const isRequested = useStore(pane.request) === 'note.review'
   useEffect(() => {
-    if (!isRequested) return
+    if (!isRequested || isUndecided) return
     pane.request.set(null)
-    open((session && markAtCursor(session.state)) ?? 'first')
-  }, [isRequested, pane.request, session])
+    if (isOnlyCarried) notices.notify(notYet())
+    else show((session && markAtCursor(session.state)) ?? 'first')
+  }, [isRequested, isUndecided, isOnlyCarried, pane.request, session, show, notices])
   const wanted = opened === 'first' ? null : opened
   const review = reviews?.find(({ id }) => id === (wanted?.review ?? edited)) ?? reviews?.[0]
   const close = () => open(null)
+  if (isOnlyCarried) {
+    return (
+      <div className="note-strip is-below" role="status">
+        <p>{carriedSentence(Math.max(1, carried.length))}</p>
+      </div>
+    )
+  }
   if (review === undefined || reviews === null) return null
   const place = wanted?.review === review.id ? wanted.place : null
   const isByHand = edited === review.id
@@ -104,6 +124,7 @@ function PendingReviews({ note }: { readonly note: NoteSummary }) {
       <div className="note-strip is-below" role="status">
         <p>
           {isByHand ? t('Edit the text, then choose Done.') : reviewSentence(reviews)}
+          {carried.length === 0 || isByHand ? null : ` ${carriedSentence(carried.length, true)}`}
           {isMerge && !isByHand ? (
             <span className="conflict-timing"> {timingSentence(review, nameOf, now)}</span>
           ) : null}

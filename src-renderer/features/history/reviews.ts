@@ -1,7 +1,7 @@
 import { useRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
-import type { Review, ReviewConflict } from '../../../src-shared/ipc/history.ts'
+import type { ConflictExcerpt, Review, ReviewConflict } from '../../../src-shared/ipc/history.ts'
 import { useCall } from '../../bridge/use-call.ts'
 import { chosenText } from './resolved-text.ts'
 
@@ -16,6 +16,28 @@ export function useReviews(
   const last = useRef<readonly Review[] | null>(null)
   if (data?.ok) last.current = data.value
   return last.current
+}
+
+const none: readonly ConflictExcerpt[] = []
+
+/** The places of the conflicts among carried edits, fetched again whenever such edits come or go. */
+export function useCarriedConflicts(note: NoteSummary): readonly ConflictExcerpt[] {
+  const { id, rev, index, pending, hasCarriedConflicts } = note
+  const options = { version: [rev, index, pending], enabled: hasCarriedConflicts === true }
+  const { data } = useCall('notes/carried-conflicts', { id }, options)
+  return hasCarriedConflicts ? (data ?? none) : none
+}
+
+export function carriedSentence(count: number, isBesideOthers = false): string {
+  return isBesideOthers
+    ? t(
+        '{count, plural, one {# more conflict} other {# more conflicts}} can be reviewed once your other devices are back.',
+        { count },
+      )
+    : t(
+        '{count, plural, one {# conflict. You can review it} other {# conflicts. You can review them}} once your other devices are back.',
+        { count },
+      )
 }
 
 /** The side whose version is all that the note has at a conflict, as with a property. Null: the note has something else. */

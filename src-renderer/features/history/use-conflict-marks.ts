@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import type { Review } from '../../../src-shared/ipc/history.ts'
+import type { ConflictExcerpt, Review } from '../../../src-shared/ipc/history.ts'
 import type { NoteSession } from '../../session/session.ts'
 import { useStore } from '../../ui/store.ts'
 import { usePane } from '../../workspace/workspace.ts'
@@ -9,16 +9,17 @@ import { type ConflictPlace, markedIn, marksFor, setMarked, unmarked } from './c
 export function useConflictMarks(
   session: NoteSession | null,
   reviews: readonly Review[] | null,
+  carried: readonly ConflictExcerpt[],
   open: (place: ConflictPlace) => void,
 ): void {
   // The editor appears when the text has arrived.
   const editor = useStore(usePane().editor)
   useEffect(() => {
     if (session === null || editor === null || reviews === null) return
-    const marks = marksFor(session.state, reviews)
+    const marks = marksFor(session.state, reviews, carried)
     if (JSON.stringify(marks) === JSON.stringify(markedIn(session.state).marks)) return
     session.change((state) => state.update({ effects: setMarked.of({ marks, open }) }))
-  }, [session, editor, reviews, open])
+  }, [session, editor, reviews, carried, open])
   useEffect(
     () => () => session?.change((state) => state.update({ effects: setMarked.of(unmarked) })),
     [session],

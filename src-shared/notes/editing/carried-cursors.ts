@@ -45,7 +45,10 @@ function sharedHashOf({ note, pending }: Document): string | null {
   if (key === null) return null
   const hash =
     hashes.get(key) ??
-    textHash(textAfter(baseText, commands.slice(0, carried?.shownCount ?? 0))).slice(0, sharedHashLength)
+    textHash(textAfter(baseText, commands.slice(0, carried?.shownCount ?? 0))).slice(
+      0,
+      sharedHashLength,
+    )
   hashes.set(key, hash)
   return hash
 }

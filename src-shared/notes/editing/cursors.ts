@@ -34,7 +34,10 @@ export function followingSteps(
   const missed = missedSince(document, version)
   if (missed === null) return null
   const forward = (at: number) =>
-    missed.reduce((to, { author, changes }) => mapPosition(changes, to, isOwner(author) ? 1 : -1), at)
+    missed.reduce(
+      (to, { author, changes }) => mapPosition(changes, to, isOwner(author) ? 1 : -1),
+      at,
+    )
   return { version: document.version, cursors: eachEnd(cursors, forward) }
 }
 
@@ -82,7 +85,10 @@ export function changesOf(commands: readonly NoteCommand[]) {
   return commands.flatMap((command) => (command.kind === 'note.change' ? [command.changes] : []))
 }
 
-export function eachEnd(cursors: readonly Cursor[], move: (at: number) => number): readonly Cursor[] {
+export function eachEnd(
+  cursors: readonly Cursor[],
+  move: (at: number) => number,
+): readonly Cursor[] {
   return cursors.map(({ anchor, head }) => {
     const moved = move(head)
     return { anchor: anchor === head ? moved : move(anchor), head: moved }

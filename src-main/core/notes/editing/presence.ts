@@ -1,10 +1,20 @@
 import { z } from 'zod'
 import type { Clock } from '../../../../src-shared/base/clock.ts'
 import { Coalesced } from '../../../../src-shared/base/coalesce.ts'
-import { type DeviceId, isDeviceId, isNoteId, type NoteId } from '../../../../src-shared/base/ids.ts'
+import {
+  type DeviceId,
+  isDeviceId,
+  isNoteId,
+  type NoteId,
+} from '../../../../src-shared/base/ids.ts'
 import { ok } from '../../../../src-shared/base/outcome.ts'
 import type { Present, WindowId } from '../../../../src-shared/ipc/contract.ts'
-import { type CarriedCursors, fromCarried, sharedHashLength, toCarried } from '../../../../src-shared/notes/editing/carried-cursors.ts'
+import {
+  type CarriedCursors,
+  fromCarried,
+  sharedHashLength,
+  toCarried,
+} from '../../../../src-shared/notes/editing/carried-cursors.ts'
 import {
   type CommittedCursors,
   type Cursor,
@@ -13,7 +23,11 @@ import {
   toCommitted,
   toScreen,
 } from '../../../../src-shared/notes/editing/cursors.ts'
-import { type Document, scriptAuthor, unknownAuthor } from '../../../../src-shared/notes/editing/document.ts'
+import {
+  type Document,
+  scriptAuthor,
+  unknownAuthor,
+} from '../../../../src-shared/notes/editing/document.ts'
 import { mergedBodyBytesMax } from '../../../../src-shared/notes/replicated/limits.ts'
 import type { PeerReply, Peers } from '../../../network/net/peer-requests.ts'
 
@@ -34,7 +48,11 @@ const responseTimeoutMs = 5_000
 
 const at = z.int().min(0).max(mergedBodyBytesMax)
 const ends = z.array(z.tuple([at, at])).max(cursorsMax)
-const place = z.strictObject({ note: z.string().refine(isNoteId), rev: z.int().min(0), cursors: ends })
+const place = z.strictObject({
+  note: z.string().refine(isNoteId),
+  rev: z.int().min(0),
+  cursors: ends,
+})
 const carriedPlace = place.extend({
   carried: z.strictObject({ hash: z.string().length(sharedHashLength), cursors: ends }).optional(),
 })
@@ -98,7 +116,9 @@ export class PresenceExchange {
   constructor(ports: PresencePorts) {
     this.#ports = ports
     ports.peers.on(presenceRequest, schema, (report, from) => this.#onPeerPresence(from, report))
-    ports.peers.on(carriedPresenceRequest, carriedSchema, (report, from) => this.#onPeerPresence(from, report))
+    ports.peers.on(carriedPresenceRequest, carriedSchema, (report, from) =>
+      this.#onPeerPresence(from, report),
+    )
     this.#stopClock = ports.clock.every(1_000, () => this.#expire())
     this.#sending = new Coalesced(ports.clock, presenceGapMs, () => this.#send())
     this.#moved = new Coalesced(ports.clock, presenceMovedMs, () => ports.changed())
@@ -106,7 +126,8 @@ export class PresenceExchange {
 
   /** Sets a window's note and cursors; null: it has no note open. */
   report(window: WindowId, where: WindowPresence | null): void {
-    const place = where && this.#placeOf(where.id, { ...where, cursors: where.cursors.slice(0, cursorsMax) })
+    const place =
+      where && this.#placeOf(where.id, { ...where, cursors: where.cursors.slice(0, cursorsMax) })
     const wasThere = this.#local.delete(window)
     if (place !== null) this.#local.set(window, place)
     else if (!wasThere) return
@@ -147,7 +168,12 @@ export class PresenceExchange {
         const { note } = place
         const document = this.#ports.document(note)
         place.drawn = document === undefined ? null : drawnIn(document, id, place)
-        all.push({ id, note, cursors: place.drawn?.cursors ?? [], version: place.drawn?.version ?? null })
+        all.push({
+          id,
+          note,
+          cursors: place.drawn?.cursors ?? [],
+          version: place.drawn?.version ?? null,
+        })
       }
     }
     return all
@@ -226,7 +252,8 @@ export class PresenceExchange {
       // Any other failure needs no retry: the renewal repeats the message before it expires.
       void this.#ports.peers.request(id, name, body, responseTimeoutMs).then((reply) => {
         this.#inFlight.delete(id)
-        const isUnknown = !reply.ok && reply.error.kind === 'rejected' && reply.error.error.kind === 'unknown-ask'
+        const isUnknown =
+          !reply.ok && reply.error.kind === 'rejected' && reply.error.error.kind === 'unknown-ask'
         if (isCarried && isUnknown) {
           this.#older.add(id)
           this.#unsent.add(id)
@@ -244,7 +271,8 @@ function isEditor(author: string): boolean {
 
 function drawnIn(document: Document, peer: DeviceId, place: PeerPlace): ScreenCursors | null {
   const { carried, drawn } = place
-  const cursors = carried === null ? toScreen(document, peer, place) : fromCarried(document, carried)
+  const cursors =
+    carried === null ? toScreen(document, peer, place) : fromCarried(document, carried)
   if (cursors !== null) return { version: document.version, cursors }
   if (carried === null || drawn === null) return null
   return followingSteps(document, drawn, (author) => author === peer)

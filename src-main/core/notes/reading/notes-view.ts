@@ -10,6 +10,7 @@ import type {
   NoteSummary,
   SearchResult,
 } from '../../../../src-shared/ipc/contract.ts'
+import { hasCarriedConflicts } from '../../../../src-shared/notes/editing/carried-conflicts.ts'
 import { type Document, draftOfDocument } from '../../../../src-shared/notes/editing/document.ts'
 import type { NoteDraft } from '../../../../src-shared/notes/editing/draft.ts'
 import {
@@ -106,7 +107,8 @@ export class NotesView {
           tags: this.#tags(id, this.metadata(id)?.tags ?? []),
           inlineTags: ports.inlineTags(id),
         }),
-      reviews: (id) => ports.state().notes.get(id)?.conflicts.length ?? 0,
+      reviews: (id) =>
+        reviewCount(ports.state().notes.get(id) ?? null, ports.documents.pending(id)),
     })
   }
 
@@ -312,7 +314,8 @@ export class NotesView {
       createdAt: note?.createdAt ?? createdAt,
       updatedAt,
       pending,
-      reviews: note?.conflicts.length ?? 0,
+      reviews: reviewCount(note, document),
+      ...(hasCarriedConflicts(document) && { hasCarriedConflicts: true }),
       durability: carriedBy.length === 0 || isUnsaved ? durability : { ...durability, carriedBy },
     }
   }
@@ -323,6 +326,11 @@ export class NotesView {
     const note = { ...last, index, ...(hasFiles === null ? {} : { hasFiles }) }
     return durabilityOf(this.#ports.replication, note, group)
   }
+}
+
+/** Carried conflicts count only while there is no record, which may be theirs. */
+function reviewCount(note: HeldNote | null, document: Document | null): number {
+  return note?.conflicts.length || Number(document !== null && hasCarriedConflicts(document))
 }
 
 /** The fields that a page is filtered and sorted by. */

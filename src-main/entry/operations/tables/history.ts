@@ -5,6 +5,7 @@ import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { fail, ok } from '../../../../src-shared/base/outcome.ts'
 import type { WindowId } from '../../../../src-shared/ipc/contract.ts'
 import {
+  conflictExcerpt,
   mergeReview,
   noteVersion,
   retainedHistory,
@@ -25,7 +26,7 @@ import type { Wait } from '../../../core/requests/wait.ts'
 import { historyPageVersions } from '../../../features/history/history-view.ts'
 import { previewRevert, revert } from '../../../features/history/revert.ts'
 import { type ResolveReview, resolveReview } from '../../../features/history/reviews.ts'
-import { fallible, route, write } from '../operation.ts'
+import { call, fallible, route, write } from '../operation.ts'
 import { integer, invalid, note, parameter, required, wait, wholeNumber } from '../parameters.ts'
 import { oneNote, written } from '../shared-schemas.ts'
 
@@ -128,12 +129,23 @@ export const historyOperations = [
     params: { id: note, before: required(revision), wait },
     ...written,
   }),
-  fallible('notes/reviews', oneNote, async ({ id }, device) =>
-    (await viewOf(device)).reviews(id),
-  ).route('GET /v1/notes/{id}/receipts', 'List the unresolved conflicts of a note', {
+  fallible('notes/reviews', oneNote, async ({ id }, device) => (await viewOf(device)).reviews(id)),
+  call('notes/carried-conflicts', oneNote, async ({ id }, device) =>
+    (await viewOf(device)).carriedConflicts(id),
+  ),
+  route('GET /v1/notes/{id}/receipts', 'List the unresolved conflicts of a note', {
     params: { id: note },
-    output: object(() => ({ receipts: z.array(mergeReview) })),
-    present: (receipts) => ({ receipts }),
+    output: object(() => ({
+      receipts: z.array(mergeReview),
+      carried: z.array(conflictExcerpt).optional(),
+    })),
+    run: async ({ id }, device) => {
+      const view = await viewOf(device)
+      const receipts = await view.reviews(id)
+      if (!receipts.ok) return receipts
+      const carried = await view.carriedConflicts(id)
+      return ok({ receipts: receipts.value, ...(carried !== null && { carried }) })
+    },
   }),
   write('notes/resolve', resolution, ({ id, ...request }, device, { wait, window }) =>
     resolveIn(device, id, request, wait, window),

@@ -1,0 +1,69 @@
+/** The places of conflicts that wait for a majority. */
+import { type Offload, offloadFor } from '../../../src-shared/base/offload.ts'
+import type { ConflictExcerpt, Review } from '../../../src-shared/ipc/history.ts'
+import type { Span } from '../../../src-shared/markdown/span.ts'
+import {
+  replayConflicts,
+  sealedMerges,
+} from '../../../src-shared/notes/editing/carried-conflicts.ts'
+import { type Document, rewritesOf } from '../../../src-shared/notes/editing/document.ts'
+import type { MergedFrom } from '../../../src-shared/notes/replicated/command.ts'
+import { misfit } from '../../../src-shared/notes/replicated/splice.ts'
+import { type ReviewedHistory, remerged } from './remerge.ts'
+import { excerptOf, reviewsOf } from './reviews.ts'
+import { type NoteHistory, textAt } from './storage/note-history.ts'
+
+/** In the order of the text. A place that a committed conflict has is left to that one. `history`: null for an uncommitted note. */
+export async function carriedConflictsOf(
+  history: ReviewedHistory | null,
+  document: Document,
+  offload: Offload,
+): Promise<readonly ConflictExcerpt[]> {
+  const spans = [...replayConflicts(document)]
+  if (history === null) return joined(spans).map((span) => excerptOf(span, document.text))
+  for (const record of sealedMerges(document)) {
+    spans.push(...(await spansOf(record, history, document, offload)))
+  }
+  const committed = reviewsOf(history, document).flatMap(placesOf)
+  return joined(spans)
+    .filter((span) => !committed.some((place) => overlap(span, place)))
+    .map((span) => excerptOf(span, document.text))
+}
+
+/** None if the texts that were merged are not known here. */
+async function spansOf(
+  { base, changes, over }: MergedFrom,
+  history: NoteHistory,
+  document: Document,
+  offload: Offload,
+): Promise<readonly Span[]> {
+  if (changes === null || over[1] > history.note.rev) return []
+  const original = textAt(history, base)
+  const theirs = textAt(history, over[1])
+  if (original === null || theirs === null || misfit(changes, original) !== null) return []
+  const { text } = document
+  const thread = offloadFor(offload, Math.max(original.length, text.length))
+  const merged = await thread.run(remerged, original, theirs, changes, text, rewritesOf(document))
+  return merged.conflicts
+}
+
+function placesOf(review: Review): readonly Span[] {
+  return review.kind === 'text' ? (review.places ?? []) : []
+}
+
+/** Neighboring lines do not overlap. An empty span overlaps one that it touches. */
+function overlap(one: Span, other: Span): boolean {
+  const common = Math.min(one.to, other.to) - Math.max(one.from, other.from)
+  return common > 0 || (common === 0 && (one.from === one.to || other.from === other.to))
+}
+
+/** Several merges may dispute one place. */
+function joined(spans: readonly Span[]): readonly Span[] {
+  const all: Span[] = []
+  for (const span of spans.toSorted((one, other) => one.from - other.from)) {
+    const last = all.at(-1)
+    if (last === undefined || !overlap(last, span)) all.push(span)
+    else all[all.length - 1] = { from: last.from, to: Math.max(last.to, span.to) }
+  }
+  return all
+}
