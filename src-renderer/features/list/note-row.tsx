@@ -86,6 +86,14 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
           {note.icon === null ? null : ' '}
           {highlighted(displayTitle(note.title), highlights)}
         </span>
+        {note.editedInTrash ? (
+          <span
+            className="note-row-edited"
+            title={t('Edited while another device moved it to Trash')}
+          >
+            <PencilLine size={12} aria-hidden /> {t('New edits')}
+          </span>
+        ) : null}
         {note.reviews === 0 ? null : (
           <GitMerge size={13} aria-label={t('Has conflicts')} className="note-row-pin" />
         )}
@@ -112,14 +120,7 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
             }
           />
         )}
-        {note.editedInTrash ? (
-          <span
-            className="note-row-archived is-edited"
-            title={t('Edited while another device moved it to Trash')}
-          >
-            <PencilLine size={12} aria-hidden /> {t('New edits')}
-          </span>
-        ) : note.archived && (hit !== null || note.trashed) ? (
+        {note.archived && (hit !== null || note.trashed) ? (
           <span className="note-row-archived">
             <Archive size={12} aria-hidden /> {t('Archived')}
           </span>

@@ -29,7 +29,7 @@ export function EditedInTrashBanner() {
   if (notes.length === 0) return null
   const keep = (): void => kept.set([...edited.filter(isKept), ...notes].map(keyOf))
   return (
-    <div className="banner">
+    <div className="banner takes-room">
       <Trash2 size={17} aria-hidden />
       <p>{editedSentence(notes, titlesMax)}</p>
       <Button blocked={blocked} onClick={() => void trash.restore(notes.map(({ id }) => id))}>
