@@ -25,6 +25,7 @@ import { WorkspaceView } from '../workspace/workspace-view.tsx'
 import { providersOf } from './create-services.ts'
 import { FirstRun } from './first-run.tsx'
 import { Panes } from './layout.tsx'
+import { followNativeMenus } from './native-menus.ts'
 import { Sidebar } from './sidebar.tsx'
 
 interface AppProps {
@@ -37,6 +38,8 @@ interface AppProps {
 export function App({ services, features, commands }: AppProps) {
   const { bridge } = services
   useLayoutEffect(() => listenForCommands(bridge, commands), [bridge, commands])
+  // After the listener above, which must get a command that arrived while the page was loading.
+  useLayoutEffect(() => followNativeMenus(services, commands), [services, commands])
   const changes = useStore(changedShortcuts)
   const providers = [
     ...providersOf(services),

@@ -11,8 +11,10 @@ import type { Bridge } from '../../src-shared/ipc/calls.ts'
 import type { CommandId } from '../../src-shared/ipc/commands.ts'
 import type {
   DesktopBridge,
+  DesktopMenus,
   DesktopPreferences,
   OutsideFile,
+  PickRequest,
   Unconfirmed,
 } from '../../src-shared/ipc/desktop.ts'
 import type { FileInfo } from '../../src-shared/ipc/files.ts'
@@ -20,6 +22,7 @@ import { noteHash } from '../../src-shared/ipc/note-address.ts'
 import { createService } from '../ui/service.ts'
 import { tryToStore } from '../ui/storage.ts'
 import { createStore, type Readable } from '../ui/store.ts'
+import { type PickedEntry, pickOnDesktop } from './picked-files.ts'
 import { startHeartbeat } from './process-check.ts'
 import {
   type Connection,
@@ -36,12 +39,14 @@ export interface WindowBridge extends Bridge {
   readonly shell: 'desktop' | 'browser'
   /** Null in a browser. */
   readonly desktop: DesktopPreferences | null
+  /** Null in a browser. */
+  readonly menus: DesktopMenus | null
   readonly connection: Readable<Connection>
   retryNow(): void
   /** Accepts a pasted address or token. Returns an error message, or null on success. */
   unlock(pasted: string): string | null
   /** Exports these notes (null: all) as a zip of Markdown: through a save dialog on the desktop, as a download in a browser. */
-  exportNotes(ids: readonly NoteId[] | null): Promise<Exported>
+  exportNotes(ids: readonly NoteId[] | null, title?: string): Promise<Exported>
   /** URL prefix of pictures, audio and video; see `serveInlineFile` in src-main/entry/serve. */
   readonly filesAt: string
   /** Saves a copy: through a save dialog on the desktop, as a download in a browser. */
@@ -54,6 +59,8 @@ export interface WindowBridge extends Bridge {
   readonly savePdf: ((title: string) => Promise<Exported>) | null
   /** Shows a folder dialog. Null in a browser, which cannot name a folder of the device. */
   readonly chooseFolder: (() => Promise<string | null>) | null
+  /** Shows the system's dialog, and resolves to null if it is cancelled. Null in a browser; see `FilePicker`. */
+  readonly pickFiles: ((request: PickRequest) => Promise<readonly PickedEntry[] | null>) | null
   /** Whether `openFile` supports the file: a browser opens PDFs, raster pictures, sound and film. */
   opensFile(file: FileInfo): boolean
   /** Opens the file in another program or a new tab. */
@@ -107,18 +114,20 @@ function desktopBridge(desktop: DesktopBridge): WindowBridge {
   return {
     shell: 'desktop',
     desktop: desktop.preferences,
+    menus: desktop.menus,
     connection,
     call: (name, request) => desktop.call(name, request),
     subscribe: (name, listener) => desktop.subscribe(name, listener),
     retryNow: () => {},
     unlock: () => null,
-    exportNotes: async (ids) => exported(await desktop.export(ids)),
+    exportNotes: async (ids, title) => exported(await desktop.export(ids, title)),
     filesAt: desktop.filesAt,
     saveFile: async (file) => exported(await desktop.saveFile(file)),
     readFile: (hash) => desktop.readFile(hash),
     saveHtml: async (title, html) => exported(await desktop.saveHtml(title, html)),
     savePdf: async (title) => exported(await desktop.savePdf(title)),
     chooseFolder: () => desktop.chooseFolder(),
+    pickFiles: (request) => pickOnDesktop(desktop, request),
     opensFile: ({ path }) => mayBeOpened(path),
     openFile: (file) => errorMessageOf(desktop.openFile(file)),
     openLink: (address) => {
@@ -179,6 +188,7 @@ function browserBridge(): WindowBridge {
   return {
     shell: 'browser',
     desktop: null,
+    menus: null,
     connection: bridge.connection,
     call: (name, request) => bridge.call(name, request),
     subscribe: (name, listener) => bridge.subscribe(name, listener),
@@ -205,6 +215,7 @@ function browserBridge(): WindowBridge {
     },
     savePdf: null,
     chooseFolder: null,
+    pickFiles: null,
     opensFile: ({ type }) =>
       type === 'application/pdf' || (mediaKindOf(type) !== null && type !== 'image/svg+xml'),
     openFile: async ({ hash }) => {

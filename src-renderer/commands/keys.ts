@@ -4,6 +4,7 @@ import type { WindowBridge } from '../bridge/bridge.ts'
 import { activeCell } from '../editor/tables/find-table.ts'
 import { changedShortcuts, currentKeys, type ShortcutChanges } from '../ui/changed-shortcuts.ts'
 import { acceleratorOf, formatShortcut, isApple, matches, pressOf } from '../ui/keys.ts'
+import { isBehindDialog } from './behind-dialog.ts'
 import type { Commands } from './commands.ts'
 import { pressedShortcuts } from './pressed-shortcuts.ts'
 import { type Shortcut, shortcutTable } from './shortcut-table.ts'
@@ -33,7 +34,10 @@ export function listenForCommands(
   const { signal } = listening
   listenForKeys(bridge.shell, run, canRun, signal)
   listenForBackAndForward((command) => canRun(command) && run(command), signal)
-  signal.addEventListener('abort', bridge.onCommand(run))
+  signal.addEventListener(
+    'abort',
+    bridge.onCommand((command) => isBehindDialog(command) || run(command)),
+  )
   return () => listening.abort()
 }
 
@@ -58,7 +62,7 @@ function listenForKeys(
     if (shortcut.scope === 'not-typing' && !isChanged(shortcut) && isTyping(event.target)) return
     if (shortcut.scope === 'if-possible' && !canRun(shortcut.id)) return
     event.preventDefault() // even if no command runs: the browser's default action would surprise the user
-    if (document.querySelector('dialog[open]') === null) run(shortcut.id)
+    if (!isBehindDialog(shortcut.id)) run(shortcut.id)
   }
 
   const runInEditor = ({ id, keys, runInTable }: Shortcut, view: EditorView): void => {
@@ -115,7 +119,7 @@ function listenForBackAndForward(run: (command: CommandId) => void, signal: Abor
   const go = (event: Event, command: CommandId | undefined): void => {
     if (command === undefined) return
     event.preventDefault() // or the browser would leave the page
-    if (document.querySelector('dialog[open]') !== null) return
+    if (isBehindDialog(command)) return
     event.stopPropagation()
     run(command)
   }

@@ -84,10 +84,10 @@ function unlessReserved(keys: string | null, isApple: boolean): string | null {
 /** Some defaults differ in a browser, which reserves keys for itself. */
 export function shortcutTable(shell: 'desktop' | 'browser', isApple: boolean): readonly Shortcut[] {
   const ofCommands = commands.map(
-    ({ id, label, menu, accelerator, inBrowser, keys }): Shortcut => ({
+    ({ id, label, group, accelerator, inBrowser, keys }): Shortcut => ({
       id,
       label: t(label),
-      group: menu,
+      group,
       keys:
         (shell === 'browser' ? withoutTyping(inBrowser, isApple) : null) ??
         unlessReserved(accelerator, isApple),

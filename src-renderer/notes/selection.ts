@@ -1,5 +1,6 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
+import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
 import type { Notices } from '../ui/announce.ts'
 import { createService } from '../ui/service.ts'
 import { createStore, type Store } from '../ui/store.ts'
@@ -19,6 +20,8 @@ export interface NoteSelection {
   inList(): readonly NoteId[]
   /** The selected notes, or else all notes in the list. */
   listed(): readonly NoteId[]
+  /** Whether one of the `listed` notes passes the test. It stops at the first, so it is quick in a long list. */
+  someListed(passes: (note: NoteSummary) => boolean): boolean
   /** Call before acting on the whole list. Loads all hits of a search; if that fails, it says so and resolves to false. */
   ensureWholeList(): Promise<boolean>
   /** Call before acting on `listed`. Like `ensureWholeList`, unless notes are selected: those are loaded. */
@@ -35,13 +38,13 @@ export function createSelection(
   picked.subscribe(() => {
     if (picked.get().size === 0) isSelecting.set(false)
   })
-  const inList = (): readonly NoteId[] => {
+  const rows = () => {
     const { filter, query, found, sort, isReversed } = browse.get()
-    const rows = rowsOf(store.get().byId, filter, query, found.hits, sort, isReversed)
-    return rows.map(({ note }) => note.id)
+    return rowsOf(store.get().byId, filter, query, found.hits, sort, isReversed)
   }
-  const listed = (): readonly NoteId[] =>
-    inList().filter((id) => picked.get().size === 0 || picked.get().has(id))
+  const inList = (): readonly NoteId[] => rows().map(({ note }) => note.id)
+  const isListed = (id: NoteId): boolean => picked.get().size === 0 || picked.get().has(id)
+  const listed = (): readonly NoteId[] => inList().filter(isListed)
   const ensureWholeList = async (): Promise<boolean> => {
     const isWhole = await browse.whole()
     if (!isWhole)
@@ -71,6 +74,7 @@ export function createSelection(
     },
     inList,
     listed,
+    someListed: (passes) => rows().some(({ note }) => isListed(note.id) && passes(note)),
     ensureWholeList,
     ensureListed: async () => picked.get().size > 0 || ensureWholeList(),
   }

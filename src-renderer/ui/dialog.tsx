@@ -3,7 +3,11 @@ import { type ReactNode, useEffect, useId, useRef } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { classes, IconButton } from './button.tsx'
 import { formatShortcut } from './keys.ts'
+import { createStore } from './store.ts'
 import './dialog.css'
+
+/** How many dialogs are open. */
+export const openDialogs = createStore(0)
 
 /**
  * Props for the control that gets a dialog's initial focus. React's `autoFocus` runs before the dialog opens, and `showModal`
@@ -33,9 +37,11 @@ export function Dialog({ title, placement = 'middle', onClose, children, bare }:
     if (dialog === null || dialog.open) return
     const before = document.activeElement
     dialog.showModal()
+    openDialogs.set(openDialogs.get() + 1)
     dialog.querySelector<HTMLElement>('[data-first]')?.focus()
     return () => {
       dialog.close()
+      openDialogs.set(openDialogs.get() - 1)
       if (before instanceof HTMLElement && before.isConnected) before.focus()
     }
   }, [])

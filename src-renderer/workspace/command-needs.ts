@@ -1,12 +1,15 @@
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { CommandEntry, CommandId } from '../../src-shared/ipc/commands.ts'
+import { isLocked } from '../editor/preview/mode.ts'
 import type { Services } from './services.ts'
 
 /** Why what a command needs is not there; null if it is. */
 export function missingReason(
   needs: NonNullable<CommandEntry['needs']>,
-  { layout, store, browse, router }: Pick<Services, 'layout' | 'store' | 'browse' | 'router'>,
+  services: Pick<Services, 'layout' | 'store' | 'browse' | 'router' | 'workspace'>,
 ): string | null {
+  const { layout, store, browse, router } = services
+  if (needs === 'text') return missingReason('note', services) ?? readOnlyReason(services)
   if (needs === 'note') {
     if (layout.get().screen !== 'notes') return t('Open a note first.')
     if (store.get().phase === 'loading') return t('Your notes are still loading.')
@@ -16,6 +19,18 @@ export function missingReason(
   return needs === 'tag'
     ? t('Select a tag in the sidebar first.')
     : t('Select a notebook in the sidebar first.')
+}
+
+function readOnlyReason({
+  router,
+  workspace,
+}: Pick<Services, 'router' | 'workspace'>): string | null {
+  if (router.current()?.trashed) return t('This note is in Trash.')
+  const state = workspace.editors.editor.get()?.state
+  if (!state?.readOnly) return null
+  return isLocked(state)
+    ? t('This note is read-only.')
+    : t('Leave the reading view to edit this note.')
 }
 
 /** Brings the open note into view, and leaves the command to the control that watches the pane's `request`. */

@@ -2,13 +2,15 @@
  * The user's commands. Shortcuts, command palette and native menu share this table, so their labels agree. Accelerators use
  * Electron's syntax; `CmdOrCtrl` is Command on macOS and Control elsewhere.
  */
+import { assert } from '../base/assert.ts'
 import { msg } from '../i18n/translate.ts'
 
 export interface CommandEntry {
   readonly id: string
   /** In English: the reader translates it. */
   readonly label: string
-  readonly menu: 'file' | 'edit' | 'note' | 'format' | 'view' | 'devices'
+  /** Its section in the list of shortcuts. */
+  readonly group: 'file' | 'edit' | 'note' | 'format' | 'view' | 'devices'
   readonly accelerator: string | null
   /**
    * `not-typing`: the keys have another meaning in a text field (Ctrl-Backspace deletes a word). `editor`: the editor's keymap
@@ -16,8 +18,8 @@ export interface CommandEntry {
    * these cases the native menu only displays them (`registerAccelerator: false`).
    */
   readonly keys: 'everywhere' | 'not-typing' | 'editor' | 'if-possible'
-  /** What the command acts on: the open note, or the notebook or tag that is chosen in the sidebar. */
-  readonly needs: 'note' | 'notebook' | 'tag' | null
+  /** What the command acts on: the open note, its text while that can be changed, or the notebook or tag that is chosen in the sidebar. */
+  readonly needs: 'note' | 'text' | 'notebook' | 'tag' | null
   /** The shortcut to use in a browser, where `accelerator` is reserved. */
   readonly inBrowser: string | null
 }
@@ -25,27 +27,38 @@ export interface CommandEntry {
 type More = Partial<Pick<CommandEntry, 'keys' | 'inBrowser' | 'needs'>>
 
 function entry<const Id extends string>(
-  menu: CommandEntry['menu'],
+  group: CommandEntry['group'],
   id: Id,
   label: string,
   accelerator: string | null = null,
   { keys = 'everywhere', inBrowser = null, needs = null }: More = {},
 ): CommandEntry & { readonly id: Id } {
-  return { id, label, menu, accelerator, keys, inBrowser, needs }
+  return { id, label, group, accelerator, keys, inBrowser, needs }
 }
 
 /** A command that needs an open note. */
 function ofNote<const Id extends string>(
-  menu: CommandEntry['menu'],
+  group: CommandEntry['group'],
   id: Id,
   label: string,
   accelerator: string | null = null,
   more: More = {},
 ): CommandEntry & { readonly id: Id } {
-  return entry(menu, id, label, accelerator, { ...more, needs: 'note' })
+  return entry(group, id, label, accelerator, { ...more, needs: 'note' })
 }
 
-/** In the order of the menus. */
+/** A command that changes the open note's text. */
+function ofText<const Id extends string>(
+  group: CommandEntry['group'],
+  id: Id,
+  label: string,
+  accelerator: string | null = null,
+  more: More = {},
+): CommandEntry & { readonly id: Id } {
+  return entry(group, id, label, accelerator, { ...more, needs: 'text' })
+}
+
+/** In the order of the palette. `menu-layout.ts` of the desktop shell places them in its menus. */
 export const commands = [
   entry('file', 'note.new', msg('New note'), 'CmdOrCtrl+N', { inBrowser: 'Alt+N' }),
   entry('file', 'template.new', msg('New note from a template…')),
@@ -99,7 +112,7 @@ export const commands = [
   ofNote('note', 'note.property', msg('Add property'), 'CmdOrCtrl+;'),
   ofNote('note', 'note.notebook', msg('Move to a notebook…')),
   entry('note', 'template.insert', msg('Insert a template…')),
-  ofNote('note', 'note.attach', msg('Attach files…')),
+  ofText('note', 'note.attach', msg('Attach files…')),
   ofNote('note', 'note.link', msg('Copy link to this note')),
   ofNote('note', 'tab.detach', msg('Open in a new tab')),
   ofNote('note', 'tab.detach-beside', msg('Open to the side')),
@@ -121,32 +134,32 @@ export const commands = [
   entry('note', 'list.trash', msg('Move all notes in this list to Trash…')),
   entry('note', 'trash.empty', msg('Empty Trash…')),
 
-  ofNote('format', 'format.bold', msg('Bold'), 'CmdOrCtrl+B', { keys: 'editor' }),
-  ofNote('format', 'format.italic', msg('Italic'), 'CmdOrCtrl+I', { keys: 'editor' }),
-  ofNote('format', 'format.strikethrough', msg('Strikethrough'), 'CmdOrCtrl+Shift+X'),
-  ofNote('format', 'format.highlight', msg('Highlight')),
-  ofNote('format', 'format.code', msg('Code')),
-  ofNote('format', 'format.link', msg('Link'), 'CmdOrCtrl+Shift+K', { keys: 'editor' }),
-  ofNote('format', 'format.h1', msg('Heading 1')),
-  ofNote('format', 'format.h2', msg('Heading 2')),
-  ofNote('format', 'format.h3', msg('Heading 3')),
-  ofNote('format', 'format.bullets', msg('Bulleted list')),
-  ofNote('format', 'format.numbers', msg('Numbered list')),
-  ofNote('format', 'format.checklist', msg('Checklist')),
-  ofNote('format', 'format.quote', msg('Quote')),
-  ofNote('format', 'format.callout', msg('Callout')),
-  ofNote('format', 'format.code-block', msg('Code block')),
-  ofNote('format', 'format.table', msg('Insert table')),
-  ofNote('format', 'format.table-view', msg('Insert table view')),
-  ofNote('format', 'format.cards-view', msg('Insert card view')),
-  ofNote('format', 'format.board-view', msg('Insert board view')),
-  ofNote('format', 'format.divider', msg('Divider')),
-  ofNote('format', 'format.task', msg('Toggle checkbox'), 'CmdOrCtrl+Enter', { keys: 'editor' }),
+  ofText('format', 'format.bold', msg('Bold'), 'CmdOrCtrl+B', { keys: 'editor' }),
+  ofText('format', 'format.italic', msg('Italic'), 'CmdOrCtrl+I', { keys: 'editor' }),
+  ofText('format', 'format.strikethrough', msg('Strikethrough'), 'CmdOrCtrl+Shift+X'),
+  ofText('format', 'format.highlight', msg('Highlight')),
+  ofText('format', 'format.code', msg('Code')),
+  ofText('format', 'format.link', msg('Link'), 'CmdOrCtrl+Shift+K', { keys: 'editor' }),
+  ofText('format', 'format.h1', msg('Heading 1')),
+  ofText('format', 'format.h2', msg('Heading 2')),
+  ofText('format', 'format.h3', msg('Heading 3')),
+  ofText('format', 'format.bullets', msg('Bulleted list')),
+  ofText('format', 'format.numbers', msg('Numbered list')),
+  ofText('format', 'format.checklist', msg('Checklist')),
+  ofText('format', 'format.quote', msg('Quote')),
+  ofText('format', 'format.callout', msg('Callout')),
+  ofText('format', 'format.code-block', msg('Code block')),
+  ofText('format', 'format.table', msg('Insert table')),
+  ofText('format', 'format.table-view', msg('Insert table view')),
+  ofText('format', 'format.cards-view', msg('Insert card view')),
+  ofText('format', 'format.board-view', msg('Insert board view')),
+  ofText('format', 'format.divider', msg('Divider')),
+  ofText('format', 'format.task', msg('Toggle checkbox'), 'CmdOrCtrl+Enter', { keys: 'editor' }),
   ofNote('format', 'link.follow', msg('Open the link at the cursor'), 'Alt+Enter', {
     keys: 'editor',
   }),
-  ofNote('format', 'line.up', msg('Move line up'), 'Alt+Up', { keys: 'editor' }),
-  ofNote('format', 'line.down', msg('Move line down'), 'Alt+Down', { keys: 'editor' }),
+  ofText('format', 'line.up', msg('Move line up'), 'Alt+Up', { keys: 'editor' }),
+  ofText('format', 'line.down', msg('Move line down'), 'Alt+Down', { keys: 'editor' }),
 
   ofNote('view', 'view.reading', msg('Toggle reading view'), 'CmdOrCtrl+E'),
   ofNote('view', 'view.source', msg('Toggle source mode'), 'CmdOrCtrl+Shift+E'),
@@ -196,6 +209,12 @@ const byId: ReadonlyMap<string, CommandEntry> = new Map(commands.map((each) => [
 
 export function isCommandId(text: string): text is CommandId {
   return byId.has(text)
+}
+
+export function entryOf(command: CommandId): CommandEntry {
+  const found = byId.get(command)
+  assert(found !== undefined, 'every id has its row')
+  return found
 }
 
 /** In English: the reader translates it. */

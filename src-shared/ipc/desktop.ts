@@ -44,14 +44,67 @@ export interface DesktopPreferences {
   pauseShortcuts(isPaused: boolean): Promise<void>
 }
 
+/** An item that the page adds to the native context menu. */
+export interface ContextItem {
+  /** English words, from which a Chinese label gets its key. */
+  readonly id: string
+  readonly label: string
+  run(): unknown
+}
+
+/** What was right-clicked. */
+export interface ContextOffer {
+  readonly items: readonly ContextItem[]
+  /** It lies in the text of the open note, which can be changed. */
+  readonly isNoteText: boolean
+}
+
+/** What the native menus learn from the page. */
+export interface DesktopMenus {
+  setDisabled(commands: readonly CommandId[]): Promise<void>
+  /** The one listener is called after each right-click for which the page has shown no menu of its own. */
+  onContextMenu(listener: () => ContextOffer): void
+}
+
+export const pickPurposes = ['attach', 'picture', 'import-files', 'import-folder'] as const
+
+export interface PickRequest {
+  readonly purpose: (typeof pickPurposes)[number]
+  /** The kinds of file to show first, such as `.md`. */
+  readonly endings: readonly string[]
+}
+
+export interface PickedFile {
+  /** For `readPicked`. */
+  readonly key: string
+  /** Its name. In a picked folder, its path from that folder's name on. */
+  readonly path: string
+  readonly size: number
+  /** In ms since 1970. */
+  readonly lastModified: number
+}
+
+/** The most that one call reads of a picked file. */
+export const pickedBytesMax = 4 * 1024 * 1024
+
+export interface PickedPart {
+  readonly key: string
+  readonly from: number
+  readonly length: number
+}
+
 /**
  * The preload's `window.quire`: the bridge plus the desktop-only actions. Each action is one function; no channel, event object
  * or other Electron object reaches the page.
  */
 export interface DesktopBridge extends Bridge {
   readonly preferences: DesktopPreferences
-  /** Shows a save dialog and writes these notes (null: all) as a zip of Markdown. Returns the file name, or null if cancelled. */
-  export(ids: readonly NoteId[] | null): Promise<Outcome<string | null, CallError>>
+  readonly menus: DesktopMenus
+  /**
+   * Shows a save dialog and writes these notes (null: all) as a zip of Markdown, which it names by `title`. Returns the file name,
+   * or null if cancelled.
+   */
+  export(ids: readonly NoteId[] | null, title?: string): Promise<Outcome<string | null, CallError>>
   /** URL prefix of attached files. Append the content hash. */
   readonly filesAt: string
   /** Shows a save dialog and writes the file. Returns the file name, or null if cancelled. */
@@ -64,6 +117,11 @@ export interface DesktopBridge extends Bridge {
   savePdf(title: string): Promise<Outcome<string | null, CallError>>
   /** Shows a folder dialog. Returns the path, or null if cancelled. */
   chooseFolder(): Promise<string | null>
+  /** Shows the system's dialog, which needs no click or key in the page. Null if cancelled. */
+  pickFiles(request: PickRequest): Promise<readonly PickedFile[] | null>
+  /** Null if the file cannot be read, or has changed since it was picked. */
+  readPicked(part: PickedPart): Promise<Uint8Array<ArrayBuffer> | null>
+  copyText(text: string): Promise<void>
   /** Opens a read-only copy in the system's default program. */
   openFile(file: OutsideFile): Promise<Outcome<null, CallError>>
   /** Opens an https, http or mailto address outside; the main process checks it again. */

@@ -237,7 +237,8 @@ test('the desktop app shows its options as the shell reports them, and learns of
     const names = ['getOptions', 'setOption', 'setLanguage', 'setShortcuts', 'pauseShortcuts']
     const calls = names.map((name) => [name, (...given: unknown[]) => shell.tell(name, ...given)])
     const preferences = { ...Object.fromEntries(calls), onOptions: () => () => {} }
-    shell.quire = { call: shell.ask, subscribe: () => () => {}, preferences }
+    const menus = { setDisabled: async () => {}, onContextMenu: () => {} }
+    shell.quire = { call: shell.ask, subscribe: () => () => {}, preferences, menus }
   })
   await page.goto(device.open.replace(/#.*/, ''))
   await text(page).waitFor()

@@ -466,13 +466,18 @@ test('in the desktop app the page uses the preload bridge and receives native me
   await page.exposeFunction('ask', (name: never, request: unknown) => device.call(name, request))
   await page.addInitScript(() => {
     const shell = window as unknown as Record<string, unknown>
+    const listeners: ((id: string) => void)[] = []
+    shell.choose = (id: string) => {
+      for (const listener of listeners) listener(id)
+    }
     shell.quire = {
       call: shell.ask,
       subscribe: () => () => {},
       export: async () => ({ ok: true, value: 'everything.zip' }),
       openLink: async () => {},
-      onCommand: (listener: unknown) => {
-        shell.choose = listener
+      menus: { setDisabled: async () => {}, onContextMenu: () => {} },
+      onCommand: (listener: (id: string) => void) => {
+        listeners.push(listener)
         return () => {}
       },
     }

@@ -1,12 +1,13 @@
 /** Folders travel to and from the local API as archives. Loaded on demand, because of its libraries. */
-import { createReadStream, createWriteStream, type Stats } from 'node:fs'
-import { access, constants, lstat, mkdir, readdir, stat, utimes } from 'node:fs/promises'
+import { createReadStream, createWriteStream } from 'node:fs'
+import { mkdir, stat, utimes } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import { pipeline } from 'node:stream/promises'
 import { pack } from 'tar-stream'
 import { openPromise } from 'yauzl'
 import type { ImportReport } from '../../../src-shared/ipc/imports.ts'
-import { isLeftOut, isNoteFile } from '../../../src-shared/notes/file-names.ts'
+import { isNoteFile } from '../../../src-shared/notes/file-names.ts'
+import { listFolder } from '../../features/import/folder-listing.ts'
 import { CommandError } from './command.ts'
 
 /** A file, or a folder as an archive. */
@@ -23,19 +24,10 @@ export interface ImportSource {
   read(): AsyncIterable<Uint8Array>
 }
 
-/** Its presence tells an Obsidian vault from an export that looks alike. */
-const vaultMark = /^\.obsidian\/(app\.json)?$/
 const tarBlockBytes = 512
 
-interface Listing {
-  readonly files: { readonly path: string; readonly stats: Stats }[]
-  readonly refused: { readonly path: string; readonly reason: string }[]
-}
-
 export async function packFolder(folder: string): Promise<ImportSource> {
-  const listing: Listing = { files: [], refused: [] }
-  await listInto(listing, folder, '')
-  const { files, refused } = listing
+  const { files, refused } = await listFolder(folder)
   if (files.length === 0) throw new CommandError(`There’s nothing to import in ${folder}.`)
   const source = basename(folder)
   const read = (): AsyncIterable<Uint8Array> => {
@@ -55,27 +47,6 @@ export async function packFolder(folder: string): Promise<ImportSource> {
   const size = files.reduce((sum, { stats }) => sum + stats.size + 1.5 * tarBlockBytes, 0)
   const notes = files.filter(({ path }) => isNoteFile(path)).length
   return { name: `${source}.tar`, source, size, notes, refused, read }
-}
-
-async function listInto(listing: Listing, root: string, prefix: string): Promise<void> {
-  const entries = await readdir(join(root, prefix), { withFileTypes: true })
-  for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
-    let path = prefix + entry.name
-    try {
-      // Windows lists every reparse point as a link, the placeholders of OneDrive and Dropbox too.
-      const type = entry.isSymbolicLink() ? await lstat(join(root, path)) : entry
-      if (type.isDirectory()) path += '/'
-      if (isLeftOut(path) && !vaultMark.test(path)) continue
-      if (type.isDirectory()) await listInto(listing, root, path)
-      else if (type.isFile()) {
-        await access(join(root, path), constants.R_OK)
-        listing.files.push({ path, stats: await stat(join(root, path)) })
-      } else listing.refused.push({ path, reason: 'It’s a link or a special file.' })
-    } catch (error) {
-      const { code } = error as NodeJS.ErrnoException
-      listing.refused.push({ path, reason: `It couldn’t be read (${code}).` })
-    }
-  }
 }
 
 /** The library refuses names that lead out of the folder. Never overwrites a file. */

@@ -21,6 +21,9 @@ export const channels = {
   saveHtml: 'desktop/save-html',
   savePdf: 'desktop/save-pdf',
   chooseFolder: 'desktop/choose-folder',
+  pickFiles: 'desktop/pick-files',
+  readPicked: 'desktop/read-picked',
+  copyText: 'desktop/copy-text',
   openFile: 'desktop/open-file',
   openLink: 'desktop/open-link',
   openNote: 'desktop/open-note',
@@ -36,6 +39,10 @@ export const channels = {
   leaving: 'desktop/leaving',
   left: 'desktop/left',
   command: 'desktop/command',
+  disabledCommands: 'desktop/disabled-commands',
+  contextWanted: 'desktop/context-wanted',
+  contextOffer: 'desktop/context-offer',
+  contextChosen: 'desktop/context-chosen',
 } as const
 
 export function eventChannel(name: EventName): string {

@@ -1,13 +1,28 @@
 import type { ContextMenuParams, MenuItemConstructorOptions } from 'electron'
+import { z } from 'zod'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { pastePlainItem } from './menu.ts'
+import { type ItemSource, itemsOf, separated } from './menu.ts'
+import { formatting, menuRowsMax } from './menu-layout.ts'
+import { withMnemonics } from './mnemonics.ts'
 import { outsideAddress } from './navigation.ts'
+import { editingItems } from './shell-items.ts'
 
-export interface ContextActions {
+/** The page's `ContextOffer`, as the preload sends it. */
+export const offerSchema = z.object({
+  items: z.array(z.object({ id: z.string(), label: z.string() })).max(menuRowsMax),
+  isNoteText: z.boolean(),
+})
+
+export type Offer = z.infer<typeof offerSchema>
+
+export interface ContextActions extends Omit<ItemSource, 'shellItems'> {
   correct(word: string): void
   learn(word: string): void
   copy(text: string): void
+  copyImage(): void
   openLink(address: string): void
+  /** Runs one of the page's items. */
+  choose(id: string): void
   /** Enables spell checking. Null if it is already enabled or the system does it. */
   readonly checkSpelling: (() => void) | null
 }
@@ -19,59 +34,75 @@ type Params = Pick<
   | 'isEditable'
   | 'selectionText'
   | 'linkURL'
+  | 'hasImageContents'
   | 'editFlags'
 >
 
-type Items = readonly MenuItemConstructorOptions[]
+type Items = MenuItemConstructorOptions[]
 
 /** The items of the context menu. Empty: show no menu. */
-export function contextTemplate(
-  params: Params,
-  actions: ContextActions,
-): MenuItemConstructorOptions[] {
-  const groups = [spelling(params, actions), link(params, actions), editing(params)]
-  return groups
-    .filter((group) => group.length > 0)
-    .flatMap((group, at) => (at === 0 ? group : [{ type: 'separator' as const }, ...group]))
+export function contextTemplate(params: Params, offer: Offer, actions: ContextActions): Items {
+  const { isEditable } = params
+  const { checkSpelling, platform } = actions
+  const offered = offer.items.map(({ id, label }) => ({
+    id,
+    label,
+    click: () => actions.choose(id),
+  }))
+  const groups = [
+    corrections(params, actions),
+    [...picture(params, actions), ...(offered.length > 0 ? offered : link(params, actions))],
+    editing(params, offer),
+    isEditable && offer.isNoteText ? itemsOf(formatting(), { ...actions, shellItems: {} }) : [],
+    isEditable && checkSpelling !== null
+      ? [{ id: 'spelling', label: t('Check spelling…'), click: checkSpelling }]
+      : [],
+  ]
+  return withMnemonics(separated(groups), platform)
 }
 
-function spelling(
+function corrections(
   { misspelledWord, dictionarySuggestions, isEditable }: Params,
   actions: ContextActions,
-) {
-  if (!isEditable) return []
-  const { checkSpelling } = actions
-  if (checkSpelling !== null) return [{ label: t('Check spelling…'), click: checkSpelling }]
-  if (misspelledWord === '') return []
-  const suggestions: Items = dictionarySuggestions.map((word) => ({
+): Items {
+  if (!isEditable || misspelledWord === '') return []
+  const suggestions = dictionarySuggestions.map((word) => ({
     label: word,
     click: () => actions.correct(word),
   }))
-  const none: Items = [{ label: t('No suggestions'), enabled: false }]
   return [
-    ...(suggestions.length === 0 ? none : suggestions),
-    { label: t('Add to dictionary'), click: () => actions.learn(misspelledWord) },
+    ...(suggestions.length === 0 ? [{ label: t('No suggestions'), enabled: false }] : suggestions),
+    { id: 'dictionary', label: t('Add to dictionary'), click: () => actions.learn(misspelledWord) },
   ]
 }
 
+function picture({ hasImageContents }: Params, { copyImage }: ContextActions): Items {
+  return hasImageContents ? [{ id: 'image', label: t('Copy image'), click: copyImage }] : []
+}
+
+/** For an anchor that the page offers nothing for. */
 function link({ linkURL }: Params, actions: ContextActions): Items {
   const address = outsideAddress(linkURL)
   if (address === null) return []
   return [
-    { label: t('Open link'), click: () => actions.openLink(address) },
-    { label: t('Copy link'), click: () => actions.copy(address) },
+    { id: 'link.open', label: t('Open link'), click: () => actions.openLink(address) },
+    { id: 'link.copy', label: t('Copy link'), click: () => actions.copy(address) },
   ]
 }
 
-function editing({ isEditable, selectionText, editFlags }: Params): Items {
-  const copy: Items = [{ role: 'copy', label: t('Copy'), enabled: editFlags.canCopy }]
-  if (!isEditable) return selectionText === '' ? [] : copy
+/** A picture in a note is not editable itself, but the page has selected it. */
+function editing({ isEditable, selectionText, editFlags }: Params, { isNoteText }: Offer): Items {
+  const items = editingItems()
+  const item = (id: keyof typeof items, enabled: boolean) => ({ ...items[id], id, enabled })
+  const cut = item('cut', editFlags.canCut)
+  const copy = item('copy', editFlags.canCopy)
+  if (!isEditable && isNoteText && editFlags.canCut) return [cut, copy]
+  if (!isEditable) return selectionText === '' ? [] : [copy]
   return [
-    { role: 'cut', label: t('Cut'), enabled: editFlags.canCut },
-    ...copy,
-    { role: 'paste', label: t('Paste'), enabled: editFlags.canPaste },
-    { ...pastePlainItem(), enabled: editFlags.canPaste },
-    { type: 'separator' },
-    { role: 'selectAll', label: t('Select all') },
+    cut,
+    copy,
+    item('paste', editFlags.canPaste),
+    item('paste-plain', editFlags.canPaste),
+    item('select-all', true),
   ]
 }

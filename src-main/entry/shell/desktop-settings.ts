@@ -7,6 +7,8 @@ import type { ChangedShortcuts } from '../../../src-shared/ipc/desktop.ts'
 import { type Placement, parsePlacement } from './window-options.ts'
 
 export const coloursSchema = z.enum(['system', 'light', 'dark'])
+/** What a file dialog is for. `save`: a copy of an attachment. `choose`: a folder for backups or the mirror. */
+const folderUseSchema = z.enum(['attach', 'import', 'export', 'save', 'choose'])
 const off = z.boolean().catch(false)
 
 /** Stored in Chromium's profile folder. Losing these settings does not affect any note. An invalid field gets its default. */
@@ -23,6 +25,8 @@ const schema = z.object({
   shortcuts: z.unknown().transform(parseShortcuts).catch({}),
   /** The user agreed to store the device key in a plain file if the system has no key ring. */
   isOpenKeyAgreed: off,
+  /** Where each kind of file dialog was last used. */
+  folders: z.partialRecord(folderUseSchema, z.string()).catch({}),
   /** The windows that were last open. The last entry is restored in front. */
   windows: z
     .array(z.unknown())
@@ -31,6 +35,7 @@ const schema = z.object({
 })
 
 export type DesktopSettings = Readonly<z.infer<typeof schema>>
+export type FolderUse = z.infer<typeof folderUseSchema>
 export type Colours = z.infer<typeof coloursSchema>
 
 export function parseLanguage(value: unknown): LanguageSetting {

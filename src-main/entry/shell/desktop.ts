@@ -65,7 +65,7 @@ export class DesktopApp {
       remembered: () => settings.get().windows,
       changed: (placements) => settings.change({ windows: placements }),
       opened: (window) => {
-        this.#preferences.offerMenu(window.webContents)
+        this.#preferences.menus.follow(window)
         // A dead page has nothing left to save. A signal to all of the app's processes ends the pages too.
         const { id } = window.webContents
         window.webContents.on('render-process-gone', () => this.#flushing.left(id, null))
@@ -88,7 +88,7 @@ export class DesktopApp {
       quickNote: () => this.#windows.openQuick(),
       quit: () => app.quit(),
     })
-    serveIpc(device, {
+    serveIpc(device, settings, {
       openNote: (note) => this.#windows.openNote(note),
       ready: (contentsId) => this.#windows.pageReady(contentsId),
       dismiss: (contentsId) => this.#windows.closeQuick(contentsId),

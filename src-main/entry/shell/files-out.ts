@@ -6,7 +6,7 @@ import { chmod, mkdtemp, rename, rm } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
-import { app, shell, type WebContents } from 'electron'
+import { app, shell } from 'electron'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { portableFileName } from '../../../src-shared/files/choosing.ts'
 import { mayBeOpened } from '../../../src-shared/files/media.ts'
@@ -15,29 +15,28 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import { outsideFileSchema } from '../../../src-shared/ipc/schemas.ts'
 import type { FileApi, OpenedFile } from '../../features/attachments/file-api.ts'
 import { retryWhileBusy } from '../../storage/host/busy-retry.ts'
-import { askWhereToSave, type Proposal } from './file-dialogs.ts'
+import { askWhereToSave, type DialogOwner, type Proposal } from './file-dialogs.ts'
 
 export type Saved = Outcome<string | null, CallError>
 
 export async function saveFile(
-  sender: WebContents,
+  owner: DialogOwner,
   files: FileApi,
   request: unknown,
 ): Promise<Saved> {
   const { hash, name } = outsideFileSchema.parse(request)
   const opened = await files.content(hash)
   if (opened === null) return notHere()
-  const defaultPath = join(app.getPath('downloads'), portableFileName(name))
-  return saveAs(sender, { defaultPath }, bytesOf(opened))
+  return saveAs(owner, { use: 'save', name }, bytesOf(opened))
 }
 
 /** Asks where to save, and only then reads the bytes. Returns the file name, or null if the user cancels. */
 export async function saveAs(
-  sender: WebContents,
+  owner: DialogOwner,
   proposal: Proposal,
   bytes: AsyncIterable<Uint8Array>,
 ): Promise<Saved> {
-  const path = await askWhereToSave(sender, proposal)
+  const path = await askWhereToSave(owner, proposal)
   return path === null ? ok(null) : writeWhole(path, bytes)
 }
 
@@ -69,7 +68,9 @@ export async function openFile(
   const written = await writeWhole(path, bytesOf(opened))
   if (!written.ok) return written
   await chmod(path, 0o400)
-  const problem = await shell.openPath(path)
+  const opening = shell.openPath(path)
+  // On Linux, Electron may never report the result, and the page's call would fail when it is collected.
+  const problem = process.platform === 'linux' ? '' : await opening
   return problem === '' ? ok(null) : fail({ kind: 'not-written', message: problem })
 }
 

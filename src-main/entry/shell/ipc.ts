@@ -1,16 +1,25 @@
-import { join } from 'node:path'
-import { app, type IpcMainInvokeEvent, ipcMain, type WebContents } from 'electron'
+import { clipboard, type IpcMainInvokeEvent, ipcMain, type WebContents } from 'electron'
+import { z } from 'zod'
 import { isNoteId, type NoteId } from '../../../src-shared/base/ids.ts'
 import { fail } from '../../../src-shared/base/outcome.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { isCommandId } from '../../../src-shared/ipc/commands.ts'
 import { desktopOptionNames, type Unconfirmed } from '../../../src-shared/ipc/desktop.ts'
 import { chosenNotesSchema, describeIssues } from '../../../src-shared/ipc/schemas.ts'
+import { localTimeOf } from '../../../src-shared/time/local-time.ts'
 import { type DeviceEvent, isForWindow } from '../../app/device/device-events.ts'
 import type { Device } from '../../app/device/open-device.ts'
 import { handlers, isCallName } from '../operations/window-handlers.ts'
 import { callChannel, channels, eventChannel } from './channels.ts'
-import { coloursSchema, parseLanguage, parseShortcuts } from './desktop-settings.ts'
-import { askForFolder } from './file-dialogs.ts'
+import { offerSchema } from './context-menu.ts'
+import {
+  coloursSchema,
+  parseLanguage,
+  parseShortcuts,
+  type SettingsFile,
+} from './desktop-settings.ts'
+import { askForFolder, type DialogOwner } from './file-dialogs.ts'
+import { pickFiles, readPicked } from './files-in.ts'
 import { openFile, type Saved, saveAs, saveFile } from './files-out.ts'
 import { parseUnconfirmed } from './flushing.ts'
 import { isAppFrame } from './navigation.ts'
@@ -34,7 +43,8 @@ export interface ShellActions {
 }
 
 /** Serves the window API over Electron's IPC. Every sender is checked here; the handlers validate the arguments. */
-export function serveIpc(device: Device, actions: ShellActions): void {
+export function serveIpc(device: Device, settings: SettingsFile, actions: ShellActions): void {
+  const ownerOf = ({ sender }: IpcMainInvokeEvent): DialogOwner => ({ contents: sender, settings })
   const table = handlers(device)
   const erase: (typeof table)['devices/erase'] = async (request, window) => {
     const erased = await table['devices/erase'](request, window)
@@ -46,12 +56,15 @@ export function serveIpc(device: Device, actions: ShellActions): void {
     if (!isCallName(name)) throw new Error('no such call')
     return callHandlers[name](request, windowName(event.sender.id))
   })
-  guarded(channels.export, (event, ids) => exportTo(event.sender, device, ids))
-  guarded(channels.saveFile, (event, file) => saveFile(event.sender, device.files, file))
+  guarded(channels.export, (event, ids, title) => exportTo(ownerOf(event), device, ids, title))
+  guarded(channels.saveFile, (event, file) => saveFile(ownerOf(event), device.files, file))
   guarded(channels.readFile, (_event, hash) => readFile(device.files, hash))
-  guarded(channels.saveHtml, (event, title, html) => saveHtml(event.sender, title, html))
-  guarded(channels.savePdf, (event, title) => savePdf(event.sender, title))
-  guarded(channels.chooseFolder, (event) => askForFolder(event.sender))
+  guarded(channels.saveHtml, (event, title, html) => saveHtml(ownerOf(event), title, html))
+  guarded(channels.savePdf, (event, title) => savePdf(ownerOf(event), title))
+  guarded(channels.chooseFolder, (event) => askForFolder(ownerOf(event)))
+  guarded(channels.pickFiles, (event, request) => pickFiles(ownerOf(event), request))
+  guarded(channels.readPicked, (event, request) => readPicked(event.sender, request))
+  guarded(channels.copyText, async (_event, text) => clipboard.writeText(z.string().parse(text)))
   guarded(channels.openFile, (_event, file) => openFile(device.files, file))
   guarded(channels.openLink, (_event, text) => openOutside(text))
   guarded(channels.openNote, async (_event, note) => {
@@ -64,7 +77,7 @@ export function serveIpc(device: Device, actions: ShellActions): void {
   )
 }
 
-/** Serves `DesktopPreferences` and the theme. */
+/** Serves `DesktopPreferences`, the theme and the menus. */
 export function servePreferences(preferences: Preferences): void {
   guarded(channels.colours, async (_event, given) => {
     const colours = coloursSchema.safeParse(given)
@@ -83,6 +96,12 @@ export function servePreferences(preferences: Preferences): void {
   )
   guarded(channels.pauseShortcuts, async (event, isPaused) =>
     event.sender.setIgnoreMenuShortcuts(isPaused === true),
+  )
+  guarded(channels.disabledCommands, async (event, ids) =>
+    preferences.menus.setDisabled(event.sender, z.string().array().parse(ids).filter(isCommandId)),
+  )
+  guarded(channels.contextOffer, async (event, offer) =>
+    preferences.menus.showContextMenu(event.sender, offerSchema.parse(offer)),
   )
 }
 
@@ -103,13 +122,17 @@ export function sendEvent(contents: WebContents, event: DeviceEvent): void {
   contents.send(eventChannel(event.name), event.event)
 }
 
-async function exportTo(sender: WebContents, device: Device, ids: unknown): Promise<Saved> {
+async function exportTo(
+  owner: DialogOwner,
+  device: Device,
+  ids: unknown,
+  title: unknown,
+): Promise<Saved> {
   const chosen = ids === null ? null : chosenNotesSchema.safeParse({ ids })
   if (chosen?.success === false) {
     return fail({ kind: 'malformed', message: describeIssues(chosen.error) })
   }
-  const day = new Date().toISOString().slice(0, 10)
-  const defaultPath = join(app.getPath('documents'), `Quire ${day}.zip`)
-  const filters = [{ name: t('Zip archive'), extensions: ['zip'] }]
-  return saveAs(sender, { defaultPath, filters }, device.transfer.exportZip(chosen?.data.ids))
+  const name = `${typeof title === 'string' ? title : 'Quire'} ${localTimeOf(new Date()).date}.zip`
+  const format = { name: t('Zip archive'), ending: 'zip' }
+  return saveAs(owner, { use: 'export', name, format }, device.transfer.exportZip(chosen?.data.ids))
 }

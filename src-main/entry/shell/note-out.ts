@@ -1,18 +1,17 @@
 /** Saves one note as PDF or HTML. The window renders it; this process asks where, and writes. */
-import { join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
-import { app, type WebContents } from 'electron'
+import { app } from 'electron'
 import { fail } from '../../../src-shared/base/outcome.ts'
-import { portableFileName } from '../../../src-shared/files/choosing.ts'
 import { isHash } from '../../../src-shared/files/file.ts'
 import type { FileApi } from '../../features/attachments/file-api.ts'
+import type { DialogOwner } from './file-dialogs.ts'
 import { type Saved, saveAs } from './files-out.ts'
 
 /** Elsewhere paper is A4. */
 const letterCountries = ['US', 'CA', 'MX', 'PH', 'CL', 'CO']
 
 async function save(
-  sender: WebContents,
+  owner: DialogOwner,
   title: unknown,
   ending: string,
   make: () => Promise<Uint8Array>,
@@ -25,19 +24,19 @@ async function save(
   async function* bytes(): AsyncIterable<Uint8Array> {
     yield await made
   }
-  const defaultPath = join(app.getPath('documents'), portableFileName(`${title}.${ending}`))
-  const filters = [{ name: ending.toUpperCase(), extensions: [ending] }]
-  return saveAs(sender, { defaultPath, filters }, bytes()).finally(() => settled)
+  const format = { name: ending.toUpperCase(), ending }
+  const proposal = { use: 'export', name: `${title}.${ending}`, format } as const
+  return saveAs(owner, proposal, bytes()).finally(() => settled)
 }
 
-export async function saveHtml(sender: WebContents, title: unknown, html: unknown): Promise<Saved> {
+export async function saveHtml(owner: DialogOwner, title: unknown, html: unknown): Promise<Saved> {
   if (typeof html !== 'string')
     return fail({ kind: 'malformed', message: 'html: expected a string' })
-  return save(sender, title, 'html', async () => Buffer.from(html))
+  return save(owner, title, 'html', async () => Buffer.from(html))
 }
 
 /** The window's print style sheet shows the note alone. */
-export function savePdf(contents: WebContents, title: unknown): Promise<Saved> {
+export function savePdf(owner: DialogOwner, title: unknown): Promise<Saved> {
   const pageSize = letterCountries.includes(app.getLocaleCountryCode()) ? 'Letter' : 'A4'
   const options = {
     pageSize,
@@ -46,7 +45,7 @@ export function savePdf(contents: WebContents, title: unknown): Promise<Saved> {
     generateTaggedPDF: true,
     generateDocumentOutline: true,
   } as const
-  return save(contents, title, 'pdf', () => contents.printToPDF(options))
+  return save(owner, title, 'pdf', () => owner.contents.printToPDF(options))
 }
 
 /** The page may show a file but not fetch it, and needs its bytes to put a picture into an HTML file. */

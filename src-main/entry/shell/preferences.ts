@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { app, clipboard, globalShortcut, Menu, nativeTheme, type WebContents } from 'electron'
+import { app, globalShortcut, nativeTheme } from 'electron'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import type { LanguageSetting } from '../../../src-shared/i18n/languages.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
@@ -10,15 +10,15 @@ import type {
 } from '../../../src-shared/ipc/desktop.ts'
 import { appVersion } from '../../app/version.ts'
 import { channels } from './channels.ts'
-import { contextTemplate } from './context-menu.ts'
 import type { Colours, SettingsFile } from './desktop-settings.ts'
 import { applyLanguage } from './language.ts'
 import { isLoginItemStale, openAtLogin, opensAtLogin } from './login-item.ts'
 import { menuTemplate } from './menu.ts'
-import { openOutside, openPath } from './outside.ts'
+import { openPath } from './outside.ts'
 import { checkSpelling } from './pages.ts'
 import { notice, type Question, showQuestion } from './question.ts'
 import { quickNoteShortcut } from './quick-note-shortcut.ts'
+import { WindowMenus } from './window-menus.ts'
 import type { Windows } from './windows.ts'
 
 export interface PreferencesPorts {
@@ -36,10 +36,17 @@ const quickNote = quickNoteShortcut(platform)
 
 /** The user's desktop settings and the menus that change them. */
 export class Preferences {
+  readonly menus: WindowMenus
   readonly #ports: PreferencesPorts
 
   constructor(ports: PreferencesPorts) {
     this.#ports = ports
+    this.menus = new WindowMenus({
+      front: () => ports.windows.front,
+      shortcuts: () => ports.settings.get().shortcuts,
+      spellingSwitch: () =>
+        this.options.spelling === false ? () => void this.turn('spelling', true) : null,
+    })
     const { colours, spelling, quickNoteKeys: hasKeys } = ports.settings.get()
     nativeTheme.themeSource = colours
     checkSpelling(platform, spelling)
@@ -108,21 +115,6 @@ export class Preferences {
     for (const { webContents } of windows.all) webContents.send(channels.optionsChanged, options)
   }
 
-  /** Installs the window's context menu. */
-  offerMenu(contents: WebContents): void {
-    contents.on('context-menu', (_event, params) => {
-      const isChecked = platform === 'darwin' || this.#ports.settings.get().spelling
-      const template = contextTemplate(params, {
-        correct: (word) => contents.replaceMisspelling(word),
-        learn: (word) => contents.session.addWordToSpellCheckerDictionary(word),
-        copy: (text) => clipboard.writeText(text),
-        openLink: (address) => void openOutside(address),
-        checkSpelling: isChecked ? null : () => void this.turn('spelling', true),
-      })
-      if (template.length > 0) Menu.buildFromTemplate(template).popup()
-    })
-  }
-
   async #openAtLogin(on: boolean): Promise<void> {
     try {
       openAtLogin(platform, on)
@@ -155,7 +147,7 @@ export class Preferences {
       licences: () => void openPath(licences),
       notesFolder: () => void openPath(notes),
     })
-    Menu.setApplicationMenu(Menu.buildFromTemplate(template))
+    this.menus.setBar(template)
   }
 }
 

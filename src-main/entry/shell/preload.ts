@@ -1,7 +1,12 @@
 import { contextBridge, ipcRenderer } from 'electron'
 import { type CommandId, isCommandId } from '../../../src-shared/ipc/commands.ts'
 import type { EventName, Events } from '../../../src-shared/ipc/contract.ts'
-import type { DesktopBridge, DesktopOptions, Unconfirmed } from '../../../src-shared/ipc/desktop.ts'
+import type {
+  ContextOffer,
+  DesktopBridge,
+  DesktopOptions,
+  Unconfirmed,
+} from '../../../src-shared/ipc/desktop.ts'
 import { callChannel, channels, eventChannel, inlineFilesUrl, isEventName } from './channels.ts'
 
 /** A page that is still loading has no unsaved edits. */
@@ -16,6 +21,17 @@ let early: CommandId | null = null
 const endEarly = onCommand((id) => {
   early = id
 })
+
+/** A page that is still loading adds nothing to a context menu. */
+let describeClick = (): ContextOffer => ({ items: [], isNoteText: false })
+let offered: ContextOffer['items'] = []
+listen(channels.contextWanted, () => {
+  const { items, isNoteText } = describeClick()
+  offered = items
+  const rows = items.map(({ id, label }) => ({ id, label }))
+  void ipcRenderer.invoke(channels.contextOffer, { items: rows, isNoteText })
+})
+listen(channels.contextChosen, (chosen) => offered.find(({ id }) => id === chosen)?.run())
 
 /** The whole API exposed to the page. It contains no Electron objects. */
 const desktop: DesktopBridge = {
@@ -39,8 +55,17 @@ const desktop: DesktopBridge = {
   saveHtml: (title, html) => ipcRenderer.invoke(channels.saveHtml, title, html),
   savePdf: (title) => ipcRenderer.invoke(channels.savePdf, title),
   chooseFolder: () => ipcRenderer.invoke(channels.chooseFolder),
+  pickFiles: (request) => ipcRenderer.invoke(channels.pickFiles, request),
+  readPicked: (part) => ipcRenderer.invoke(channels.readPicked, part),
+  copyText: (text) => ipcRenderer.invoke(channels.copyText, text),
+  menus: {
+    setDisabled: (ids) => ipcRenderer.invoke(channels.disabledCommands, ids),
+    onContextMenu: (listener) => {
+      describeClick = listener
+    },
+  },
   openFile: (file) => ipcRenderer.invoke(channels.openFile, file),
-  export: (ids) => ipcRenderer.invoke(channels.export, ids),
+  export: (ids, title) => ipcRenderer.invoke(channels.export, ids, title),
   openLink: (address) => ipcRenderer.invoke(channels.openLink, address),
   openNote: (note) => ipcRenderer.invoke(channels.openNote, note),
   choose: (colours) => ipcRenderer.invoke(channels.colours, colours),

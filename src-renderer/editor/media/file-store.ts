@@ -4,7 +4,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { AddedFile, FileInfo } from '../../../src-shared/ipc/files.ts'
 import { attempt, type WindowBridge, whenConnected } from '../../bridge/bridge.ts'
 import { createLinkLookup } from '../../bridge/link-lookup.ts'
-import { base64Of, uploadBatchBytes } from '../../bridge/upload.ts'
+import { base64Of, type NamedBytes, uploadBatchBytes } from '../../bridge/upload.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
 import type { Readable } from '../../ui/store.ts'
 
@@ -23,7 +23,7 @@ export interface FilesView extends Readable<number> {
   /** Stores a web picture as a file of the note. */
   saveFromWeb(note: NoteId, address: string): Promise<Outcome<AddedFile, string>>
   /** Uploads a file to the device. */
-  add(note: NoteId, file: File): Promise<Outcome<AddedFile, string>>
+  add(note: NoteId, file: NamedBytes): Promise<Outcome<AddedFile, string>>
   /** Whether another program or a new tab can open the file. */
   opens(file: FileInfo): boolean
 }
@@ -77,7 +77,7 @@ export function nameOf({ path }: Pick<FileInfo, 'path'>): string {
 async function upload(
   bridge: Pick<WindowBridge, 'call'>,
   note: NoteId,
-  file: File,
+  file: NamedBytes,
 ): Promise<Outcome<AddedFile, string>> {
   const run = crypto.randomUUID()
   const { name, size } = file

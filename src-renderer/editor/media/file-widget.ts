@@ -5,6 +5,7 @@ import { mediaKindOf } from '../../../src-shared/files/media.ts'
 import { currentLocale, t } from '../../../src-shared/i18n/translate.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
 import { decodePercents } from '../../../src-shared/markdown/destination.ts'
+import { offerItems } from '../../bridge/context-items.ts'
 import type { FoundLink } from '../../markdown/file-links.ts'
 import { type IconName, icon } from '../preview/icons.ts'
 import { mediaSourceAt } from '../preview/inline-builder.ts'
@@ -69,6 +70,7 @@ export class FileWidget extends WidgetType {
   override toDOM(view: EditorView): HTMLElement {
     const box = this.#content(view)
     if (this.#found.isEmbedded) enterOnClick(view, box, () => 2)
+    box.addEventListener('contextmenu', (event) => this.#offerItems(event, box, view))
     return box
   }
 
@@ -81,6 +83,31 @@ export class FileWidget extends WidgetType {
     picture.width = width
     markIcon(picture)
     return true
+  }
+
+  /** Also selects an embed, so that Cut and Copy act on it. */
+  #offerItems(event: Event, box: HTMLElement, view: EditorView): void {
+    const source = view.contentDOM.contains(box) ? mediaSourceAt(view, view.posAtDOM(box)) : null
+    const { from, to } = view.state.selection.main
+    if (source !== null && !view.state.readOnly) {
+      const isSelected = from <= source.from && source.to <= to
+      view.focus()
+      if (!isSelected)
+        view.dispatch({ selection: { anchor: source.from, head: source.to }, userEvent: 'select' })
+    }
+    const file = this.#file
+    if (!file?.isHere || file.isTrashed) return
+    const { enlarge, open, save, store } = this.#ports
+    const alt = box.querySelector('img')?.alt
+    offerItems(event, [
+      ...(alt === undefined
+        ? []
+        : [{ id: 'enlarge', label: t('Enlarge'), run: () => enlarge(file, alt) }]),
+      ...(store.opens(file)
+        ? [{ id: 'open', label: t('Open outside Quire'), run: () => open(file) }]
+        : []),
+      { id: 'save', label: t('Save…'), run: () => save(file) },
+    ])
   }
 
   #content(view: EditorView): HTMLElement {

@@ -1,7 +1,9 @@
+import type { EditorState } from '@codemirror/state'
 import type { SyntaxNode } from '@lezer/common'
 import { renderAddress } from '../../markdown/links.ts'
 import { sourceOf } from '../../markdown/rendering.ts'
 import type { Construct } from './construct.ts'
+import { addressItems } from './link-items.ts'
 import { linkPorts } from './link-ports.ts'
 
 /** The parser also calls the destination of a Markdown link a URL. */
@@ -19,6 +21,12 @@ export function completeAddress(address: string): string | null {
   return /^[^\s/]+@[^\s/]+$/.test(address) ? `mailto:${address}` : null
 }
 
+function bareAddress(url: SyntaxNode, state: EditorState): string | null {
+  return url.name === 'URL' && isBare(url)
+    ? completeAddress(state.sliceDoc(url.from, url.to))
+    : null
+}
+
 /** Addresses that stand by themselves, with or without `<>`. */
 export const addresses: Construct = {
   nodes: ['URL', 'Autolink'],
@@ -32,10 +40,13 @@ export const addresses: Construct = {
     draw.hide(url.to, to)
   },
   follow: (url, { state }) => {
-    const address =
-      url.name === 'URL' && isBare(url) ? completeAddress(state.sliceDoc(url.from, url.to)) : null
+    const address = bareAddress(url, state)
     if (address !== null) state.facet(linkPorts).openAddress(address)
     return address !== null
+  },
+  linkItems: (url, { state }) => {
+    const address = bareAddress(url, state)
+    return address === null ? null : addressItems(address, state.facet(linkPorts).openAddress)
   },
   html: (rendering, node) => {
     const text = sourceOf(rendering, node.getChild('URL') ?? node)

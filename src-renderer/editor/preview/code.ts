@@ -3,6 +3,7 @@ import { type EditorView, WidgetType } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { closestNode } from '../../../src-shared/markdown/syntax-nodes.ts'
+import { copyText } from '../../bridge/clipboard.ts'
 import { type Rendering, sourceOf } from '../../markdown/rendering.ts'
 import { codeOf } from './code-text.ts'
 import type { Construct, InlineDraw } from './construct.ts'
@@ -64,9 +65,7 @@ class CopyButton extends WidgetType {
       const node = closestNode(syntaxTree(view.state).resolve(view.posAtDOM(button), -1), ...nodes)
       if (node === null) return
       try {
-        await navigator.clipboard.writeText(
-          codeOf((from, to) => view.state.sliceDoc(from, to), node),
-        )
+        await copyText(codeOf((from, to) => view.state.sliceDoc(from, to), node))
         show('check', t('Copied'))
       } catch {
         show('cross', t('Couldn’t copy'))

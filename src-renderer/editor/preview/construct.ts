@@ -1,6 +1,7 @@
 import { type EditorState, Facet, type Line } from '@codemirror/state'
 import type { Decoration, EditorView, WidgetType } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
+import type { ContextItem } from '../../../src-shared/ipc/desktop.ts'
 import type { Read } from '../../../src-shared/markdown/span.ts'
 import type { Html } from '../../markdown/rendering.ts'
 import type { LineLayout } from './line-layout.ts'
@@ -21,6 +22,8 @@ export interface Construct {
   readonly html?: Html
   /** Acts on a click on text that was drawn with `clickable`, or on Alt-Enter. False: there is nothing to follow here. */
   follow?(node: SyntaxNode, view: EditorView, event: MouseEvent | KeyboardEvent): boolean
+  /** For the context menu of a link. Null: the node is none. */
+  linkItems?(node: SyntaxNode, view: EditorView): readonly ContextItem[] | null
 }
 
 interface Draw {

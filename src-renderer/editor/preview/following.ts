@@ -3,19 +3,38 @@ import { syntaxTree } from '@codemirror/language'
 import type { Extension } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
-import { construct } from './construct.ts'
+import { offerItems } from '../../bridge/context-items.ts'
+import { type Construct, construct } from './construct.ts'
 
 type Gesture = MouseEvent | KeyboardEvent
 
-function followAt(view: EditorView, at: number, side: 1 | -1, event: Gesture): boolean {
+/** The nodes around a position with their constructs, from the inside out. */
+function* constructsAt(
+  view: EditorView,
+  at: number,
+  side: 1 | -1,
+): Generator<[Construct, SyntaxNode]> {
   const constructs = view.state.facet(construct)
   let node: SyntaxNode | null = syntaxTree(view.state).resolveInner(at, side)
   for (; node !== null; node = node.parent) {
-    for (const each of constructs.get(node.name) ?? []) {
-      if (each.follow?.(node, view, event)) return true
-    }
+    for (const each of constructs.get(node.name) ?? []) yield [each, node]
   }
-  return false
+}
+
+function followAt(view: EditorView, at: number, side: 1 | -1, event: Gesture): boolean {
+  return [...constructsAt(view, at, side)].some(([each, node]) => each.follow?.(node, view, event))
+}
+
+function offerLinkItems(event: MouseEvent, view: EditorView): void {
+  const link = event.target instanceof Element ? event.target.closest('.md-link') : null
+  // A key opens the menu for the cursor's place.
+  const isByKey = event.button !== 2 && !event.ctrlKey
+  if (link === null && !isByKey) return
+  const at = link === null ? view.state.selection.main.head : view.posAtDOM(link)
+  for (const [each, node] of constructsAt(view, at, 1)) {
+    const items = each.linkItems?.(node, view)
+    if (items) offerItems(event, items)
+  }
 }
 
 export function followAtCursor(view: EditorView, event: Gesture): boolean {
@@ -56,6 +75,7 @@ export const following: Extension = EditorView.domEventHandlers({
   mousedown: (event) => isFollowing(event) && (clickableAt(event) !== null || isOnSource(event)),
   click,
   auxclick: click,
+  contextmenu: offerLinkItems,
   keydown: (event, view) => {
     if (event.key !== 'Enter') return false
     const focused = clickableAt(event)

@@ -1,11 +1,13 @@
 import type { EditorView } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
 import type { Read } from '../../../src-shared/markdown/span.ts'
+import { offerItems } from '../../bridge/context-items.ts'
 import { picturesIn } from '../../markdown/file-links.ts'
 import { renderHtmlBlock } from '../../markdown/html.ts'
 import { sanitizeHtml } from '../../markdown/sanitize.ts'
 import { fileWidget } from '../media/embedded-files.ts'
 import type { Construct } from './construct.ts'
+import { addressItems } from './link-items.ts'
 import { linkPorts } from './link-ports.ts'
 import { drawFile } from './media.ts'
 import { RenderedWidget, type Renderer } from './rendered-widget.ts'
@@ -31,6 +33,7 @@ function activate(link: HTMLElement, view: EditorView): void {
   const open = () => view.state.facet(linkPorts).openAddress(address)
   Object.assign(link, { className: 'md-link', role: 'link', tabIndex: 0, title: address })
   link.addEventListener('click', open)
+  link.addEventListener('contextmenu', (event) => offerItems(event, addressItems(address, open)))
   link.addEventListener('keydown', ({ key }) => key === 'Enter' && open())
 }
 

@@ -7,6 +7,7 @@ import { htmlElement } from '../../../src-shared/markdown/html-elements.ts'
 import { attributeOf, picturesIn } from '../../markdown/file-links.ts'
 import { safeStyle } from '../../markdown/sanitize.ts'
 import type { Construct, InlineDraw } from './construct.ts'
+import { addressItems } from './link-items.ts'
 import { linkPorts } from './link-ports.ts'
 import { drawFile } from './media.ts'
 import { element } from './widgets.ts'
@@ -45,6 +46,10 @@ export const inlineHtml: Construct = {
     const address = attributeOf(state.sliceDoc(from, to), 'href')
     if (address !== null) state.facet(linkPorts).openAddress(address)
     return address !== null
+  },
+  linkItems: ({ from, to }, { state }) => {
+    const address = attributeOf(state.sliceDoc(from, to), 'href')
+    return address === null ? null : addressItems(address, state.facet(linkPorts).openAddress)
   },
 }
 

@@ -11,6 +11,7 @@ import { embedOf, renderEmbed, renderLink } from '../../markdown/links.ts'
 import { type Rendering, sourceOf } from '../../markdown/rendering.ts'
 import { fileOf, followToFile, hasFileEnding } from '../media/embedded-files.ts'
 import type { Construct, InlineDraw } from './construct.ts'
+import { addressItems, noteLinkItems } from './link-items.ts'
 import { linkPorts } from './link-ports.ts'
 import { asNoteLink, linkOf } from './link-targets.ts'
 import { drawAttachment, drawMedia } from './media.ts'
@@ -38,6 +39,15 @@ export const links: Construct = {
     if (link === null) return false
     if (!link.isLoose || fileOf(view.state, link)) followLink(view, link, event)
     return true
+  },
+  linkItems: (node, view) => {
+    const link = linkOf(view.state, node)
+    if (link === null) return null
+    return link.isExternal
+      ? addressItems(link.path, view.state.facet(linkPorts).openAddress)
+      : noteLinkItems(view.state.sliceDoc(link.from, link.to), (click) =>
+          followLink(view, link, click),
+        )
   },
   html: (rendering, node) => {
     const found = linkAt(node, rendering.read, rendering.definitions)

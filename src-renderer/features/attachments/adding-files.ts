@@ -10,6 +10,7 @@ import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { AddedFile } from '../../../src-shared/ipc/files.ts'
 import { localTimeOf } from '../../../src-shared/time/local-time.ts'
+import type { NamedBytes } from '../../bridge/upload.ts'
 import { linkWords } from '../../editor/media/embed-switch.ts'
 import { fileInsertion } from '../../editor/media/file-insertion.ts'
 import type { FilesView } from '../../editor/media/file-store.ts'
@@ -107,10 +108,10 @@ function named(file: File): File {
 export async function addFiles(
   session: NoteSession,
   store: Pick<FilesView, 'add'>,
-  { files, at }: { readonly files: readonly File[]; readonly at: number },
+  { files, at }: { readonly files: readonly NamedBytes[]; readonly at: number },
 ): Promise<string | null> {
   const id = crypto.randomUUID()
-  const waitFor = (left: readonly File[], at: number) => {
+  const waitFor = (left: readonly NamedBytes[], at: number) => {
     const label =
       left.length === 1
         ? t('Adding {name}…', { name: escapeBidi(left[0]?.name ?? '') })

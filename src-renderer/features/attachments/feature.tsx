@@ -1,6 +1,6 @@
 import { createRef, lazy } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { FileInput } from '../../ui/file-input.tsx'
+import { FilePicker, type FilePickerHandle } from '../../bridge/file-picker.tsx'
 import type { Feature } from '../../workspace/feature.tsx'
 import type { FileViewer } from '../../workspace/file-viewer.ts'
 import type { Services } from '../../workspace/services.ts'
@@ -16,7 +16,7 @@ export function attachmentsFeature(
 ): Feature & Pick<NoteFiles, 'attach'> {
   const files = createNoteFiles(services, viewers)
   const { router } = services
-  const picker = createRef<HTMLInputElement>()
+  const picker = createRef<FilePickerHandle>()
   return {
     attach: files.attach,
     providers: [provideFiles(files)],
@@ -27,20 +27,18 @@ export function attachmentsFeature(
     },
     editor: files.inText,
     commands: {
-      'note.attach': {
-        run: () => picker.current?.click(),
-        disabledReason: () => (router.current()?.trashed ? t('This note is in Trash.') : null),
-      },
+      'note.attach': () => picker.current?.open(),
     },
     slots: {
       window: () => (
         <>
-          <FileInput
+          <FilePicker
             ref={picker}
-            aria-label={t('Files to attach')}
-            onPick={(list) => {
+            purpose="attach"
+            label={t('Files to attach')}
+            onPick={(picked) => {
               router.focusText()
-              void files.attach([...list])
+              void files.attach(picked.map(({ file }) => file))
             }}
           />
           <PictureDialog />

@@ -5,6 +5,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { OutsideFile } from '../../../src-shared/ipc/desktop.ts'
 import type { AddedFile, FileInfo, ListedFile } from '../../../src-shared/ipc/files.ts'
 import { errorMessage, errorMessageOf } from '../../bridge/bridge.ts'
+import type { NamedBytes } from '../../bridge/upload.ts'
 import { embeddedFiles } from '../../editor/media/embedded-files.ts'
 import { createFileStore, type FilesView, nameOf } from '../../editor/media/file-store.ts'
 import { relinking } from '../../markdown/file-links.ts'
@@ -36,10 +37,10 @@ export interface NoteFiles {
   /** Undefined: the window cannot show this kind of file in a tab. */
   viewerOf(file: FileInfo): FileViewer | undefined
   /** Replaces the file everywhere in the open note. */
-  replace(file: FileInfo, other: File): Promise<void>
+  replace(file: FileInfo, other: NamedBytes): Promise<void>
   mark(file: ListedFile, as: 'kept' | 'trashed' | 'purged'): Promise<void>
   /** Adds files to the open note, at a place in its text; absent: at the cursor. */
-  attach(files: readonly File[], at?: number): Promise<void>
+  attach(files: readonly NamedBytes[], at?: number): Promise<void>
 }
 
 type NoteFilesPorts = Pick<Services, 'bridge' | 'notices' | 'additions' | 'workspace' | 'router'>
@@ -87,7 +88,7 @@ export function createNoteFiles(ports: NoteFilesPorts, viewers: readonly FileVie
       (note) => store.saveFromWeb(note, address),
       (_note, link) => link === address,
     )
-  const replace = (file: FileInfo, other: File): Promise<void> =>
+  const replace = (file: FileInfo, other: NamedBytes): Promise<void> =>
     relink(
       (note) => store.add(note, other),
       (note, link) => store.info(note, link)?.path === file.path,
@@ -105,7 +106,7 @@ export function createNoteFiles(ports: NoteFilesPorts, viewers: readonly FileVie
       notices.notify(count === 0 ? deleted : used, back)
     }
   }
-  const attach = async (files: readonly File[], at?: number): Promise<void> => {
+  const attach = async (files: readonly NamedBytes[], at?: number): Promise<void> => {
     const session = open()
     if (session === null || files.length === 0) return
     const position = at ?? session.state.selection.main.head

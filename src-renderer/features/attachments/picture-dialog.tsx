@@ -1,5 +1,6 @@
 import { useRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { FilePicker, type FilePickerHandle } from '../../bridge/file-picker.tsx'
 import { nameOf } from '../../editor/media/file-store.ts'
 import { formatSize } from '../../editor/media/file-widget.ts'
 import { useNotices } from '../../ui/announce.ts'
@@ -9,6 +10,8 @@ import { useStore } from '../../ui/store.ts'
 import { usePane } from '../../workspace/workspace.ts'
 import { useFiles } from './note-files.ts'
 
+const pictureEndings = ['.png', '.jpg', '.jpeg', '.gif', '.webp', '.avif', '.bmp', '.svg']
+
 /** A picture as large as the window allows. */
 export function PictureDialog() {
   const files = useFiles()
@@ -16,7 +19,7 @@ export function PictureDialog() {
   const enlarged = useStore(files.enlarged)
   useStore(files.store)
   const isInNote = useStore(usePane().session) !== null
-  const chooser = useRef<HTMLInputElement>(null)
+  const chooser = useRef<FilePickerHandle>(null)
   if (enlarged === null) return null
   const { file, alt } = enlarged
   const url = files.store.url(file)
@@ -37,23 +40,19 @@ export function PictureDialog() {
             {t('Copy')}
           </Button>
         )}
-        {isInNote ? (
-          <Button onClick={() => chooser.current?.click()}>{t('Replace…')}</Button>
-        ) : null}
+        {isInNote ? <Button onClick={() => chooser.current?.open()}>{t('Replace…')}</Button> : null}
         <Button onClick={() => files.save(file)}>{t('Save…')}</Button>
         <Button variant="main" {...first} onClick={close}>
           {t('Done')}
         </Button>
-        <input
+        <FilePicker
           ref={chooser}
-          type="file"
-          accept="image/*"
-          hidden
-          aria-label={t('Replacement image')}
-          onChange={({ target }) => {
-            const [other] = target.files ?? []
+          purpose="picture"
+          label={t('Replacement image')}
+          endings={pictureEndings}
+          onPick={([other]) => {
             if (other === undefined) return
-            void files.replace(file, other)
+            void files.replace(file, other.file)
             close()
           }}
         />

@@ -4,15 +4,26 @@ import { errorMessage } from '../../bridge/bridge.ts'
 import type { CommandTable } from '../../commands/commands.ts'
 import { embedderOf } from '../../editor/media/embedded-files.ts'
 import { basePrinter } from '../../editor/preview/bases.ts'
+import { titleOf } from '../../notes/browse.ts'
 import { listed } from '../../ui/number-format.ts'
 import { isInPdf } from '../../workspace/command-needs.ts'
 import type { Services } from '../../workspace/services.ts'
 import type { PaperFormat } from './paper.ts'
 
 export function commands(services: Services): CommandTable {
-  const { bridge, notices, selection, router, workspace } = services
+  const { bridge, notices, selection, router, workspace, browse } = services
   const exportList = async (): Promise<void> => {
-    if (await selection.ensureListed()) await exportNotes(services, selection.listed())
+    if (!(await selection.ensureListed())) return
+    await exportNotes(services, selection.listed(), titleOf(browse.get().filter))
+  }
+  const exportChosen = (): Promise<void> => {
+    const ids = selection.chosen()
+    const count = ids.length
+    const title =
+      count === 1
+        ? services.store.get().byId.get(ids[0] ?? '')?.title || t('Untitled')
+        : t('{count, plural, one {# note} other {# notes}}', { count })
+    return exportNotes(services, ids, title)
   }
   const onPaper = (format: PaperFormat) => (): void => {
     const [session, note] = [workspace.editors.session.get(), router.current()]
@@ -31,10 +42,10 @@ export function commands(services: Services): CommandTable {
   }
   return {
     'files.export': () => void exportNotes(services, null),
-    'note.export': () => void exportNotes(services, selection.chosen()),
+    'note.export': () => void exportChosen(),
     'list.export': {
       run: () => void exportList(),
-      disabledReason: () => (selection.listed().length === 0 ? t('This list is empty.') : null),
+      disabledReason: () => (selection.someListed(() => true) ? null : t('This list is empty.')),
     },
     'note.print': {
       run: () => (isInPdf() ? workspace.request.set('note.print') : onPaper('print')()),
@@ -45,15 +56,16 @@ export function commands(services: Services): CommandTable {
   }
 }
 
-/** Exports these notes (null: all), and says how it went. */
+/** Exports these notes (null: all), and says how it went. `title` names the file in the desktop app. */
 async function exportNotes(
   { bridge, notices }: Pick<Services, 'bridge' | 'notices'>,
   ids: readonly NoteId[] | null,
+  title?: string,
 ): Promise<void> {
   notices.notify(t('Exporting…'))
   const missing = await bridge.call('files/missing', { ids }).catch(errorMessage)
   if (typeof missing === 'string') return notices.notify(missing)
-  const exported = await bridge.exportNotes(ids)
+  const exported = await bridge.exportNotes(ids, title)
   if ('name' in exported) {
     const result = exportedText(exported.kind, exported.name, ids?.length ?? null)
     notices.notify([result, ...missingText(missing)].join(' '))

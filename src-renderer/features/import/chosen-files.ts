@@ -1,4 +1,6 @@
 import { isLeftOut } from '../../../src-shared/notes/file-names.ts'
+import type { PickedEntry } from '../../bridge/picked-files.ts'
+import type { Bytes, NamedBytes } from '../../bridge/upload.ts'
 
 /** A file that was chosen or dropped. */
 export interface ChosenFile {
@@ -6,7 +8,7 @@ export interface ChosenFile {
   readonly source: string
   /** Relative to that folder. */
   readonly path: string
-  readonly file: Blob
+  readonly file: Bytes | NamedBytes
 }
 
 /** Files that are imported even when they are dropped on a note's text. */
@@ -23,8 +25,8 @@ export const exportEndings = [
 const vaultMark = /^\.obsidian\/(app\.json)?$/
 
 /** The name of each chosen folder becomes the source; paths are relative to that folder. */
-export function fromInput(list: FileList): readonly ChosenFile[] {
-  return [...list].flatMap((file) => chosen(file.webkitRelativePath || file.name, file))
+export function fromPicker(picked: readonly PickedEntry[]): readonly ChosenFile[] {
+  return picked.flatMap(({ path, file }) => chosen(path, file))
 }
 
 export async function fromDrop(items: DataTransferItemList): Promise<readonly ChosenFile[]> {
@@ -65,7 +67,7 @@ async function childrenOf(folder: FileSystemDirectoryEntry): Promise<FileSystemE
 }
 
 /** Empty for excluded paths: the trash, settings and caches of other programs. */
-export function chosen(path: string, file: Blob): readonly ChosenFile[] {
+export function chosen(path: string, file: ChosenFile['file']): readonly ChosenFile[] {
   const below = belowSource(path)
   if (isLeftOut(below) && !vaultMark.test(below)) return []
   return [{ source: path.slice(0, Math.max(0, path.length - below.length - 1)), path: below, file }]

@@ -1,42 +1,51 @@
 import { createRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { noteEndings } from '../../../src-shared/notes/file-names.ts'
-import { FileInput } from '../../ui/file-input.tsx'
+import { FilePicker, type FilePickerHandle } from '../../bridge/file-picker.tsx'
+import type { PickedEntry } from '../../bridge/picked-files.ts'
 import type { Feature } from '../../workspace/feature.tsx'
 import type { Services } from '../../workspace/services.ts'
-import { exportEndings, fromInput } from './chosen-files.ts'
+import { exportEndings, fromPicker } from './chosen-files.ts'
 import { ImportDialog } from './import-dialog.tsx'
 import { ImportDrop, type ImportDropProps } from './import-drop.tsx'
 import { createImports, provideImports } from './imports.ts'
 
 const otherEndings = ['.json', '.html', '.htm', '.tgz', '.gz', '.tar']
-const importable = [...noteEndings, ...exportEndings, ...otherEndings].join(',')
+const importable = [...noteEndings, ...exportEndings, ...otherEndings]
 
 export function importFeature({ bridge }: Services, attach: ImportDropProps['attach']): Feature {
   const imports = createImports(bridge)
-  const [files, folder] = [createRef<HTMLInputElement>(), createRef<HTMLInputElement>()]
-  const keepFolder = (input: HTMLInputElement | null): void => {
-    folder.current = input
-    if (input !== null) input.webkitdirectory = true
-  }
-  const pick = (list: FileList): Promise<void> => imports.import(fromInput(list), 'chosen')
+  const files = createRef<FilePickerHandle>()
+  const folder = createRef<FilePickerHandle>()
+  const pick = (picked: readonly PickedEntry[]): Promise<void> =>
+    imports.import(fromPicker(picked), 'chosen')
   return {
     providers: [provideImports(imports)],
     commands: {
-      'files.import-files': () => files.current?.click(),
-      'files.import-folder': () => folder.current?.click(),
-      'files.undo-import': () => imports.confirmUndo(),
+      'files.import-files': () => files.current?.open(),
+      'files.import-folder': () => folder.current?.open(),
+      'files.undo-import': {
+        run: imports.confirmUndo,
+        disabledReason: () =>
+          imports.canUndo() ? null : t('No notes have been imported since this window was opened.'),
+      },
     },
     slots: {
       window: () => (
         <>
-          <FileInput
+          <FilePicker
             ref={files}
+            purpose="import-files"
+            label={t('Files to import')}
+            endings={importable}
             onPick={pick}
-            aria-label={t('Files to import')}
-            accept={importable}
           />
-          <FileInput ref={keepFolder} onPick={pick} aria-label={t('Folder to import')} />
+          <FilePicker
+            ref={folder}
+            purpose="import-folder"
+            label={t('Folder to import')}
+            onPick={pick}
+          />
           <ImportDrop attach={attach} />
           <ImportDialog />
         </>

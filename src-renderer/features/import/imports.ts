@@ -44,6 +44,7 @@ export interface Imports extends Readable<ImportState> {
   start(notebook?: string): Promise<void>
   /** A running import stops and shows its report. At any other step, the dialog closes. */
   cancel(): void
+  canUndo(): boolean
   /** Asks whether to undo this window's last import. */
   confirmUndo(): void
   undo(): Promise<void>
@@ -185,14 +186,9 @@ export function createImports(bridge: Pick<WindowBridge, 'call'>): Imports {
       current = null
       store.set({ kind: 'idle' })
     },
+    canUndo: () => undoable !== null,
     confirmUndo() {
-      if (isBusy()) return
-      const none = {
-        kind: 'failed',
-        title: t('Nothing to undo'),
-        message: t('No notes have been imported since this window was opened.'),
-      } as const
-      store.set(undoable === null ? none : { kind: 'asking-undo', report: undoable })
+      if (undoable !== null && !isBusy()) store.set({ kind: 'asking-undo', report: undoable })
     },
     async undo() {
       const id = undoable?.id

@@ -1,5 +1,5 @@
 import type { Calls } from '../../../src-shared/ipc/calls.ts'
-import { base64Of, uploadBatchBytes } from '../../bridge/upload.ts'
+import { type Bytes, base64Of, uploadBatchBytes } from '../../bridge/upload.ts'
 import type { ChosenFile } from './chosen-files.ts'
 
 export const importBatchFiles = 200
@@ -14,7 +14,7 @@ export async function* batchesOf(
   files: readonly ChosenFile[],
   unreadable: (path: string) => void,
 ): AsyncGenerator<Batch> {
-  let chunks: { chosen: ChosenFile; from: number; blob: Blob }[] = []
+  let chunks: { chosen: ChosenFile; from: number; blob: ReturnType<Bytes['slice']> }[] = []
   let size = 0
   const failed = new Set<ChosenFile>()
   const flush = async (): Promise<Batch> => {
@@ -27,7 +27,7 @@ export async function* batchesOf(
       if (bytes === null || failed.has(chosen)) return []
       // The file's time is used for a note that has no dates of its own.
       const time =
-        file instanceof File ? { modifiedAt: new Date(file.lastModified).toISOString() } : {}
+        'lastModified' in file ? { modifiedAt: new Date(file.lastModified).toISOString() } : {}
       return { source, path, ...time, from, bytes, isLast: from + blob.size >= file.size }
     })
     const batch = { parts, bytes: size }

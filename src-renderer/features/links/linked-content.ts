@@ -9,6 +9,7 @@ import { frontMatterOf, listUnder } from '../../../src-shared/markdown/front-mat
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { startBehindTitle } from '../../../src-shared/notes/title.ts'
 import { unlessLost } from '../../bridge/bridge.ts'
+import { offerItems } from '../../bridge/context-items.ts'
 import {
   fileOf,
   fileWidget,
@@ -16,6 +17,7 @@ import {
   hasFileEnding,
 } from '../../editor/media/embedded-files.ts'
 import { baseDrawer } from '../../editor/preview/bases.ts'
+import { addressItems, noteLinkItems } from '../../editor/preview/link-items.ts'
 import { asNoteLink } from '../../editor/preview/link-targets.ts'
 import { renderMarkdown } from '../../editor/preview/render-markdown.ts'
 import { element } from '../../editor/preview/widgets.ts'
@@ -162,17 +164,22 @@ function innerPorts(
         links.set(anchor, link)
         dim(link, anchor)
       }
-      onFollow(anchor, (event) => {
+      const follow = (event: Gesture): void => {
         const openNote = () =>
           isToNote(link)
             ? following.follow(from, asNoteLink(link), event)
             : following.open(from, whole, event)
         followToFile(view.state, link, event, openNote, from)
-      })
+      }
+      onFollow(anchor, follow)
+      const source = link.kind === 'wiki' ? `[[${link.destination}]]` : link.destination
+      anchor.oncontextmenu = (event) => offerItems(event, noteLinkItems(source, follow))
     },
     address: (anchor, address) => {
       anchor.title = escapeBidi(address)
       onFollow(anchor, (event) => following.openAddress(address, event))
+      anchor.oncontextmenu = (event) =>
+        offerItems(event, addressItems(address, following.openAddress))
     },
     tag: (pill, name) => onFollow(pill, () => ports.showTag(name)),
     base: (source) => view.state.facet(baseDrawer)?.(source, from),

@@ -9,6 +9,7 @@ import { nameMatchesMax } from '../../../src-shared/ipc/links.ts'
 import { noteInLink, noteLink } from '../../../src-shared/ipc/note-link.ts'
 import { labelSource } from '../../../src-shared/links/link-spelling.ts'
 import { errorMessage, unlessLost, type WindowBridge } from '../../bridge/bridge.ts'
+import { copyText } from '../../bridge/clipboard.ts'
 import { linkPorts } from '../../editor/preview/link-ports.ts'
 import { requestRedraw } from '../../editor/preview/revealing.ts'
 import { propertySuggester } from '../../editor/properties/property-suggester.ts'
@@ -68,7 +69,7 @@ export function noteLinks(
   }
   const copyBlockLink = async (id: NoteId, block: string): Promise<void> => {
     const name = (await nameOf(id, null)) ?? noteLink(id)
-    await navigator.clipboard.writeText(`[[${name}#^${block}]]`)
+    await copyText(`[[${name}#^${block}]]`)
     notices.notify(t('Copied a link to this block.'))
   }
 

@@ -1,6 +1,7 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { noteLink } from '../../../src-shared/ipc/note-link.ts'
+import { copyText } from '../../bridge/clipboard.ts'
 import { requestInPane } from '../../workspace/command-needs.ts'
 import type { Feature } from '../../workspace/feature.tsx'
 import type { Services } from '../../workspace/services.ts'
@@ -14,7 +15,7 @@ export function noteFeature(services: Services): Feature {
     if (note !== undefined) action(note.id)
   }
   const copyLink = async (id: NoteId): Promise<void> => {
-    await navigator.clipboard.writeText(noteLink(id))
+    await copyText(noteLink(id))
     notices.notify(t('Link copied. It opens this note on any of your devices with the Quire app.'))
   }
   const pinLabel = (): string => {
@@ -33,7 +34,9 @@ export function noteFeature(services: Services): Feature {
       },
       'note.saved': () => requestInPane('note.saved', services),
       'note.title': () => requestInPane('note.title', services),
-      'note.link': withNote((id) => void copyLink(id)),
+      'note.link': withNote(
+        (id) => void copyLink(id).catch(() => notices.notify(t('Couldn’t copy'))),
+      ),
       'note.window': withNote((id) => {
         expectExtraWindow(id)
         bridge.openNote(id)

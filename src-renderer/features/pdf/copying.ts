@@ -1,6 +1,8 @@
 /** Copies a selection of several pages. Only the pages near the view have their text in the window, so it is read from the PDF. */
+
 import { normalizeUnicode, type PDFDocumentProxy } from 'pdfjs-dist/legacy/build/pdf.mjs'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { copyText } from '../../bridge/clipboard.ts'
 import type { PdfPorts } from './pdf-ports.ts'
 
 /** The selected text of a page, or the number of a page that is selected whole. */
@@ -23,7 +25,7 @@ export function copyAcrossPages(
     }
     const text: string = normalizeUnicode(texts.join('\n')).replaceAll('\0', '')
     if (text.trim() === '') return notify(t('These pages have no text to copy.'))
-    await navigator.clipboard.writeText(text)
+    await copyText(text)
     const count = parts.length
     notify(t('Copied the text of {count, plural, one {# page} other {# pages}}.', { count }))
   }

@@ -2,6 +2,7 @@ import { Copy, Printer } from 'lucide-react'
 import { useEffect, useEffectEvent, useRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { errorMessage, useBridge } from '../../bridge/bridge.ts'
+import { copyText } from '../../bridge/clipboard.ts'
 import { useCommands } from '../../commands/commands.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { useStore } from '../../ui/store.ts'
@@ -57,7 +58,7 @@ export function PdfPage({
     const page = view.current?.reader?.get().page ?? 1
     const { link } = await bridge.call('files/page-link', { path: file.path, page })
     if (link === null) return t('No link can name this file, because another one has its path.')
-    await navigator.clipboard.writeText(link)
+    await copyText(link)
     return t('Copied a link to page {page, number}.', { page })
   }
   const requested = useStore(request)

@@ -3,8 +3,10 @@ import { Fragment, useState } from 'react'
 import { fieldText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { MemberStatus, Status } from '../../../src-shared/ipc/status.ts'
+import { copyText } from '../../bridge/clipboard.ts'
 import { useStatus } from '../../bridge/status.ts'
 import type { CommandTable } from '../../commands/commands.ts'
+import { useNotices } from '../../ui/announce.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions, type DialogProps, first } from '../../ui/dialog.tsx'
 import type { Services } from '../../workspace/services.ts'
@@ -26,10 +28,11 @@ export function commands({ dialogs }: Services): CommandTable {
 /** The full, live technical status, with a button to copy it. */
 function Details({ onClose }: DialogProps) {
   const status = useStatus()
+  const notices = useNotices()
   const [isCopied, setCopied] = useState(false)
   const sections = status === null ? [] : sectionsOf(status)
   const copy = async (): Promise<void> => {
-    await navigator.clipboard.writeText(asText(sections))
+    await copyText(asText(sections))
     setCopied(true)
     setTimeout(() => setCopied(false), 2_000)
   }
@@ -52,7 +55,7 @@ function Details({ onClose }: DialogProps) {
         ))}
       </section>
       <DialogActions>
-        <Button onClick={() => void copy()}>
+        <Button onClick={() => void copy().catch(() => notices.notify(t('Couldn’t copy')))}>
           {isCopied ? <Check size={15} aria-hidden /> : <Copy size={15} aria-hidden />}
           {isCopied ? t('Copied') : t('Copy all')}
         </Button>

@@ -56,7 +56,9 @@ export function commands(services: Services): CommandTable {
       run: () => void trashList(),
       disabledReason: () => {
         if (layout.get().screen !== 'notes') return t('Open a list of notes first.')
-        return trashable(selection, store).length === 0 ? t('There are no notes to move.') : null
+        return selection.someListed(({ trashed }) => !trashed)
+          ? null
+          : t('There are no notes to move.')
       },
     },
     'trash.empty': {

@@ -2,6 +2,7 @@ import { unfoldAll } from '@codemirror/language'
 import { openSearchPanel } from '@codemirror/search'
 import type { EditorView } from '@codemirror/view'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { isInField } from '../../commands/behind-dialog.ts'
 import type { Command, CommandTable } from '../../commands/commands.ts'
 import { openReplace } from '../../editor/find/find-panel.tsx'
 import { foldAll, toggleFold } from '../../editor/folding/fold-ranges.ts'
@@ -70,9 +71,4 @@ export function commands({ workspace }: Services): CommandTable {
     'fold.all': inEditor(foldAll),
     'fold.none': inEditor(unfoldAll),
   }
-}
-
-function isInField(): boolean {
-  const focused = document.activeElement
-  return focused instanceof HTMLInputElement || focused instanceof HTMLTextAreaElement
 }

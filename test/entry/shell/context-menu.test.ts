@@ -8,14 +8,21 @@ const nothing = {
   isEditable: false,
   selectionText: '',
   linkURL: '',
+  hasImageContents: false,
   editFlags: can as never,
 }
 
-function menu(params: Partial<typeof nothing> | object, isSpelling = true) {
+function menu(params: Partial<typeof nothing> | object, isSpelling = true, offer = {}) {
   const did: string[] = []
   const items = contextTemplate(
     { ...nothing, ...params },
+    { items: [], isNoteText: false, ...offer },
     {
+      platform: 'darwin',
+      shortcuts: {},
+      run: (id) => void did.push(`run ${id}`),
+      choose: (id) => void did.push(`choose ${id}`),
+      copyImage: () => void did.push('copy image'),
       correct: (word) => void did.push(`correct ${word}`),
       learn: (word) => void did.push(`learn ${word}`),
       copy: (text) => void did.push(`copy ${text}`),
@@ -38,7 +45,7 @@ test('a misspelled word is corrected or learnt, and the text around it cut, copi
   const { names, click, did } = menu(word)
   expect(names).toEqual([
     ...['hello', 'help', 'Add to dictionary', 'separator'],
-    ...['Cut', 'Copy', 'Paste', 'Paste as plain text', 'separator', 'Select all'],
+    ...['Cut', 'Copy', 'Paste', 'Paste as plain text', 'Select all'],
   ])
   click('hello')
   click('Add to dictionary')
@@ -48,7 +55,7 @@ test('a misspelled word is corrected or learnt, and the text around it cut, copi
 
 test('the menu offers to turn spell checking on while it is off', () => {
   const { names, click, did } = menu({ isEditable: true }, false)
-  expect(names.slice(0, 2)).toEqual(['Check spelling…', 'separator'])
+  expect(names.slice(-2)).toEqual(['separator', 'Check spelling…'])
   click('Check spelling…')
   expect(did).toEqual(['ask'])
 })
@@ -63,4 +70,40 @@ test('a link is opened or copied when it leads outside, and nowhere else', () =>
   }
   expect(menu({}).names).toEqual([])
   expect(menu({ selectionText: 'words' }).names).toEqual(['Copy'])
+})
+
+test('the page’s items replace those of an anchor, and a selected link can still be cut', () => {
+  const offer = { items: [{ id: 'open', label: 'Open note' }] }
+  const params = { linkURL: 'https://example.com/', isEditable: true, selectionText: 'a link' }
+  const { names, click, did } = menu(params, true, offer)
+  expect(names.slice(0, 4)).toEqual(['Open note', 'separator', 'Cut', 'Copy'])
+  click('Open note')
+  expect(did).toEqual(['choose open'])
+})
+
+test('any picture is copied, and one in a note that can be changed is also cut', () => {
+  const picture = { hasImageContents: true }
+  const { names, click, did } = menu(picture)
+  expect(names).toEqual(['Copy image'])
+  click('Copy image')
+  expect(did).toEqual(['copy image'])
+  expect(menu(picture, true, { isNoteText: true }).names).toEqual([
+    'Copy image',
+    'separator',
+    'Cut',
+    'Copy',
+  ])
+})
+
+test('only a note’s text is formatted', () => {
+  const { names } = menu({ isEditable: true }, true, { isNoteText: true })
+  expect(names.slice(-3)).toEqual(['Format', 'Paragraph', 'Insert'])
+  expect(menu({ isEditable: true }).names).not.toContain('Format')
+})
+
+test('an ampersand in a suggestion is shown, and inserted once', () => {
+  const word = { isEditable: true, misspelledWord: 'RD', dictionarySuggestions: ['R&D'] }
+  const { click, did } = menu(word)
+  click('R&&D')
+  expect(did).toEqual(['correct R&D'])
 })

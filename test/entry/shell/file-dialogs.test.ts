@@ -3,10 +3,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
 import { afterAll, expect, test, vi } from 'vitest'
+import { SettingsFile } from '../../../src-main/entry/shell/desktop-settings.ts'
 import { askForFolder } from '../../../src-main/entry/shell/file-dialogs.ts'
 import { saveFile } from '../../../src-main/entry/shell/files-out.ts'
 import { saveHtml, savePdf } from '../../../src-main/entry/shell/note-out.ts'
-import { app, BrowserWindow, system } from './support/mock-electron.ts'
+import { app, BrowserWindow, dialog, system } from './support/mock-electron.ts'
 
 vi.mock('electron', () => import('./support/mock-electron.ts'))
 
@@ -15,20 +16,21 @@ afterAll(() => rmSync(folder, { recursive: true }))
 system.home = folder
 const window = new BrowserWindow({})
 const sender = window.webContents
+const owner = { contents: sender, settings: new SettingsFile(folder) }
 const documents = app.getPath('documents')
 
-test('every file dialog belongs to the window that asked, and saving asks before it replaces', async () => {
+test('every file dialog belongs to the window that asked', async () => {
   new BrowserWindow({})
   window.minimize()
   sender.printToPDF = async () => Buffer.from('%PDF')
   const files = { content: async () => ({ info: { size: 1 }, stream: () => Readable.from(['a']) }) }
-  await saveFile(sender, files, { hash: 'a'.repeat(64), name: 'lease.txt' })
-  await saveHtml(sender, 'Plan', '<p>Plan</p>')
-  await savePdf(sender, 'Plan')
-  await askForFolder(sender)
+  await saveFile(owner, files, { hash: 'a'.repeat(64), name: 'lease.txt' })
+  await saveHtml(owner, 'Plan', '<p>Plan</p>')
+  await savePdf(owner, 'Plan')
+  await askForFolder(owner)
   const having = (name) => ({ parent: sender.id, properties: expect.arrayContaining([name]) })
   expect(system.fileDialogs).toEqual([
-    ...Array(3).fill(having('showOverwriteConfirmation')),
+    ...Array(3).fill(having('createDirectory')),
     having('openDirectory'),
   ])
 })
@@ -36,7 +38,7 @@ test('every file dialog belongs to the window that asked, and saving asks before
 test('a PDF holds what the page showed when it was asked for', async () => {
   let shown = 'Buy milk'
   sender.printToPDF = async () => Buffer.from(shown)
-  const saved = savePdf(sender, 'Buy milk')
+  const saved = savePdf(owner, 'Buy milk')
   shown = 'Private diary'
   await saved
   expect(readFileSync(join(documents, 'Buy milk.pdf'), 'utf8')).toBe('Buy milk')
@@ -45,8 +47,11 @@ test('a PDF holds what the page showed when it was asked for', async () => {
 test('a PDF that cannot be made is reported, and no other file is touched', async () => {
   for (const name of ['Trip.pdf', 'Trip.pdf.part']) writeFileSync(join(documents, name), 'mine')
   const before = readdirSync(documents)
+  const filePath = join(documents, 'Trip.pdf')
+  vi.spyOn(dialog, 'showSaveDialog').mockResolvedValueOnce({ canceled: false, filePath })
+  vi.spyOn(dialog, 'showMessageBox').mockResolvedValueOnce({ response: 1 }) // Replace
   sender.printToPDF = () => Promise.reject(new Error('Printing failed'))
-  expect((await savePdf(sender, 'Trip')).error.message).toContain('Printing failed')
+  expect((await savePdf(owner, 'Trip')).error.message).toContain('Printing failed')
   expect(readdirSync(documents)).toEqual(before)
   expect(readFileSync(join(documents, 'Trip.pdf'), 'utf8')).toBe('mine')
 })

@@ -13,6 +13,8 @@ const options = {
   spelling: false,
 }
 
+const rowsBelow = ({ submenu = [] }) => submenu.flatMap((row) => [row, ...rowsBelow(row)])
+
 function items(platform: string, shortcuts = {}) {
   const did: unknown[] = []
   const note =
@@ -31,7 +33,7 @@ function items(platform: string, shortcuts = {}) {
       notesFolder: note('folder'),
     },
   )
-  const all = menus.flatMap((menu) => (Array.isArray(menu.submenu) ? menu.submenu : []))
+  const all = menus.flatMap(rowsBelow)
   return { menus, all, did }
 }
 
@@ -40,7 +42,7 @@ test('every command of the window stands in the native menu once, by the same na
   for (const command of commands) {
     const found = all.filter((item) => item.id === command.id)
     expect(found).toHaveLength(1)
-    expect(found[0]?.label).toBe(command.label)
+    expect(found[0]?.label.replace('&', '')).toBe(command.label)
     expect(found[0]?.accelerator ?? null).toBe(command.accelerator)
   }
 })

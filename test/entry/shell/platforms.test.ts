@@ -133,7 +133,12 @@ test('the packaged app takes its About icon from outside the archive', () => {
   app.isPackaged = true
   Object.assign(process, { resourcesPath: '/opt/Quire/resources' })
   const built = '/opt/Quire/resources/app.asar/dist'
-  new Preferences({ settings: new SettingsFile(folder), notes: folder, built })
+  new Preferences({
+    settings: new SettingsFile(folder),
+    windows: { front: null },
+    notes: folder,
+    built,
+  })
   app.isPackaged = false
   expect(app.setAboutPanelOptions).toHaveBeenLastCalledWith(
     expect.objectContaining({ iconPath: '/opt/Quire/resources/icon.png' }),

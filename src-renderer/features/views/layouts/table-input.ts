@@ -2,6 +2,7 @@
 
 import { type KeyboardEvent, type MouseEvent, useEffect, useRef } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
+import { copyText } from '../../../bridge/clipboard.ts'
 import { useNotices } from '../../../ui/announce.ts'
 import { isTypedWithAltGr } from '../../../ui/keys.ts'
 import type { MenuItem } from '../../../ui/menu-items.ts'
@@ -99,7 +100,7 @@ export function useTableInput(
       return
     }
     if (row === undefined) return
-    const copy = () => void navigator.clipboard.writeText(copied()).catch(() => undefined)
+    const copy = () => void copyText(copied()).catch(() => undefined)
     const cellItems: MenuItem[] = [
       { label: t('Edit'), isDisabled: editable === null, run: () => edit() },
       { label: t('Copy'), run: copy },

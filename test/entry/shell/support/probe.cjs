@@ -36,7 +36,8 @@ observe(Menu.prototype, 'popup', function () {
 
 function findItem(menu, name) {
   for (const item of menu?.items ?? []) {
-    const found = item.id === name || item.label === name ? item : findItem(item.submenu, name)
+    const found =
+      item.id === name || item.label.replace('&', '') === name ? item : findItem(item.submenu, name)
     if (found) return found
   }
   return null

@@ -1,0 +1,34 @@
+import type { DesktopBridge, PickedFile, PickRequest } from '../../src-shared/ipc/desktop.ts'
+import type { NamedBytes } from './upload.ts'
+
+export interface PickedEntry {
+  /** The file's name. In a picked folder, its path from that folder's name on. */
+  readonly path: string
+  readonly file: NamedBytes
+}
+
+export function pickedInBrowser(list: FileList): readonly PickedEntry[] {
+  return [...list].map((file) => ({ path: file.webkitRelativePath || file.name, file }))
+}
+
+/** Null if the user cancels. */
+export async function pickOnDesktop(
+  desktop: DesktopBridge,
+  request: PickRequest,
+): Promise<readonly PickedEntry[] | null> {
+  const picked = await desktop.pickFiles(request)
+  return picked?.map((each) => ({ path: each.path, file: asFile(desktop, each) })) ?? null
+}
+
+function asFile(desktop: DesktopBridge, { key, path, size, lastModified }: PickedFile): NamedBytes {
+  const slice = (from: number, to: number) => {
+    const length = Math.min(to, size) - from
+    const arrayBuffer = async (): Promise<ArrayBuffer> => {
+      const bytes = await desktop.readPicked({ key, from, length })
+      if (bytes === null) throw new DOMException(path, 'NotReadableError')
+      return bytes.slice().buffer
+    }
+    return { size: length, arrayBuffer }
+  }
+  return { name: path.slice(path.lastIndexOf('/') + 1), size, lastModified, slice }
+}

@@ -1,0 +1,12 @@
+import type { CommandId } from '../../src-shared/ipc/commands.ts'
+
+/** Whether the command would act on what a dialog covers. Undo and Redo act in the dialog's own field. */
+export function isBehindDialog(command: CommandId): boolean {
+  const isOfField = (command === 'edit.undo' || command === 'edit.redo') && isInField()
+  return !isOfField && [...document.getElementsByTagName('dialog')].some(({ open }) => open)
+}
+
+export function isInField(): boolean {
+  const focused = document.activeElement
+  return focused instanceof HTMLInputElement || focused instanceof HTMLTextAreaElement
+}
