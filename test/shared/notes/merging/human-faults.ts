@@ -22,7 +22,7 @@ export function faultsOf({ base, first, second }: HumanCase): string[] {
   if (conflicts.length > 0) return faults
   // Counted apart, or a word that enters a property would make up for one that leaves the body.
   const texts = [base, first, second, text]
-  const matters = texts.map((each) => /^---\n[\s\S]*?\n---\n/.exec(each)?.[0] ?? '')
+  const matters = texts.map((each) => /^---\n[\s\S]*?\n---(?:\n|$)/.exec(each)?.[0] ?? '')
   const bodies = texts.map((each, at) => each.slice(matters[at].length))
   return [...faults, ...lostOrDoubled(matters), ...lostOrDoubled(bodies)]
 }
