@@ -27,7 +27,7 @@ try {
   await display.xdotool('windowmove', window.id, 0, 0)
   const page = await app.page()
   await page.getByText('All notes are on all 3 devices.').first().waitFor()
-  await page.locator('.md-diagram img').waitFor()
+  await page.locator('.md-diagram img').first().waitFor()
   await page.screenshot() // waits for a frame
   await display.screenshot(join(root, 'docs/window.png'))
 } finally {
