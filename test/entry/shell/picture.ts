@@ -12,7 +12,8 @@ const machine = await Machine.create()
 try {
   await laptop.addDevice('Desktop')
   await laptop.addDevice('NAS')
-  const [first, ...others] = someNotes
+  // A bare system has no font for emoji.
+  const [first, ...others] = someNotes.map(({ icon: _, ...note }) => note)
   await laptop.addAll([{ ...first, body: showcase, tags: ['kitchen'], age: 0 }, ...others])
   await laptop.synced()
   await laptop.stop()
@@ -24,7 +25,7 @@ try {
   const window = await display.window(/ · Quire$/)
   await display.xdotool('mousemove', 0, 0)
   await display.xdotool('windowsize', window.id, screenSize.width - 2, screenSize.height - 25)
-  await display.xdotool('windowmove', window.id, 0, 0)
+  await display.xdotool('windowmove', window.id, 1, 20) // inside Openbox's frame
   const page = await app.page()
   await page.getByText('All notes are on all 3 devices.').first().waitFor()
   await page.locator('.md-diagram img').first().waitFor()
