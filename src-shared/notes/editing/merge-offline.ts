@@ -149,26 +149,36 @@ function mergedSpell(
   const theirs = splice(text, foreign)
   let merged: MergedText = { text: theirs, conflicts: [] }
   const results = new Map<NoteCommand, Part & EarlierMerge>()
+  /** For each part, our versions in the conflicts so far. */
+  const conflicting: string[] = []
   for (const part of parts) {
     const earlier = merged.text
-    merged = merge(...followingRewrites([parts[0]?.before ?? text, theirs, part.after], rewrites))
+    const texts = followingRewrites([parts[0]?.before ?? text, theirs, part.after], rewrites)
+    merged = merge(...texts)
+    const versions = merged.conflicts.map(({ ours }) => texts[2].slice(ours.from, ours.to))
+    conflicting.push(JSON.stringify(versions))
     if (results.size > 0)
       merged = { ...merged, text: inOrderOf(earlier, { ...part, theirs }, merged.text) }
     results.set(part.command, { ...part, result: between(earlier, merged.text) })
   }
-  const recorded = edits.findLast((each) => each.receipt)?.receipt
+  const recording = edits.findLast((each) => each.receipt)
+  const recorded = recording?.receipt
   // Only a merge from the same base can tell that a recorded conflict is gone.
   const isRedone = before !== null && recorded?.base === before[0]?.base
+  // The record goes with the first part that has the conflicts complete, because this device may be lost before the rest is applied.
+  const completeAt = conflicting.findLastIndex((each) => each !== conflicting.at(-1)) + 1
+  const isNew = recording === undefined || (isRedone && merged.conflicts.length > 0)
+  const recordAt = isNew ? completeAt : Math.max(completeAt, partIndexOf(recording, parts))
   const receipt =
     (isRedone ? null : extended(recorded, over)) ??
-    (merged.conflicts.length > 0 ? conflictRecordOf(parts.at(-1), over) : null) ??
-    // The part that met the conflict may be applied by now, and its record travels with the last one.
+    (merged.conflicts.length > 0 ? conflictRecordOf(parts[recordAt], over) : null) ??
+    // The part that met the conflict may be applied by now, and its record travels with a later one.
     (isRest(parts, known) ? recorded : null) ??
     null
   // An unsent command that became empty will be dropped, so it cannot carry the conflict record.
-  const carrier = [...results.values()].findLast(
-    ({ command, result }) => sent.has(command) || !isIdle(result),
-  )?.command
+  const carrier = [...results.values()]
+    .slice(0, recordAt + 1)
+    .findLast(({ command, result }) => sent.has(command) || !isIdle(result))?.command
   let length = theirs.length
   const commands = spell.map((command) => {
     if (command.kind !== 'note.change') return command
@@ -208,6 +218,12 @@ function movesLines(before: string, after: string): boolean {
 
 export function retain(length: number): Changes {
   return length === 0 ? [] : [length]
+}
+
+/** An unsent command may have been joined into the last part. */
+function partIndexOf(command: ChangeNote, parts: readonly Part[]): number {
+  const at = parts.findIndex((part) => part.command === command)
+  return at < 0 ? parts.length - 1 : at
 }
 
 /** Whether the parts are what is left of a longer spell. */
