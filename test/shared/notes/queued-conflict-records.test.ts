@@ -50,7 +50,7 @@ test('the record omits the edit when the intervening changes are unknown', () =>
   const { log, mine, theirs } = begun()
   for (const each of mine.type('milk', ' FIRST').send()) log.apply(each)
   mine.type(' FIRST', ' SECOND')
-  theirs.catchUp().type('milk', 'x'.repeat(recentLengthMax)).settle()
+  theirs.catchUp().type('milk', '1'.repeat(recentLengthMax)).settle()
   expect(conflictRecordsIn(sync(mine))).toMatchObject([{ changes: null }])
 })
 
