@@ -24,3 +24,7 @@ test('20 worlds of devices that meet in pairs: every word that was promised stan
     expect(counts[name], name).toBeGreaterThan(0)
   }
 }, 240_000)
+
+test('a deleted item stays deleted when the parcels before its deletion are committed out of order', async () => {
+  expect((await runCarrying(1, 5_900_194)).failed).toEqual([])
+})

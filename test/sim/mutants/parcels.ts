@@ -105,7 +105,7 @@ export const parcelsMutants: readonly Mutant[] = [
   {
     name: '[G11] an edit that was typed on a merge goes on with the run of one side',
     file: `${parcels}/runs.ts`,
-    from: 'return isSameTyping || !isOnMerge(next.clock)',
+    from: 'return next.clock === last.clock + 1 && next.clock % mergeClockStep !== 0',
     to: 'return true',
     tests: worlds,
   },

@@ -245,7 +245,7 @@ function sealed(stack: Stack, { client, pending }: Pick<Document, 'pending' | 'c
   const start = last === undefined ? stack.shown : stack.list.start
   let reached = textAfterParcels({ start, parcels })
   let { shown, lastSeq } = stack
-  const clock = clockAfter(last, client, screenOf(stack, reached))
+  const clock = clockAfter(parcels, client, screenOf(stack, reached))
   for (const each of sealable) {
     const command = { ...each, seq: ++lastSeq }
     const isOnCommitted = raisesRev(command) && pending.base > 0 && shown === pending.baseText

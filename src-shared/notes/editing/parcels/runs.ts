@@ -4,7 +4,7 @@
  *
  * Equal texts do not prove that. If two people add the same line and one then deletes it, the deletion fits the text of one addition,
  * and a run of the two would change nothing. So a parcel says that it was typed on a merge, and says it in its clock, which every
- * release passes on unchanged: a new clock is even on a merge, and odd otherwise.
+ * release passes on unchanged: it jumps to a multiple of `mergeClockStep`, where a parcel that goes on with a run adds one at most.
  */
 import type { DeviceId } from '../../../base/ids.ts'
 import type { Parcel } from './parcel.ts'
@@ -12,17 +12,18 @@ import type { Parcel } from './parcel.ts'
 /** What a device's screen holds, compared with the text that the last parcel leads to. */
 export type Screen = 'last-run' | 'merge-with-equal-text' | 'merge'
 
-/** The clock of the parcels that `client` seals behind `last`. */
-export function clockAfter(last: Parcel | undefined, client: DeviceId, screen: Screen): number {
+const mergeClockStep = 1_024
+
+/** The clock of the parcels that `client` seals behind these. */
+export function clockAfter(parcels: readonly Parcel[], client: DeviceId, screen: Screen): number {
+  const last = parcels.at(-1)
   if (last === undefined) return 1
   // Keeping the clock keeps one device's typing together in the order.
   if (last.command.client === client && screen !== 'merge-with-equal-text') return last.clock
-  const next = last.clock + 1
-  return isOnMerge(next) === (screen !== 'last-run') ? next : next + 1
-}
-
-function isOnMerge(clock: number): boolean {
-  return clock % 2 === 0
+  // Once `last` is committed, another device's parcel with its clock would pass for it.
+  const rival = parcels.findLast((each) => each.command.client !== last.command.client)
+  if (screen === 'last-run' && rival?.clock !== last.clock) return last.clock + 1
+  return (Math.floor(last.clock / mergeClockStep) + 1) * mergeClockStep
 }
 
 /** The end of the run that begins with the parcel `at`. */
@@ -35,8 +36,8 @@ export function runEnd(parcels: readonly Parcel[], at: number): number {
 export function continuesRun(last: Parcel, next: Parcel | undefined): boolean {
   if (next === undefined) return false
   if (next.from !== undefined || standsAlone(last) || standsAlone(next)) return false
-  const isSameTyping = next.clock === last.clock && next.command.client === last.command.client
-  return isSameTyping || !isOnMerge(next.clock)
+  if (next.clock === last.clock) return next.command.client === last.command.client
+  return next.clock === last.clock + 1 && next.clock % mergeClockStep !== 0
 }
 
 /** A creation and a review choice may have no effect. */

@@ -61,6 +61,23 @@ test.each(['a', 'b'])('%s takes back an item, and one that it has not seen stays
   expect(stage.note).toMatchObject({ body: list + milk, conflicts: [] })
 })
 
+test('a deletion is not joined to an equal addition when the parcels between them are committed', async () => {
+  const { stage, a, b, home } = await Stage.withNote(list)
+  home.led(false)
+  for (const device of [a, b, home]) await stage.write(device, addMilk)
+  await stage.meet(a, b)
+  await stage.write(a, (text) => `${text}- [ ] jam\n`)
+  await stage.meet(a, b)
+  await stage.write(b, swap('- [ ] jam\n', ''))
+  await stage.meet(a, b)
+  await stage.meet(a, home)
+  await stage.write(home, deleteMilk)
+  await stage.meet(a, home)
+  await stage.lead(b)
+  await stage.lead(home)
+  expect(stage.note).toMatchObject({ body: list, conflicts: [] })
+})
+
 test('both tick a task, and one who has seen that unticks it', async () => {
   const { stage, a, b } = await Stage.withNote(list)
   for (const device of [a, b]) await stage.write(device, swap('[ ]', '[x]'))
