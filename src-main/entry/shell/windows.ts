@@ -3,6 +3,7 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { CommandId } from '../../../src-shared/ipc/commands.ts'
 import { appId, channels } from './channels.ts'
+import { passEarlyKeys } from './early-keys.ts'
 import { addressOf, mayNavigate, noteAt, quickNoteAddress } from './navigation.ts'
 import { boundsOn, noteSize, type Placement, quickSize, windowOptions } from './window-options.ts'
 
@@ -123,7 +124,9 @@ export class Windows {
       return
     }
     this.#isQuickGuest = this.#all.size === 0 && !isStart
+    const { front } = this
     const window = this.#make(quickSize, quickNoteAddress)
+    if (front !== null) passEarlyKeys(front, window)
     this.#quick = window
     window.setAlwaysOnTop(true)
     window.once('closed', () => {

@@ -43,3 +43,18 @@ test('the quick note takes keys from the moment it shows, and Escape closes what
   await display.type(' list')
   await display.window('Shopping list · Quire')
 })
+
+test('keys that are typed before the quick note shows go into it, and not into the open note', async ({
+  machine,
+}) => {
+  const { display } = machine
+  machine.configure({ quickNoteKeys: true })
+  const app = machine.start()
+  await display.focus(await display.window('Quire'))
+  await display.type('Shopping')
+  await display.window('Shopping · Quire')
+
+  await display.keys('super+alt+n')
+  await display.type('Call Ann at 10:30\nabout the sink')
+  await expect.poll(() => app.texts()).toEqual(['Call Ann at 10:30\nabout the sink', 'Shopping'])
+})
