@@ -37,7 +37,7 @@ test('the window says that a note was edited while it was moved to Trash, and re
   const [id] = await editedInTrash(device, ['letter'])
   await page.goto(device.open)
   await expect(banner(page)).toContainText(
-    '“My letter” was edited while another device moved it to Trash.',
+    '“My letter” was edited on one device and moved to Trash on another.',
   )
   expect((await new AxeBuilder({ page }).include('.banner-area').analyze()).violations).toEqual([])
   await page.getByRole('button', { name: /^Trash/ }).click()
@@ -46,7 +46,7 @@ test('the window says that a note was edited while it was moved to Trash, and re
   await expect(row('Old plan')).not.toContainText('New edits')
   await row('My letter').click()
   await expect(page.locator('.note-strip')).toContainText(
-    'This note is in Trash. It was edited while another device moved it there.',
+    'This note is in Trash. It was edited on one device and moved there on another.',
   )
   await expect(banner(page)).toHaveCount(0)
   await row('Old plan').click()
@@ -80,13 +80,13 @@ test('every permanent deletion names such notes first, also after they were kept
   await page.keyboard.press('Escape')
   await askToDelete('My list')
   await expect(dialog.locator('p').first()).toHaveText(
-    '“My list” was edited while another device moved it to Trash. Those edits will be deleted too.',
+    '“My list” was edited on one device and moved to Trash on another. Those edits will be deleted too.',
   )
   await page.keyboard.press('Escape')
 
   await page.getByRole('button', { name: /Empty Trash/ }).click()
   await expect(dialog.locator('p')).toHaveText([
-    /^“My l\w+” and “My l\w+” were edited while another device moved them to Trash\./,
+    /^“My l\w+” and “My l\w+” were edited on one device and moved to Trash on another\./,
     '3 notes will be deleted from all your devices. This can’t be undone.',
   ])
   await expect(dialog.getByRole('button', { name: 'Cancel' })).toBeFocused()

@@ -89,7 +89,7 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
         {note.editedInTrash ? (
           <span
             className="note-row-edited"
-            title={t('Edited while another device moved it to Trash')}
+            title={t('Edited on one device and moved to Trash on another')}
           >
             <PencilLine size={12} aria-hidden /> {t('New edits')}
           </span>

@@ -125,7 +125,7 @@ function NoteStrip({ session, note }: SessionProps) {
     <div className={classes('note-strip', note.editedInTrash && 'is-waiting')} role="status">
       <p>
         {note.editedInTrash
-          ? t('This note is in Trash. It was edited while another device moved it there.')
+          ? t('This note is in Trash. It was edited on one device and moved there on another.')
           : t('This note is in Trash.')}
       </p>
       <Button onClick={() => void trash.restore([note.id])}>

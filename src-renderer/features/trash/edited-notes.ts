@@ -29,7 +29,7 @@ export function editedSentence(notes: readonly NoteSummary[], titlesMax: number)
     titlesMax,
   )
   return t(
-    '{titles} {count, plural, one {was edited while another device moved it} other {were edited while another device moved them}} to Trash.',
+    '{titles} {count, plural, one {was} other {were}} edited on one device and moved to Trash on another.',
     { titles, count: notes.length },
   )
 }

@@ -89,7 +89,8 @@ export const show: Command<{ raw?: boolean }> = {
     if (context.out.isJson) return context.out.result(note, [])
     context.out.text(note.body, raw)
     if (note.trashed) context.out.notice('This note is in the Trash.')
-    if (note.editedInTrash) context.out.notice('It was edited while another device moved it there.')
+    if (note.editedInTrash)
+      context.out.notice('It was edited on one device and moved there on another.')
   },
 }
 
