@@ -96,12 +96,14 @@ export class LogFetcher {
     return this.#ports.isNeeded() && this.#ports.peers.online().includes(id)
   }
 
+  #isBackingOff(from: DeviceId): boolean {
+    return this.#ports.clock.now() < (this.#backOffUntil.get(from) ?? Number.NEGATIVE_INFINITY)
+  }
+
   #start(from: DeviceId): void {
-    const { clock, broken } = this.#ports
-    const backOffUntil = this.#backOffUntil.get(from) ?? Number.NEGATIVE_INFINITY
-    if (this.#fetching.has(from) || clock.now() < backOffUntil) return
+    if (this.#fetching.has(from) || this.#isBackingOff(from)) return
     this.#fetchAll(from)
-      .catch(broken)
+      .catch(this.#ports.broken)
       .finally(() => this.#fetching.delete(from))
   }
 
@@ -111,7 +113,7 @@ export class LogFetcher {
     const isApplied = (): boolean => replica.applied >= this.#commit
     do {
       this.#fetching.set(from, false)
-      if (!this.#mayTakeFrom(from)) return
+      if (!this.#mayTakeFrom(from) || this.#isBackingOff(from)) return
       if (!isApplied() && !(await conditions.until(isApplied, appliedMs))) return
     } while ((await this.#fetch(from)) || this.#fetching.get(from))
   }
