@@ -66,7 +66,15 @@ export function seal(document: Document): Document {
   const before = stackOf(document)
   const stack = sealed(before, document)
   const conflicts = movedSpans(replay.conflicts, before.shown, stack.shown)
-  return stacked(document, note, stack, { ...replay, conflicts, endsInMerge: stack.endsInMerge })
+  // The screen shows a review choice even if its conflict is gone, and a replay does not.
+  const isKept =
+    replay.isKept || stack.list.parcels.slice(before.list.parcels.length).some(mayYield)
+  return stacked(document, note, stack, {
+    ...replay,
+    conflicts,
+    isKept,
+    endsInMerge: stack.endsInMerge,
+  })
 }
 
 /** `seal` for a stored queue with parcels, whose note is not at hand. The sealed commands go on showing their own effect. */
@@ -97,8 +105,8 @@ export function receive(document: Document, arriving: ParcelList): Document {
 }
 
 /**
- * Ends a kept screen, when the leader was lost in the middle of the parcels. A device that has not seen the first of them could not
- * arrive at the same text [G11].
+ * Ends a kept screen, as when the leader was lost in the middle of the parcels. A device that has not seen the first of them could
+ * not arrive at the same text [G11].
  */
 export function replayAll(document: Document): Document {
   return restacked(document, document.note, sealed(stackOf(document), document))

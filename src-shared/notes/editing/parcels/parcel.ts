@@ -95,7 +95,7 @@ export interface Findings {
 
 /** What a document has worked out from its parcels. It is never stored. */
 export interface Replay extends Findings {
-  /** Parcels were applied since the last replay, and the screen has kept its text. */
+  /** The screen has kept its text where a replay might give another, as while parcels are being applied. */
   readonly isKept: boolean
   readonly next: Proposal | null
   /** The run that the first parcel goes on with; null: it begins one. */

@@ -1,5 +1,7 @@
 /** [G11] An edit that was made after seeing another one replaces it, and devices that hold the same edits show the same text. */
 import { expect, test } from 'vitest'
+import { diff } from '../../../../src-shared/notes/editing/diff.ts'
+import { resolve } from '../../../../src-shared/notes/editing/resolving.ts'
 import { id, parcelsOf, Stage } from './stage.ts'
 import { reviewsOf } from './ways.ts'
 
@@ -107,6 +109,31 @@ test('holders agree when the leader is lost in the middle of a run', async () =>
   expect([a.textOf(id), shown]).toEqual(['Take 50 mg\nTake 5 mg\n', 'Take 50 mg\nTake 5 mg\n'])
   await stage.lead(a)
   expect(stage.note.body).toBe(shown)
+})
+
+test('holders agree on a review choice whose conflict another device has ended', async () => {
+  const { stage, a, b, home } = await Stage.withNote('Take 5 mg\n')
+  await stage.write(home, swap('5', '50'))
+  await stage.write(a, swap('5', '15'))
+  await stage.pass(12)
+  await stage.lead(a, b)
+  a.led(false)
+  b.led(false)
+  const both = stage.note.body
+  const choose = (device, as, changes) => {
+    const open = device.documents.find(id)
+    const choice = { receipt: stage.note.conflicts[0].index, as, changes }
+    return device.documents.edit(
+      open,
+      resolve(open.document, choice, '2026-12-02T00:00:00.000Z').value,
+    )
+  }
+  await choose(a, 'mine', diff(both, 'Take 15 mg\n'))
+  await choose(home, 'both', null)
+  await stage.pass(2)
+  a.learn(stage.log.length)
+  await stage.meet(a, b)
+  expect([a.textOf(id), b.textOf(id)]).toEqual([both, both])
 })
 
 test('the ranges of conflicts follow later edits, and are found again after a restart', async () => {
