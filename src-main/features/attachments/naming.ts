@@ -89,7 +89,8 @@ export class Naming {
   }
 
   get hasPending(): boolean {
-    return this.#pending.size + this.carried.size > 0 || this.replacements.hasPending
+    const count = this.#pending.size + this.#settling.size + this.carried.size
+    return count > 0 || this.replacements.hasPending
   }
 
   /** Files that have no name in the group yet. */
@@ -284,8 +285,8 @@ export class Naming {
         )
         await this.#assign([next])
       }
-      await this.#forget(pending)
       this.#settling.delete(pending)
+      await this.#forget(pending)
     } catch (error) {
       this.#logFailure(pending.file, error)
     }

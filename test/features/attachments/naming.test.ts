@@ -78,6 +78,8 @@ test('a file whose name was taken meanwhile gets the next free name', async () =
   }
   files.set(fileKey(soup), theirs as FileRecord)
   naming.tick()
+  // Also while the new name is being written.
+  expect(naming.hasPending).toBe(true)
   await expect.poll(() => naming.pending.map(({ path }) => path)).toEqual(['soup-2.png'])
 })
 
