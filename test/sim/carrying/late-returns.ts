@@ -92,7 +92,9 @@ export async function lateReturns(seed: number): Promise<CarryingOutcome> {
   await comeBack(late[1])
   if (story.hasUnsharedEdit) {
     const copies = shown().split(unsharedLine).length - 1
-    if (copies !== 1 || notes().length > 1) faults.push(`the last edit ended in ${shown()}`)
+    // A rescue that was made only because nothing could be known may stand beside the needed one.
+    const notesMax = rescued && !story.hasUnseenEdit ? 2 : 1
+    if (copies !== 1 || notes().length > notesMax) faults.push(`the last edit ended in ${shown()}`)
   } else if (story.reads >= 4 && shown() !== before) {
     faults.push(`the second return left ${shown()}`)
   }
