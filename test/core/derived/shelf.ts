@@ -140,6 +140,7 @@ export class Shelf {
     const note = {
       ...{ id, title, tags, trashed, fields, body: text, origin, recent: [], rev: version },
       ...{ chain: `chain${version}`, conflicts: Array(reviews).fill({}) },
+      seqs: {},
       updatedAt: updatedAt ?? String(9e9 - version),
       ...(historyStart !== undefined && { historyStart: { rev: historyStart, text: '' } }),
     } as unknown as Note
