@@ -14,6 +14,11 @@ type Responses = {
   [N in CallName]?: (request: Calls[N]['params']) => Response<N> | Promise<Response<N>>
 }
 
+/** Decides when something is passed on. */
+export type Delivery = (deliver: () => void) => void
+
+const atOnce: Delivery = (deliver) => deliver()
+
 /** A response that never comes. */
 export const never = () => new Promise<never>(() => {})
 
@@ -24,6 +29,8 @@ export const never = () => new Promise<never>(() => {})
 export class WindowProxy {
   /** Given instead of the device's response. Undefined passes the request on. */
   readonly responses: Responses = {}
+  /** See `slow-device.ts`. `files`: the page's code, and attachments. */
+  readonly delivery = { toDevice: atOnce, toPage: atOnce, files: atOnce }
   readonly #target: () => { readonly device: Device; readonly url: string }
   readonly #server = createServer()
   readonly #sockets = new WebSocketServer({ noServer: true })
@@ -44,7 +51,7 @@ export class WindowProxy {
       const { method, headers, url: path } = request
       const onward = forward(target().url, { method, headers, path }, (reply) => {
         response.writeHead(reply.statusCode ?? 502, reply.headers)
-        reply.pipe(response)
+        this.delivery.files(() => reply.pipe(response))
       })
       request.pipe(onward.on('error', () => response.destroy()))
     })
@@ -116,7 +123,7 @@ export class WindowProxy {
       const response = override === undefined ? undefined : await override(request)
       if (response !== undefined) return page.send(JSON.stringify({ id, answer: response }))
       calls.set(id, call)
-      device.send(String(data))
+      this.delivery.toDevice(() => device.send(String(data)))
     })
     device.on('message', (data) => {
       const frame = JSON.parse(String(data))
@@ -124,7 +131,7 @@ export class WindowProxy {
       const value = frame.event ?? frame.answer ?? {}
       if (name === 'status' || name === 'status/get') Object.assign(value, this.#status)
       if (name === 'pairing' || name === 'pairing/get') Object.assign(value, this.#pairing)
-      page.send(JSON.stringify(frame))
+      this.delivery.toPage(() => page.send(JSON.stringify(frame)))
     })
   }
 

@@ -1,0 +1,45 @@
+/** A busy machine: calls, responses, events and code that loads late are each delayed. `SEED=7` tries other delays. */
+import { seededRandom } from '../../support/seeded-random.ts'
+import type { TestDevice } from './test-device.ts'
+import type { Delivery } from './window-proxy.ts'
+
+export const seed = Number(process.env.SEED ?? 1)
+
+export const delayMsMax = 1_000
+
+export interface SlowDevice {
+  /** Ends the delays. Resolves when all that was delayed has been delivered. */
+  recover(): Promise<void>
+}
+
+/** Delays from now on. Calls keep their order, and so do responses and events. `name` gives each case delays of its own. */
+export function slowDown(device: TestDevice, name = '', msMax = delayMsMax): SlowDevice {
+  const random = seededRandom(
+    [...name].reduce((sum, letter) => (sum * 31 + letter.charCodeAt(0)) >>> 0, seed),
+  )
+  const { delivery } = device.proxy
+  const pending = new Set<Promise<void>>()
+  let isSlow = true
+  const stream = (): Delivery => {
+    let last = Promise.resolve()
+    return (deliver) => {
+      const ms = isSlow ? random.below(msMax + 1) : 0
+      const due = new Promise((resolve) => setTimeout(resolve, ms))
+      const delivered = Promise.all([last, due]).then(() => {
+        pending.delete(delivered)
+        deliver()
+      })
+      pending.add(delivered)
+      last = delivered
+    }
+  }
+  delivery.toDevice = stream()
+  delivery.toPage = stream()
+  delivery.files = (deliver) => stream()(deliver)
+  return {
+    recover: async () => {
+      isSlow = false
+      await Promise.all(pending)
+    },
+  }
+}
