@@ -5,7 +5,13 @@ import { type Document, draftOfDocument } from '../../../../src-shared/notes/edi
 import { hasName, tagUnion } from '../../../../src-shared/notes/scope.ts'
 import { propertyTagsOf } from '../../../../src-shared/notes/tags-property.ts'
 import { tagsPropertyEdits } from '../../../../src-shared/notes/tags-property-edits.ts'
-import { metadataEditsOf, tagsEditBetween, withMetadataEdits } from './metadata-edit.ts'
+import {
+  metadataEditsOf,
+  settingEdit,
+  tagsEditBetween,
+  withMetadataEdits,
+} from './metadata-edit.ts'
+import { patchedTags, patchedTagsRecord } from './patched-tags.ts'
 import type { Edited } from './planned-edit.ts'
 import { withTextEdits } from './replacements.ts'
 import type { EditNote } from './write-requests.ts'
@@ -32,7 +38,13 @@ export function withNoteEdit(
   const edited = withTextEdits(document, tagsPropertyEdits(document.text, renamed, add), at)
   if (!edited.ok) return edited
   const edits = metadataEditsOf(seen, { ...request, tags: { add, remove } })
-  return withMetadataEdits(edited.value, edits, at)
+  const draft = draftOfDocument(document)
+  if (!request.isPatch || draft === null || edited.value.text === document.text) {
+    return withMetadataEdits(edited.value, edits, at)
+  }
+  const staying = patchedTags(draft).filter((tag) => !hasName(remove, tag))
+  const record = settingEdit(patchedTagsRecord([...staying, ...add]))
+  return withMetadataEdits(edited.value, [record, ...edits], at)
 }
 
 /** The text of a new note with these tags. */
@@ -54,10 +66,17 @@ export function droppedTags(before: Document, after: Document): readonly string[
   return own.filter((tag) => hasName(was, tag) && !hasName(is, tag))
 }
 
-export function withoutDroppedTags(before: Document, after: Document, at: string): Document {
-  const remove = droppedTags(before, after)
-  const draft = remove.length === 0 ? null : draftOfDocument(after)
+export function withoutDroppedTags(
+  before: Document,
+  after: Document,
+  at: string,
+  keepsPatchedTags = false,
+): Document {
+  const dropped = droppedTags(before, after)
+  const draft = dropped.length === 0 ? null : draftOfDocument(after)
   if (draft === null) return after
+  const kept = keepsPatchedTags ? patchedTags(draft) : []
+  const remove = dropped.filter((tag) => !kept.includes(tag))
   const dates = { kind: 'dates', updatedAt: draft.updatedAt } as const
   const untagged = withMetadataEdits(after, [{ kind: 'tags', add: [], remove }, dates], at)
   return untagged.ok ? untagged.value : after

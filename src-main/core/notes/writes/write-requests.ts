@@ -12,6 +12,8 @@ import type { ApiError } from '../../requests/errors.ts'
 export interface PutText extends Partial<FieldValues> {
   readonly body: string
   readonly baseRev: number | null
+  /** Tags that a PATCH added stay on the note, even if the `tags` property of `body` lacks them. */
+  readonly keepsPatchedTags?: true
 }
 
 export interface ChangeText {
@@ -26,6 +28,8 @@ export interface EditNote extends Partial<FieldValues> {
   readonly tags?: TagsEdit | readonly string[]
   /** `tags` means the note's own tags alone, as a backup holds them. */
   readonly keepsText?: true
+  /** A script's PATCH: the tags that it adds are recorded (patched-tags.ts). */
+  readonly isPatch?: true
   /** The edit time stays as it is. */
   readonly keepsDate?: boolean
   /** For a note that was written elsewhere before. ISO 8601 UTC. */

@@ -102,11 +102,12 @@ export class Writes {
   putText(id: NoteId, request: PutText, wait: Wait): Promise<Result> {
     const isLive = this.#isLive(id)
     const text = offloaded(this.#ports.offload, (now) => planText(now, { ...request, isLive }))
-    return this.#edit(id, wait, (document, at) => {
+    const edit: Edit = (document, at) => {
       const after = text(document, at)
       if (after instanceof Promise || !after.ok) return after
       return withNoteEdit(document, after.value, request, at)
-    })
+    }
+    return this.#edit(id, wait, edit, this.#amending(request.keepsPatchedTags))
   }
 
   mergeText(id: NoteId, merge: TextMerge, wait: Wait): Promise<Result> {
@@ -145,7 +146,7 @@ export class Writes {
 
   /** Any edit, as it is: `amend` adds nothing to it. */
   change(id: NoteId, edit: Edit, wait: Wait): Promise<Result> {
-    return this.#edit(id, wait, edit, false)
+    return this.#edit(id, wait, edit, (_before, after) => after)
   }
 
   /** Any edit, with what `amend` adds to it. */
@@ -176,7 +177,7 @@ export class Writes {
     })
   }
 
-  async #edit(id: NoteId, wait: Wait, change: Edit, amends = true): Promise<Result> {
+  async #edit(id: NoteId, wait: Wait, change: Edit, amend = this.#amending()): Promise<Result> {
     const { documents, clock } = this.#ports
     const earlier = documents.writeOrder.enter(id)
     if (earlier !== null) await earlier
@@ -192,7 +193,7 @@ export class Writes {
         const at = clock.wall()
         const changed = change(open.document, at)
         if (!(changed instanceof Promise) && changed.ok) {
-          const amended = amends ? this.#amended(open.document, changed.value, at) : changed.value
+          const amended = amend(open.document, changed.value, at)
           // Not awaited: the document has the edit at once, and the next write need not wait for the group.
           return this.#submit(open, this.#signed(open.document, amended), wait)
         }
@@ -205,9 +206,11 @@ export class Writes {
     }
   }
 
-  #amended(before: Document, after: Document, at: string): Document {
-    const untagged = withoutDroppedTags(before, after, at)
-    return this.#ports.amend?.(before, untagged, at) ?? untagged
+  #amending(keepsPatchedTags = false): NonNullable<WritesPorts['amend']> {
+    return (before, after, at) => {
+      const untagged = withoutDroppedTags(before, after, at, keepsPatchedTags)
+      return this.#ports.amend?.(before, untagged, at) ?? untagged
+    }
   }
 
   #signed(before: Document, after: Document): Document {

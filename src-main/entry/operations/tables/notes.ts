@@ -145,7 +145,7 @@ export const noteOperations = [
     body: z.strictObject({ body, baseRev: int.min(0).optional(), ...someFields }),
     ...written,
     run: ({ id, baseRev = null, ...note }, { notes }, { wait }) =>
-      notes.putText(id, { ...note, baseRev }, wait),
+      notes.putText(id, { ...note, baseRev, keepsPatchedTags: true }, wait),
   }),
   route('POST /v1/notes/{id}/append', 'Add text to the end of a note', {
     params: noteWrite,
@@ -168,7 +168,7 @@ export const noteOperations = [
     run: async ({ id, ...edit }, device, { wait }) =>
       'changes' in edit
         ? (await writesOf(device)).changeText(id, edit, wait)
-        : device.notes.edit(id, edit, wait),
+        : device.notes.edit(id, { ...edit, isPatch: true }, wait),
   }),
   write('notes/edit', noteEdit, ({ id, ...edit }, { notes }, { wait }) =>
     notes.edit(id, organizing(edit), wait),
