@@ -137,6 +137,7 @@ export async function startProcess(options: ProcessOptions): Promise<Outcome<nul
       isPresenceOn: () => false,
       versionFloor: 0,
       notices: [],
+      tickMs: profile.tickMs,
       limits: limitsOf(profile),
       events: {
         notes: () => undefined,
@@ -239,9 +240,8 @@ function reportFailure(
 }
 
 function limitsOf(profile: Profile): MemberLimits {
-  const { tickMs, hourMs, segmentBytes, snapshotEntries, trailingEntries, textsIdleMs } = profile
+  const { hourMs, segmentBytes, snapshotEntries, trailingEntries, textsIdleMs } = profile
   return {
-    tickMs,
     hourMs,
     putOffMs: 200,
     saveMs: 300,

@@ -34,7 +34,7 @@ import { StoredSettings } from './stored-settings.ts'
 export interface DevicePorts
   extends Pick<
     MembershipsPorts,
-    'disk' | 'clock' | 'random' | 'log' | 'offload' | 'channel' | 'vault'
+    'disk' | 'clock' | 'random' | 'log' | 'offload' | 'channel' | 'vault' | 'tickMs'
   > {
   readonly dataDir: string
   /** Has a port, but is not listening yet. */

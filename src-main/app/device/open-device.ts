@@ -91,6 +91,8 @@ export interface DeviceOptions {
   readonly channel?: ChannelOf
   /** A lower cost for the passphrase of backups. */
   readonly workFactor?: number
+  /** A shorter Raft tick. */
+  readonly tickMs?: number | undefined
 }
 
 /** Opens the data directory, or makes one, and takes part in its group. One at a time for each directory. */
@@ -185,6 +187,7 @@ export async function openLocked(parts: {
     vault,
     caution: options.caution ?? null,
     workFactor: options.workFactor,
+    tickMs: options.tickMs,
     release,
   })
   if (isRestart && !isKeyLost) options.early?.(device)

@@ -20,7 +20,7 @@ export function createCore(options: MemberOptions, machine: StateMachine, files:
   return {
     ...{ options, files, machine, identity, self, clock, offload },
     selfId: identity.nodeId,
-    tickMs: options.limits?.tickMs ?? tickMs,
+    tickMs: options.tickMs ?? tickMs,
     conditions: new ConditionWaiter(clock),
     replication: new ReplicationStatus(identity.nodeId),
     byIndex: new NotesByIndex(),

@@ -29,7 +29,7 @@ import type { MemberEvents, MemberOptions } from './membership-options.ts'
 export interface MembershipsPorts
   extends Pick<
     MemberOptions,
-    'contents' | 'clock' | 'random' | 'log' | 'offload' | 'notices' | 'isPresenceOn'
+    'contents' | 'clock' | 'random' | 'log' | 'offload' | 'notices' | 'isPresenceOn' | 'tickMs'
   > {
   readonly disk: HostDisk
   readonly listener: PeerListener

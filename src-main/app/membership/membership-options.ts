@@ -46,6 +46,8 @@ export interface MemberOptions {
   readonly versionFloor: number
   /** The shell's warnings, for the diagnostics. */
   readonly notices: readonly string[]
+  /** Length of a Raft tick. Only tests shorten it. */
+  readonly tickMs?: number | undefined
   /** Default: the production limits. */
   readonly limits?: MemberLimits
 }
@@ -61,7 +63,6 @@ export type MemberNetwork = Pick<PeerNetwork, keyof PeerNetwork>
 
 /** Timing and cleanup thresholds. Only tests lower them. */
 export interface MemberLimits extends StorageLimits {
-  readonly tickMs: number
   readonly snapshots: SnapshotLimits
   /** Null: the production limits. */
   readonly texts: TextLimits | null

@@ -15,6 +15,8 @@ const patienceMs = 240_000
 /** A long wait is polled less often: with several devices in one process, the polling itself slows them down. */
 const pollMsMin = 5
 const pollMsMax = 50
+/** Elections and handovers take less waiting than with the app's tick. The tests of real processes keep that one. */
+const tickMs = 40
 
 /** Looks again and again until it is there; fails with what was seen last. */
 export async function until<T>(
@@ -70,6 +72,7 @@ export class Household {
       defaultName: name,
       listen,
       discovery: false,
+      tickMs,
       ...more,
     })
     const device = value(opened)
