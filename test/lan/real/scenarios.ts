@@ -63,7 +63,10 @@ interface Report {
 /** What the doctor says of one thing. */
 async function finding({ device }: Machine, what: string): Promise<string> {
   const { body } = await device.call<Report>('GET', '/v1/doctor')
-  return body.findings.find((each) => each.what === what)?.detail ?? ''
+  const found = body.findings.find((each) => each.what === what)
+  if (found !== undefined) return found.detail
+  const names = body.findings.map((each) => each.what).join(', ')
+  throw new Error(`the doctor has no finding “${what}”, only: ${names}`)
 }
 
 /** A minute, or as many as `QUIRE_SLOW_MINUTES` says: how long a slow network is looked at. */
@@ -226,7 +229,7 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
           async () => (await status(anna)).sentence.includes(word),
           60_000,
         )
-        const response = await finding(anna, 'Way to bert')
+        const response = await finding(anna, 'Connection to bert')
         const [, command = ''] = /(sudo ufw allow [0-9]+\/tcp)$/.exec(response) ?? []
         const [, ...args] = command.split(' ').slice(1)
         if (args.length === 0) throw new Error(response)
