@@ -5,6 +5,7 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, realpathSync, unlinkSync } from 'node:fs'
 import { basename, join } from 'node:path'
+import { installDependencies } from './dependencies.mjs'
 
 function run(...args) {
   // Standard output belongs to npm, which prints the tarball's name there.
@@ -28,8 +29,5 @@ function unlinkTemporaryClone() {
 
 unlinkTemporaryClone()
 // `npm pack` in a fresh clone has installed nothing, and neither has `npm install --omit=dev`.
-if (!existsSync('node_modules/tsx')) {
-  const local = ['--global=false', '--location=project', '--prefix=.', '--dry-run=false']
-  run(process.env.npm_execpath, 'ci', '--include=dev', '--ignore-scripts', '--no-audit', ...local)
-}
+if (!existsSync('node_modules/tsx') && !installDependencies()) process.exit(1)
 run('--import', 'tsx', 'src-main/entry/launch/build.ts')
