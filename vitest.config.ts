@@ -1,4 +1,6 @@
 import { defineConfig } from 'vitest/config'
+import { filesOf, suiteOfRun } from './test/suites/files.ts'
+import { workersFor } from './test/suites/workers.ts'
 import { skipReporter } from './test/support/skip-reporter.ts'
 
 /** Files that start programs, or change what belongs to the whole process: each has one of its own. */
@@ -10,6 +12,9 @@ const unit = [
   'test/features/attachments/storage/*.test.ts',
 ]
 
+/** Each project leaves out the files of the other suite. */
+const others = { quick: filesOf('slow'), slow: filesOf('quick'), all: [] }[suiteOfRun()]
+
 export default defineConfig({
   test: {
     // Against what hangs for good. How long a sound test takes depends on what else the machine does.
@@ -17,22 +22,22 @@ export default defineConfig({
     hookTimeout: 300_000,
     setupFiles: ['test/support/seed.ts'],
     pool: 'forks',
-    // One more than the cores of a small machine: tests with real devices wait much of their time.
-    maxWorkers: 3,
+    // One more than the cores: tests with real devices wait much of their time.
+    maxWorkers: workersFor() + 1,
     reporters: ['default', skipReporter],
     projects: [
       // The first two share a process among their files, which loads the code once.
-      { extends: true, test: { name: 'unit', include: unit, isolate: false } },
+      { extends: true, test: { name: 'unit', include: unit, exclude: others, isolate: false } },
       {
         extends: true,
         test: {
           name: 'shared',
           include: ['test/**/*.test.ts'],
-          exclude: [own, ...unit],
+          exclude: [own, ...unit, ...others],
           isolate: false,
         },
       },
-      { extends: true, test: { name: 'own', include: [own] } },
+      { extends: true, test: { name: 'own', include: [own], exclude: others } },
     ],
   },
 })

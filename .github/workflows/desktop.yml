@@ -16,7 +16,7 @@ concurrency:
 
 jobs:
   test:
-    name: npm test on ${{ matrix.os }}
+    name: Tests on ${{ matrix.os }}
     runs-on: ${{ matrix.os }}
     timeout-minutes: 90
     strategy:
@@ -43,6 +43,8 @@ jobs:
           # Ubuntu forbids the user namespaces that Chromium's sandbox needs.
           sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: npm test
+      - run: npm run test:slow
+        if: ${{ !cancelled() }}
 
   desktop:
     name: ${{ matrix.os }}

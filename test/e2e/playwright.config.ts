@@ -1,14 +1,16 @@
 import { defineConfig } from '@playwright/test'
+import { filesOf, isBrowserTest, suiteOfRun } from '../suites/files.ts'
+import { workersFor } from '../suites/workers.ts'
 import { findTestBrowser } from './support/chromium.ts'
 
 export default defineConfig({
   testDir: '..',
-  testMatch: ['e2e/*.spec.ts', 'entry/shell/*.spec.ts'],
+  testMatch: filesOf(suiteOfRun()).filter(isBrowserTest),
   outputDir: '../../test-results',
   globalSetup: './support/build.ts',
   fullyParallel: true,
-  workers: 2,
-  // For a busy machine: real devices, real browsers, two at a time.
+  workers: workersFor(),
+  // For a busy machine: real devices, real browsers, one on each core.
   timeout: 180_000,
   expect: { timeout: 20_000 },
   reporter: [['list'], ['./support/skip-reporter.ts']],

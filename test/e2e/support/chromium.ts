@@ -23,7 +23,7 @@ export function findChromium(): string {
   const named = process.env.QUIRE_CHROMIUM
   if (named && !isExecutable(named)) throw new Error(`QUIRE_CHROMIUM names no program: ${named}`)
   if (named) return named
-  const found = [...onPath(names), ...paths, chromium.executablePath()].find(isExecutable)
+  const [found] = fullBrowsers()
   if (found === undefined) {
     throw new Error(
       'The tests need Chromium, Chrome or Edge, and none was found. Install one, run `npx playwright install chromium`, ' +
@@ -35,11 +35,18 @@ export function findChromium(): string {
 
 /** The same engine without the browser's own interface, if it is installed: a test then takes half the processor time. */
 export function findTestBrowser(): string {
-  if (process.env.QUIRE_CHROMIUM) return findChromium()
-  return (
-    onPath(['chromium-headless-shell', 'chrome-headless-shell']).find(isExecutable) ??
-    findChromium()
-  )
+  return testBrowsers()[0] ?? findChromium()
+}
+
+/** Every browser that the tests could use, the best first. */
+export function testBrowsers(): string[] {
+  if (process.env.QUIRE_CHROMIUM) return [findChromium()]
+  const shells = onPath(['chromium-headless-shell', 'chrome-headless-shell']).filter(isExecutable)
+  return [...shells, ...fullBrowsers()]
+}
+
+function fullBrowsers(): string[] {
+  return [...onPath(names), ...paths, chromium.executablePath()].filter(isExecutable)
 }
 
 function onPath(programs: readonly string[]): string[] {

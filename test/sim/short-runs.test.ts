@@ -1,0 +1,27 @@
+// A few worlds of each simulator for `npm test`. The slow suite runs other seeds.
+import { expect, test } from 'vitest'
+import { runCarrying } from './carrying.ts'
+import { runEditing } from './editing.ts'
+import { runJoining } from './joining/run.ts'
+import { runSeeds } from './seeds.ts'
+
+test('3 groups with faults violate no invariant and lose nothing acknowledged', async () => {
+  const totals = await runSeeds(301, 3)
+  expect(totals.acknowledged).toBeGreaterThan(0)
+})
+
+test('8 worlds of devices that edit one note: every word once, everywhere the same', () => {
+  const totals = runEditing(8, 1_001)
+  expect(totals.failed).toEqual([])
+  expect(totals.tokens).toBeGreaterThan(300)
+})
+
+test('2 worlds of devices that meet in pairs: every word that was promised stands once', async () => {
+  const { counts, failed } = await runCarrying(2, 1_001)
+  expect(failed).toEqual([])
+  expect(counts.carried).toBeGreaterThan(0)
+})
+
+test('a world of devices that join and leave groups loses no word', async () => {
+  expect((await runJoining(1_001)).violations).toEqual([])
+})

@@ -1,0 +1,48 @@
+import { expect, test } from 'vitest'
+import { projectFiles } from '../support/project-files.ts'
+import { covers, filesOf, isBrowserTest, suiteOf, testFiles } from './files.ts'
+import { quick, slow } from './table.ts'
+import { workersFor } from './workers.ts'
+
+test('every test file belongs to a suite: give its folder or its name a row in table.ts', () => {
+  expect(testFiles().filter((file) => suiteOf(file) === null)).toEqual([])
+  expect([...filesOf('quick'), ...filesOf('slow')].sort()).toEqual(testFiles())
+})
+
+test('every row of the table stands once, and covers a test file', () => {
+  const rows = [...quick, ...slow]
+  const files = testFiles()
+  expect(rows.filter((row, at) => rows.indexOf(row) !== at)).toEqual([])
+  expect(rows.filter((row) => !files.some((file) => covers(row, file)))).toEqual([])
+})
+
+test.each([
+  ['test/shared/new.test.ts', 'quick'],
+  ['test/processes/new.test.ts', 'slow'],
+  ['test/processes/local-api.test.ts', 'quick'],
+  ['test/e2e/new.spec.ts', 'slow'],
+  ['test/new/new.test.ts', null],
+  ['test/new.test.ts', null],
+  ['src-main/app/new.test.ts', null],
+  ['test/renderer/new.test.tsx', null],
+])('the suite of %s is %s', (file, suite) => {
+  expect(suiteOf(file)).toBe(suite)
+})
+
+test('the quick suite has browser tests, and tests of every module of the main process', () => {
+  const files = filesOf('quick')
+  const modules = projectFiles('src-main').flatMap(
+    (file) => /^src-main\/(app|[\w-]+\/[\w-]+)\//.exec(file)?.[1] ?? [],
+  )
+  const tested = (among: string[]) =>
+    [...new Set(modules)].filter((name) => among.some((file) => file.startsWith(`test/${name}/`)))
+  expect(tested(files).length).toBeGreaterThan(20)
+  expect(tested(files)).toEqual(tested(testFiles()))
+  expect(files.some(isBrowserTest)).toBe(true)
+})
+
+test('there is a worker for each core, as far as the memory goes, and always one', () => {
+  const gib = 1024 ** 3
+  expect([workersFor(2, 24 * gib), workersFor(16, 24 * gib)]).toEqual([2, 16])
+  expect([workersFor(16, 4 * gib), workersFor(4, gib / 2)]).toEqual([4, 1])
+})

@@ -1,0 +1,38 @@
+import { projectFiles } from '../support/project-files.ts'
+import { quick, slow } from './table.ts'
+
+export type Suite = 'quick' | 'slow'
+
+/** Every test file of the project, wherever it lies and however it ends. */
+export function testFiles(): string[] {
+  return projectFiles().filter((file) => /\.(test|spec)\.[cm]?[jt]sx?$/.test(file))
+}
+
+/** Playwright runs these, and Vitest the others. */
+export function isBrowserTest(file: string): boolean {
+  return file.endsWith('.spec.ts')
+}
+
+/** Whether a row of the table names the file, or a folder that it lies in. */
+export function covers(row: string, file: string): boolean {
+  return row.endsWith('/') ? file.startsWith(`test/${row}`) : file === `test/${row}`
+}
+
+/** The longest row that covers the file counts. Null: no suite would run it. */
+export function suiteOf(file: string): Suite | null {
+  if (!/\.(test|spec)\.ts$/.test(file)) return null
+  const longest = (rows: readonly string[]) =>
+    Math.max(0, ...rows.filter((row) => covers(row, file)).map((row) => row.length))
+  if (longest(quick) === longest(slow)) return null
+  return longest(quick) > longest(slow) ? 'quick' : 'slow'
+}
+
+export function filesOf(suite: Suite | 'all'): string[] {
+  return testFiles().filter((file) => suite === 'all' || suiteOf(file) === suite)
+}
+
+/** The suite that main.ts has asked Vitest or Playwright for. Started directly, they run any file. */
+export function suiteOfRun(): Suite | 'all' {
+  const suite = process.env.QUIRE_SUITE
+  return suite === 'quick' || suite === 'slow' ? suite : 'all'
+}

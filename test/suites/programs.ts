@@ -1,0 +1,26 @@
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { resolve } from 'node:path'
+
+const root = resolve(import.meta.dirname, '../..')
+
+export const vitest = ['node_modules/vitest/vitest.mjs', 'run']
+export const playwright = ['node_modules/@playwright/test/cli.js']
+export const playwrightTest = [...playwright, 'test', '--config', 'test/e2e/playwright.config.ts']
+
+export function npmScript(name: string): string[] {
+  const npm = process.env.npm_execpath
+  if (npm === undefined) throw new Error('Start the tests with npm.')
+  return [npm, 'run', name]
+}
+
+/** Runs a Node program in the project's folder, with its output on ours. True if it succeeded. */
+export async function run(args: readonly string[], env: NodeJS.ProcessEnv = {}): Promise<boolean> {
+  const child = spawn(process.execPath, args, {
+    cwd: root,
+    env: { ...process.env, ...env },
+    stdio: 'inherit',
+  })
+  const [code] = await once(child, 'exit')
+  return code === 0
+}
