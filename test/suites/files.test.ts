@@ -23,7 +23,7 @@ test.each([
   ['test/e2e/new.spec.ts', 'slow'],
   ['test/new/new.test.ts', null],
   ['test/new.test.ts', null],
-  ['src-main/app/new.test.ts', null],
+  ['docs/new.test.ts', null],
   ['test/renderer/new.test.tsx', null],
 ])('the suite of %s is %s', (file, suite) => {
   expect(suiteOf(file)).toBe(suite)
