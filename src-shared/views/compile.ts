@@ -4,15 +4,16 @@ import { isConstant, once } from './constants.ts'
 import { scaled } from './dates.ts'
 import { areEqual } from './equality.ts'
 import { type Expression, parseExpression, tooDeep } from './expression.ts'
-import { attempt, Fault, placed, type Source, shortened, wrongType } from './faults.ts'
+import { attempt, Fault, overLimit, placed, type Source, shortened, wrongType } from './faults.ts'
 import { fieldOf, fileFields, itemOf } from './fields.ts'
 import type { Row } from './functions/rows.ts'
 import { overloadsOf, standIn } from './functions/table.ts'
-import { expressionDepthMax } from './limits.ts'
+import { expressionDepthMax, unicodeClassesMax } from './limits.ts'
 import { calculate } from './operators.ts'
 import { compare } from './ordering.ts'
 import { compilePattern } from './patterns.ts'
 import type { Evaluate, Scope } from './scope.ts'
+import { inEitherSpelling, respellingOf, subjectName } from './spellings.ts'
 import { entryOf, interned, is, isTruthy, typeOf, type Value } from './values.ts'
 
 type Of<Kind> = Extract<Expression, { kind: Kind }>
@@ -38,6 +39,7 @@ export class Compiler {
   /** Null: it is being compiled. */
   readonly #formulas = new Map<string, Formula | Fault | null>()
   #deepest = 0
+  #unicodeClasses = 0
 
   constructor(formulas: ReadonlyMap<string, Source>) {
     this.#sources = formulas
@@ -86,13 +88,19 @@ export class Compiler {
 
   #node(node: Expression, context: Context): Evaluate {
     const inner = (child: Expression) => this.tree(child, context)
+    const respelling = respellingOf(node)
+    if (respelling !== null)
+      return inEitherSpelling(respelling, inner, this.#node(respelling.operation, context))
     switch (node.kind) {
       case 'literal': {
         const value = node.value === Number.POSITIVE_INFINITY ? null : node.value
         return () => value
       }
       case 'pattern': {
-        const pattern = compilePattern(node.source, node.flags)
+        const pattern = compilePattern(node.source, node.flags, () => {
+          if (++this.#unicodeClasses > unicodeClassesMax)
+            throw overLimit('unicodeClassesMax', unicodeClassesMax)
+        })
         return () => pattern
       }
       case 'list': {
@@ -194,7 +202,7 @@ export class Compiler {
 
 function apply(row: Row<Value>, self: Value, args: readonly Evaluate[], scope: Scope): Value {
   const { budget } = scope
-  budget.read(self)
+  if (!row.paysForSelf) budget.read(self)
   if ('lazy' in row) return budget.made(row.lazy(self, args, scope))
   const values = args.map((arg) => budget.read(arg(scope)))
   return budget.made(row.run(self, values, scope))
@@ -219,7 +227,7 @@ function property(written: string): Evaluate {
 }
 
 function fileField(name: string): Evaluate {
-  const read = fileFields.get(name)
+  const read = fileFields.get(name.toLowerCase())
   return ({ file, vault }) => (file === null || read === undefined ? null : read(file, vault))
 }
 
@@ -233,6 +241,8 @@ function named(name: string, bound: readonly string[]): Evaluate {
       return (scope) => scope.acc
     case 'bound values':
       return (scope) => scope.values
+    case subjectName:
+      return (scope) => scope.subject
     case 'this':
       return (scope) => scope.self
     case 'file':

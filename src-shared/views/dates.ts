@@ -41,6 +41,27 @@ export function readDate(text: string): DateValue | null {
   return epoch > firstMs + dayMs && epoch < lastMs - dayMs ? fromEpoch(epoch) : null
 }
 
+const dayOrMonth = String.raw`(?:[0-2]?\d|3[01])`
+const monthName = String.raw`\p{L}{3,10}\.?`
+const dateForms = [
+  String.raw`\d{4}[-./]${dayOrMonth}[-./]${dayOrMonth}`,
+  String.raw`${dayOrMonth}[-./] ?${dayOrMonth}[-./] ?\d{4}`,
+  String.raw`${dayOrMonth}/${dayOrMonth}/\d\d|[0-3]\d[-.][0-3]\d[-.]\d\d`,
+  String.raw`${dayOrMonth}(?:\.|st|nd|rd|th)?[ -](?:de )?${monthName},?[ -](?:de )?\d{4}`,
+  String.raw`${monthName} ${dayOrMonth}(?:st|nd|rd|th)?,? \d{4}`,
+  String.raw`\d{4}年${dayOrMonth}月${dayOrMonth}日`,
+]
+const timeOfDay = String.raw`(?:T|,? )\d\d?:\d\d(?::[\d.]{2,12})?(?: ?(?:[ap]m|Z|[+-][\d:]{2,5}))?`
+const dateLike = new RegExp(
+  String.raw`^(?:\p{L}{2,10}\.?, )?(?:${dateForms.join('|')})(?:${timeOfDay})?$`,
+  'iu',
+)
+
+/** Whether a person would read the text as a date, in any usual order of day, month and year. */
+export function looksLikeDate(text: string): boolean {
+  return dateLike.test(text)
+}
+
 export function dateText({ ms, hasTime }: DateValue): string {
   return new Date(ms).toISOString().slice(0, hasTime ? 19 : 10)
 }

@@ -167,7 +167,7 @@ function columnOf(node: Expression): string | null {
   if (node.kind === 'name')
     return /^(?:this|file|note)$/.test(node.name) ? null : `note.${node.name}`
   if (node.kind === 'field' && node.of.kind === 'name' && /^(?:note|file)$/.test(node.of.name))
-    return `${node.of.name}.${node.name}`
+    return node.of.name === 'file' ? `file.${node.name.toLowerCase()}` : `note.${node.name}`
   const isWrapped = node.kind === 'call' && node.of === null && /^(?:list|date)$/.test(node.name)
   return isWrapped && node.args[0] !== undefined ? columnOf(node.args[0]) : null
 }

@@ -86,15 +86,20 @@ function scan(text: string): Node {
     const { index, description } = error as { index?: number; description?: string }
     if (index === undefined || description === undefined) throw error
     const at = Math.min(index, text.length)
+    if (/: Invalid property name[\w ]*$/.test(description))
+      throw new Fault('written', unknownClass, at)
     if (/^Invalid (?:regular|flags)/.test(description))
       throw new Fault('written', invalidPattern, at)
     throw unexpected(text, at)
   }
 }
 
-export const invalidPattern: Text = message(
-  'view.pattern',
-  'This pattern isn’t valid. Patterns can’t look ahead or refer back to a group.',
+export const invalidPattern: Text = message('view.invalid-pattern', 'This pattern isn’t valid.')
+
+export const unknownClass: Text = message(
+  'view.unicode-class',
+  'This pattern has an unknown Unicode class. A script is written like {example}.',
+  { example: '\\p{Script=Han}' },
 )
 
 function unexpected(text: string, at: number): Fault {

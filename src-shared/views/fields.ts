@@ -37,12 +37,17 @@ const dateFields = new Map<string, (date: Date) => number>([
   ['millisecond', (date) => date.getUTCMilliseconds()],
 ])
 
-export function fieldOf(vault: Vault, value: Value, name: string): Value {
+/** No built-in field has a longer name. */
+const builtInLengthMax = 'milliseconds'.length
+
+/** Names ignore case. */
+export function fieldOf(vault: Vault, value: Value, written: string): Value {
+  const name = written.length > builtInLengthMax ? written : written.toLowerCase()
   if (typeof value === 'string' || isList(value)) return name === 'length' ? value.length : null
   if (typeof value !== 'object' || value === null) return null
   switch (value.kind) {
     case 'object':
-      return entryOf(value, name) ?? null
+      return entryOf(value, written) ?? null
     case 'file':
       return fileFields.get(name)?.(value, vault) ?? null
     case 'link':

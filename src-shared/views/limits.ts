@@ -6,7 +6,7 @@ export const yamlDepthMax = 64
 export const basePartsMax = 5_000
 /** Of one view. */
 export const columnsMax = 100
-export const sortKeysMax = 16
+export const sortKeysMax = 100
 /** In UTF-16 units. */
 export const expressionLengthMax = 5_000
 /** How deeply an expression may nest, with the formulas that it uses. */
@@ -15,6 +15,8 @@ export const expressionDepthMax = 200
 export const patternLengthMax = 500
 /** The instructions of a compiled pattern. A repetition such as `x{50}` counts fifty times. */
 export const patternSizeMax = 2_000
+/** Of one view: classes such as `\p{Script=Han}`, whose characters must be looked up. */
+export const unicodeClassesMax = 32
 /** Of one computed value: each item counts as one, and so do `charactersPerUnit` characters. */
 export const valueSizeMax = 250_000
 export const charactersPerUnit = 4

@@ -1,7 +1,7 @@
 /** `+`, `-`, `*`, `/` and `%`. With null, the result is null. */
 import { message } from '../i18n/message.ts'
-import { readDate, readDuration, scaled, shifted, totalMs } from './dates.ts'
-import { Fault, unreadable } from './faults.ts'
+import { looksLikeDate, readDate, readDuration, scaled, shifted, totalMs } from './dates.ts'
+import { Fault, shortened, unreadable } from './faults.ts'
 import { textOf } from './text.ts'
 import { type Duration, finite, is, isList, typeOf, type Value } from './values.ts'
 
@@ -19,6 +19,8 @@ export function calculate(operator: Arithmetic, a: Value, b: Value): Value {
   }
   // An absent date that is shifted stays absent.
   if (a === null && typeof b === 'string' && readDuration(b) !== null) return null
+  if (sign !== 0) refuseTextAsDate(a, b)
+  if (sign > 0 && is(a, 'duration')) refuseTextAsDate(b, a)
   if (operator === '+' && isList(a) && isList(b)) return a.concat(b)
   if (operator === '+' && (isText(a) || isText(b))) return textOf(a) + textOf(b)
   if (a === null || b === null) return null
@@ -38,6 +40,23 @@ export function calculate(operator: Arithmetic, a: Value, b: Value): Value {
   const params = { operator, left: typeOf(a), right: typeOf(b) }
   const text = message('view.operator', '“{operator}” doesn’t work on {left} and {right}.', params)
   throw new Fault('value', text)
+}
+
+/** Joining the two would give `04.03.20241d`. With a space between them, they are a label. */
+function refuseTextAsDate(date: Value, shift: Value): void {
+  const text = is(date, 'link') ? date.name : date
+  if (typeof text !== 'string' || !looksLikeDate(text)) return
+  const isShift =
+    typeof shift === 'string'
+      ? !shift.startsWith(' ') && readDuration(shift) !== null
+      : is(shift, 'duration')
+  if (!isShift) return
+  const cause = message(
+    'view.text-as-date',
+    '“{text}” isn’t a date, so it can’t be shifted by a duration. Write dates as YYYY-MM-DD, and convert a text or a link with date().',
+    { text: shortened(textOf(date)) },
+  )
+  throw new Fault('value', cause)
 }
 
 function isText(value: Value): boolean {

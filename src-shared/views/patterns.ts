@@ -1,8 +1,10 @@
 /** Regular expressions. They run on RE2, whose time is linear in the text: JavaScript's own can take for ever. */
 import { RE2JS } from 're2js'
+import { message } from '../i18n/message.ts'
 import { invalidPattern } from './expression.ts'
 import { Fault, overLimit } from './faults.ts'
 import { patternLengthMax, patternSizeMax } from './limits.ts'
+import { withClassesWrittenOut } from './unicode-classes.ts'
 
 export interface Pattern {
   readonly kind: 'regexp'
@@ -28,20 +30,27 @@ const flagBits: Readonly<Record<string, number>> = {
 /** RE2 does this many instructions on a character in about the time of a step. */
 const instructionsPerStep = 2
 
-export function compilePattern(source: string, flags: string): Pattern {
+/** `onClass` is called for each Unicode class that must be looked up. */
+export function compilePattern(source: string, flags: string, onClass: () => void): Pattern {
   if (source.length > patternLengthMax) throw overLimit('patternLengthMax', patternLengthMax)
   const lookbehinds = /\(\?<[=!]/.test(source) ? RE2JS.LOOKBEHINDS : 0
   const bits = [...flags].reduce((sum, flag) => sum | (flagBits[flag] ?? 0), lookbehinds)
-  const program = compile(source, bits)
+  const program = compile(withClassesWrittenOut(source, onClass), bits)
   if (program.programSize() > patternSizeMax) throw overLimit('patternSizeMax', patternSizeMax)
   return { kind: 'regexp', text: `/${source}/${flags}`, isGlobal: flags.includes('g'), program }
 }
+
+const looksAheadOrBack = /\(\?[=!]|\\[1-9k]/
+const unsupportedPattern = message(
+  'view.pattern',
+  'This pattern isn’t valid. Patterns can’t look ahead or refer back to a group.',
+)
 
 function compile(source: string, flags: number): RE2JS {
   try {
     return RE2JS.compile(RE2JS.translateRegExp(source), flags)
   } catch {
-    throw new Fault('written', invalidPattern)
+    throw new Fault('written', looksAheadOrBack.test(source) ? unsupportedPattern : invalidPattern)
   }
 }
 

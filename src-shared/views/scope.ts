@@ -10,6 +10,18 @@ export interface Environment {
   readonly now: DateValue
 }
 
+/** Of a list whose items are all of one family, in which equal values have the same key. */
+export interface ListIndex {
+  readonly family: 'text' | 'target'
+  readonly keys: ReadonlySet<string | VaultFile | null>
+}
+
+/** `index` is absent until a second row asks, and null if the list cannot have one. */
+interface KnownList {
+  readonly firstRow: VaultFile | null
+  index?: ListIndex | null
+}
+
 export class Scope implements Environment {
   readonly vault: Vault
   readonly self: VaultFile | null
@@ -25,6 +37,10 @@ export class Scope implements Environment {
   acc: Value = null
   /** The column, in a summary. */
   values: readonly Value[] = []
+  /** The operand of an operation that is tried in two spellings. */
+  subject: Value = null
+  /** The long lists in which an item was looked up. */
+  readonly knownLists = new WeakMap<readonly Value[], KnownList>()
 
   constructor({ vault, self, now }: Environment, budget: Budget) {
     this.vault = vault

@@ -110,7 +110,7 @@ export class Views {
   }
 
   #update({ source }: ViewRequest): Promise<void> {
-    return this.#catalog.update(source.includes('backlinks'))
+    return this.#catalog.update(/backlinks/i.test(source))
   }
 
   async #kept(request: ViewRequest): Promise<OpenView> {

@@ -1,5 +1,6 @@
 /** The functions of files and links. */
 import { areEqual, hasItem, isWithin } from '../equality.ts'
+import { listHas } from '../list-index.ts'
 import type { Scope } from '../scope.ts'
 import { entryOf, is, type Link, type Value, type VaultFile } from '../values.ts'
 import { linkTo } from './global.ts'
@@ -42,9 +43,12 @@ function contains(link: Link, part: Value, scope: Scope): boolean {
   return isTarget ? areEqual(scope.vault, link, part) : containsText(link.written, part, scope)
 }
 
-function hasLink({ links }: VaultFile, target: Value, scope: Scope): boolean {
+function hasLink(file: VaultFile, target: Value, scope: Scope): boolean {
   if (target === null) return false
   const link = linkIn(target, scope)
+  const { links } = file
+  // The row's own links are read once, so an index would not pay.
+  if (file !== scope.file) return listHas(links, link, scope)
   scope.budget.spend(links.length * (link.kind === 'link' ? 1 + (link.name.length >> 2) : 1))
   return hasItem(scope.vault, links, link)
 }

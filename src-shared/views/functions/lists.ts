@@ -1,23 +1,24 @@
 /** The functions of lists. */
 import { checkLength, sizeOf } from '../budget.ts'
-import { distinct, hasItem } from '../equality.ts'
+import { distinct } from '../equality.ts'
 import { valueSizeMax } from '../limits.ts'
+import { listHas } from '../list-index.ts'
 import { sorted } from '../ordering.ts'
 import type { Evaluate, Scope } from '../scope.ts'
 import { textOf } from '../text.ts'
 import { finite, isList, isTruthy, type Value } from '../values.ts'
 import { extreme } from './global.ts'
-import { any, numberIn, type Rows, row, spread, textIn } from './rows.ts'
+import { any, numberIn, type Row, type Rows, row, spread, textIn } from './rows.ts'
 
 type List = readonly Value[]
 
 export const listFunctions: Rows<List> = {
-  contains: row(1, 1, (list, [item = null], scope) => contains(list, item, scope)),
-  containsAll: row(1, any, (list, args, scope) =>
-    spread(args).every((item) => contains(list, item, scope)),
+  contains: lookup(1, (list, [item = null], scope) => listHas(list, item, scope)),
+  containsAll: lookup(any, (list, args, scope) =>
+    spread(args).every((item) => listHas(list, item, scope)),
   ),
-  containsAny: row(1, any, (list, args, scope) =>
-    spread(args).some((item) => contains(list, item, scope)),
+  containsAny: lookup(any, (list, args, scope) =>
+    spread(args).some((item) => listHas(list, item, scope)),
   ),
   filter: {
     arity: [1, 1],
@@ -75,9 +76,8 @@ export const listFunctions: Rows<List> = {
   stddev: row(0, 0, (list) => stddev(numbersOf(list))),
 }
 
-function contains(list: List, item: Value, scope: Scope): boolean {
-  scope.budget.spend(sizeOf(list) + list.length * sizeOf(item))
-  return hasItem(scope.vault, list, item)
+function lookup(most: number, run: (list: List, args: List, scope: Scope) => boolean): Row<List> {
+  return { ...row(1, most, run), paysForSelf: true }
 }
 
 function each(

@@ -17,6 +17,8 @@ import {
 export type Row<Self> = {
   /** The least and the most arguments. */
   readonly arity: readonly [number, number]
+  /** It may not read all of the value that it is called on, and pays for what it does read. */
+  readonly paysForSelf?: true
 } & (
   | { run(self: Self, args: readonly Value[], scope: Scope): Value }
   /** Evaluates its arguments itself. The first sees the names in `binds`. */

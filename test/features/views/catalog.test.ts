@@ -61,6 +61,14 @@ test('links follow a note that appears later, is renamed, and is deleted', async
   expect(await table('by.asFile()')).toEqual({})
 })
 
+test('an index note has a row for the last of its 6,000 links', async () => {
+  const { create, table } = await start()
+  await create(`Index\n${Array.from({ length: 6_000 }, (_, n) => `- [[Entry ${n}]]`).join('\n')}`)
+  await create('Entry 5999')
+  await create('Entry 6000')
+  expect(Object.keys(await table('file("Index").hasLink(file)'))).toEqual(['Entry 5999.md'])
+})
+
 test('the tags beside the text count like those in it, and notes of one name have the paths of an export', async () => {
   const { create, table } = await start()
   await create('Plan\n#trip', { tags: ['Work/Q1'] })

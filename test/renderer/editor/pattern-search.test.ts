@@ -83,3 +83,11 @@ test('a pattern is stopped at the time limit, and an overtaken one never answers
   expect(first).not.toHaveBeenCalled()
   for (const { terminate } of workers) expect(terminate).toHaveBeenCalledOnce()
 })
+
+test('a pattern finds the letters of a script', () => {
+  const request = { replacement: '', caseSensitive: false, wholeWord: false }
+  expect(matchPattern({ ...request, text: 'by 鲁迅.', pattern: '\\p{Script=Han}+' })).toEqual({
+    kind: 'matches',
+    matches: [{ from: 3, to: 5, insert: '' }],
+  })
+})

@@ -92,6 +92,18 @@ test.each([
   ['["a" < "b", "10" < "9", "10" > 9, 1 == "1", "a" == "A"]', [true, true, true, true, false]],
   ['escapeHTML("<a href=\\"x\\">&")', '&lt;a href=&quot;x&quot;&gt;&amp;'],
   ['(123).toString()', '123'],
+  [
+    '[/^\\p{Script=Han}+$/u, /\\p{sc=Hani}/, /\\p{scx=Han}/v, /\\p{Ideographic}/u, /\\p{Han}/, /\\P{Script=Han}/u].map(value.matches(作者))',
+    [true, true, true, true, true, false],
+  ],
+  [
+    '[/\\p{Script=Han}/gu, /[^\\p{sc=Han}\\d]/gu, /[\\P{sc=Han}]/gu, /\\p{Script_Extensions=Han}/gu].map("a鲁𠀀。1".replace(value, ""))',
+    ['a。1', '鲁𠀀1', '鲁𠀀', 'a1'],
+  ],
+  [
+    '[/\\p{General_Category=Lu}/u, /\\p{Uppercase_Letter}/iu, /\\p{ASCII}/u, /\\\\p{sc=Han}/].map(value.matches("é"))',
+    [false, true, false, false],
+  ],
   // Numbers
   [
     '[(2.5).round(), (2.345).round(1), (1250).round(-2), (-0.2).ceil(), (1).toFixed(2)]',
@@ -159,7 +171,15 @@ test.each([
     '[(now() - "3d").relative(), (now() + "1h").relative(), born.relative(), today().relative()]',
     ['3 days ago', 'in 1 hour', '35 years ago', 'today'],
   ],
+  [
+    '["04.03.2024" + " 1d", "04.03.2024" + "!", "1.2.3" + "1d", "Room 4" + "1d", date("2024-03-04") + "1d"]',
+    ['04.03.2024 1d', '04.03.2024!', '1.2.31d', 'Room 41d', '2024-03-05'],
+  ],
   // Links and files
+  [
+    '[file("Ines").Properties["town"], file.Properties.pages, this.file.NAME, writer.Name, born.Year, kinds.Length]',
+    ['Porto', 320, 'Ines', 'Ines', 1990, 2],
+  ],
   [
     '[writer == this, writer == this.file, writer == link("Ines"), writer == "[[Ines]]", writer == link("Novels")]',
     [true, true, true, true, false],
@@ -207,6 +227,9 @@ test.each([
   expect(evaluate(environment, expression)).toEqual(expected)
 })
 
+const unknownClass =
+  'This pattern has an unknown Unicode class. A script is written like \\p{Script=Han}.'
+
 test.each([
   ['pages >', 7, 'The expression is incomplete.'],
   ['pages = 1', 6, 'Unexpected “=”.'],
@@ -228,6 +251,10 @@ test.each([
     0,
     'This pattern isn’t valid. Patterns can’t look ahead or refer back to a group.',
   ],
+  ['/(a/', 4, 'This pattern isn’t valid.'],
+  ['/a{1001}/', 0, 'This pattern isn’t valid.'],
+  ['/\\p{sc=Hann}/', 0, unknownClass],
+  ['/\\p{Han}/u', 10, unknownClass],
   ['"text" * 2', 7, '“*” doesn’t work on string and number.'],
   ['2 * duration("1d")', 2, '“*” doesn’t work on number and duration.'],
   ['length.round()', 7, 'Expected the type number, but got string.'],
@@ -239,6 +266,23 @@ test.each([
     message,
     expression: { text: expression, at },
   })
+})
+
+test.each([
+  ['"04.03.2024" + "1d"', '04.03.2024'],
+  ['"4. 3. 2024" - "2 weeks"', '4. 3. 2024'],
+  ['"3/4/24" + duration("1d")', '3/4/24'],
+  ['duration("1d") + "2024/03/04"', '2024/03/04'],
+  ['"04.03.2024 18:30" + "-1h"', '04.03.2024 18:30'],
+  ['"2024-03-04" + "1d"', '2024-03-04'],
+  ['"Monday, March 4th, 2024" + "1M"', 'Monday, March 4th, 2024'],
+  ['"4. März 2024" + "1y"', '4. März 2024'],
+  ['"2024年3月4日" + "1d"', '2024年3月4日'],
+  ['link("2024-03-04") + "1d"', '[[2024-03-04]]'],
+])('%s says that it has no date to shift', (expression, text) => {
+  expect(evaluate(environment, expression).problem.message).toBe(
+    `“${text}” isn’t a date, so it can’t be shifted by a duration. Write dates as YYYY-MM-DD, and convert a text or a link with date().`,
+  )
 })
 
 test('the manual names every function', () => {

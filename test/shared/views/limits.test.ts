@@ -29,6 +29,7 @@ const bases = {
   expressionDepthMax: (n) => formula(`${'!'.repeat(n - 1)}a`),
   patternLengthMax: (n) => formula(`/${'a'.repeat(n)}/`),
   patternSizeMax: (n) => formula(`/a{1000}b{${n - 1_002}}/`),
+  unicodeClassesMax: (n) => formula(`[${times(n, () => '/\\p{sc=Grek}\\p{L}/u')}]`),
   valueSizeMax: (n) => formula(`"four".repeat(${n})`),
   valueDepthMax: (n) => formula(`"a".repeat(${n}).split("").reduce([acc], 0)`),
 }
@@ -36,6 +37,12 @@ const bases = {
 test.each(Object.entries(bases))('%s holds at its edge', (name, base) => {
   const max = { ...limits, baseLengthMax }[name]
   expect([limitOf(base(max)), limitOf(base(max + 1))]).toEqual([null, name])
+})
+
+test('the last of 17 sort keys decides a tie', () => {
+  const environment = environmentOf({ 'A.md': '---\np16: 2\n---\n', 'B.md': '---\np16: 1\n---\n' })
+  const { rows } = plain(environment, bases.sortKeysMax(17)).value
+  expect(rows.map(({ path }) => path)).toEqual(['B.md', 'A.md'])
 })
 
 test('the steps of a row and of a view hold at their edges', () => {
