@@ -39,14 +39,18 @@ export interface RawPage {
   readonly annotations?: string
 }
 
-/** A PDF with one page for each text, in Latin-1. `catalog`: further entries of the catalog. */
-export function pdfOf(pages: readonly (string | RawPage)[], catalog = ''): Buffer {
+/** A PDF with one page for each text, in Latin-1. `catalog`: further entries of the catalog; `font`: of the font. */
+export function pdfOf(
+  pages: readonly (string | RawPage)[],
+  catalog = '',
+  font = '/Encoding /WinAnsiEncoding',
+): Buffer {
   const latin = (text: string): Buffer => Buffer.from(text, 'latin1')
   const kids = pages.map((_, at) => `${4 + 2 * at} 0 R`).join(' ')
   const objects = [
     latin(`<< /Type /Catalog /Pages 2 0 R ${catalog} >>`),
     latin(`<< /Type /Pages /Kids [${kids}] /Count ${pages.length} >>`),
-    latin('<< /Type /Font /Subtype /Type1 /BaseFont /Helvetica /Encoding /WinAnsiEncoding >>'),
+    latin(`<< /Type /Font /Subtype /Type1 /BaseFont /Helvetica ${font} >>`),
     ...pages.flatMap((page, at) => {
       const {
         stream,

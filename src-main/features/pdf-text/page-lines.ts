@@ -1,14 +1,12 @@
 /** Puts the pieces of text on a page into lines, in reading order. */
+import {
+  type DrawnText,
+  withAccentsPlaced,
+  withoutFillers,
+} from '../../../src-shared/files/pdf-accents.ts'
 
-/** The fields of pdf.js's `TextItem` that are needed here. */
-export interface TextPiece {
-  readonly str: string
+export interface TextPiece extends DrawnText {
   readonly dir?: string
-  readonly hasEOL: boolean
-  /** The last two numbers are its place. */
-  readonly transform: readonly number[]
-  readonly width: number
-  readonly height: number
 }
 
 /** A stretch of a line without a wide gap. */
@@ -36,7 +34,11 @@ export function linesOf(pieces: readonly TextPiece[]): string[] {
     for (const line of readingOrder(block)) lines.push(line)
     block = []
   }
-  for (const row of rowsOf(rightToLeftJoined(pieces))) {
+  const accented = withAccentsPlaced(pieces).map((piece) => ({
+    ...piece,
+    str: withoutFillers(piece.str),
+  }))
+  for (const row of rowsOf(rightToLeftJoined(accented))) {
     const first = block[0] ?? row
     const isAligned = (run: Run, at: number) => Math.abs(run.x - (first[at] as Run).x) <= indentMax
     if (row.length !== first.length || !row.every(isAligned)) endBlock()

@@ -1,6 +1,7 @@
 /** Turns a page's lines into the text that a reader would type. Raise `rulesVersion` if a page may give another text. */
+import { withAccentsJoined, withoutFillers } from '../../../src-shared/files/pdf-accents.ts'
 
-export const rulesVersion = 2
+export const rulesVersion = 3
 
 /** Stands for a hyphen at the end of a line, which may or may not belong to the word. */
 const lineHyphen = '\u00ad'
@@ -10,18 +11,19 @@ const presentationForms = /[ĳĲ\u2e80-\u2fdf\ufb00-\ufdff\ufe70-\ufefc]/g
 /** Such radicals, which Unicode does not map, each followed by its ideograph. */
 const radicals =
   '⺠民⻄西⻅见⻆角⻉贝⻋车⻓长⻔门⻘青⻙韦⻚页⻛风⻜飞⻝食⻢马⻣骨⻤鬼⻥鱼⻦鸟⻧卤⻨麦⻩黄⻬齐⻮齿⻰龙⻳龟'
-/** TeX's older fonts draw an accent, and then the letter under it. */
-const drawnAccents: Readonly<Record<string, string>> = { '¨': '\u0308', '´': '\u0301', ˆ: '\u0302' }
 
 const unspaced = String.raw`[\p{sc=Han}\p{sc=Hira}\p{sc=Kana}\p{sc=Thai}ー\u3001-\u303f\uff01-\uff65]`
 const gapsInUnspaced = new RegExp(`(?<=${unspaced})[ \n](?=${unspaced})`, 'gu')
 
 /** Also for a query, which may have been pasted from a PDF. */
 export function withPlainLetters(text: string): string {
-  return text.replace(/[\u2010\u2011]/g, '-').replace(presentationForms, (form) => {
-    const at = radicals.indexOf(form)
-    return at < 0 ? form.normalize('NFKC') : radicals.charAt(at + 1)
-  })
+  return withoutFillers(withAccentsJoined(text))
+    .replace(/\p{L}[\u0300-\u036f]{1,4}/gu, (letter) => letter.normalize())
+    .replace(/[\u2010\u2011]/g, '-')
+    .replace(presentationForms, (form) => {
+      const at = radicals.indexOf(form)
+      return at < 0 ? form.normalize('NFKC') : radicals.charAt(at + 1)
+    })
 }
 
 /** One line of text. Invariant: but for the forms above, it has the letters and digits of `lines`, in their order. */
@@ -31,9 +33,6 @@ export function pageTextOf(lines: readonly string[]): string {
     .filter((line) => line !== '')
   return withPlainLetters(tidied.join('\n'))
     .replace(/\u00ad(?!\n)|\u200b/g, '')
-    .replace(/([¨´ˆ]) ?([aeiouı])/gi, (_, accent: string, letter: string) =>
-      `${letter.replace('ı', 'i')}${drawnAccents[accent]}`.normalize(),
-    )
     .replace(/(?<=[\p{L}\p{M}])[-\u00ad]\n(?=\p{L})/gu, lineHyphen)
     .replace(/(?<=\S)[-\u00ad]\n/g, '-')
     .replace(gapsInUnspaced, '')

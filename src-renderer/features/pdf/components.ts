@@ -9,6 +9,7 @@ import {
   PDFLinkService,
   PDFViewer,
 } from 'pdfjs-dist/legacy/web/pdf_viewer.mjs'
+import { withAccentsJoined, withAccentsPlaced } from '../../../src-shared/files/pdf-accents.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { assetsAt } from './open-document.ts'
@@ -91,15 +92,19 @@ export function isMissed(state: number | undefined): boolean {
 class Finder extends PDFFindController {
   hasText = false
 
-  /** pdf.js joins a word that is divided at a line's end only after `-`, but Chromium writes a typographic hyphen. */
+  /**
+   * pdf.js joins a word that is divided at a line's end only after `-`, but Chromium writes a typographic hyphen. Nor does it
+   * join an accent with the letter that is drawn under it.
+   */
   override setDocument(pdf: PDFDocumentProxy): void {
     const getPage = async (number: number): Promise<Pick<PDFPageProxy, 'getTextContent'>> => ({
       getTextContent: async (options) => {
         const content = await (await pdf.getPage(number)).getTextContent(options)
-        for (const item of content.items)
-          if ('str' in item) item.str = item.str.replace(/[\u00ad\u2010]$/, '-')
-        this.hasText ||= content.items.some((item) => 'str' in item && item.str.trim() !== '')
-        return content
+        const items = withAccentsPlaced(content.items.filter((item) => 'str' in item))
+        for (const item of items)
+          item.str = withAccentsJoined(item.str).replace(/[\u00ad\u2010]$/, '-')
+        this.hasText ||= items.some(({ str }) => str.trim() !== '')
+        return { ...content, items }
       },
     })
     super.setDocument(pdf && ({ getPage } as PDFDocumentProxy))

@@ -1,5 +1,6 @@
 /** One view of an open PDF: its position, zoom and search. */
 import type { PDFDocumentProxy } from 'pdfjs-dist/legacy/build/pdf.mjs'
+import { withAccentsJoined } from '../../../src-shared/files/pdf-accents.ts'
 import { createStore, type Readable } from '../../ui/store.ts'
 import { type ComponentPorts, createComponents, isMissed, isSearching } from './components.ts'
 import { copyAcrossPages } from './copying.ts'
@@ -204,7 +205,7 @@ export function createReader(
       if (step === undefined) state.merge({ matches: null })
       events.dispatch('find', {
         type: step === undefined ? '' : 'again',
-        query: typeof query === 'string' ? query.trim() : query,
+        query: typeof query === 'string' ? withAccentsJoined(query.trim()) : query,
         findPrevious: step === -1,
         highlightAll: true,
       })

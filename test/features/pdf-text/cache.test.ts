@@ -1,5 +1,6 @@
 /** The cache of PDF texts, on a disk that can be looked into and a clock that the test moves. */
 import { afterEach, expect, test } from 'vitest'
+import { WordTable } from '../../../src-main/core/derived/word-table.ts'
 import { pdfLimits } from '../../../src-main/features/pdf-text/limits.ts'
 import {
   busyMsMax,
@@ -18,6 +19,7 @@ import {
 import { unusableTexts } from '../../../src-main/features/pdf-text/text-check.ts'
 import { encodeText } from '../../../src-main/features/pdf-text/text-codec.ts'
 import { textDir, textFileOf } from '../../../src-main/features/pdf-text/text-dir.ts'
+import { writeAll } from '../../../src-main/storage/disk/durable.ts'
 import { until } from '../../app/support/devices.ts'
 import { ManualClock } from '../../network/net/manual-clock.ts'
 import { pdfOf } from '../../support/sample-pdfs.ts'
@@ -97,6 +99,23 @@ test('a start touches nothing, and a later one reads no PDF again', async () => 
   expect(disk.calls).toEqual([])
   expect(await find('deposit')).toEqual([2])
   expect(reads).toEqual([])
+})
+
+test('[P12] a text that was cached before all accents were joined is read again', async () => {
+  const paper = pdfOf(['Deux th´eor`emes.'])
+  const text = {
+    pages: [Buffer.from('Deux théor`emes.')],
+    words: new WordTable({ ascii: '', other: '', lists: new Uint8Array(0) }),
+  }
+  const current = encodeText(hashOf(paper), { pages: 1, reason: null, attempts: 1 }, text)
+  const former = Buffer.from(current)
+  former.write('quire-pdf-text 1 2 ')
+  const disk = new WatchedDisk()
+  await disk.makeDir(textDir)
+  await writeAll(disk, textFileOf(hashOf(paper)), 0, former)
+  const { settled, find, reads } = setUp([paper], disk)
+  await settled()
+  expect([await find('théorèmes'), reads]).toEqual([[1], [hashOf(paper)]])
 })
 
 test('[P15] a word that no PDF has reads nothing, and one that it has reads one page', async () => {

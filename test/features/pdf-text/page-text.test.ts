@@ -16,6 +16,8 @@ test.each([
   [['from 2024‐', '05 -', 'or not'], ['from 2024-05 - or not']],
   [['每⽉五', '⽇，', '⻓ 期 PDF'], ['每月五日，长期 PDF']],
   [['Z¨ urich, caf´e, don´t'], ['Zürich, café, don´t']],
+  [['th´eor`emes `a Besan¸con, S˜ao Tom´e, Dvoˇr´ak'], ['théorèmes à Besançon, São Tomé, Dvořák']],
+  [['`echo` and `a b` in ~a^e, it´s'], ['`echo` and `a b` in ~a^e, it´s']],
   [['a\u0000b\t c ', '', ' 5 m²'], ['a b c 5 m²']],
 ])('%j is read as %j', (lines, readings) => {
   expect(readingsOf(pageTextOf(lines))).toEqual(readings)
