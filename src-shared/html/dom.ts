@@ -80,6 +80,11 @@ export function styleOf(element: HtmlElement, property: string): string {
   return ''
 }
 
+export function isStyledAsBlock(element: HtmlElement): boolean {
+  const blocks = /^(?:block|flex|grid|list-item|flow-root|table|table-row)\b(?!-)/
+  return blocks.test(styleOf(element, 'display'))
+}
+
 export function closest(node: HtmlNode, names: RegExp): HtmlElement | null {
   let parent = node.parentNode
   while (parent && !names.test(parent.nodeName)) parent = parent.parentNode
@@ -131,22 +136,28 @@ export function replaceByMarkdown(
 const marksInCode: Readonly<Record<string, string>> = { SUP: '^', SUB: '_' }
 const lineElements = /^(DIV|P|LI|TR|H[1-6]|PRE)$/
 
-/** The text with its line breaks, as code is shown. */
-export function textWithLines(element: HtmlElement): string {
+function isLine(node: HtmlNode | null): boolean {
+  if (node?.nodeType !== 1) return false
+  return lineElements.test(node.nodeName) || isStyledAsBlock(node as HtmlElement)
+}
+
+/** The text with its line breaks, as code is shown. Without `keepsSpaces`, only elements break a line. */
+export function textWithLines(element: HtmlElement, keepsSpaces = true): string {
   const lines = ['']
   const breakLine = (): void => {
-    if (lines.at(-1) !== '') lines.push('')
+    const last = lines.at(-1) ?? ''
+    if (last !== '' && !last.endsWith('\n')) lines.push('')
   }
   const visit = (parent: HtmlNode): void => {
     for (let node = parent.firstChild; node; node = node.nextSibling) {
       if (node.nodeType === 3) {
-        const text = node.textContent ?? ''
+        const source = node.textContent ?? ''
+        const text = keepsSpaces ? source : collapsed(source, lines.at(-1) === '')
         const neighbour = node.nextSibling ?? node.previousSibling
-        const isBetweenBlocks =
-          /^\s*\n\s*$/.test(text) && lineElements.test(neighbour?.nodeName ?? '')
+        const isBetweenBlocks = /^\s*\n\s*$/.test(source) && isLine(neighbour)
         if (!isBetweenBlocks) lines[lines.length - 1] += text
       } else if (node.nodeName === 'BR') lines.push('')
-      else if (lineElements.test(node.nodeName)) {
+      else if (isLine(node)) {
         breakLine()
         visit(node)
         breakLine()
@@ -160,4 +171,8 @@ export function textWithLines(element: HtmlElement): string {
   }
   visit(element)
   return lines.join('\n').replaceAll('\u00a0', ' ').replace(/\n$/, '')
+}
+
+function collapsed(text: string, startsLine: boolean): string {
+  return text.replace(/[ \t\r\n]+/g, (_, at: number) => (startsLine && at === 0 ? '' : ' '))
 }

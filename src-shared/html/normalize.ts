@@ -3,6 +3,7 @@ import {
   closest,
   type HtmlElement,
   inlineStyle,
+  isStyledAsBlock,
   moveChildren,
   remove,
   rename,
@@ -15,7 +16,7 @@ import {
 } from './dom.ts'
 import { fencedCode } from './escape.ts'
 import { convertFormulas } from './formulas.ts'
-import { inlineClassRules, keepApart } from './spacing.ts'
+import { inlineClassRules, keepApart, showsLineBreaks } from './spacing.ts'
 
 export const markerAttribute = 'data-quire-marker'
 /** On a list item: `true` or `false`. Makes it a task. */
@@ -39,14 +40,24 @@ function languageOf(element: HtmlElement): string {
   return ''
 }
 
-function convertCode(root: HtmlElement): void {
-  for (const element of selectAll(root, 'pre,div')) {
+/** The text of an element that a browser shows as a block of code; else null. */
+function codeIn(element: HtmlElement): string | null {
+  if (element.nodeName === 'PRE') return textWithLines(element)
+  if (element.nodeName === 'DIV') {
     const isCode =
-      element.nodeName === 'PRE' ||
-      (styleOf(element, 'white-space') === 'pre' && /mono/.test(styleOf(element, 'font-family')))
-    if (!isCode) continue
-    const code = textWithLines(element)
-    if (code.trim() === '') continue
+      styleOf(element, 'white-space') === 'pre' && /mono/.test(styleOf(element, 'font-family'))
+    return isCode ? textWithLines(element) : null
+  }
+  const keepsSpaces = showsLineBreaks(element) || element.querySelector('pre') != null
+  const code = textWithLines(element, keepsSpaces)
+  // Inline code cannot hold a line break.
+  return code.trim().includes('\n') || (keepsSpaces && isStyledAsBlock(element)) ? code : null
+}
+
+function convertCode(root: HtmlElement): void {
+  for (const element of selectAll(root, 'pre,div,code,samp')) {
+    const code = codeIn(element)
+    if (code === null || code.trim() === '') continue
     if (closest(element, /^TABLE$/) !== null) {
       const lines = code.split('\n').filter((line) => line.trim() !== '')
       const spans = lines.map((line) => (line.includes('`') ? `\`\` ${line} \`\`` : `\`${line}\``))

@@ -3,6 +3,7 @@ import {
   type HtmlElement,
   type HtmlNode,
   inlineStyle,
+  isStyledAsBlock,
   markdownAttribute,
   remove,
   selectAll,
@@ -45,13 +46,18 @@ export function inlineClassRules(root: HtmlElement): void {
 }
 
 const inlineNames = /^(?:SPAN|A|B|STRONG|I|EM|U|S|FONT|SMALL|LABEL|TIME|CODE|BUTTON|CITE|\w+-.*)$/
-const blockDisplay = /^(?:block|flex|grid|list-item|flow-root|table|table-row)\b(?!-)/
 const isElement = (node: HtmlNode): node is HtmlElement => node.nodeType === 1
 
 function keepsLines(element: HtmlElement, inherited: boolean): boolean {
   const value = styleOf(element, 'white-space-collapse') || styleOf(element, 'white-space')
   if (value === '' || value === 'inherit') return inherited || element.nodeName === 'TEXTAREA'
   return /^(?:pre|break-spaces)/.test(value)
+}
+
+/** Whether a browser shows the line breaks of the element's source, by its own style or an inherited one. */
+export function showsLineBreaks(element: HtmlElement): boolean {
+  const parent = element.parentNode
+  return keepsLines(element, parent !== null && isElement(parent) && showsLineBreaks(parent))
 }
 
 function breakLines(text: HtmlNode): void {
@@ -117,7 +123,7 @@ export function keepApart(root: HtmlElement): void {
       )
       const isLine =
         /^(?:DETAILS|LEGEND|DIALOG)$/.test(node.nodeName) ||
-        (isInline && (isColumn || (!isBox && blockDisplay.test(styleOf(node, 'display')))))
+        (isInline && (isColumn || (!isBox && isStyledAsBlock(node))))
       const element = node
       const edge = (side: 'left' | 'right'): void => {
         if (endsLine) [last, gap] = ['', 'none']
