@@ -7,6 +7,7 @@ import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
 import { type FieldValues, fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
 import {
   avoidReservedName,
+  manifestName,
   notebookOfPath,
   portableName,
   splitNoteEnding,
@@ -115,10 +116,16 @@ export function preferredPath(note: NamedNote): string {
     ? fileNameOf(note) + (splitNoteEnding(importedName ?? '').ending || '.md')
     : portableName(importedName)
   const original = originalPath(note)
-  if (original !== null)
-    return [...original.split('/').slice(0, -1).map(portableName), name].join('/')
-  const folders = note.notebook?.split('/').map((title) => fileNameOf({ title, body: '' })) ?? []
-  return [...folders, name].join('/')
+  const folders =
+    original?.split('/').slice(0, -1).map(portableName) ??
+    note.notebook?.split('/').map((title) => fileNameOf({ title, body: '' })) ??
+    []
+  return [...folders.map(avoidManifestName), name].join('/')
+}
+
+/** A folder at the top cannot have the name of the export's own file. */
+function avoidManifestName(folder: string, depth: number): string {
+  return depth === 0 && folded(folder) === manifestName ? `${folder}_` : folder
 }
 
 /** Null if the note was written in Quire, or if its path (which may come from another device) fails validation. */

@@ -15,6 +15,8 @@ import {
 
 /** Holds each device's mark, and a folder with its staged and kept files. Without the mark, the folder counts as unplugged. */
 export const metaDir = '.quire-mirror'
+/** A device's backups, or a copy of them. */
+const backupSetName = /^quire-backups-[0-9a-f]{8}/
 /** What editors and downloads leave for a moment. */
 const temporaryName = /(?:~|\.(?:tmp|swp|swx|bak|part|crdownload))$|^~\$|^#.*#$|^4913$/i
 
@@ -99,8 +101,7 @@ export class MirrorFolder {
     for (const entry of entries ?? []) {
       const { name } = entry
       const path = posix.join(dir, name)
-      if (name.startsWith('.') || name.startsWith('quire-backups-') || isSystemFolder(name))
-        continue
+      if (name.startsWith('.') || backupSetName.test(name) || isSystemFolder(name)) continue
       // Windows lists a cloud placeholder as a link.
       const type = entry.isSymbolicLink() ? await this.#lstat(path) : entry
       if (type?.isDirectory()) yield* this.paths(onLeftOut, path)

@@ -288,3 +288,30 @@ test('files are written on a mount where only another user may set their time', 
   expect([read('Plan.md'), device.mirror.status.skipped]).toEqual(['Plan\n', []])
   expect(utimes).toHaveBeenCalled()
 })
+
+test.for(['quire.json', '.quire-mirror', 'CON'])(
+  'a notebook and a note named %s are mirrored both ways, also beside the manifest of an export',
+  async (name) => {
+    write('quire.json', '{"quire":1,"notes":[]}')
+    const inside = await create('Plan\n\nOld\n', { notebook: name })
+    const named = await create('Old\n', { title: name })
+    await start()
+    const paths = fs.readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    const files = paths.filter((path) => path.endsWith('.md') && !path.startsWith('.'))
+    expect(files).toHaveLength(2)
+    for (const path of files) {
+      const id = path.endsWith('Plan.md') ? inside : named
+      await save(path, (await body(id)).replace('Old', 'New'), id)
+    }
+    expect((await note(inside)).summary).toMatchObject({ notebook: name, trashed: false })
+    expect([await count(), device.mirror.status.skipped]).toEqual([2, []])
+    expect(read('quire.json')).toBe('{"quire":1,"notes":[]}')
+  },
+)
+
+test('the folder of backups is left out, but not a notebook whose name starts like it', async () => {
+  write('quire-backups-1a2b3c4d/Left.md', 'Left\n')
+  write('quire-backups-howto/Tips.md', 'Tips\n')
+  await start()
+  expect(await device.notes.all()).toMatchObject([{ notebook: 'quire-backups-howto' }])
+})
