@@ -5,6 +5,7 @@ import { after, type WindowBridge, whenConnected } from '../bridge/bridge.ts'
 import { createStore, type Readable } from '../ui/store.ts'
 import { NoteSession } from './session.ts'
 import { isDeleted, type SessionPorts, type UnsentEdits } from './session-ports.ts'
+import { historyOwner, sharedHistory } from './shared-history.ts'
 import { whenOpened } from './when-opened.ts'
 
 /** How many sessions that no tab uses stay cached, with their undo history and selection, when the user switches notes. */
@@ -18,7 +19,7 @@ export interface Sessions {
   second(id: NoteId): NoteSession
   /** A draft becomes a note at its first keystroke. `created` then gets the id. */
   draft(created: (id: NoteId) => void): NoteSession
-  /** Names the sessions that panes and tabs use. Other drafts and second sessions end once their edits are sent. */
+  /** Names the sessions that panes and tabs use. Other drafts and second sessions end once their edits are sent, and another session has their undo history. */
   retain(used: readonly NoteSession[]): void
   /** Edits the note of a session. If that has ended meanwhile, the note's current session makes the edit. */
   change(session: NoteSession, make: (state: EditorState) => Transaction): Promise<void>
@@ -46,12 +47,13 @@ export function createSessions(bridge: WindowBridge): Sessions {
   const count = (): void => {
     unsent.set(all().reduce((sum, session) => sum + session.status.get().unsent, 0))
   }
+  const sharing = sharedHistory((id) => all().filter((session) => session.id === id))
   const ports = (created: (id: NoteId) => void = () => {}): SessionPorts => ({
     call: bridge.call,
     author: randomHex(12), // unique across all windows and devices
     window: () => windowAuthor,
     draftId: randomHex(16),
-    extensions,
+    extensions: [extensions, sharing],
     after,
     created,
   })
@@ -78,9 +80,17 @@ export function createSessions(bridge: WindowBridge): Sessions {
       close(oldId)
     }
   }
+  /** Such a session goes on following the note, so that its history fits the text when another takes it over. */
+  const ownsHistory = (session: NoteSession): boolean =>
+    all().some(
+      (other) =>
+        other.id === session.id &&
+        (!uncached.has(other) || retained.includes(other)) &&
+        historyOwner(other.state) === session,
+    )
   const dropUnused = (): void => {
     for (const session of uncached) {
-      if (isInUse(session)) continue
+      if (isInUse(session) || ownsHistory(session)) continue
       uncached.delete(session)
       if (session.id !== null) close(session.id)
     }
@@ -147,7 +157,9 @@ export function createSessions(bridge: WindowBridge): Sessions {
     },
     restore: (edits) => {
       const { author, note } = edits
-      const session = counted(NoteSession.restored({ ...ports(), author, draftId: note }, edits))
+      // Its steps are from before the reload, and so no part of the undo history.
+      const own = { ...ports(), author, draftId: note, extensions }
+      const session = counted(NoteSession.restored(own, edits))
       uncached.add(session)
       count()
       void session.resume()

@@ -9,6 +9,7 @@ import { hasOldEnds, textOf } from './difference.ts'
 import { firstState } from './first-state.ts'
 import { pushEnds } from './resynchronise.ts'
 import { isDeleted, type SessionPorts, type SessionStatus } from './session-ports.ts'
+import { historyOwner } from './shared-history.ts'
 import type { SyncedDocument } from './synced-document.ts'
 import { recordUndoGroup } from './undo-groups.ts'
 
@@ -216,7 +217,9 @@ export class StepSync {
     this.#applyAll(steps.slice(0, requested))
     const before = this.#document.state.doc
     this.#applyAll(steps.slice(requested, requested + 1))
-    this.#session.change((state) => recordUndoGroup(state, { before, after: state.doc }))
+    // Every session of the note gets the step, and the one that has their history records it.
+    if (historyOwner(this.#document.state) === null)
+      this.#session.change((state) => recordUndoGroup(state, { before, after: state.doc }))
     this.#apply(steps.slice(requested + 1))
   }
 

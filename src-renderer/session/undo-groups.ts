@@ -13,6 +13,7 @@ import {
 import { EditorView } from '@codemirror/view'
 import { merge } from '../../src-shared/notes/editing/merging/merge.ts'
 import { difference, textOf } from '../session/difference.ts'
+import { historyOwner, takeOver } from './shared-history.ts'
 
 /**
  * An edit that spans more than the cursor position and is undone as one step: restoring a version, moving a line, ticking a task.
@@ -95,11 +96,30 @@ export const undoWithGroups = stepping(undo)
 export const redoWithGroups = stepping(redo)
 
 function stepping(step: StateCommand): (target: Target) => boolean {
-  return (target) =>
-    step({
+  return (editor) => {
+    if (editor.state.readOnly) return false
+    const target = withHistory(editor)
+    return step({
       state: target.state,
       dispatch: (transaction) => target.dispatch(preservingRemoteEdits(transaction)),
     })
+  }
+}
+
+/** The editor, after it has taken over the note's history. While it lacks the latest steps of that history, their session acts instead. */
+function withHistory(editor: Target): Target {
+  const owner = historyOwner(editor.state)
+  if (owner === null) return editor
+  if (owner.state.doc.eq(editor.state.doc)) {
+    editor.dispatch([editor.state.update({ effects: takeOver(editor.state, owner.state) })])
+    return editor
+  }
+  return {
+    state: owner.state,
+    dispatch: (transactions) => {
+      for (const transaction of transactions) owner.change(() => transaction)
+    },
+  }
 }
 
 /** The undo or redo transaction, followed by a correction if others have edited the text since the group was made. */

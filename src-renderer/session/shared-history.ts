@@ -1,0 +1,79 @@
+/**
+ * One undo history for all the sessions that a window has of one note. Each editor state has a history of its own, and the one with
+ * the highest turn counts. An editor takes that history over, and the next turn, just before it edits or undoes.
+ */
+import { historyField, invertedEffects } from '@codemirror/commands'
+import {
+  Compartment,
+  EditorState,
+  type Extension,
+  Facet,
+  type StateEffect,
+  StateField,
+  Transaction,
+} from '@codemirror/state'
+import type { NoteId } from '../../src-shared/base/ids.ts'
+import { difference } from './difference.ts'
+import { noteOf } from './note-of.ts'
+
+/** A session, as far as its history goes. */
+export interface HistoryOwner {
+  readonly state: EditorState
+  change(make: (state: EditorState) => Transaction): void
+}
+
+type OwnersOf = (id: NoteId) => readonly HistoryOwner[]
+
+const owners = Facet.define<OwnersOf>()
+const takenOver = new Compartment()
+
+/** 0: the history has never had a step. */
+const turn = StateField.define<number>({
+  create: () => 0,
+  update: (before, transaction) => (before === 0 && isRecorded(transaction) ? 1 : before),
+})
+
+export function sharedHistory(ownersOf: OwnersOf): Extension {
+  return [
+    owners.of(ownersOf),
+    turn,
+    takenOver.of([]),
+    EditorState.transactionExtender.of((transaction) => {
+      const { startState } = transaction
+      const owner = isRecorded(transaction) ? historyOwner(startState) : null
+      return owner === null ? null : { effects: takeOver(startState, owner.state) }
+    }),
+  ]
+}
+
+function isRecorded(transaction: Transaction): boolean {
+  if (transaction.annotation(Transaction.addToHistory) === false) return false
+  const inverters = transaction.startState.facet(invertedEffects)
+  return transaction.docChanged || inverters.some((invert) => invert(transaction).length > 0)
+}
+
+function turnOf(state: EditorState): number {
+  return state.field(turn, false) ?? 0
+}
+
+/** The other session that has the note's history; null: this state has it, or there is none. */
+export function historyOwner(state: EditorState): HistoryOwner | null {
+  const id = noteOf(state)
+  const all = id === null ? [] : state.facet(owners).flatMap((ownersOf) => ownersOf(id))
+  const last = Math.max(...all.map((owner) => turnOf(owner.state)))
+  return all.find((owner) => turnOf(owner.state) === last && last > turnOf(state)) ?? null
+}
+
+/** The texts differ while steps are on their way from one session to the other. */
+export function takeOver(state: EditorState, from: EditorState): StateEffect<unknown> {
+  const fitted = from.doc.eq(state.doc)
+    ? from
+    : from.update({
+        changes: difference(from.doc, state.doc),
+        annotations: [Transaction.addToHistory.of(false), Transaction.remote.of(true)],
+        filter: false,
+      }).state
+  const history = fitted.field(historyField)
+  const next = turnOf(from) + 1
+  return takenOver.reconfigure([historyField.init(() => history), turn.init(() => next)])
+}
