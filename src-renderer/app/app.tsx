@@ -26,6 +26,7 @@ import { providersOf } from './create-services.ts'
 import { FirstRun } from './first-run.tsx'
 import { Panes } from './layout.tsx'
 import { followNativeMenus } from './native-menus.ts'
+import { NoticeNote } from './notice-note.tsx'
 import { Sidebar } from './sidebar.tsx'
 
 interface AppProps {
@@ -95,7 +96,7 @@ function Frame({ bridge, browse, layout, unconfirmed, editRecovery, dialogs }: S
       </div>
       <Slot name="window" />
       <OpenDialog dialogs={dialogs} />
-      <NoticeBar>
+      <NoticeBar Subject={NoticeNote}>
         <RenameProgress />
       </NoticeBar>
       {kind === 'locked' ? <Locked /> : null}

@@ -10,7 +10,7 @@ import { createSessions } from '../session/sessions.ts'
 import { editStorageIn } from '../session/stored-edits.ts'
 import { followUnconfirmed, provideUnconfirmed } from '../session/unconfirmed.ts'
 import { createNotices, provideNotices } from '../ui/announce.ts'
-import { createDialogs } from '../ui/dialogs.tsx'
+import { createDialogs, provideDialogs } from '../ui/dialogs.tsx'
 import type { Provider } from '../ui/service.ts'
 import { createLayout, provideLayout } from '../workspace/layout-store.ts'
 import { createRouter, provideRouter } from '../workspace/router.ts'
@@ -57,6 +57,7 @@ export function providersOf(services: Services): readonly Provider[] {
     provideBridge(services.bridge),
     provideStatus(services.status),
     provideNotices(services.notices),
+    provideDialogs(services.dialogs),
     provideUnconfirmed(services.unconfirmed),
     providePresence(services.presence),
     provideNoteStore(services.store),

@@ -59,7 +59,6 @@ function listenForKeys(
     const pressed = pressedShortcuts(table, changedShortcuts.get(), event, isApple())
     const shortcut = pressed.find((each) => !isOfEditor(each))
     if (shortcut === undefined || !isCommandId(shortcut.id)) return
-    if (shortcut.scope === 'not-typing' && !isChanged(shortcut) && isTyping(event.target)) return
     if (shortcut.scope === 'if-possible' && !canRun(shortcut.id)) return
     event.preventDefault() // even if no command runs: the browser's default action would surprise the user
     if (!isBehindDialog(shortcut.id)) run(shortcut.id)
@@ -131,11 +130,4 @@ function listenForBackAndForward(run: (command: CommandId) => void, signal: Abor
   }
   addEventListener('mouseup', buttons, { capture: true, signal })
   addEventListener('keydown', keys, { capture: true, signal })
-}
-
-function isTyping(target: EventTarget | null): boolean {
-  return (
-    target instanceof HTMLElement &&
-    (target.isContentEditable || /^(INPUT|TEXTAREA)$/.test(target.tagName))
-  )
 }

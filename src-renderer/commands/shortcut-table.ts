@@ -31,7 +31,6 @@ type Row = readonly [id: string, label: string, keys: string]
 
 function editorRows(isApple: boolean): readonly Row[] {
   return [
-    ['link-selection', t('Turn the selection into a link'), 'CmdOrCtrl+K'],
     ['find-next', t('Find next'), 'CmdOrCtrl+G'],
     ['find-previous', t('Find previous'), 'CmdOrCtrl+Shift+G'],
     ['select-line', t('Select line'), isApple ? 'Ctrl+L' : 'Alt+L'],

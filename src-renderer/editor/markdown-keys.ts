@@ -238,11 +238,6 @@ export const toggleTask: StateCommand = ({ state, dispatch }) => {
   return true
 }
 
-function hasSelectedWords({ doc, selection }: EditorState): boolean {
-  const { from, to } = selection.main
-  return from < to && to <= doc.lineAt(from).to
-}
-
 function isInCode(state: EditorState): boolean {
   const node = syntaxTree(state).resolveInner(state.selection.main.head, -1)
   return closestNode(node, 'FencedCode', 'CodeBlock') !== null
@@ -264,8 +259,6 @@ export const markdownKeys: readonly KeyBinding[] = [
   { key: 'Mod-b', run: toggleMark('**'), preventDefault: true },
   { key: 'Mod-i', run: toggleMark('*'), preventDefault: true },
   { key: 'Mod-Shift-k', run: makeLink, preventDefault: true },
-  // Over words of one line this key makes a link, as in other editors. Elsewhere it opens the palette.
-  { key: 'Mod-k', run: (view) => hasSelectedWords(view.state) && makeLink(view) },
   {
     key: 'Tab',
     run: onParsedText((at) => (isInCode(at.state) ? indentMore(at) : nest(at) || insertTab(at))),

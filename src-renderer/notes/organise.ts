@@ -117,8 +117,10 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
     const { scope, renamed, restores = [] } = more
     const made = edits.flatMap((edit) => notesOf([edit.id]).map((before) => ({ edit, before })))
     const was = browse.get().filter
-    if (restores.length > 0 && !notices.report(await store.restore(restores))) return
-    if (edits.length > 0 && !notices.report(await store.editAll(edits))) return
+    // An action with a scope is about a notebook or a tag.
+    const about = scope === undefined ? edits.map(({ id }) => id) : []
+    if (restores.length > 0 && !notices.report(await store.restore(restores), about)) return
+    if (edits.length > 0 && !notices.report(await store.editAll(edits), about)) return
     const trashAgain = await undoOfAdding(store, restores)
     const unfollow = renamed && follow('notebook', renamed)
     if (scope !== undefined) browse.show(scope)
@@ -129,6 +131,7 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
         if (scope !== undefined && sameFilter(browse.get().filter, scope)) browse.show(was)
         return (await undoEdits(store, made)) ?? trashAgain()
       }, more.undone),
+      about,
     )
   }
 
@@ -157,7 +160,7 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
         (note) => !isListed(note, to) || (to.kind === 'notebook' && note.notebook !== to.notebook),
       )
       if (notes.length === 0)
-        return notices.notify(t('Already in “{name}”.', { name: titleOf(to) }))
+        return notices.notify(t('Already in “{name}”.', { name: titleOf(to) }), null, ids)
       const fields = {
         archived: to.kind === 'archive',
         ...(to.kind === 'pinned' ? { pinned: true } : {}),
@@ -182,7 +185,8 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
         .filter((note) => isOff || !has(note))
         .map(({ id, tags }) => ({ id, tags: retagging(tags, tag, isOff ? null : tag) }))
       const count = edits.length
-      if (count === 0) return Promise.resolve(notices.notify(t('Already tagged “{tag}”.', { tag })))
+      if (count === 0)
+        return Promise.resolve(notices.notify(t('Already tagged “{tag}”.', { tag }), null, ids))
       return action(
         edits,
         isOff

@@ -5,19 +5,20 @@ import { errorMessageOf, type WindowBridge } from '../bridge/bridge.ts'
 import { type Notices, undoAction } from '../ui/announce.ts'
 import { changedSince } from './undo-edits.ts'
 
-/** Says what was done and in how many notes links were updated, with one Undo for all of it. */
+/** Says what was done and in how many notes links were updated, with one Undo for all of it. `about` names the note, if `done` does not. */
 export function announceRename(
   bridge: Pick<WindowBridge, 'call'>,
   notices: Notices,
   id: NoteId,
   done: string,
   { updated, undo }: Renamed,
+  about: readonly NoteId[] = [],
 ): void {
   const links =
     updated.length === 0
       ? ''
       : ` ${t('Updated links in {count, plural, one {# note} other {# notes}}.', { count: updated.length })}`
-  if (undo === null) return notices.notify(done + links)
+  if (undo === null) return notices.notify(done + links, null, about)
   const titleNow = (): Promise<string | undefined> =>
     bridge.call('notes/summaries', { ids: [id] }).then(
       ([note]) => note?.title,
@@ -29,5 +30,5 @@ export function announceRename(
     (await given) === (await titleNow())
       ? errorMessageOf(bridge.call('links/undo', { undo }))
       : changedSince(1, 1)
-  notices.notify(done + links, undoAction(run))
+  notices.notify(done + links, undoAction(run), about)
 }

@@ -91,6 +91,7 @@ export function preserveUnsentEdits(ports: Ports): EditRecovery {
       notices.notify(
         t('This note was deleted on another device. Your changes were saved as a new note.'),
         showAction(id),
+        [id],
       )
     } catch (error) {
       unlessLost(error) // the next poll retries
@@ -104,7 +105,9 @@ export function preserveUnsentEdits(ports: Ports): EditRecovery {
     const session = sessions.restore(edits)
     await nothingUnsent(session)
     if (session.status.get().phase === 'gone') return
-    notices.notify(t('Your unsaved changes were recovered and saved.'), showAction(edits.note))
+    notices.notify(t('Your unsaved changes were recovered and saved.'), showAction(edits.note), [
+      edits.note,
+    ])
   }
   whenConnected(bridge, async () => {
     if (install !== null) return

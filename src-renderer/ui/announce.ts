@@ -1,3 +1,4 @@
+import type { NoteId } from '../../src-shared/base/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { escapeBidi } from './number-format.ts'
 import { createService } from './service.ts'
@@ -8,6 +9,8 @@ export interface Notice {
   readonly id: number
   readonly text: string
   readonly action: NoticeAction | null
+  /** The one note that it is about, whose name stands before the text. */
+  readonly subject: NoteId | null
 }
 
 export interface NoticeAction {
@@ -30,9 +33,10 @@ export function undoAction(undo: Undo, undone?: string): NoticeAction {
 export const undoStepsMax = 50
 
 export interface Notices extends Readable<Notice | null> {
-  notify(text: string, action?: Notice['action']): void
+  /** `about`: the notes that it is about. A single one is named; several are for the text to count. */
+  notify(text: string, action?: Notice['action'], about?: readonly NoteId[]): void
   /** Shows the error message, if there is one. Returns whether there was none. */
-  report(error: string | null): boolean
+  report(error: string | null, about?: readonly NoteId[]): boolean
   clear(): void
   /** Takes back the latest step, whether or not its notice still shows, and says so. */
   undo(): Promise<void>
@@ -40,19 +44,27 @@ export interface Notices extends Readable<Notice | null> {
   nextUndo(): number
 }
 
+interface Step {
+  readonly id: number
+  readonly text: string
+  readonly undo: Undo
+  readonly about: readonly NoteId[]
+}
+
 export function createNotices(): Notices {
   const store = createStore<Notice | null>(null)
   let last = 0
-  let steps: { readonly id: number; readonly text: string; readonly undo: Undo }[] = []
+  let steps: Step[] = []
   /** Steps are undone in turn, because each builds on the state that the one before leaves. */
   let queue: Promise<unknown> = Promise.resolve()
-  const notify: Notices['notify'] = (text, action = null) => {
+  const notify: Notices['notify'] = (text, action = null, about = []) => {
     last += 1
     if (action?.undo) {
-      const step = { id: last, text: action.undone ?? text, undo: action.undo }
+      const step = { id: last, text: action.undone ?? text, undo: action.undo, about }
       steps = [...steps, step].slice(-undoStepsMax)
     }
-    store.set({ id: last, text: escapeBidi(text), action })
+    const subject = about.length === 1 ? (about[0] ?? null) : null
+    store.set({ id: last, text: escapeBidi(text), action, subject })
   }
   const undo = async (): Promise<void> => {
     const step = steps.pop()
@@ -64,15 +76,15 @@ export function createNotices(): Notices {
     queue = Promise.allSettled([outcome])
     const text = await outcome
     // An action taken meanwhile keeps its own notice.
-    if (!store.get()?.action) notify(text)
+    if (!store.get()?.action) notify(text, null, step?.about)
   }
   return {
     get: store.get,
     subscribe: store.subscribe,
     clear: () => store.set(null),
     notify,
-    report: (error) => {
-      if (error !== null) notify(error)
+    report: (error, about) => {
+      if (error !== null) notify(error, null, about)
       return error === null
     },
     undo,

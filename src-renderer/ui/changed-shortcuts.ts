@@ -1,5 +1,6 @@
 /** The shortcuts that the user changed. They are kept on this device and shared by its windows. */
-import { formatShortcut, isAccelerator } from './keys.ts'
+import { isSafeShortcut } from '../../src-shared/ipc/shortcut-rules.ts'
+import { currentSystem, formatShortcut, isAccelerator } from './keys.ts'
 import { fieldsOf, parseJson } from './storage.ts'
 import { createStored } from './stored.ts'
 
@@ -34,10 +35,15 @@ export function currentShortcutLabel(shortcut: DefaultShortcut | null): string |
   return keys === null ? null : formatShortcut(keys)
 }
 
-/** Entries that are not valid are left out, so their defaults apply. */
-export function parseChanges(stored: string | null): ShortcutChanges {
-  const entries = Object.entries(fieldsOf(parseJson(stored))).filter(
-    ([, keys]) => keys === null || (typeof keys === 'string' && isAccelerator(keys)),
+/** Entries that are not valid or not safe are left out, so their defaults apply. */
+export function parseChanges(stored: string | null, system = currentSystem()): ShortcutChanges {
+  // Up to 0.4.0 a selection had a shortcut of its own for making a link. Keys that the user gave it go on making one.
+  const { 'editor.link-selection': linkKeys, ...others } = fieldsOf(parseJson(stored))
+  const all = linkKeys ? { ...others, 'format.link': others['format.link'] ?? linkKeys } : others
+  const entries = Object.entries(all).filter(
+    ([id, keys]) =>
+      keys === null ||
+      (typeof keys === 'string' && isAccelerator(keys) && isSafeShortcut(id, keys, system)),
   )
   return Object.fromEntries(entries) as ShortcutChanges
 }

@@ -1,5 +1,6 @@
 import type { ComponentType } from 'react'
 import type { DialogProps } from './dialog.tsx'
+import { createService } from './service.ts'
 import { createStore, type Readable, useStore } from './store.ts'
 
 /** The dialog that a command has opened. There is one at a time. */
@@ -18,6 +19,8 @@ export function createDialogs(): Dialogs {
     close: (dialog) => store.get() === dialog && store.set(null),
   }
 }
+
+export const [useDialogs, provideDialogs] = createService<Dialogs>()
 
 export function OpenDialog({ dialogs }: { readonly dialogs: Dialogs }) {
   const Open = useStore(dialogs)

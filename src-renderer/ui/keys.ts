@@ -1,7 +1,15 @@
 /** Matches, records and formats shortcuts written in Electron's accelerator syntax. */
 import { tIn } from '../../src-shared/i18n/translate.ts'
+import type { System } from '../../src-shared/ipc/shortcut-rules.ts'
 
-export const isApple = (): boolean => /Mac|iPhone|iPad/.test(navigator.platform)
+const platform = (): string => globalThis.navigator?.platform ?? ''
+
+export const isApple = (): boolean => /Mac|iPhone|iPad/.test(platform())
+
+export function currentSystem(): System {
+  if (isApple()) return 'macos'
+  return /Win/.test(platform()) ? 'windows' : 'linux'
+}
 
 export interface Pressed {
   readonly key: string
@@ -130,7 +138,7 @@ function keyName(part: string): string {
     CmdOrCtrl: () => tIn('key', 'Ctrl'),
     Alt: () => tIn('key', 'Alt'),
     Shift: () => tIn('key', 'Shift'),
-    Super: () => (/Win/.test(navigator.platform) ? 'Win' : tIn('key', 'Super')),
+    Super: () => (currentSystem() === 'windows' ? 'Win' : tIn('key', 'Super')),
     Enter: () => tIn('key', 'Enter'),
     Tab: () => tIn('key', 'Tab'),
     Escape: () => tIn('key', 'Esc'),

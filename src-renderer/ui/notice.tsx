@@ -1,5 +1,6 @@
 import { X } from 'lucide-react'
-import { type ReactNode, useEffect } from 'react'
+import { type ComponentType, type ReactNode, useEffect } from 'react'
+import type { NoteId } from '../../src-shared/base/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { type Notices, useNotices } from './announce.ts'
 import { listenForUndo } from './announce-keys.ts'
@@ -11,8 +12,14 @@ const noticeMs = 7_000
 /** How often to check whether the pointer or focus has left the notice, in ms. */
 const leftMs = 1_000
 
-/** `children`: the progress of long work, which stands above the notice. */
-export function NoticeBar({ children }: { readonly children?: ReactNode }) {
+interface NoticeBarProps {
+  /** Names a notice's subject. */
+  readonly Subject: ComponentType<{ readonly id: NoteId }>
+  /** The progress of long work, which stands above the notice. */
+  readonly children?: ReactNode
+}
+
+export function NoticeBar({ Subject, children }: NoticeBarProps) {
   const notices = useNotices()
   const notice = useStore(notices)
   useEffect(() => listenForUndo(notices), [notices])
@@ -22,6 +29,7 @@ export function NoticeBar({ children }: { readonly children?: ReactNode }) {
       {children}
       {notice === null ? null : (
         <div className="notice" key={notice.id}>
+          {notice.subject === null ? null : <Subject id={notice.subject} />}
           <span className="notice-text">{notice.text}</span>
           {notice.action === null ? null : (
             <Button

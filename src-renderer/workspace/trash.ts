@@ -75,7 +75,7 @@ export function createTrash(ports: TrashPorts): Trash {
     if (isToList) layout.reveal('list')
     if (next !== null) router.open(next, isInText ? 'text' : undefined)
     else if (isOpen) workspace.open(emptyPage, { focus: false })
-    const isDone = notices.report(await action(ids))
+    const isDone = notices.report(await action(ids), ids)
     if (!isDone) for (const note of removed) leaving.delete(note)
     if (isOpen && !isDone) router.open(current)
     return isDone
@@ -113,7 +113,7 @@ export function createTrash(ports: TrashPorts): Trash {
         if (error === null) router.open(id)
         return error
       }
-      notices.notify(t('Moved to Trash.'), undoAction(undo))
+      notices.notify(t('Moved to Trash.'), undoAction(undo), [id])
     },
     trashAll: async (chosen) => {
       const ids = chosen.filter((id) => store.get().byId.get(id)?.trashed !== true)
@@ -122,6 +122,7 @@ export function createTrash(ports: TrashPorts): Trash {
       notices.notify(
         t('Moved {count, plural, one {# note} other {# notes}} to Trash.', { count: ids.length }),
         undoAction(() => untrash(ids)),
+        ids,
       )
     },
     archive: async (chosen) => {
@@ -136,18 +137,18 @@ export function createTrash(ports: TrashPorts): Trash {
       // The open note stays open, unless its row goes.
       const isLeaving =
         isOpen && !hasQuery(query) && !listsArchived(filter) && selection.inList().includes(current)
-      const isDone = isLeaving ? await removeNotes(ids, mark) : notices.report(await mark())
+      const isDone = isLeaving ? await removeNotes(ids, mark) : notices.report(await mark(), ids)
       if (!isDone) return
       const undo = async (): Promise<ErrorMessage> => {
         const error = await undoEdits(store, made)
         if (error === null && isLeaving) router.open(current)
         return error
       }
-      notices.notify(archivedText(ids.length), undoAction(undo))
+      notices.notify(archivedText(ids.length), undoAction(undo), ids)
     },
     restore: async (ids) => {
-      if (!notices.report(await store.restore(ids))) return
-      notices.notify(restoredText(ids.length), undoAction(await undoOfAdding(store, ids)))
+      if (!notices.report(await store.restore(ids), ids)) return
+      notices.notify(restoredText(ids.length), undoAction(await undoOfAdding(store, ids)), ids)
     },
     purge: (ids) => removeNotes(ids, store.purge),
   }

@@ -7,6 +7,7 @@ import type { CommandId } from '../../src-shared/ipc/commands.ts'
 import type { NoteEdit } from '../../src-shared/ipc/contract.ts'
 import { positionIn } from '../editor/editor-view.ts'
 import { calm, hungOn } from '../editor/hang-mark.ts'
+import { noteOf } from '../session/note-of.ts'
 import type { Sessions } from '../session/sessions.ts'
 import type { Notices } from '../ui/announce.ts'
 import { createService } from '../ui/service.ts'
@@ -161,10 +162,20 @@ export function createWorkspace({ sessions, notices, exists, file }: WorkspacePo
   const reveal = (target: Target): void =>
     editors.whenVisible(store.get().active, (view) => {
       if (revealTarget(view, target)) return
+      const id = noteOf(view.state)
+      const about = id === null ? [] : [id]
       if ('heading' in target)
-        notices.notify(t('This note has no heading “{heading}”.', { heading: target.heading }))
+        notices.notify(
+          t('This note has no heading “{heading}”.', { heading: target.heading }),
+          null,
+          about,
+        )
       else if ('block' in target)
-        notices.notify(t('This note has no block “^{block}”.', { block: target.block }))
+        notices.notify(
+          t('This note has no block “^{block}”.', { block: target.block }),
+          null,
+          about,
+        )
     })
   const open: Workspace['open'] = (page, { at, where = 'here', focus: isFocused = true } = {}) => {
     change((state) => opened(state, page, where, at !== undefined || hasPlace(page)))

@@ -13,11 +13,10 @@ export interface CommandEntry {
   readonly group: 'file' | 'edit' | 'note' | 'format' | 'view' | 'devices'
   readonly accelerator: string | null
   /**
-   * `not-typing`: the keys have another meaning in a text field (Ctrl-Backspace deletes a word). `editor`: the editor's keymap
-   * handles them. `if-possible`: while the command cannot run, the keys keep the system's meaning (Ctrl-W closes the window). In
-   * these cases the native menu only displays them (`registerAccelerator: false`).
+   * `editor`: the editor's keymap handles the keys. `if-possible`: while the command cannot run, they keep the system's meaning
+   * (Ctrl-W closes the window). In these cases the native menu only displays them (`registerAccelerator: false`).
    */
-  readonly keys: 'everywhere' | 'not-typing' | 'editor' | 'if-possible'
+  readonly keys: 'everywhere' | 'editor' | 'if-possible'
   /** What the command acts on: the open note, its text while that can be changed, or the notebook or tag that is chosen in the sidebar. */
   readonly needs: 'note' | 'text' | 'notebook' | 'tag' | null
   /** The shortcut to use in a browser, where `accelerator` is reserved. */
@@ -128,7 +127,7 @@ export const commands = [
   ofNote('note', 'note.pin', msg('Pin or unpin'), 'CmdOrCtrl+D'),
   ofNote('note', 'note.duplicate', msg('Duplicate')),
   ofNote('note', 'note.archive', msg('Archive or unarchive')),
-  ofNote('note', 'note.trash', msg('Move to Trash'), 'CmdOrCtrl+Backspace', { keys: 'not-typing' }),
+  ofNote('note', 'note.trash', msg('Move to Trash')),
   ofNote('note', 'note.restore', msg('Restore from Trash')),
   ofNote('note', 'note.purge', msg('Delete permanently…')),
   entry('note', 'list.trash', msg('Move all notes in this list to Trash…')),

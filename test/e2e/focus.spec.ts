@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test'
 import { value } from '../app/support/devices.ts'
 import { test } from './support/device-fixture.ts'
-import { wordKey } from './support/keys.ts'
+import { giveTrashKey, trashKey } from './support/keys.ts'
 import { addTextConflict } from './support/sample-history.ts'
 
 /**
@@ -27,12 +27,13 @@ test('focus is kept when notes are trashed, restored and purged, and when the tr
   device,
 }) => {
   await device.addAll(['one', 'two', 'three'].map((body, age) => ({ body, age })))
+  await giveTrashKey(page)
   await page.goto(device.open)
   await press(page, 'Move to Trash')
   await expect(page.locator('.cm-content')).toHaveText('two')
   await expect(button(page, 'Move to Trash')).toBeFocused()
   await page.getByRole('listbox').focus()
-  await page.keyboard.press(`${wordKey}+Backspace`)
+  await page.keyboard.press(trashKey)
   await expect(page.locator('.cm-content')).toHaveText('three')
   await expect(page.getByRole('listbox')).toBeFocused()
   await press(page, 'Move to Trash')
@@ -72,10 +73,11 @@ test('trashing the note being edited moves focus to the next note’s text', asy
 
 test('notes trashed faster than the list updates are not reopened', async ({ page, device }) => {
   await device.addAll(['one', 'two', 'three'].map((body, age) => ({ body, age })))
+  await giveTrashKey(page)
   await page.goto(device.open)
   await expect(page.locator('.cm-content')).toHaveText('one')
   await page.getByRole('listbox').focus()
-  for (let n = 0; n < 3; n++) await page.keyboard.press(`${wordKey}+Backspace`)
+  for (let n = 0; n < 3; n++) await page.keyboard.press(trashKey)
   await expect(page.getByRole('option')).toHaveCount(0)
   await expect(page.getByText('No note selected')).toBeVisible()
 })

@@ -43,7 +43,11 @@ test('the bar, the note’s trash button and Delete act on all selected notes', 
   const actions = [
     () => page.locator('.workspace-pane').getByRole('button', { name: 'Move to Trash' }).click(),
     () => bar.getByRole('button', { name: 'Move to Trash' }).click(),
-    () => page.keyboard.press('Delete'),
+    async () => {
+      await page.keyboard.press('Delete')
+      const question = page.getByRole('dialog', { name: 'Move 2 notes to Trash?' })
+      await question.getByRole('button', { name: 'Move to Trash' }).click()
+    },
   ]
   for (const [done, action] of actions.entries()) {
     await expect(rows).toHaveCount(8 - 2 * done)

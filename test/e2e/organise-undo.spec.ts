@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test'
 import { test } from './support/device-fixture.ts'
-import { wordKey } from './support/keys.ts'
+import { giveTrashKey, trashKey } from './support/keys.ts'
 
 /** The undo stack, drops on the sidebar, and the dialog that renames. */
 
@@ -14,11 +14,12 @@ test('deletions and drops are undone one by one after their notices are gone', a
 }) => {
   await device.addAll(['one', 'two', 'three'].map((body, age) => ({ body, age })))
   await device.add({ body: 'four', notebook: 'Work', age: 9 })
+  await giveTrashKey(page)
   await page.goto(device.open)
   for (const name of ['one', 'two']) {
     await row(page, name).click()
     await page.getByRole('listbox').focus()
-    await page.keyboard.press(`${wordKey}+Backspace`)
+    await page.keyboard.press(trashKey)
     await expect(row(page, name)).toHaveCount(0)
   }
   await row(page, 'three').dragTo(place(page, /^Pinned/))

@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test'
 import { test } from './support/device-fixture.ts'
-import { wordKey } from './support/keys.ts'
+import { giveTrashKey, trashKey } from './support/keys.ts'
 
 /** Notebooks, tags, and several notes at once. */
 
@@ -151,12 +151,13 @@ test('by keyboard: Shift and the arrows select notes, and the menu key offers th
 }) => {
   await device.addAll(['one', 'two', 'three'].map((body, age) => ({ body, age })))
   await device.add({ body: 'tagged', tags: ['food', 'Other'], age: 9 })
+  await giveTrashKey(page)
   await page.goto(device.open)
   await row(page, 'one').click()
   await page.getByRole('listbox').focus()
   await page.keyboard.press('Shift+ArrowDown')
   await expect(page.getByRole('option', { selected: true })).toHaveCount(2)
-  await page.keyboard.press(`${wordKey}+Backspace`)
+  await page.keyboard.press(trashKey)
   await expect
     .poll(async () => (await device.notes()).filter(({ trashed }) => trashed))
     .toHaveLength(2)

@@ -282,3 +282,53 @@ test('a find bar that opens in the other pane makes that pane the active one', a
   await expect(first.locator('[main-field]')).toBeFocused()
   await expect(first).toHaveClass(/is-active/)
 })
+
+for (const closing of ['first', 'second'] as const) {
+  test(`a cut in the ${closing} pane is undone in the other after it has closed`, async ({
+    page,
+    device,
+  }) => {
+    const id = await device.add({ body: 'List\n\neggs and milk' })
+    await page.goto(device.open)
+    const texts = page.locator('.cm-content')
+    await expect(texts).toContainText('milk')
+    await page.keyboard.press('ControlOrMeta+\\')
+    await expect(texts.nth(1)).toBeFocused()
+    if (closing === 'first') await texts.first().click()
+    for (const key of ['ControlOrMeta+End', `${wordKey}+Shift+ArrowLeft`, 'ControlOrMeta+x'])
+      await page.keyboard.press(key)
+    await expect.poll(() => device.text(id)).toBe('List\n\neggs and ')
+    await page.keyboard.press('Alt+w')
+    await expect(texts).toHaveCount(1)
+    await expect(texts).toBeFocused()
+    await device.changeElsewhere(id, 6, 6, 'six ')
+    await expect(texts).toContainText('six eggs')
+    await page.keyboard.press('ControlOrMeta+z')
+    await expect.poll(() => device.text(id)).toBe('List\n\nsix eggs and milk')
+    await page.keyboard.press('ControlOrMeta+Shift+Z')
+    await expect.poll(() => device.text(id)).toBe('List\n\nsix eggs and ')
+  })
+}
+
+test('a cut in a closed tab is undone in the other pane, after what was typed there since', async ({
+  page,
+  device,
+}) => {
+  const [apple] = await start(page, device)
+  const texts = page.locator('.cm-content')
+  await page.keyboard.press('ControlOrMeta+\\')
+  await expect(texts.nth(1)).toBeFocused()
+  await page.keyboard.press('ControlOrMeta+a')
+  await page.keyboard.press('ControlOrMeta+x')
+  await expect(texts.first()).not.toContainText('Apple')
+  await row(page, 'Birch').click({ button: 'middle' })
+  await page.keyboard.press('Alt+w')
+  await texts.first().click()
+  await page.keyboard.type('Pear')
+  await expect.poll(() => device.text(apple)).toBe('Pear')
+  await page.keyboard.press('ControlOrMeta+z')
+  await expect.poll(() => device.text(apple)).not.toBe('Pear')
+  // On a busy machine each letter is a step.
+  for (let step = 0; step < 'Pear'.length; step++) await page.keyboard.press('ControlOrMeta+z')
+  await expect.poll(() => device.text(apple)).toBe('Apple')
+})

@@ -2,7 +2,7 @@ import AxeBuilder from '@axe-core/playwright'
 import { expect, type Page } from '@playwright/test'
 import { test } from './support/device-fixture.ts'
 import { groupStatus, threeMembers } from './support/group-statuses.ts'
-import { wordKey } from './support/keys.ts'
+import { giveTrashKey, trashKey } from './support/keys.ts'
 import { manyNotes, someNotes } from './support/sample-library.ts'
 
 /** The basics of the window: writing, losing the connection, the keyboard and large libraries. */
@@ -183,6 +183,7 @@ test('everything by keyboard: write, find, switch, pin, tag, trash, undo, restor
   consoleErrors,
 }) => {
   await device.addAll(someNotes)
+  await giveTrashKey(page)
   await page.goto(device.open)
   await expect(page.getByRole('option').first()).toBeVisible()
   await page.keyboard.press('Alt+n')
@@ -208,7 +209,7 @@ test('everything by keyboard: write, find, switch, pin, tag, trash, undo, restor
   await expect(page.getByRole('option', { name: /Garden/ })).toBeVisible()
   await page.keyboard.press('Enter')
   await expect(text(page)).toContainText('quince')
-  await page.keyboard.press(`${wordKey}+Backspace`)
+  await page.keyboard.press(trashKey)
   await expect(page.getByText('Moved to Trash.')).toBeVisible()
   await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type('show trash')

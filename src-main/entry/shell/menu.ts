@@ -2,6 +2,7 @@ import type { MenuItemConstructorOptions } from 'electron'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { type CommandId, entryOf, isCommandId } from '../../../src-shared/ipc/commands.ts'
 import type { ChangedShortcuts, DesktopOptions } from '../../../src-shared/ipc/desktop.ts'
+import { isSafeShortcut, type System } from '../../../src-shared/ipc/shortcut-rules.ts'
 import { type Group, menuBar } from './menu-layout.ts'
 import { withMnemonics } from './mnemonics.ts'
 import { type ShellItemActions, type ShellItemId, shellItems } from './shell-items.ts'
@@ -27,6 +28,8 @@ export interface ItemSource {
 
 /** On macOS, text fields get these keys only through the menu. */
 const fieldCommands: readonly string[] = ['edit.undo', 'edit.redo']
+
+const systems: Readonly<Record<string, System>> = { darwin: 'macos', win32: 'windows' }
 
 /** macOS adds to these menus: the list of windows, the search field. */
 const menuRoles: Readonly<Record<string, Item['role']>> = {
@@ -70,7 +73,11 @@ export function separated(groups: readonly (readonly Item[])[]): Item[] {
 
 function commandItem(id: CommandId, { platform, shortcuts, run }: ItemSource): Item {
   const command = entryOf(id)
-  const accelerator = Object.hasOwn(shortcuts, id) ? shortcuts[id] : command.accelerator
+  // The stored changes may be an earlier release's, until a window has sent its own.
+  const isChanged =
+    Object.hasOwn(shortcuts, id) &&
+    isSafeShortcut(id, shortcuts[id] ?? null, systems[platform] ?? 'linux')
+  const accelerator = isChanged ? shortcuts[id] : command.accelerator
   const isMac = platform === 'darwin'
   // On Windows Ctrl+Alt is also AltGr. Only the page sees whether the key typed a character.
   const mayType = platform === 'win32' && /Ctrl\+Alt\+(?:Shift\+)?.$/.test(accelerator ?? '')

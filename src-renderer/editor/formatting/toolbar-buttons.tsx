@@ -53,12 +53,7 @@ const spanTools: readonly Tool[] = [
   span(t('Strikethrough'), Strikethrough, '~~', 'format.strikethrough'),
   span(t('Highlight'), Highlighter, '==', 'format.highlight'),
   span(t('Code'), Code, '`', 'format.code'),
-  {
-    label: t('Link'),
-    Icon: Link,
-    keys: { id: 'editor.link-selection', keys: 'CmdOrCtrl+K' },
-    run: makeLink,
-  },
+  { label: t('Link'), Icon: Link, keys: shortcutOf('format.link'), run: makeLink },
 ]
 
 const lineTools: readonly Tool[] = [

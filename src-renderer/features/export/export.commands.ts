@@ -62,7 +62,7 @@ async function exportNotes(
   ids: readonly NoteId[] | null,
   title?: string,
 ): Promise<void> {
-  notices.notify(t('Exporting…'))
+  notices.notify(t('Exporting…'), null, ids ?? [])
   const missing = await bridge.call('files/missing', { ids }).catch(errorMessage)
   if (typeof missing === 'string') return notices.notify(missing)
   const exported = await bridge.exportNotes(ids, title)

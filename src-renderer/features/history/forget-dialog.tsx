@@ -25,7 +25,7 @@ export function ForgetDialog(props: ForgetDialogProps) {
     const request = { id: note.id, before: versionGroup.oldest.rev }
     onForgotten()
     const error = await errorMessageOf(bridge.call('notes/forget', request))
-    notices.notify(error ?? forgottenSentence(versionGroup))
+    notices.notify(error ?? forgottenSentence(versionGroup), null, [note.id])
   }
   return (
     <Confirm

@@ -93,7 +93,7 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
   /** Restores the version as one undo step of this window. */
   const restore = async ({ rev, at }: NoteVersion): Promise<void> => {
     const found = await attempt(bridge.call('notes/version', { id: note.id, rev }))
-    if (!found.ok) return notices.notify(found.error)
+    if (!found.ok) return notices.notify(found.error, null, [note.id])
     const text = textOf(found.value.text)
     const before = session.state.doc
     session.change((state) => asUndoGroup(state, difference(state.doc, text)))
@@ -101,6 +101,7 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
     notices.notify(
       t('Restored the version saved {time}.', { time }),
       takeBack(sessions, session, before, text),
+      [note.id],
     )
   }
   return (

@@ -60,10 +60,11 @@ export function RevertDialog(props: RevertDialogProps) {
     if (preview === null) return
     onReverted()
     const failure = await errorMessageOf(bridge.call('notes/revert', request))
-    if (failure !== null) return notices.notify(failure)
+    if (failure !== null) return notices.notify(failure, null, [note.id])
     notices.notify(
       t('Undid the change made {time}. Later edits were kept.', { time }),
       takeBack(sessions, session, textOf(preview.current), textOf(preview.text)),
+      [note.id],
     )
   }
   return (

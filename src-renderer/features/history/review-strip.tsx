@@ -116,6 +116,7 @@ function PendingReviews({ note }: { readonly note: NoteSummary }) {
     notices.notify(
       failure ?? t('{count, plural, one {Conflict} other {# conflicts}} resolved.', { count }),
       failure === null ? undo : null,
+      [note.id],
     )
     setEdited(null)
   }

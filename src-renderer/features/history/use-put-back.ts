@@ -15,7 +15,7 @@ export function usePutBack(): (note: NoteSummary, query: string) => Promise<void
   const [bridge, store, notices] = [useBridge(), useNoteStore(), useNotices()]
   const [router, layout, workspace] = [useRouter(), useLayout(), useWorkspace()]
   return async ({ id, trashed }, query) => {
-    if (trashed && !notices.report(await store.restore([id]))) return
+    if (trashed && !notices.report(await store.restore([id]), [id])) return
     router.openAt(id)
     layout.showNotes('main')
     // Only an open session records the change for Undo.
@@ -23,7 +23,7 @@ export function usePutBack(): (note: NoteSummary, query: string) => Promise<void
     await whenOpened(session)
     const before = session?.state.doc
     const put = await attempt(bridge.call('history/put-back', { id, query }))
-    if (!put.ok) return notices.notify(put.error)
+    if (!put.ok) return notices.notify(put.error, null, [id])
     const { from, to } = put.value
     // A selection would be replaced by the next key.
     if (router.current()?.id === id) router.openAt(id, { at: { offset: to } })
@@ -36,6 +36,7 @@ export function usePutBack(): (note: NoteSummary, query: string) => Promise<void
         ? t('The text is back, and its note was restored from Trash.')
         : t('The text is back in the note.'),
       isExact && after ? takeBack(workspace.sessions, session, before, after) : null,
+      [id],
     )
   }
 }

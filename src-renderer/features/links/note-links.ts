@@ -45,14 +45,12 @@ export function noteLinks(
   const titleLeft = async (id: NoteId, isPartOfStep: boolean): Promise<void> => {
     await sent(ports.sessions, id)
     const renamed = await bridge.call('links/title-left', { id })
-    if (!renamed.ok) return notices.notify(errorText(renamed.error))
+    if (!renamed.ok) return notices.notify(errorText(renamed.error), null, [id])
     const { updated, undo } = renamed.value
     // A step is undone as a whole, and the links then follow again. So its own notice stays.
     if (updated.length === 0 || (isPartOfStep && notices.get()?.action)) return
-    announceRename(bridge, notices, id, t('Renamed.'), {
-      ...renamed.value,
-      undo: isPartOfStep ? null : undo,
-    })
+    const result = { ...renamed.value, undo: isPartOfStep ? null : undo }
+    announceRename(bridge, notices, id, t('Renamed.'), result, [id])
   }
   /** What stands for the note between `[[` and `]]`. */
   const nameOf = async (id: NoteId, from: NoteId | null): Promise<string | undefined> => {
@@ -70,7 +68,7 @@ export function noteLinks(
   const copyBlockLink = async (id: NoteId, block: string): Promise<void> => {
     const name = (await nameOf(id, null)) ?? noteLink(id)
     await copyText(`[[${name}#^${block}]]`)
-    notices.notify(t('Copied a link to this block.'))
+    notices.notify(t('Copied a link to this block.'), null, [id])
   }
 
   const editor = [

@@ -31,7 +31,7 @@ export async function duplicate(
     notebook,
     icon,
   })
-  if (!created.ok) return notices.notify(errorText(created.error))
+  if (!created.ok) return notices.notify(errorText(created.error), null, [id])
   const copy = created.value.id
   const trashCopy = await undoOfAdding(store, [copy])
   // The copy is neither pinned nor archived, and has no conflicts.
@@ -45,5 +45,5 @@ export async function duplicate(
       router.open(id, workspace.editors.editor.get()?.hasFocus ? 'text' : undefined)
     return error
   }
-  notices.notify(t('Duplicated the note.'), undoAction(undo))
+  notices.notify(t('Duplicated the note.'), undoAction(undo), [id])
 }

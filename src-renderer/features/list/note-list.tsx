@@ -13,9 +13,11 @@ import { useCommands } from '../../commands/commands.ts'
 import { type Row, rowsOf, titleOf } from '../../notes/browse.ts'
 import { useBrowse } from '../../notes/browse-store.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
+import { useSelection } from '../../notes/selection.ts'
 import { usePresence } from '../../session/presence-store.ts'
 import { classes } from '../../ui/button.tsx'
-import { rowForKey } from '../../ui/keys.ts'
+import { useDialogs } from '../../ui/dialogs.tsx'
+import { matches, rowForKey } from '../../ui/keys.ts'
 import { useSelected, useStore } from '../../ui/store.ts'
 import { useNow } from '../../ui/time.ts'
 import { useLayout } from '../../workspace/layout-store.ts'
@@ -29,6 +31,7 @@ import { pageInstead } from './file-hits.tsx'
 import { NoteRow } from './note-row.tsx'
 import { usePicking } from './picking.ts'
 import { RowSection } from './row-section.tsx'
+import { askToTrash } from './trash-question.tsx'
 import { useVirtualRows } from './virtual-rows.ts'
 import './note-list.css'
 
@@ -48,6 +51,8 @@ export function NoteList() {
   const workspace = useWorkspace()
   const router = useRouter()
   const { run } = useCommands()
+  const selection = useSelection()
+  const dialogs = useDialogs()
   const { phase, first, byId } = useStore(useNoteStore())
   const { filter, query, found, resultQuery, draft, sort, isReversed, ...state } = useStore(browse)
   const open = useStore(usePresence().open)
@@ -156,8 +161,8 @@ export function NoteList() {
     }
     if (picking.key(event, rows)) return
     const isNoteOpen = at >= 0 && current === state.current
-    if (event.key === 'Delete' && !event.repeat && (isPicking ? picked.size > 0 : isNoteOpen))
-      return run(filter.kind === 'trash' ? 'note.purge' : 'note.trash')
+    if (matches('Delete', event) && !event.repeat && (isPicking ? picked.size > 0 : isNoteOpen))
+      return filter.kind === 'trash' ? run('note.purge') : askToTrash(dialogs, selection.chosen())
     const to = rowForKey(event.key, at, rows.length, pageRows)
     const isEnter = event.key === 'Enter' && at >= 0
     if ((to === undefined && !isEnter) || event.ctrlKey || event.metaKey || event.altKey) return

@@ -16,7 +16,11 @@ export function noteFeature(services: Services): Feature {
   }
   const copyLink = async (id: NoteId): Promise<void> => {
     await copyText(noteLink(id))
-    notices.notify(t('Link copied. It opens this note on any of your devices with the Quire app.'))
+    notices.notify(
+      t('Link copied. It opens this note on any of your devices with the Quire app.'),
+      null,
+      [id],
+    )
   }
   const pinLabel = (): string => {
     const ids = selection.chosen()

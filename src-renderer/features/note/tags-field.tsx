@@ -36,7 +36,7 @@ export function TagsField({ note, isWritable }: NoteFieldProps) {
   const list = useRef<HTMLUListElement>(null)
   const { fitting, spare } = useFitting(list, note.tags)
   const edit = async (add: readonly string[], remove: readonly string[]): Promise<void> => {
-    notices.report(await store.edit({ id: note.id, tags: { add, remove } }))
+    notices.report(await store.edit({ id: note.id, tags: { add, remove } }), [note.id])
   }
   useEffect(() => {
     if (!isRequested) return

@@ -125,6 +125,7 @@ export function TitleField({ session, note: listed, isWritable, view, head }: Ti
           session.id,
           requested === '' ? t('Title removed.') : t('Renamed to “{title}”.', { title: requested }),
           renamed,
+          requested === '' ? [session.id] : [],
         )
       })
       if (error === null) return

@@ -1,7 +1,7 @@
-import { isCommandId } from '../../../src-shared/ipc/commands.ts'
+import { commands } from '../../../src-shared/ipc/commands.ts'
 import type { WindowBridge } from '../../bridge/bridge.ts'
 import type { UnconfirmedEdits } from '../../session/unconfirmed.ts'
-import { changedShortcuts } from '../../ui/changed-shortcuts.ts'
+import { changedShortcuts, currentKeys } from '../../ui/changed-shortcuts.ts'
 import { languageSetting, onLanguageStored } from '../../ui/language.ts'
 import { appearance } from './appearance.ts'
 
@@ -9,8 +9,12 @@ import { appearance } from './appearance.ts'
 export function followSettings(bridge: WindowBridge, unconfirmed: UnconfirmedEdits): void {
   const sendTheme = (): void => bridge.setTheme(appearance.get().theme)
   const sendShortcuts = (): void => {
-    const ofCommands = Object.entries(changedShortcuts.get()).filter(([id]) => isCommandId(id))
-    void bridge.desktop?.setShortcuts(Object.fromEntries(ofCommands))
+    // These include the defaults that yield to keys of the user's, which a menu would else still take.
+    const changed = commands.flatMap(({ id, accelerator }) => {
+      const keys = currentKeys({ id, keys: accelerator })
+      return keys === accelerator && !Object.hasOwn(changedShortcuts.get(), id) ? [] : [[id, keys]]
+    })
+    void bridge.desktop?.setShortcuts(Object.fromEntries(changed))
   }
   sendTheme()
   sendShortcuts()

@@ -1,11 +1,15 @@
 /** The rules for giving keys to a shortcut. */
 
+import { isSafeShortcut } from '../../../src-shared/ipc/shortcut-rules.ts'
 import type { Shortcut } from '../../commands/shortcut-table.ts'
 import { currentKeys, type ShortcutChanges } from '../../ui/changed-shortcuts.ts'
+import { currentSystem } from '../../ui/keys.ts'
 
 export type Assignment =
   /** The keys would type or move in the text. */
   | { readonly kind: 'needs-modifier' }
+  /** The keys edit text, and the command deletes notes. */
+  | { readonly kind: 'edits-text' }
   | { readonly kind: 'fixed'; readonly owner: Shortcut }
   /** `changes` takes the keys away from `owners`, so the user must agree unless there are none. */
   | {
@@ -20,10 +24,12 @@ export function assignKeys(
   before: ShortcutChanges,
   shortcut: Shortcut,
   keys: string | null,
+  system = currentSystem(),
 ): Assignment {
   const isDefault = keys === shortcut.keys
   if (keys !== null && !isDefault && !/(?:Ctrl|Alt|Super)\+|F\d+$/.test(keys))
     return { kind: 'needs-modifier' }
+  if (!isSafeShortcut(shortcut.id, keys, system)) return { kind: 'edits-text' }
   const owners = table.filter(
     (other) =>
       keys !== null &&

@@ -130,6 +130,8 @@ function problemText(problem: Assignment, keys: string): string {
       return isApple()
         ? t('Include ⌘, ⌃ or ⌥, or use a function key.')
         : t('Include Ctrl or Alt, or use a function key.')
+    case 'edits-text':
+      return t('{keys} edits text, so it can’t delete notes. Try a different shortcut.', { keys })
     case 'fixed':
       return t('{keys} is reserved for “{name}”. Try a different shortcut.', {
         keys,

@@ -55,9 +55,9 @@ export function useTasks(request: TasksRequest): Tasks {
     more: data === null ? 0 : data.total - data.tasks.length,
     isDone: (task) => pending.get(taskId(task))?.done ?? !open.has(taskId(task)),
     tick: async (task, done) => {
-      if (!notices.report(await write(task, done))) return
+      if (!notices.report(await write(task, done), [task.noteId])) return
       const undo = undoAction(() => write(task, !done))
-      notices.notify(done ? t('Checked a task.') : t('Unchecked a task.'), undo)
+      notices.notify(done ? t('Checked a task.') : t('Unchecked a task.'), undo, [task.noteId])
     },
   }
 }

@@ -64,8 +64,26 @@ test('choosing an item runs its command or toggles its switch', () => {
 
 test('text-editing shortcuts are shown in the menu and left to the page', () => {
   const { all } = items('linux')
-  expect(all.find(({ id }) => id === 'note.trash')?.registerAccelerator).toBe(false)
+  expect(all.find(({ id }) => id === 'format.bold')?.registerAccelerator).toBe(false)
   expect(all.find(({ id }) => id === 'note.new')?.registerAccelerator).toBe(true)
+})
+
+test.each(['linux', 'win32', 'darwin'])(
+  'no menu trashes a note by keys that edit text (%s)',
+  (platform) => {
+    const keysOf = (changed) =>
+      items(platform, changed).all.find(({ id }) => id === 'note.trash')?.accelerator
+    expect(keysOf({})).toBeUndefined()
+    for (const keys of ['CmdOrCtrl+Backspace', 'Alt+Backspace', 'CmdOrCtrl+Delete', 'CmdOrCtrl+X'])
+      expect(keysOf({ 'note.trash': keys }), keys).toBeUndefined()
+    expect(keysOf({ 'note.trash': 'F8' })).toBe('F8')
+  },
+)
+
+test.each(['linux', 'win32', 'darwin'])('no two menu items have the same keys (%s)', (platform) => {
+  const keys = items(platform).all.flatMap(({ accelerator }) => accelerator ?? [])
+  expect(keys).toContain('CmdOrCtrl+K')
+  expect(keys.filter((each, at) => keys.indexOf(each) !== at)).toEqual([])
 })
 
 test('on macOS text-editing shortcuts are left out of the menu, which would capture them', () => {

@@ -1,6 +1,20 @@
 import { expect, test } from 'vitest'
 import { createNotices, undoAction, undoStepsMax } from '../../../src-renderer/ui/announce.ts'
 
+test('a notice about one note has it as its subject, and so has the notice of its undo', async () => {
+  const notices = createNotices()
+  notices.notify(
+    'Pinned.',
+    undoAction(() => {}),
+    ['plan'],
+  )
+  expect(notices.get()?.subject).toBe('plan')
+  notices.notify('Pinned 2 notes.', null, ['plan', 'trip'])
+  expect(notices.get()?.subject).toBeNull()
+  await notices.undo()
+  expect(notices.get()).toMatchObject({ text: 'Undone: Pinned.', subject: 'plan' })
+})
+
 test('steps outlive their notices and are undone in turn, the newest first', async () => {
   const notices = createNotices()
   const log: string[] = []

@@ -30,10 +30,10 @@ test('free keys are assigned, and resetting or removing leaves only what differs
 })
 
 test('keys in use name all their owners, which lose them', () => {
-  expect(assign('note.pin', 'CmdOrCtrl+K')).toEqual({
+  expect(assign('note.pin', 'Alt+Shift+Up')).toEqual({
     kind: 'possible',
-    owners: ['app.commands', 'editor.link-selection'],
-    changes: { 'note.pin': 'CmdOrCtrl+K', 'app.commands': null, 'editor.link-selection': null },
+    owners: ['editor.copy-line-up', 'table.ArrowUp'],
+    changes: { 'note.pin': 'Alt+Shift+Up', 'editor.copy-line-up': null, 'table.ArrowUp': null },
   })
 })
 
@@ -44,7 +44,7 @@ test('a reset conflicts with a command that took the keys, but not with one that
     owners: ['go.graph'],
     changes: {},
   })
-  expect(assign('app.commands', 'CmdOrCtrl+K', { 'app.commands': null })).toHaveProperty(
+  expect(assign('table.ArrowUp', 'Alt+Shift+Up', { 'table.ArrowUp': null })).toHaveProperty(
     'owners',
     [],
   )
@@ -64,6 +64,18 @@ test('stored changes that are damaged fall back to the defaults', () => {
   for (const stored of [null, '', '{', 'null', '7']) expect(parseChanges(stored)).toEqual({})
   const mixed = { a: 'CmdOrCtrl+J', b: null, c: 7, d: 'Hyper+J', e: 'CmdOrCtrl+', f: '' }
   expect(parseChanges(JSON.stringify(mixed))).toEqual({ a: 'CmdOrCtrl+J', b: null })
+})
+
+test('keys that were given to linking a selection go to Link, unless that has its own', () => {
+  const read = (changes) => parseChanges(JSON.stringify(changes))
+  expect(read({ 'editor.link-selection': 'CmdOrCtrl+L' })).toEqual({ 'format.link': 'CmdOrCtrl+L' })
+  expect(read({ 'editor.link-selection': 'F4', 'format.link': null })).toEqual({
+    'format.link': 'F4',
+  })
+  expect(read({ 'editor.link-selection': 'F4', 'format.link': 'F7' })).toEqual({
+    'format.link': 'F7',
+  })
+  expect(read({ 'editor.link-selection': null })).toEqual({})
 })
 
 test.each([false, true])('ids are unique and defaults can be matched (Apple: %s)', (isApple) => {
