@@ -186,6 +186,7 @@ export function createCellWrites({ notices, connection, send }: CellWritesPorts)
     notices.notify(
       saved.map(replacedText).find(Boolean) ?? done,
       undoAction(() => undo(saved), done),
+      saved.filter(replacedText).map(({ edit }) => edit.id),
     )
   }
   const write = async (edits: readonly Write[]): Promise<void> => {
@@ -206,7 +207,8 @@ export function createCellWrites({ notices, connection, send }: CellWritesPorts)
     announce(saved)
     if (failed[0] !== undefined) {
       const run = () => void write(failed.map(({ edit }) => edit))
-      notices.notify(failedText(failed[0].edit, failed[0].why), { label: t('Try again'), run })
+      const { edit, why } = failed[0]
+      notices.notify(failedText(edit, why), { label: t('Try again'), run }, [edit.id])
     }
     if (saved.length > 0) await refresh()
     for (const { settle } of answers) settle(null)
