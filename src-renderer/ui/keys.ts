@@ -1,6 +1,7 @@
 /** Matches, records and formats shortcuts written in Electron's accelerator syntax. */
+
+import type { System } from '../../src-shared/base/shortcut-rules.ts'
 import { tIn } from '../../src-shared/i18n/translate.ts'
-import type { System } from '../../src-shared/ipc/shortcut-rules.ts'
 
 const platform = (): string => globalThis.navigator?.platform ?? ''
 

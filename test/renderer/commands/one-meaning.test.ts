@@ -8,8 +8,8 @@ import { writingTools } from '../../../src-renderer/editor/writing-tools.ts'
 import { assignKeys } from '../../../src-renderer/features/settings/shortcut-changes.ts'
 import { parseChanges } from '../../../src-renderer/ui/changed-shortcuts.ts'
 import { createStore } from '../../../src-renderer/ui/store.ts'
+import { isSafeShortcut, type System } from '../../../src-shared/base/shortcut-rules.ts'
 import { commands } from '../../../src-shared/ipc/commands.ts'
-import { isSafeShortcut, type System } from '../../../src-shared/ipc/shortcut-rules.ts'
 
 // The editor's settings are read as its modules load.
 vi.hoisted(() => vi.stubGlobal('localStorage', { getItem: () => null }))

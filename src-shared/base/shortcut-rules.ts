@@ -2,11 +2,10 @@
  * No key that edits text deletes a note: whoever believes that the cursor is in a text would lose the note. The window and the
  * desktop's menus apply this rule to the user's shortcuts, and a test applies it to the defaults.
  */
-import type { CommandId } from './commands.ts'
 
 export type System = 'macos' | 'windows' | 'linux'
 
-const deletingCommands: readonly CommandId[] = [
+const deletingCommands: readonly string[] = [
   'note.trash',
   'note.purge',
   'list.trash',
@@ -34,6 +33,6 @@ const editingOn: Readonly<Record<System, RegExp>> = {
 
 /** False if the command deletes notes and the keys edit text. `keys` is an accelerator; null: none. */
 export function isSafeShortcut(id: string, keys: string | null, system: System): boolean {
-  if (keys === null || !deletingCommands.some((command) => command === id)) return true
+  if (keys === null || !deletingCommands.includes(id)) return true
   return ![...editingEverywhere, editingOn[system]].some((pattern) => pattern.test(keys))
 }
