@@ -150,7 +150,10 @@ const rules: Readonly<Record<string, Rule>> = {
     modules: ['src-shared/markdown'],
     packages: ['yaml'],
   },
-  'src-shared/markdown/front-matter.ts': { modules: [], packages: ['yaml'] },
+  'src-shared/markdown/yaml': {
+    modules: [...base, 'src-shared/markdown/span.ts'],
+    packages: ['yaml'],
+  },
   'src-shared/links': {
     modules: [
       ...base,
@@ -176,7 +179,7 @@ const rules: Readonly<Record<string, Rule>> = {
   },
   'src-shared/properties': {
     modules: [...base, 'src-shared/markdown', 'src-shared/notes'],
-    packages: ['yaml'],
+    packages: [],
   },
   'src-shared/views': {
     modules: [

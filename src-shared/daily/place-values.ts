@@ -3,9 +3,11 @@ import type { SyntaxNode } from '@lezer/common'
 import { isScalar, parseDocument, visit } from 'yaml'
 import { escapeMarkdown, linkDestination } from '../html/escape.ts'
 import { applyEdits, type Edit } from '../markdown/edits.ts'
-import { frontMatterOf, structureSignsMax } from '../markdown/front-matter.ts'
+import { frontMatterOf, linesOfField } from '../markdown/front-matter.ts'
 import { parseMarkdown } from '../markdown/parse.ts'
 import { wikiSpelling } from '../markdown/wiki-spelling.ts'
+import { isTooDeep } from '../markdown/yaml/depth.ts'
+import { withoutLoneCr } from '../markdown/yaml/values.ts'
 import { baseFenceEdits, escapedIn, stringLiteral, withTexts } from '../views/editing/base-texts.ts'
 import { rewrite } from '../views/editing/rewrite.ts'
 
@@ -25,9 +27,12 @@ export function placeValues(template: string, values: readonly Value[]): string 
     marked,
     baseFenceEdits(marked, (yaml) => inBase(yaml, values)),
   )
-  const end = frontMatterOf(text)?.end ?? 0
+  const matter = frontMatterOf(text)
+  const end = matter?.end ?? 0
   // Field by field, so that one that is not valid YAML does not hide the others.
-  const fields = text.slice(0, end).split(/(?<=[\r\n])(?=[^\s\]}-]|---)/)
+  const starts = matter?.fields.map((field) => linesOfField(text, field).from) ?? []
+  const cuts = [0, ...starts, matter?.content.to ?? 0]
+  const fields = cuts.map((from, at) => text.slice(from, cuts[at + 1] ?? end))
   const properties = fields.map((field) => inField(field, values)).join('')
   const tree = parseMarkdown(text)
   const body = text.slice(end).replace(slots, (whole, index: string, offset: number) => {
@@ -82,9 +87,9 @@ function inBase(yaml: string, values: readonly Value[]): string {
 
 function inField(field: string, values: readonly Value[]): string {
   const fill = (text: string): string => filled(text, values)
-  if (field.search(slots) < 0 || field.split(/[[{]/).length > structureSignsMax) return fill(field)
+  if (field.search(slots) < 0 || isTooDeep(withoutLoneCr(field))) return fill(field)
   let [written, done] = ['', 0]
-  const source = field.replace(/\r(?!\n)/g, '\n')
+  const source = withoutLoneCr(field)
   visit(parseDocument(source, { schema: 'failsafe', logLevel: 'silent' }), {
     Scalar: (_key, { value, range, type }, path) => {
       const used = [...String(value).matchAll(slots)].map(([, index]) => values[Number(index)])

@@ -1,6 +1,6 @@
 /** Templates are the notes of a notebook called Templates. */
 import type { Edit } from '../markdown/edits.ts'
-import { frontMatterOf } from '../markdown/front-matter.ts'
+import { foreignFrontMatterOf, frontMatterOf, linesOfField } from '../markdown/front-matter.ts'
 import { folded } from '../notes/scope.ts'
 import { formatLocalTime } from '../time/format-time.ts'
 import type { LocalTime } from '../time/local-time.ts'
@@ -51,7 +51,10 @@ export interface Insertion {
 export function insertTemplate(text: string, offset: number, template: string): Insertion {
   const lineEnd = text.includes('\r\n') ? '\r\n' : '\n'
   const source = template.replace(/\r\n?|\n/g, lineEnd)
-  const [existing, added] = [frontMatterOf(text), frontMatterOf(source)]
+  const existing = frontMatterOf(text)
+  // Properties above TOML would turn it into text, so there they stay where they are inserted.
+  const isForeign = existing === null && foreignFrontMatterOf(text) !== null
+  const added = isForeign ? null : frontMatterOf(source)
   const ended = (block: string): string => (block === '' || block.endsWith('\n') ? '' : lineEnd)
   let properties: Edit = { from: 0, to: 0, insert: source.slice(0, added?.end ?? 0) }
   const block = text.slice(0, existing?.end ?? 0)
@@ -61,13 +64,10 @@ export function insertTemplate(text: string, offset: number, template: string): 
     const missing = added?.fields.filter(
       ({ key }) => !existing.fields.some((each) => each.key === key),
     )
-    const lines = missing?.flatMap((field) => field.lines) ?? []
-    const closing = block.trimEnd().lastIndexOf('\n') + 1
-    properties = {
-      from: closing,
-      to: closing,
-      insert: lines.map((line) => line + lineEnd).join(''),
-    }
+    const lines = missing?.map((field) => linesOfField(source, field)) ?? []
+    const closing = existing.content.to
+    const insert = lines.map(({ from, to }) => source.slice(from, to)).join('')
+    properties = { from: closing, to: closing, insert }
   }
   const at = Math.max(offset, block.length)
   const body = (at === block.length ? ended(block) : '') + source.slice(added?.end ?? 0)

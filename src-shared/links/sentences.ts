@@ -34,8 +34,9 @@ export function sentenceAround(text: string, { from, to }: Span): Span {
 /** The name of the property in which the span is a whole quoted value, as a link is. */
 function propertyAround(text: string, { from, to }: Span): string | null {
   const isQuoted = /^(?:""|'')$/.test(text.charAt(from - 1) + text.charAt(to))
-  if (!isQuoted || to > (frontMatterOf(text)?.end ?? 0)) return null
-  return frontMatterOf(`${text.slice(0, to)}\n---\n`)?.fields.at(-1)?.key ?? null
+  const matter = isQuoted ? frontMatterOf(text) : null
+  if (matter === null || to > matter.end) return null
+  return matter.fields.findLast(({ nameSpan }) => nameSpan.from < from)?.key ?? null
 }
 
 export function contextOf(text: string, span: Span, match: string): LinkContext {

@@ -4,6 +4,7 @@ import type { MarkdownLink } from './link.ts'
 import { linkAt } from './link-nodes.ts'
 import { parseMarkdown } from './parse.ts'
 import type { Span } from './span.ts'
+import { scalarsIn } from './yaml/values.ts'
 
 /** The link that a property's value consists of, or null. Offsets count from the start of the value. */
 export function linkInValue(value: string): MarkdownLink | null {
@@ -14,51 +15,12 @@ export function linkInValue(value: string): MarkdownLink | null {
 }
 
 export function frontMatterLinksOf(text: string): MarkdownLink[] {
-  const yaml = text.slice(0, frontMatterOf(text)?.end ?? 0)
-  if (!/["'] *!?\[/.test(yaml)) return []
-  return quotedValuesIn(yaml).flatMap((span) => linkInQuotes(yaml, span) ?? [])
-}
-
-const quoted = String.raw`"(?:[^"\\]|\\.)*"|'(?:[^']|'')*'`
-/** Indentation, the dashes of list items and a key. */
-const lead = new RegExp(
-  String.raw`^[ \t]*(?:-[ \t]+)*((?:${quoted}|[^\s"'#[{][^:]*(?::(?![ \t]|$)[^:]*)*):(?:[ \t]+|$))?`,
-)
-const wholeValue = new RegExp(String.raw`^(?:${quoted})(?=[ \t]*$|[ \t]+#)`)
-const flowToken = new RegExp(
-  String.raw`${quoted}|[[\]{}]|(?:^|\s)#.*|[^\s,[\]{}](?:[^,[\]{}:#]|(?<!\s)#)*`,
-  'g',
-)
-
-function quotedValuesIn(yaml: string): Span[] {
-  const spans: Span[] = []
-  /** Lines that are indented further than this continue a plain or block value. */
-  let textIndent = Number.POSITIVE_INFINITY
-  let flowDepth = 0
-  for (const { 0: line, index } of yaml.matchAll(/[^\r\n]+/g)) {
-    const indent = line.search(/\S/)
-    if (indent < 0 || indent > textIndent) continue
-    textIndent = Number.POSITIVE_INFINITY
-    // A key in the first column ends a list that was never closed.
-    if (indent === 0 && lead.exec(line)?.[1] !== undefined) flowDepth = 0
-    const [before = '', key] = flowDepth > 0 ? [] : (lead.exec(line) ?? [])
-    const value = line.slice(before.length)
-    const from = index + before.length
-    if (flowDepth > 0 || /^[[{]/.test(value)) {
-      for (const { 0: token, index: at } of value.matchAll(flowToken)) {
-        if (token === '[' || token === '{') flowDepth++
-        else if (token === ']' || token === '}') flowDepth = Math.max(0, flowDepth - 1)
-        else if (wholeValue.test(token))
-          spans.push({ from: from + at, to: from + at + token.length })
-      }
-    } else if (/^["']/.test(value)) {
-      const length = wholeValue.exec(value)?.[0].length
-      if (length !== undefined) spans.push({ from, to: from + length })
-    } else if (/^[^#]/.test(value) && !/^-+\s*$/.test(value)) {
-      textIndent = key === undefined ? indent : before.length - key.length
-    }
-  }
-  return spans
+  const matter = frontMatterOf(text)
+  if (matter === null || !/["'] *!?\[/.test(matter.source)) return []
+  return matter.fields
+    .flatMap(({ value }) => scalarsIn(value))
+    .filter(({ style }) => style === 'single' || style === 'double')
+    .flatMap((scalar) => linkInQuotes(matter.source, scalar) ?? [])
 }
 
 /** The value without its YAML escapes, and the offset in the text of each of its units and of its end. */

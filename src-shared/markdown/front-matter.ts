@@ -1,178 +1,177 @@
-/**
- * Parses front matter. Each key is parsed separately, because users write invalid YAML (`up: [[A]], [[B]]`) and one bad key must
- * not hide the others. Quoted values, blocks and lists follow YAML. Other values are plain text, so that `1.50` and `null` can be
- * titles.
- */
-import { isScalar, isSeq, parseDocument } from 'yaml'
-
-export interface FrontMatter {
-  /** Offset of the text after the front matter. */
-  readonly end: number
-  readonly fields: readonly Field[]
-}
-
-interface Field {
-  readonly key: string
-  /** From the key to the next one, without line ends. */
-  readonly lines: readonly string[]
-  /** The text after the colon. */
-  readonly head: string
-}
+/** Finds a note's front matter, and looks up its properties. `yaml/fields.ts` reads them. */
+import type { Span } from './span.ts'
+import { nameAt } from './yaml/entries.ts'
+import { type Fields, readFields, withPlainSpaces } from './yaml/fields.ts'
+import { type Field, plainScalar, type YamlValue } from './yaml/values.ts'
 
 /** In UTF-16 units. Front matter that is not closed within this length counts as ordinary text. */
 export const frontMatterLengthMax = 20_000
 
-/** UTF-16 units of YAML that one look-up parses, because every device derives every note's title. Beyond it, values are plain text. */
-export const yamlLengthMax = 4_096
-/** The same for a look-up of one text, such as the title. */
-export const yamlTextLengthMax = 1_024
-/** A value with more signs of structure is plain text too. Without such limits, yaml 2.9.1 has aborted Node 20.20. */
-export const structureSignsMax = 64
-const structureSigns = /[[{]|[-?:](?=[\s,\]}])/g
-/** What the shortest value counts as. */
-const yamlLengthMin = 128
+/** The fields are read when they are first needed: most callers want only the end. */
+export class FrontMatter implements Fields {
+  /** With its fences. It begins the note, so offsets in it are offsets in the note. */
+  readonly source: string
+  /** Between the fences. */
+  readonly content: Span
+  /** Offset of the text after the front matter. */
+  readonly end: number
+  #read: Fields | undefined
+
+  constructor(source: string, content: Span) {
+    this.source = source
+    this.content = content
+    this.end = source.length
+  }
+
+  get fields(): Fields['fields'] {
+    return this.#fields().fields
+  }
+
+  get problem(): Fields['problem'] {
+    return this.#fields().problem
+  }
+
+  #fields(): Fields {
+    this.#read ??= readFields(this.source, this.content)
+    return this.#read
+  }
+}
 
 /** Old files, and some programs still, end their lines with CR alone. */
-const lineEnd = /\r\n?|\n/g
 const opening = /^---[ \t]*(?:\r\n?|\n)/
-const closing = /^(?:---|\.\.\.)[ \t]*$/
-/** The repetitions are bounded to avoid quadratic time on a line full of spaces. */
-const keyLine = /^(["']?)([^\s"'#:-][^:]{0,200}?)\1[ \t]{0,80}:(?:[ \t](.*))?$/s
+const closing = /[\r\n](?:---|\.\.\.)[ \t]*(?:\r\n?|\n|$)/g
+const firstContent = /(?<=[\r\n])[^\S\r\n]*[^\s#][^\r\n]*/
+
+/** Title, tags, aliases and links ask for the same note in turn. */
+let latest: FrontMatter | null = null
 
 /** Null if the text has no front matter. */
 export function frontMatterOf(text: string): FrontMatter | null {
   if (!text.startsWith('---')) return null
-  const begin = opening.exec(text.slice(0, frontMatterLengthMax))?.[0].length
-  if (begin === undefined) return null
-  const fields: { key: string; head: string; lines: string[] }[] = []
-  for (let from = begin; from < Math.min(text.length, frontMatterLengthMax); ) {
-    lineEnd.lastIndex = from
-    const found = lineEnd.exec(text)
-    const end = found === null ? text.length : lineEnd.lastIndex
-    const line = text.slice(from, found?.index)
-    if (closing.test(line)) return { end, fields }
-    const [, , key, head = ''] = keyLine.exec(line) ?? []
-    if (key !== undefined) fields.push({ key: key.toLowerCase(), head: head.trim(), lines: [line] })
-    // Text before the first key means that this is a paragraph between two horizontal rules.
-    else if (fields.length === 0 && /^[^#]/.test(line.trim())) return null
-    else if (/^(?:\s|-(?:\s|$)|[\]}]|$)/.test(line)) fields.at(-1)?.lines.push(line)
-    from = end
+  const from = opening.exec(text.slice(0, frontMatterLengthMax))?.[0].length
+  if (from === undefined) return null
+  closing.lastIndex = from - 1
+  const found = closing.exec(text.slice(0, 2 * frontMatterLengthMax))
+  if (found === null || found.index + 1 >= frontMatterLengthMax) return null
+  const source = text.slice(0, closing.lastIndex)
+  if (source === latest?.source) return latest
+  const matter = new FrontMatter(source, { from, to: found.index + 1 })
+  if (!holdsProperties(matter)) return null
+  latest = matter
+  return matter
+}
+
+/** Otherwise it is a paragraph between two horizontal rules. */
+function holdsProperties(matter: FrontMatter): boolean {
+  const content = matter.source.slice(0, matter.content.to)
+  const first = firstContent.exec(content)?.[0]
+  if (first === undefined) return true
+  const name = nameAt(withPlainSpaces(first))
+  // A sentence with a time of day is no name, unless YAML says so.
+  if (name !== null && (/^["']/.test(name) || !name.includes(':') || !name.includes(' ')))
+    return true
+  return /[:?{]/.test(content) && matter.problem === null
+}
+
+/** Front matter that other programs read, but that is text here. New front matter above it would hide it from them. */
+export type ForeignFrontMatter = 'other-format' | 'not-at-start' | 'too-long' | 'invalid-yaml'
+
+/** For a text for which `frontMatterOf` gives null. */
+export function foreignFrontMatterOf(text: string): ForeignFrontMatter | null {
+  const [lead = '', fence = ''] =
+    /^\s{0,100}(\+\+\+|;;;|---[a-z]{0,10})[^\S\r\n]*(?=[\r\n])/.exec(text) ?? []
+  if (fence === '') return null
+  const rest = text.slice(lead.length)
+  const closer = fence.startsWith('-') ? String.raw`---|\.\.\.` : `[${fence[0]}]{3}`
+  const end = rest.search(new RegExp(String.raw`^(?:${closer})[^\S\r\n]*$`, 'm'))
+  if (end < 0) return null
+  if (fence !== '---') return 'other-format'
+  const content = rest.slice(0, Math.min(end, frontMatterLengthMax))
+  // Paragraphs between two rules have empty lines around them.
+  const beginsWithName = nameAt(firstContent.exec(content)?.[0] ?? '') !== null
+  const hasName = !/^(?:\r\n|\r(?!\n)|\n){2}/.test(content) && /^[^\s:]+:/m.test(content)
+  if (!beginsWithName && !hasName) return null
+  if (!text.startsWith('---')) return 'not-at-start'
+  return lead.length + end >= frontMatterLengthMax ? 'too-long' : 'invalid-yaml'
+}
+
+/** From the start of the name's line to behind the line end of the value. */
+export function linesOfField(source: string, { nameSpan, value }: Field): Span {
+  let from = nameSpan.from
+  while (from > 0 && !'\r\n'.includes(source.charAt(from - 1))) from--
+  const rest = /[^\r\n]*(?:\r\n?|\n|$)/y
+  rest.lastIndex = Math.max(value.to, nameSpan.to)
+  rest.test(source)
+  return { from, to: rest.lastIndex }
+}
+
+export function fieldsUnder({ fields }: FrontMatter, ...keys: readonly string[]): readonly Field[] {
+  return keys.flatMap((key) => fields.filter((field) => field.key === key))
+}
+
+/** The first non-empty value of this key, as text: `1.50` and `null` can be titles. Lists are ignored. */
+export function textUnder(matter: FrontMatter, key: string): string | null {
+  for (const { value } of fieldsUnder(matter, key)) {
+    if (value.kind === 'list' && !isBareLink(matter, value)) continue
+    const text = value.kind === 'scalar' ? value.text : sourceOf(matter, value)
+    if (text.trim() !== '') return text
   }
   return null
 }
 
-/** The first non-empty string value among these keys. Lists are ignored. */
-export function textUnder(matter: FrontMatter, ...keys: readonly string[]): string | null {
-  for (const value of valuesOf(matter, keys, yamlTextLengthMax)) {
-    if (typeof value === 'string' && value.trim() !== '') return value
-  }
-  return null
+/** The values of this key, and the items of its lists. */
+export function valuesUnder(matter: FrontMatter, key: string): readonly string[] {
+  return fieldsUnder(matter, key).flatMap((field) => textsOf(matter, field))
 }
 
-/** The items of all these keys. A string value is split at commas and before each `#`. */
+/** The items of all these keys. A single text is split at commas and before each `#`. */
 export function listUnder(matter: FrontMatter, ...keys: readonly string[]): readonly string[] {
-  const items = [...valuesOf(matter, keys, yamlLengthMax)].flatMap((value) =>
-    typeof value === 'string' ? value.split(/,|\s(?=#)/) : value,
+  const items = fieldsUnder(matter, ...keys).flatMap((field) =>
+    textsOf(matter, field).flatMap((text) =>
+      field.value.kind === 'scalar' ? text.split(/,|\s(?=#)/) : text,
+    ),
   )
   return items.map((item) => item.trim()).filter((item) => item !== '')
 }
 
 /** The name of each property, in the case in which it is written. */
 export function namesIn({ fields }: FrontMatter): readonly string[] {
-  return fields.map(({ key, lines }) => keyLine.exec(lines[0] ?? '')?.[2] ?? key)
+  return fields.map(({ name }) => name)
 }
 
-/** The value of this key, or the items of its list. */
-export function valuesUnder(matter: FrontMatter, key: string): readonly string[] {
-  return [...valuesOf(matter, [key], yamlLengthMax)].flat()
-}
-
-type Value = string | readonly string[]
-/** `readYaml` within the limit. */
-type Parse = (text: string) => Value | null
-
-function* valuesOf(
-  { fields }: FrontMatter,
-  keys: readonly string[],
-  lengthMax: number,
-): Generator<Value> {
-  let length = 0
-  const parse: Parse = (text) => {
-    length += Math.max(yamlLengthMin, text.length)
-    return length > lengthMax ? null : readYaml(text)
-  }
-  for (const key of keys) {
-    for (const field of fields) if (field.key === key) yield readField(field, parse)
-  }
-}
-
-const block = /^[|>][+-]?[1-9]?[+-]?(?:[ \t]+#.*)?$/
-
-function readField({ head, lines }: Field, parse: Parse): Value {
-  const readItems = (items: readonly string[]) => items.map((item) => readItem(item, parse))
-  const rest = lines.slice(1)
-  if (head === '' && rest.some((line) => /^\s*-(?:\s|$)/.test(line)))
-    return readItems(itemsOf(rest))
-  if (/^["'[]/.test(head) || block.test(head)) {
-    // Users often leave a closing bracket unindented, which YAML does not allow.
-    const more = rest.map((line) => line.replace(/^[\]}]/, ' $&')).join('\n')
-    const read = parse(`value: ${head}\n${more}\n`)
-    if (read !== null) return read
-    if (/^\[[^[\]]*\]$/.test(head)) return readItems(head.slice(1, -1).split(','))
-  }
-  return [head, ...rest.map((line) => line.trim())].join(' ').trim()
-}
-
-/** Each item is parsed separately: in YAML `- #tag` is a comment and `- @home` an error. */
-function itemsOf(lines: readonly string[]): readonly string[] {
-  const items: string[] = []
-  for (const line of lines) {
-    const item = /^\s*-(?:\s+(.*))?$/.exec(line)
-    if (item !== null) items.push(item[1] ?? '')
-    else if (items.length > 0) items.push(`${items.pop()} ${line.trim()}`)
-  }
-  return items
-}
-
-function readItem(item: string, parse: Parse): string {
-  const bare = item.trim()
-  if (/^(?:"[^"\\]*"|'[^']*')$/.test(bare)) return bare.slice(1, -1)
-  const read = /^["']/.test(bare) ? parse(`value: ${bare}\n`) : null
-  return typeof read === 'string' ? read : bare
-}
-
-function isWithinYamlLimits(text: string): boolean {
-  return (
-    text.length <= yamlLengthMax && (text.match(structureSigns)?.length ?? 0) <= structureSignsMax
-  )
-}
-
-/** Null unless the value is a valid string or list of strings. Scalars are not converted. */
-function readYaml(text: string): Value | null {
-  if (!isWithinYamlLimits(text)) return null
-  const document = parseDocument(text, {
-    schema: 'failsafe',
-    logLevel: 'silent',
-    prettyErrors: false,
+/** A field's value or items, without the empty ones. What is nested is given as it is written. */
+export function textsOf(matter: FrontMatter, field: Field): readonly string[] {
+  const value = isTagsField(field) ? withHashtags(matter, field.value) : field.value
+  const items = value.kind === 'list' && !isBareLink(matter, value) ? value.items : [value]
+  return items.flatMap((item) => {
+    if (item.kind !== 'scalar') return sourceOf(matter, item)
+    return item.value === null || item.text === '' ? [] : item.text
   })
-  if (document.errors.length > 0) return null
-  // Not by `toJS`, which throws at an alias although `errors` is empty (yaml 2.9.1).
-  const value = document.get('value', true)
-  if (isScalar(value)) return String(value.value)
-  const isList = isSeq(value) && value.items.every(isScalar)
-  return isList ? value.items.map(String) : null
 }
 
-/** Whether the entries of front matter are valid YAML together. If they are too long for that, each is judged alone. */
-export function areValidYaml(entries: readonly string[]): boolean {
-  const whole = entries.join('')
-  const keys = entries.flatMap((entry) => /^(["']?)([^\s#].*?)\1\s*:\s/.exec(entry)?.[2] ?? [])
-  if (new Set(keys).size < keys.length) return false
-  const hasAnchor = ([, name]: RegExpMatchArray) => whole.includes(`&${name}`)
-  if (![...whole.matchAll(/[:-] +\*([\w-]+)\s*$/gm)].every(hasAnchor)) return false
-  return (isWithinYamlLimits(whole) ? [whole] : entries.filter(isWithinYamlLimits)).every(
-    (text) =>
-      parseDocument(text, { schema: 'failsafe', logLevel: 'silent', prettyErrors: false }).errors
-        .length === 0,
-  )
+/** `tags` and the older `tag`. */
+export function isTagsField({ key }: Field): boolean {
+  return key === 'tags' || key === 'tag'
+}
+
+/** People write `tags: #a #b` and `- #a`, and mean no comment. YAML finds no value there, so this contradicts none. */
+export function withHashtags(matter: FrontMatter, value: YamlValue): YamlValue {
+  if (value.kind === 'list')
+    return { ...value, items: value.items.map((item) => withHashtags(matter, item)) }
+  if (value.from < value.to) return value
+  const hashtags = /([ \t]*)(#[^\s#](?:[ \t]*(?:[^\s#]|#(?=\S))|#)*)/y
+  hashtags.lastIndex = value.from
+  const [, gap = '', written] = hashtags.exec(matter.source) ?? []
+  return written === undefined ? value : plainScalar(written, value.from + gap.length)
+}
+
+/** `[[Atlas]]` without quotes is a list in a list to YAML, but a link to its writer. */
+export function isBareLink({ source }: FrontMatter, { kind, from, to }: YamlValue): boolean {
+  return kind === 'list' && /^\[\[[^[\]\r\n]+\]\]$/.test(source.slice(from, to))
+}
+
+/** On one line. */
+export function sourceOf({ source }: FrontMatter, { from, to }: Span): string {
+  const lines = source.slice(from, to).split(/[\r\n]+/)
+  return lines.map((line) => line.trim()).join(' ')
 }

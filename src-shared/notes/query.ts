@@ -1,5 +1,5 @@
 /** Parses search queries and tests notes against them, for both matching and highlighting. docs/search.md has the syntax. */
-import { frontMatterOf, listUnder } from '../markdown/front-matter.ts'
+import { fieldsUnder, frontMatterOf, valuesUnder } from '../markdown/front-matter.ts'
 import { tasksOf } from '../markdown/structure.ts'
 import { patternOf } from './letter-patterns.ts'
 import { SearchTerm, TextMemo } from './text-memo.ts'
@@ -223,7 +223,7 @@ function holds(note: Searchable, condition: Condition): boolean {
     case 'below':
     case 'above': {
       const matter = frontMatterOf(note.text)
-      const values = matter === null ? [] : listUnder(matter, condition.key)
+      const values = matter === null ? [] : valuesUnder(matter, condition.key)
       const side = condition.kind === 'above' ? 1 : -1
       const distances = values.map((value) => side * difference(value, condition.bound))
       return distances.some((distance) => distance > 0 || (condition.orEqual && distance === 0))
@@ -270,13 +270,11 @@ function difference(value: string, bound: string): number {
 
 function hasProperty(text: string, key: string, value: RegExp | null): boolean {
   const matter = frontMatterOf(text)
-  const fields = matter?.fields.filter((field) => field.key === key) ?? []
-  if (matter === null || fields.length === 0 || value === null) return fields.length > 0
+  if (matter === null) return false
+  if (value === null) return fieldsUnder(matter, key).length > 0
   // Reading YAML is slow, and only an escape can make the value differ from its source.
-  const source = fields.flatMap(({ lines }) => lines).join('\n')
-  return (
-    (value.test(source) || /\\|''/.test(source)) && value.test(listUnder(matter, key).join(', '))
-  )
+  const mayMatch = value.test(matter.source) || /\\|''/.test(matter.source)
+  return mayMatch && value.test(valuesUnder(matter, key).join(', '))
 }
 
 /** The wanted conditions, with those of all options. */

@@ -57,13 +57,31 @@ function replace({ source }: Properties, { from, to }: Span, insert: string): Ed
 }
 
 function lineStart({ source }: Properties, at: number): number {
-  return source.lastIndexOf('\n', at - 1) + 1
+  let start = at
+  while (start > 0 && !'\r\n'.includes(source.charAt(start - 1))) start--
+  return start
 }
 
-/** Before the line's CR LF or LF. */
+/** Before the line's end. */
 function lineEnd({ source }: Properties, at: number): number {
-  const end = source.indexOf('\n', at)
-  return source[end - 1] === '\r' ? end - 1 : end
+  return at + source.slice(at).search(/[\r\n]|$/)
+}
+
+function nextLine(all: Properties, at: number): number {
+  const end = lineEnd(all, at)
+  return end + (all.source.startsWith('\r\n', end) ? 2 : 1)
+}
+
+/** The comments from the colon to the end of the value, each with the white space before it. The first goes on the name's line. */
+function commentsIn(all: Properties, { colon, value, valueSpan }: Property): string {
+  const scalars =
+    value.kind === 'list' ? value.items : value.kind === 'scalar' ? [value.scalar] : []
+  const starts = [colon, ...scalars.map(({ to }) => to)]
+  const gaps = starts.map((from, at) => all.source.slice(from, scalars[at]?.from ?? valueSpan.to))
+  if (value.kind === 'scalar' && value.scalar.style === 'block')
+    gaps.push(all.source.slice(valueSpan.from, lineEnd(all, valueSpan.from)))
+  const comments = gaps.flatMap((gap) => gap.match(/#[^\r\n]*/g) ?? [])
+  return comments.map((comment, at) => `${at === 0 ? '' : all.lineEnd} ${comment}`).join('')
 }
 
 function indentOf(all: Properties, at: number): string {
@@ -71,16 +89,14 @@ function indentOf(all: Properties, at: number): string {
 }
 
 /** `written` is YAML source. */
-export function writeValue(
-  all: Properties,
-  { colon, valueSpan, value }: Property,
-  written: string,
-): Edit {
-  if (written === '') return { from: colon, to: valueSpan.to, insert: '' }
-  if (value.kind === 'scalar') return replace(all, valueSpan, written)
+export function writeValue(all: Properties, property: Property, written: string): Edit {
+  const { colon, valueSpan, value } = property
+  if (written !== '' && value.kind === 'scalar' && value.scalar.style !== 'block')
+    return replace(all, valueSpan, written)
   const isSpaced = value.kind === 'empty' && lineEnd(all, colon) === colon + 1
   if (isSpaced) return { from: colon + 1, to: colon + 1, insert: written }
-  return { from: colon, to: valueSpan.to, insert: ` ${written}` }
+  const insert = (written === '' ? '' : ` ${written}`) + commentsIn(all, property)
+  return { from: colon, to: valueSpan.to, insert }
 }
 
 export function setText(all: Properties, property: Property, text: string, style: Style): Edit {
@@ -89,7 +105,7 @@ export function setText(all: Properties, property: Property, text: string, style
   if (value.kind !== 'scalar' || value.scalar.style !== 'block' || style === 'double') {
     return writeValue(all, property, encode(text, style))
   }
-  const [header = '', ...old] = all.source.slice(valueSpan.from, valueSpan.to).split(/\r?\n/)
+  const [header = '', ...old] = all.source.slice(valueSpan.from, valueSpan.to).split(/\r\n?|\n/)
   const indent = /^ +/.exec(old.find((line) => line.trim() !== '') ?? '')?.[0]
   const deeper = indent ?? `${indentOf(all, property.nameSpan.from)}  `
   // A folded block needs an empty line for each line break.
@@ -113,7 +129,8 @@ export function addItem(
   const at = (from: number, insert: string): Edit => ({ from, to: from, insert })
   if (value.kind === 'empty') return at(lineEnd(all, colon), blockItems(all, property, [text]))
   if (value.kind !== 'list') {
-    const insert = blockItems(all, property, [...textsOf(property), text])
+    const insert =
+      commentsIn(all, property) + blockItems(all, property, [...textsOf(property), text])
     return { from: colon, to: valueSpan.to, insert }
   }
   const last = value.items.at(-1)
@@ -130,16 +147,32 @@ export function setItem(all: Properties, { value }: Property, item: Scalar, text
   return replace(all, item, gap + encode(text, style, isFlow))
 }
 
+/** The comments around the item stay. */
 export function removeItem(all: Properties, { value, valueSpan }: Property, item: Scalar): Edit {
+  const { source } = all
   if (value.kind !== 'list' || !value.isFlow) {
-    const dash = all.source.lastIndexOf('-', item.from - 1)
-    return { from: lineEnd(all, lineStart(all, dash) - 1), to: lineEnd(all, item.to), insert: '' }
+    let start = lineStart(all, item.from)
+    while (start > valueSpan.from && !/^ *-(?:\s|$)/.test(source.slice(start, item.from)))
+      start = lineStart(all, start - 1)
+    const to = lineEnd(all, item.to)
+    const comments = (source.slice(start, item.from) + source.slice(item.to, to)).match(
+      /#[^\r\n]*/g,
+    )
+    const lead = all.lineEnd + indentOf(all, item.from)
+    const from = start - (source.endsWith('\r\n', start) ? 2 : 1)
+    return { from, to, insert: comments?.map((comment) => lead + comment).join('') ?? '' }
   }
   const index = value.items.indexOf(item)
-  const [previous, next] = [value.items[index - 1], value.items[index + 1]]
-  if (next !== undefined) return { from: item.from, to: next.from, insert: '' }
-  if (previous !== undefined) return { from: previous.to, to: item.to, insert: '' }
-  return { from: valueSpan.from + 1, to: valueSpan.to - 1, insert: '' }
+  const previous = value.items[index - 1]
+  const next = value.items[index + 1]
+  const behind = source.slice(item.to, next?.from ?? valueSpan.to - 1)
+  const from = next === undefined ? (previous?.to ?? valueSpan.from + 1) : item.from
+  if (!(source.slice(from, item.from) + behind).includes('#')) {
+    const to = next === undefined && previous !== undefined ? item.to : item.to + behind.length
+    return { from, to, insert: '' }
+  }
+  const insert = behind.replace(/^((?:\s|#[^\r\n]*[\r\n])*),/, '$1')
+  return { from: item.from, to: item.to + behind.length, insert }
 }
 
 export function textsOf({ value }: Property): readonly string[] {
@@ -160,7 +193,7 @@ export function convert(all: Properties, property: Property, type: PropertyType)
   if (text === '') return write(type === 'list' ? '[]' : '')
   switch (type) {
     case 'list':
-      return { ...write(''), insert: blockItems(all, property, texts) }
+      return { ...write(''), insert: commentsIn(all, property) + blockItems(all, property, texts) }
     case 'text':
       return write(encode(text, 'plain'))
     case 'number':
@@ -186,7 +219,7 @@ export function addProperty(all: Properties, name: string): Edit {
 export function removeProperty(all: Properties, property: Property | null): Edit {
   const { source, closing } = all
   const from = property === null ? closing : lineStart(all, property.nameSpan.from)
-  const to = property === null ? closing : source.indexOf('\n', property.valueSpan.to) + 1
-  const rest = source.slice(source.indexOf('\n'), from) + source.slice(to, closing)
+  const to = property === null ? closing : nextLine(all, property.valueSpan.to)
+  const rest = source.slice(lineEnd(all, 0), from) + source.slice(to, closing)
   return rest.trim() === '' ? { from: 0, to: source.length, insert: '' } : { from, to, insert: '' }
 }

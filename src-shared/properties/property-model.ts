@@ -1,10 +1,10 @@
 /** Reads front matter as typed properties, each with the place of its source, so that an edit can leave every other byte alone. */
 
-import { isMap, isScalar, isSeq, type Pair, type ParsedNode, parseDocument } from 'yaml'
 import { t } from '../i18n/translate.ts'
 import { frontMatterOf } from '../markdown/front-matter.ts'
 import type { Span } from '../markdown/span.ts'
-import { isTooDeep } from '../markdown/yaml-depth.ts'
+import type { YamlProblem } from '../markdown/yaml/library.ts'
+import type { Field, YamlScalar, YamlValue } from '../markdown/yaml/values.ts'
 
 export type PropertyType = 'text' | 'list' | 'number' | 'date' | 'datetime' | 'checkbox'
 
@@ -47,85 +47,63 @@ export interface Properties {
 
 /** Null if the text has no front matter. */
 export function readProperties(text: string): Properties | null {
-  const end = frontMatterOf(text)?.end
-  if (end === undefined) return null
-  const source = text.slice(0, end)
-  const begin = source.indexOf('\n') + 1
-  if (begin === 0) return null
-  const closing = source.lastIndexOf('\n', end - 2) + 1
-  const lineEnd = source[begin - 2] === '\r' ? '\r\n' : '\n'
-  const invalid = (problem: string): Properties => ({ source, closing, lineEnd, list: [], problem })
-  if (isTooDeep(source)) return invalid(t('Invalid properties: the values are nested too deeply.'))
-  // With the opening fence, which is YAML's own start of a document.
-  const { contents, errors } = parseDocument(source.slice(0, closing), {
-    logLevel: 'silent',
-    prettyErrors: false,
-  })
-  const [error] = errors
-  if (error !== undefined) {
-    const line = source.slice(0, Math.min(error.pos[0], closing - 1)).split('\n').length
-    const isTwice = error.code === 'DUPLICATE_KEY'
-    return invalid(
-      isTwice
-        ? t('Invalid properties: line {line} repeats a name.', { line })
-        : t('Invalid properties: line {line} isn’t valid YAML.', { line }),
+  const matter = frontMatterOf(text)
+  if (matter === null) return null
+  const { source, fields, problem } = matter
+  const closing = matter.content.to
+  const lineEnd = /\r\n?|\n/.exec(source)?.[0] ?? '\n'
+  const list = fields.flatMap((field) => readProperty(field) ?? [])
+  const hasBraces = fields.length === 0 && /^[ \t]*[^\s#]/m.test(source.slice(3, closing))
+  if (problem === null && list.length === fields.length && !hasBraces)
+    return { source, closing, lineEnd, list, problem: null }
+  const { kind, at } = problem ?? { kind: 'no-names', at: 0 }
+  const line = source.slice(0, Math.min(at, closing - lineEnd.length)).split(/\r\n?|\n/).length
+  return { source, closing, lineEnd, list: [], problem: explain(kind, line) }
+}
+
+function explain(kind: YamlProblem['kind'], line: number): string {
+  switch (kind) {
+    case 'syntax':
+      return t('Invalid properties: line {line} isn’t valid YAML.', { line })
+    case 'repeated-name':
+      return t('Invalid properties: line {line} repeats a name.', { line })
+    case 'no-break-space':
+      return t('Invalid properties: replace the no-break space in line {line} with a plain one.', {
+        line,
+      })
+    case 'too-deep':
+      return t('Invalid properties: the values are nested too deeply.')
+    case 'no-names':
+      return t('Invalid properties: expected a list of names and values.')
+  }
+}
+
+function readProperty({ name, nameSpan, colon, value }: Field): Property | null {
+  if (colon === null) return null
+  const valueSpan = { from: value.from, to: value.to }
+  return { name, nameSpan, colon, valueSpan, value: readValue(value) }
+}
+
+function readScalar({ from, to, style, text, value }: YamlScalar): Scalar {
+  const written = value === null ? '' : text
+  return { from, to, style, text: style === 'block' ? written.trimEnd() : written }
+}
+
+function readValue(value: YamlValue): Value {
+  if (value.mark !== null || value.kind === 'map') return { kind: 'other' }
+  if (value.kind === 'list') {
+    const items = value.items.flatMap((item) =>
+      item.kind === 'scalar' && item.mark === null && item.style !== 'block'
+        ? readScalar(item)
+        : [],
     )
+    const isFlat = items.length === value.items.length
+    return isFlat ? { kind: 'list', items, isFlow: value.isFlow } : { kind: 'other' }
   }
-  const isBlank = contents === null || (isScalar(contents) && contents.source === '')
-  if (isBlank) return { source, closing, lineEnd, list: [], problem: null }
-  const pairs = isMap(contents) && contents.flow !== true ? contents.items : null
-  const list = pairs?.flatMap((pair) => readProperty(source, pair) ?? []) ?? []
-  if (list.length !== pairs?.length)
-    return invalid(t('Invalid properties: expected a list of names and values.'))
-  return { source, closing, lineEnd, list, problem: null }
-}
-
-function readProperty(source: string, pair: Pair<ParsedNode, ParsedNode | null>): Property | null {
-  const { key, value: node } = pair
-  if (!isScalar(key)) return null
-  const nameSpan = { from: key.range[0], to: key.range[1] }
-  const gap = /^[ \t]*:/.exec(source.slice(nameSpan.to, nameSpan.to + 100))?.[0]
-  if (gap === undefined) return null
-  const colon = nameSpan.to + gap.length
-  const name = key.source
-  if (node === null || node.range[0] === node.range[1]) {
-    const kind = node?.anchor === undefined && node?.tag === undefined ? 'empty' : 'other'
-    return { name, nameSpan, colon, valueSpan: { from: colon, to: colon }, value: { kind } }
-  }
-  const value = readValue(source, node)
-  const last = value.kind === 'list' && !value.isFlow ? value.items.at(-1) : undefined
-  const { from, to } = spanOf(source, node)
-  return { name, nameSpan, colon, valueSpan: { from, to: last?.to ?? to }, value }
-}
-
-function spanOf(source: string, { range: [from, to] }: ParsedNode): Span {
-  return { from, to: from + source.slice(from, to).trimEnd().length }
-}
-
-const styles: Readonly<Record<string, Scalar['style']>> = {
-  PLAIN: 'plain',
-  QUOTE_SINGLE: 'single',
-  QUOTE_DOUBLE: 'double',
-}
-
-function readScalar(source: string, node: unknown): Scalar | null {
-  if (!isScalar(node) || node.tag !== undefined || node.anchor !== undefined) return null
-  const style = styles[node.type ?? ''] ?? 'block'
-  const written = node.value === null ? '' : (node.source ?? '')
-  const text = style === 'block' ? written.trimEnd() : written
-  return { ...spanOf(source, node as ParsedNode), text, style }
-}
-
-function readValue(source: string, node: ParsedNode): Value {
-  if (isSeq(node) && node.tag === undefined && node.anchor === undefined) {
-    const items = node.items.flatMap((item) => readScalar(source, item) ?? [])
-    const isFlat = items.length === node.items.length && items.every((i) => i.style !== 'block')
-    return isFlat ? { kind: 'list', items, isFlow: node.flow === true } : { kind: 'other' }
-  }
-  const scalar = readScalar(source, node)
-  if (scalar === null || !isScalar(node)) return { kind: 'other' }
-  if (typeof node.value === 'boolean') return { kind: 'scalar', type: 'checkbox', scalar }
-  if (typeof node.value === 'number') return { kind: 'scalar', type: 'number', scalar }
+  if (value.from === value.to) return { kind: 'empty' }
+  const scalar = readScalar(value)
+  if (typeof value.value === 'boolean') return { kind: 'scalar', type: 'checkbox', scalar }
+  if (typeof value.value === 'number') return { kind: 'scalar', type: 'number', scalar }
   return { kind: 'scalar', type: dateTypeOf(scalar.text) ?? 'text', scalar }
 }
 

@@ -2,14 +2,20 @@
  * Changes one property in a note's text, with the edits of the properties panel.
  *
  * Invariant: afterwards the front matter is valid YAML and the property has the requested value. The other properties, the
- * comments outside the value and the text below keep their bytes. Otherwise the change is rejected.
+ * comments outside the value and the text below keep their bytes. Otherwise the change is rejected. The undo gives back the bytes.
  */
+
+import { folded } from '../base/fold.ts'
 import { fail, type Outcome, ok } from '../base/outcome.ts'
 import { applyEdits, type Edit } from '../markdown/edits.ts'
-import { frontMatterLengthMax, frontMatterOf } from '../markdown/front-matter.ts'
-import { hasName } from '../notes/scope.ts'
+import {
+  foreignFrontMatterOf,
+  frontMatterLengthMax,
+  frontMatterOf,
+} from '../markdown/front-matter.ts'
 import { propertyTagsOf, tagsPropertiesOf } from '../notes/tags-property.ts'
 import { tagsPropertyEdits } from '../notes/tags-property-edits.ts'
+import { cellSpelling, timeLike } from './cell-spelling.ts'
 import type { PropertyChange, PropertyValue } from './property-change.ts'
 import {
   addItem,
@@ -24,56 +30,110 @@ import {
   textsOf,
   writeValue,
 } from './property-edits.ts'
+import type { PropertyError } from './property-errors.ts'
 import { type Properties, type Property, readProperties, type Scalar } from './property-model.ts'
-
-export type PropertyError = 'invalid-yaml' | 'nested' | 'too-long' | 'unwritable'
+import { keepsOthers, restored } from './restore-property.ts'
 
 export interface PropertySet {
   readonly text: string
-  /** The change that gives the property its former value. */
+  /** The change that gives the property its former value and bytes. */
   readonly undo: PropertyChange
 }
 
 type ItemsChange = Extract<PropertyChange, { kind: 'items' }>
+type SetChange = Extract<PropertyChange, { kind: 'set' }>
 type Step = (all: Properties, property: Property) => Edit | readonly Edit[]
 
 const bom = '\ufeff'
 
-/** If no property has exactly this name, one that differs only in case is changed. */
+/** If no property has exactly this name, one that differs only in case or in the spaces around it is changed. */
 export function setProperty(
   text: string,
   name: string,
   change: PropertyChange,
 ): Outcome<PropertySet, PropertyError> {
-  if (text.startsWith(bom) && frontMatterOf(text.slice(1)) !== null) {
+  if (text.startsWith(bom)) {
     const set = setProperty(text.slice(1), name, change)
     return set.ok ? ok({ ...set.value, text: bom + set.value.text }) : set
   }
-  const end = frontMatterOf(text)?.end ?? 0
-  const lineEnd = /\r?\n/.exec(text)?.[0] ?? '\n'
-  const all = readProperties(end > 0 ? text : `---${lineEnd}---${lineEnd}`)
-  if (all === null || all.problem !== null) return fail('invalid-yaml')
-  const old =
-    all.list.find((each) => each.name === name) ??
-    all.list.find((each) => each.name.toLowerCase() === name.toLowerCase())
-  if (old?.value.kind === 'other') return fail('nested')
-  const addsNothing = change.kind === 'remove' || (change.kind === 'items' && !change.add.length)
-  if (old === undefined && addsNothing) return ok({ text, undo: { kind: 'remove' } })
+  const set = changed(text, name, change)
+  if (!set.ok || set.value.text === text) return set
+  const back = changed(set.value.text, name, set.value.undo)
+  if (back.ok && back.value.text === text) return set
+  const restore = { before: matterOf(text), after: matterOf(set.value.text) }
+  return ok({ ...set.value, undo: { ...set.value.undo, restore } })
+}
 
-  const draft = new Draft(all, old?.name ?? name)
-  if (old === undefined) draft.apply([addProperty(all, name)])
+function matterOf(text: string): string {
+  return frontMatterOf(text)?.source ?? ''
+}
+
+/** Those of a text without front matter are an empty block. */
+function propertiesIn(text: string): Outcome<Properties, PropertyError> {
+  const matter = frontMatterOf(text)
+  const foreign = matter === null ? foreignFrontMatterOf(text) : null
+  if (foreign !== null) return fail(foreign)
+  const problem = matter?.problem ?? null
+  if (problem !== null)
+    return fail(problem.kind === 'no-break-space' ? problem.kind : 'invalid-yaml')
+  const lineEnd = /\r?\n/.exec(text)?.[0] ?? '\n'
+  const all = readProperties(matter?.source ?? `---${lineEnd}---${lineEnd}`)
+  return all?.problem === null ? ok(all) : fail('braces')
+}
+
+function propertyNamed(list: readonly Property[], name: string): Property | undefined {
+  const loosely = (text: string) => text.trim().toLowerCase()
+  return (
+    list.find((each) => each.name === name) ??
+    list.find((each) => each.name === name.trim()) ??
+    list.find((each) => loosely(each.name) === loosely(name))
+  )
+}
+
+/** Its undo gives back the value. */
+function changed(
+  text: string,
+  name: string,
+  change: PropertyChange,
+): Outcome<PropertySet, PropertyError> {
+  const read = propertiesIn(text)
+  if (!read.ok) return read
+  const all = read.value
+  const before = matterOf(text)
+  const body = text.slice(before.length)
+  // The undo of a removal means the removed property, even if another has nearly its name.
+  const former = readProperties(change.restore?.before ?? '')?.list ?? []
+  const ownName = propertyNamed([...all.list, ...former], name)?.name ?? name.trim()
+  const old = all.list.find((each) => each.name === ownName)
+  if (old?.value.kind === 'other') return fail('nested')
   let undo: PropertyChange = old ? { kind: 'set', value: valueIn(old) } : { kind: 'remove' }
+  if (change.restore !== undefined) {
+    const source = restored(before, ownName, change.restore)
+    if (source !== null && matterOf(source + body) === source)
+      return ok({ text: source + body, undo })
+  }
+  const addsNothing = change.kind === 'remove' || (change.kind === 'items' && !change.add.length)
+  if (old === undefined && addsNothing) return ok({ text, undo })
+
+  const draft = new Draft(all, ownName)
+  if (old === undefined) draft.apply([addProperty(all, ownName)])
   if (change.kind === 'remove') draft.edit(removeProperty)
-  else if (change.kind === 'set') setValue(draft, change.value, change.isText)
+  else if (change.kind === 'set') setValue(draft, wantedValue(change, old), change.isText)
   else {
     const inverse = changeItems(draft, change)
     if (old !== undefined && old.value.kind !== 'scalar') undo = inverse
   }
   if (draft.error !== null) return fail(draft.error)
+  if (!keepsOthers(all.source, draft.source, ownName)) return fail('unwritable')
   // Without its fences, a note whose text begins like front matter would get other properties.
-  const keepsFences = draft.source === '' && frontMatterOf(text.slice(end)) !== null
+  const keepsFences = draft.source === '' && frontMatterOf(body) !== null
   const source = keepsFences ? `---${all.lineEnd}---${all.lineEnd}` : draft.source
-  return ok({ text: source + text.slice(end), undo })
+  return ok({ text: source + body, undo })
+}
+
+function wantedValue({ value, isLocalTime }: SetChange, old: Property | undefined): PropertyValue {
+  const isTime = isLocalTime && typeof value === 'string' && old?.value.kind === 'scalar'
+  return isTime ? timeLike(old.value.scalar.text, value) : value
 }
 
 /** Front matter that is read again after each edit. After an error, edits do nothing. */
@@ -124,10 +184,13 @@ class Draft {
 function valueIn(property: Property): PropertyValue {
   const { value } = property
   if (value.kind === 'list') return textsOf(property)
-  if (value.kind !== 'scalar' || value.scalar.text === '') return null
+  if (value.kind !== 'scalar' || (value.scalar.text === '' && value.scalar.style === 'plain'))
+    return null
   const { text } = value.scalar
   if (value.type === 'checkbox') return text.toLowerCase() === 'true'
-  return value.type === 'number' && String(Number(text)) === text ? Number(text) : text
+  return value.type === 'number' && isNumeral(text) && String(Number(text)) === text
+    ? Number(text)
+    : text
 }
 
 function setValue(draft: Draft, value: PropertyValue, isText = false): void {
@@ -161,8 +224,9 @@ function setItems(draft: Draft, texts: readonly string[]): void {
   if (draft.property?.value.kind === 'scalar') draft.edit((all, now) => writeValue(all, now, ''))
   const style = itemStyle(draft)
   // Items are overwritten rather than all removed, which would lose the list's indentation.
-  const spare = draft.items.some(({ text }) => texts.includes(text)) ? 0 : texts.length
-  removeItems(draft, ({ text }, at) => at >= spare && !texts.includes(text))
+  const wanted = new Set(texts)
+  const spare = draft.items.some(({ text }) => wanted.has(text)) ? 0 : texts.length
+  removeItems(draft, ({ text }, at) => at >= spare && !wanted.has(text))
   removeItems(draft, (_, at) => at >= texts.length)
   draft.edit((all, now) =>
     draft.items.flatMap((item, at) =>
@@ -208,37 +272,52 @@ function changeItems(draft: Draft, change: ItemsChange): ItemsChange {
     draft.error ??= 'unwritable'
     return change
   }
-  if (property.name.toLowerCase() === 'tags' && tagsPropertiesOf(draft.source).length === 1)
-    return changeTags(draft, change)
+  const isTags =
+    property.name.toLowerCase() === 'tags' && tagsPropertiesOf(draft.source).length === 1
+  const inverse = isTags ? changeTags(draft, change) : null
+  if (inverse !== null) return inverse
   const before = textsOf(property)
-  const added = [...new Set(change.add)].filter((text) => text !== '' && !before.includes(text))
-  const removed = before.filter(
-    (text) => change.remove.includes(text) && !change.add.includes(text),
-  )
-  const after = [...before.filter((text) => !removed.includes(text)), ...added]
+  const present = new Set(before)
+  const add = new Set(change.add)
+  const remove = new Set(change.remove)
+  const added = [...add].filter((text) => text !== '' && !present.has(text))
+  const isUnwanted = (item: Scalar): boolean =>
+    item.text !== '' &&
+    !add.has(item.text) &&
+    (remove.has(item.text) || remove.has(cellSpelling(item)))
+  const scalars = property.value.kind === 'scalar' ? [property.value.scalar] : draft.items
+  const removed = scalars.filter(isUnwanted).map(({ text }) => text)
+  const kept = scalars.filter((item) => item.text !== '' && !isUnwanted(item))
+  const after = [...kept.map(({ text }) => text), ...added]
   if (added.length + removed.length === 0) return { kind: 'items', add: [], remove: [] }
   if (property.value.kind !== 'scalar') {
     const style = itemStyle(draft)
     addItems(draft, added, style)
-    removeItems(draft, ({ text }) => removed.includes(text))
+    removeItems(draft, isUnwanted)
     draft.expect(after)
   } else if (after.length > 1) setItems(draft, after)
   else setValue(draft, after[0] ?? null)
   return { kind: 'items', add: removed, remove: added }
 }
 
-/** Tags have more spellings than other lists (`a, b`, `#a`), and ignore case. */
-function changeTags(draft: Draft, change: ItemsChange): ItemsChange {
+/** Tags have more spellings than other lists (`a, b`, `#a`), and ignore case. Null: the change is about an item that is no tag. */
+function changeTags(draft: Draft, change: ItemsChange): ItemsChange | null {
   const bare = (tags: readonly string[]) => tags.map((tag) => tag.replace(/^#/, '')).filter(Boolean)
-  const [add, remove] = [bare(change.add), bare(change.remove)]
-  const before = propertyTagsOf(draft.source)
-  const kept = (tag: string) => (hasName(remove, tag) && !hasName(add, tag) ? null : tag)
-  draft.apply(tagsPropertyEdits(draft.source, kept, add))
-  const after = propertyTagsOf(draft.source)
-  if (!add.every((tag) => hasName(after, tag))) draft.error ??= 'unwritable'
-  return {
-    kind: 'items',
-    add: before.filter((tag) => !hasName(after, tag)),
-    remove: after.filter((tag) => !hasName(before, tag)),
+  const without = (tags: readonly string[], others: readonly string[]) => {
+    const names = new Set(others.map(folded))
+    return tags.filter((tag) => !names.has(folded(tag)))
   }
+  const add = bare(change.add)
+  const before = propertyTagsOf(draft.source)
+  const strangers = new Set(without(bare(change.remove), before))
+  const isStranger = (item: Scalar) => strangers.has(item.text) || strangers.has(cellSpelling(item))
+  if (draft.items.some(isStranger)) return null
+  const value = draft.property?.value
+  // A cell shows `tags: a, b` as one item.
+  const isWhole = value?.kind === 'scalar' && change.remove.includes(value.scalar.text)
+  const gone = new Set(without(isWhole ? before : bare(change.remove), add).map(folded))
+  draft.apply(tagsPropertyEdits(draft.source, (tag) => (gone.has(folded(tag)) ? null : tag), add))
+  const after = propertyTagsOf(draft.source)
+  if (without(add, after).length > 0) draft.error ??= 'unwritable'
+  return { kind: 'items', add: without(before, after), remove: without(after, before) }
 }

@@ -3,9 +3,10 @@ import { isAlias, isMap, isScalar, isSeq, type ParsedNode, parseDocument } from 
 import { fail, type Outcome, ok } from '../base/outcome.ts'
 import { message } from '../i18n/message.ts'
 import { baseLengthMax, type Layout, type ViewOptions } from '../ipc/views.ts'
+import { isNestedDeeper } from '../markdown/yaml/depth.ts'
+import { withoutLoneCr } from '../markdown/yaml/values.ts'
 import { attempt, Fault, overLimit, type Source } from './faults.ts'
 import { basePartsMax, yamlDepthMax } from './limits.ts'
-import { isNestedDeeper } from './yaml-depth.ts'
 
 export type Filter =
   | { readonly kind: 'expression'; readonly source: Source }
@@ -57,10 +58,16 @@ export function columnId(key: string): string {
   return /^(?:note|file|formula)\./.test(key) ? key : `note.${key}`
 }
 
-/** YAML that was copied from a web page may have one in its indentation or behind a key, where it would become part of a name. */
-const noBreakSpace = /^[ -]*(?:[\w.]+:)?\u00a0/m
+const keyName = String.raw`[\p{L}\p{N}_.]{1,200}(?:[ -][\p{L}\p{N}_.]{1,200}){0,20}`
+const oddSpace = String.raw`[\u00a0\u2000-\u200a\u202f]`
+/** YAML that was copied from a web page may have one in its indentation or around a colon, where it would become part of a name or a value. */
+const noBreakSpace = new RegExp(
+  String.raw`^\ufeff?[ -]*(?:(?:${keyName}: {0,80})?${oddSpace}|${keyName} ?${oddSpace}(?=\s{0,80}:))`,
+  'mu',
+)
 
-export function readBase(text: string): Outcome<Base, Fault> {
+export function readBase(source: string): Outcome<Base, Fault> {
+  const text = withoutLoneCr(source)
   if (text.length > baseLengthMax) return fail(overLimit('baseLengthMax', baseLengthMax, 0))
   if (isNestedDeeper(text, yamlDepthMax)) return fail(overLimit('yamlDepthMax', yamlDepthMax, 0))
   const odd = noBreakSpace.exec(text)

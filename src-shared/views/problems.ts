@@ -5,7 +5,7 @@ import type { Fault } from './faults.ts'
 /** A fault with its place in the base's text. */
 export function problemOf(base: string, { text, source, at, path }: Fault): ViewProblem {
   const offset = (source?.offset ?? 0) + (source?.isVerbatim === false ? 0 : (at ?? 0))
-  const lines = base.slice(0, offset).split('\n')
+  const lines = base.slice(0, offset).split(/\r\n?|\n/)
   return {
     ...textField('message', text),
     line: lines.length,

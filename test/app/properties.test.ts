@@ -80,6 +80,25 @@ test('a request is rejected for invalid YAML, a nested value, or beyond its limi
   expect(await request(device, id, name, items([...many, 'y']))).toMatchObject(error('malformed'))
 })
 
+test('a request says if it has changed nothing, and takes every undo that it returns', async () => {
+  const device = await house.start('Laptop')
+  const long = Array.from({ length: 250 }, (_, at) => `item ${at}`)
+  const body = note(`shelf: ""\nkit: [rope, 2.50]\nlong: [${long.join(',')}]`)
+  const id = await create(device, body)
+  expect(await set(device, id, 'kit', items([], ['tent']))).toMatchObject({ unchanged: true })
+  for (const [name, change] of [
+    ['shelf', to('top')],
+    ['kit', items([], ['2.5'])],
+    ['long', to(null)],
+    ['long', { kind: 'remove' }],
+  ] as const) {
+    const written = await set(device, id, name, change)
+    expect(written).not.toHaveProperty('unchanged')
+    await set(device, id, name, written.change)
+    await until('it is undone', async () => (await textOf(device, id)) === body)
+  }
+})
+
 test('the route responds with the change that undoes the request', async () => {
   const device = await house.start('Laptop')
   const id = await create(device, note('year: 1964'))

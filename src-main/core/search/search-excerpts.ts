@@ -2,7 +2,9 @@
 import {
   type FrontMatter,
   frontMatterOf,
-  listUnder,
+  linesOfField,
+  sourceOf,
+  valuesUnder,
 } from '../../../src-shared/markdown/front-matter.ts'
 import {
   type Condition,
@@ -89,10 +91,12 @@ function excerptAround(note: Searchable, word: RegExp, unnamed: readonly RegExp[
 function excerptOfProperties(matter: FrontMatter, patterns: readonly RegExp[]): string {
   const isMatch = (text: string) => firstMatch(text, patterns) !== null
   const keys = new Set(
-    matter.fields.filter(({ lines }) => isMatch(lines.join('\n'))).map(({ key }) => key),
+    matter.fields
+      .filter((field) => isMatch(sourceOf(matter, linesOfField(matter.source, field))))
+      .map(({ key }) => key),
   )
   const visible = [...keys].slice(0, propertiesMax).map((key) => {
-    const values = listUnder(matter, key).map((value) => {
+    const values = valuesUnder(matter, key).map((value) => {
       const plain = plainLine(value)
       return isMatch(value) && !isMatch(plain) ? onOneLine(value.replace(/\[\[|\]\]/g, '')) : plain
     })

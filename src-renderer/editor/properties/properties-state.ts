@@ -5,7 +5,11 @@ import {
   type Text,
   type Transaction,
 } from '@codemirror/state'
-import { frontMatterLengthMax } from '../../../src-shared/markdown/front-matter.ts'
+import {
+  type ForeignFrontMatter,
+  foreignFrontMatterOf,
+  frontMatterLengthMax,
+} from '../../../src-shared/markdown/front-matter.ts'
 import { type Properties, readProperties } from '../../../src-shared/properties/property-model.ts'
 import { modeOf } from '../preview/mode.ts'
 
@@ -28,7 +32,8 @@ export const foldedKey = 'quire.properties.folded'
 export const panelEdit = 'input.type.property'
 
 function read(doc: Text): Properties | null {
-  if (doc.sliceString(0, 3) !== '---') return null
+  // The editor begins no line after CR alone, so a panel could not take the place of such lines.
+  if (doc.sliceString(0, 3) !== '---' || /\r./.test(doc.line(1).text)) return null
   return readProperties(
     doc.sliceString(0, doc.lineAt(Math.min(frontMatterLengthMax, doc.length)).to),
   )
@@ -62,6 +67,12 @@ function staysSource(before: PropertiesState, now: Properties | null, transactio
   // Front matter that has just been typed or repaired stays under the hand.
   const wasText = before.properties === null || before.properties.problem !== null
   return wasText && (transaction.isUserEvent('input') || transaction.isUserEvent('delete'))
+}
+
+/** Why the note has no panel and can get none; null if it has or can. */
+export function foreignFrontMatterIn(state: EditorState): ForeignFrontMatter | null {
+  const { properties } = state.field(propertiesField)
+  return properties === null ? foreignFrontMatterOf(state.doc.toString()) : null
 }
 
 /** The end of the closing fence's line. */

@@ -12,7 +12,14 @@ import { editsOf, lineEndOf, mapSelection } from '../changes.ts'
 import { modeOf } from '../preview/mode.ts'
 import { redraw } from '../preview/revealing.ts'
 import { scopedPlugin } from '../scoped-plugin.ts'
-import { fenceEnd, panelEdit, panelOf, propertiesField, setPanel } from './properties-state.ts'
+import {
+  fenceEnd,
+  foreignFrontMatterIn,
+  panelEdit,
+  panelOf,
+  propertiesField,
+  setPanel,
+} from './properties-state.ts'
 import { PropertiesWidget } from './properties-widget.tsx'
 import './properties.css'
 
@@ -105,11 +112,12 @@ const cursorGuard = scopedPlugin((view, signal) => {
   return { update }
 })
 
-/** Opens the row for a new property. A note without front matter gets some. */
+/** Opens the row for a new property. A note without front matter gets some, unless that would hide a block such as TOML. */
 export const startProperty: Command = (view) => {
   const { state } = view
   if (state.readOnly) return false
   const { properties } = state.field(propertiesField)
+  if (foreignFrontMatterIn(state) !== null) return false
   const end = lineEndOf(state.doc.line(1))
   if (modeOf(state) === 'source' || (properties !== null && properties.problem !== null)) {
     const from = properties?.closing ?? 0

@@ -5,7 +5,7 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { LinkedNote } from '../../../src-shared/ipc/links.ts'
 import { type Anchor, anchoredText } from '../../../src-shared/links/anchors.ts'
-import { frontMatterOf, listUnder } from '../../../src-shared/markdown/front-matter.ts'
+import { frontMatterOf, valuesUnder } from '../../../src-shared/markdown/front-matter.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { startBehindTitle } from '../../../src-shared/notes/title.ts'
 import { unlessLost } from '../../bridge/bridge.ts'
@@ -106,7 +106,7 @@ function partOf(text: string, { target, anchor }: EmbedTarget): string | null {
 function propertiesOf(text: string): string {
   const matter = frontMatterOf(text)
   const lines = matter?.fields.flatMap(({ key }) => {
-    const values = listUnder(matter, key)
+    const values = valuesUnder(matter, key)
     return values.length === 0 ? [] : `- ${key}: ${values.join(', ')}`
   })
   return lines?.join('\n') ?? ''

@@ -1,7 +1,9 @@
 import { unfoldAll } from '@codemirror/language'
 import { openSearchPanel } from '@codemirror/search'
 import type { EditorView } from '@codemirror/view'
+import { translate } from '../../../src-shared/i18n/message.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { explainPropertyError } from '../../../src-shared/properties/property-errors.ts'
 import { isInField } from '../../commands/behind-dialog.ts'
 import type { Command, CommandTable } from '../../commands/commands.ts'
 import { openReplace } from '../../editor/find/find-panel.tsx'
@@ -18,12 +20,13 @@ import { moveDown, moveUp } from '../../editor/move-lines.ts'
 import { followAtCursor } from '../../editor/preview/following.ts'
 import { toggleReading, toggleSource } from '../../editor/preview/mode-switch.ts'
 import { startProperty } from '../../editor/properties/properties.ts'
+import { foreignFrontMatterIn } from '../../editor/properties/properties-state.ts'
 import { asOneUndoStep, redoWithGroups, undoWithGroups } from '../../session/undo-groups.ts'
 import { isInPdf } from '../../workspace/command-needs.ts'
 import type { Services } from '../../workspace/services.ts'
 
 /** The commands that edit, format and fold the open note. */
-export function commands({ workspace }: Services): CommandTable {
+export function commands({ workspace, notices }: Services): CommandTable {
   const inEditor = (command: (view: EditorView) => unknown) => (): void => {
     const view = workspace.editors.editor.get()
     view?.focus()
@@ -52,7 +55,11 @@ export function commands({ workspace }: Services): CommandTable {
     'format.italic': inEditor(toggleMark('*')),
     'format.link': inEditor(makeLink),
     'format.task': inEditor(asOneUndoStep(toggleTask)),
-    'note.property': inEditor(startProperty),
+    'note.property': inEditor((view) => {
+      const foreign = foreignFrontMatterIn(view.state)
+      if (foreign === null) startProperty(view)
+      else notices.notify(translate(explainPropertyError(foreign, '')))
+    }),
     'format.strikethrough': inEditor(toggleMark('~~')),
     'format.highlight': inEditor(toggleMark('==')),
     'format.code': inEditor(toggleMark('`')),

@@ -13,6 +13,7 @@ import {
   type YAMLMap,
   type YAMLSeq,
 } from 'yaml'
+import { withoutLoneCr } from '../../markdown/yaml/values.ts'
 import {
   blockText,
   type Fields,
@@ -38,7 +39,9 @@ export function rewrite(source: string, change: BaseChange): string | null {
   const after = change(before)
   if (isSameData(before, after)) return source
   const mark = source.startsWith('\ufeff') ? '\ufeff' : ''
-  const text = mark + rewritten(source.slice(mark.length), before, after)
+  const lines = mark + rewritten(withoutLoneCr(source.slice(mark.length)), before, after)
+  const text =
+    source.includes('\r') && !source.includes('\n') ? lines.replaceAll('\n', '\r') : lines
   return isSameData(readData(text), after) ? text : null
 }
 

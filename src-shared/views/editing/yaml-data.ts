@@ -1,8 +1,9 @@
 /** YAML as plain data, and plain data as YAML. */
 import { parseDocument, stringify, visit } from 'yaml'
 import { baseLengthMax } from '../../ipc/views.ts'
+import { isNestedDeeper } from '../../markdown/yaml/depth.ts'
+import { withoutLoneCr } from '../../markdown/yaml/values.ts'
 import { yamlDepthMax } from '../limits.ts'
-import { isNestedDeeper } from '../yaml-depth.ts'
 
 /** A key whose value is undefined is absent. */
 export type Fields = Readonly<Record<string, unknown>>
@@ -42,7 +43,8 @@ export function isSameData(one: unknown, other: unknown): boolean {
 }
 
 /** Null if the text is not YAML, or not a map. An empty text is an empty map. */
-export function readData(source: string): Fields | null {
+export function readData(text: string): Fields | null {
+  const source = withoutLoneCr(text)
   if (source.length > baseLengthMax || isNestedDeeper(source, yamlDepthMax)) return null
   try {
     const document = parseDocument(source, { logLevel: 'silent' })
@@ -64,7 +66,8 @@ export function readData(source: string): Fields | null {
 }
 
 /** The line of the first syntax error, counted from 1. Null if there is none, or the text is beyond the limits. */
-export function invalidLine(source: string): number | null {
+export function invalidLine(text: string): number | null {
+  const source = withoutLoneCr(text)
   if (source.length > baseLengthMax || isNestedDeeper(source, yamlDepthMax)) return null
   const [error] = parseDocument(source, { logLevel: 'silent' }).errors
   if (error === undefined) return null

@@ -15,6 +15,7 @@ const samples = [
   'Setext\n===\n\n- [ ] open **task** 📅 2030-01-02\n  - [x] done\n  - [/] half\n1. [ ] same\n2. [ ] same due:2030-02-30\n- [ ]',
   '> [!note]- Callout\n> quoted #nested/tag #123 a#b\n\n| a | b |\n|---|--:|\n| [[x\\|y]] | 2 |\n\n***\n\n```js\n- [ ] [[code]]\n```\n\n    indented\n\n$$\nmath\n$$\n\n<div>\nhtml\n</div>',
   'Résumé cafe\u0301 STRASSE Straße İı donʼt it’s snake_case 3.14 日本語のがくせい กับข้าว 한국어 שָׁלוֹם Ёж 😀\r\nnext',
+  '---\n"Sources:":\n  - "[[Atlas]]"\ntitle: Maps # old\naliases:\u00a0[Charts]\n---\n',
 ]
 
 const fingerprintOf = (data: string | Uint8Array) =>
@@ -31,8 +32,8 @@ test('`rulesVersion` changes whenever sample texts give other results', () => {
   const nodes = JSON.stringify([dialect], ['defineNodes', 'parseInline', 'parseBlock', 'name'])
   const trees = samples.map((text) => String(parseMarkdown(text)))
   expect([rulesVersion, fingerprintOf(JSON.stringify([results, nodes, trees]))]).toEqual([
-    3,
-    'd4ac0a2dc63d6751',
+    4,
+    'b1f315fc14ef1e09',
   ])
 })
 

@@ -37,6 +37,7 @@ function setUp() {
       }
       const set = setProperty(note.text, name, change)
       if (!set.ok) return fail(set.error)
+      if (set.value.text === note.text) return ok(null)
       note.text = set.value.text
       return ok(set.value.undo)
     },
@@ -52,6 +53,14 @@ test('an edit shows until the rows have it, and Undo takes it back', async () =>
   expect([note.text, writes.get().size]).toEqual([front('Reading'), 0])
   await notices.undo()
   expect(note.text).toBe(front('Planned'))
+})
+
+test('only a write that has changed the note is announced as a change', async () => {
+  const { notices, writes } = setUp()
+  await writes.write(typed('Planned'))
+  expect([notices.get()?.text, writes.get().size]).toEqual(['There was nothing to change.', 0])
+  await writes.write(typed('Planned'), { ...typed('Ines'), property: 'by', done: 'Changed by.' })
+  expect(notices.get()?.text).toBe('Changed by.')
 })
 
 test('several writes are one step for Undo and Redo', async () => {

@@ -3,9 +3,7 @@ import {
   frontMatterLengthMax,
   frontMatterOf,
   listUnder,
-  structureSignsMax,
   textUnder,
-  yamlTextLengthMax,
 } from '../../../src-shared/markdown/front-matter.ts'
 import { preview } from '../../../src-shared/notes/title.ts'
 
@@ -25,7 +23,8 @@ test.each([
   ['title: 100% sure', '100% sure'],
   ['title: C:\\path', 'C:\\path'],
   ['title: Plan: the second', 'Plan: the second'],
-  ['title: C# and # more', 'C# and # more'],
+  ['title: C# and # more', 'C# and'],
+  ['title: "C# and # more"', 'C# and # more'],
   ["title: 'it''s'", "it's"],
   ['title: "tab\\there \\u00e4"', 'tab\there ä'],
   ['title: "he" and "she"', '"he" and "she"'],
@@ -91,22 +90,13 @@ test('a rule at the start of a text is no front matter', () => {
   expect(frontMatterOf(long(frontMatterLengthMax + 5))).toBeNull()
 })
 
-test('a value beyond `yamlTextLengthMax` is plain text', () => {
-  const around = 'value: ""\n\n'.length
-  const titleOf = (length: number) =>
-    textUnder(matter(`title: "${'a'.repeat(length - around)}"`), 'title')
-  expect([titleOf(yamlTextLengthMax)?.[0], titleOf(yamlTextLengthMax + 1)?.[0]]).toEqual(['a', '"'])
+test('a long value, and one with many signs of structure, are read as YAML', () => {
+  for (const title of [`${'a'.repeat(5_000)}\t`, `${'a: ['.repeat(100)}\t`])
+    expect(textUnder(matter(`title: ${JSON.stringify(title)}`), 'title')).toBe(title)
 })
 
-test('a value beyond `structureSignsMax` is plain text', () => {
-  // The colon after the key is one of them.
-  const titleOf = (signs: number) =>
-    textUnder(matter(`title: "${'a: '.repeat(signs - 1)}"`), 'title')
-  expect([titleOf(structureSignsMax)?.[0], titleOf(structureSignsMax + 1)?.[0]]).toEqual(['a', '"'])
-})
-
-test('items with escapes share that limit, and simple ones cost nothing', () => {
+test('all items of a long list have their escapes read', () => {
   const items = [...Array(100).fill('- "a"'), ...Array(100).fill('- "\\x62"')]
   const tags = listUnder(matter('tags:', ...items), 'tags')
-  expect([tags[99], tags[100], tags[199]]).toEqual(['a', 'b', '"\\x62"'])
+  expect([tags[99], tags[100], tags[199]]).toEqual(['a', 'b', 'b'])
 })

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
-import { depthMax } from '../../../src-shared/markdown/yaml-depth.ts'
+import { depthMax } from '../../../src-shared/markdown/yaml/depth.ts'
 import {
   addItem,
   convert,
@@ -102,7 +102,7 @@ test('a key in a value changes one character', () => {
 })
 
 test.each([
-  ['a:\n- x # why\n- y', 'a:\n- x # why\n- y\n- n', 'a:\n- y'],
+  ['a:\n- x # why\n- y', 'a:\n- x # why\n- y\n- n', 'a:\n# why\n- y'],
   ['a:\n    - x', 'a:\n    - x\n    - n', 'a:'],
   ['a: [ x, y ]', 'a: [ x, y, n ]', 'a: [ y ]'],
   ['a: [x,]', 'a: [x, n,]', 'a: []'],

@@ -3,6 +3,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parse, stringify } from 'yaml'
 import { draftFor } from '../../../src-shared/views/draft.ts'
+import { rewrite } from '../../../src-shared/views/editing/rewrite.ts'
 import { formerNamesMax, renameView } from '../../../src-shared/views/editing/view-changes.ts'
 import { readProperties } from '../../../src-shared/views/properties.ts'
 import { jsonOf } from '../../../src-shared/views/text.ts'
@@ -235,10 +236,25 @@ test('a fault touches only what uses it, and has its place in the base', () => {
   expect(['fine', 'Filter', 'Column', 'Cell'].map(isAnswered)).toEqual([true, false, false, true])
 })
 
+test('a base whose lines end with CR alone is read, and keeps them when it is changed', () => {
+  const base = 'views:\n  - name: Few\n    limit: 2\n    order: [file.name, "1 +"]\n'
+  const old = base.replaceAll('\n', '\r')
+  expect(shown(environment, old)).toEqual(shown(environment, base))
+  expect(shown(environment, old).failure).toBeNull()
+  expect(rewrite(old, (fields) => ({ ...fields, filters: 'pages' }))?.split('\r')).toEqual(
+    rewrite(base, (fields) => ({ ...fields, filters: 'pages' }))?.split('\n'),
+  )
+})
+
 test.each([
   ['filters: [', /isn’t valid YAML/],
   ['filters:\n\u00a0\u00a0and: [pages]', /no-break space/],
   ['views:\n  - name:\u00a0All', /no-break space/],
+  ['\ufefffilters:\u00a0pages', /no-break space/],
+  ['filters\u00a0: pages', /no-break space/],
+  ['formulas:\n  Größe in cm:\u00a0pages', /no-break space/],
+  ['views:\n  - type: \u00a0cards', /no-break space/],
+  ['views:\r  - name:\u202fAll', /no-break space/],
   ['just words', /Expected keys/],
   ['views: 3', /a list under “views”/],
   ['filters:\n  xor: [a]', /Expected “and”/],

@@ -1,11 +1,11 @@
 /** Sets one property of a note, whether or not a window has it open. */
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { ok } from '../../../../src-shared/base/outcome.ts'
-import { type Message, message } from '../../../../src-shared/i18n/message.ts'
 import { diff } from '../../../../src-shared/notes/editing/diff.ts'
 import { neverMapped } from '../../../../src-shared/notes/editing/document.ts'
 import type { PropertyChange } from '../../../../src-shared/properties/property-change.ts'
-import { type PropertyError, setProperty } from '../../../../src-shared/properties/set-property.ts'
+import { explainPropertyError } from '../../../../src-shared/properties/property-errors.ts'
+import { setProperty } from '../../../../src-shared/properties/set-property.ts'
 import { failWith, type Result } from '../../requests/errors.ts'
 import type { Wait } from '../../requests/wait.ts'
 import { pushed } from './based-edit.ts'
@@ -24,35 +24,19 @@ export async function writeProperty(
   writes: Pick<Writes, 'changeAmended'>,
   { id, name, change }: PropertyRequest,
   wait: Wait,
-): Result<Written & { readonly change: PropertyChange }> {
+): Result<Written & { readonly change: PropertyChange; readonly unchanged?: true }> {
   let undo = change
+  let isUnchanged = false
   const edit: Edit = (document, at) => {
     const set = setProperty(document.text, name, change)
-    if (!set.ok) return failWith('does-not-fit', explain(set.error, name))
+    if (!set.ok) return failWith('does-not-fit', explainPropertyError(set.error, name))
     undo = set.value.undo
+    isUnchanged = set.value.text === document.text
     const edited = pushed(document, { changes: diff(document.text, set.value.text) }, at)
     return edited.ok && edited.value !== document ? ok(neverMapped(edited.value)) : edited
   }
   const written = await writes.changeAmended(id, edit, wait)
-  return written.ok ? ok({ ...written.value, change: undo }) : written
-}
-
-function explain(error: PropertyError, name: string): Message {
-  switch (error) {
-    case 'invalid-yaml':
-      return message(
-        'property.invalid-yaml',
-        'This note’s properties aren’t valid YAML. Open the note to fix them.',
-      )
-    case 'nested':
-      return message(
-        'property.nested',
-        '“{name}” has a nested value. Open the note to edit it as YAML.',
-        { name },
-      )
-    case 'too-long':
-      return message('property.too-long', 'This note’s properties have reached their size limit.')
-    case 'unwritable':
-      return message('property.unwritable', 'This can’t be saved as a property.')
-  }
+  if (!written.ok) return written
+  const result = { ...written.value, change: undo }
+  return ok(isUnchanged ? { ...result, unchanged: true } : result)
 }

@@ -15,20 +15,27 @@ import { isPending, oneNote, saved } from '../shared-schemas.ts'
 const text = string.max(frontMatterLengthMax)
 const items = z.array(text).max(changedItemsMax)
 
-const changeOf = (one: z.ZodString, list: z.ZodArray<z.ZodString>) =>
-  z.discriminatedUnion('kind', [
+/** The closing fence may end beyond the limit of front matter. */
+const block = string.max(2 * frontMatterLengthMax)
+
+const changeOf = (one: z.ZodString, list: z.ZodArray<z.ZodString>, source: z.ZodString) => {
+  const restore = z.strictObject({ before: source, after: source }).optional()
+  return z.discriminatedUnion('kind', [
     z.strictObject({
       kind: z.literal('set'),
       value: z.union([one, z.number(), boolean, z.null(), list]),
       isText: boolean.optional(),
+      isLocalTime: boolean.optional(),
+      restore,
     }),
-    z.strictObject({ kind: z.literal('remove') }),
-    z.strictObject({ kind: z.literal('items'), add: list, remove: list }),
+    z.strictObject({ kind: z.literal('remove'), restore }),
+    z.strictObject({ kind: z.literal('items'), add: list, remove: list, restore }),
   ])
+}
 
 const request = oneNote.extend({
-  name: string.trim().min(1).max(propertyNameLengthMax),
-  change: changeOf(text, items),
+  name: string.min(1).max(propertyNameLengthMax).regex(/\S/),
+  change: changeOf(text, items, block),
 })
 
 export const propertyOperations = [
@@ -42,7 +49,8 @@ export const propertyOperations = [
       rev: int,
       index: int.optional(),
       state: saved,
-      change: changeOf(string, z.array(string)),
+      change: changeOf(string, z.array(string), string),
+      unchanged: boolean.optional(),
     })),
     present: (write) => (write.state === 'saved' ? write : { ...write, state: undefined }),
     isPending,

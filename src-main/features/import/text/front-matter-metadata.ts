@@ -3,13 +3,12 @@ import { message } from '../../../../src-shared/i18n/message.ts'
 import {
   frontMatterLengthMax,
   frontMatterOf,
-  listUnder,
   textUnder,
 } from '../../../../src-shared/markdown/front-matter.ts'
 import { sortedTags } from '../../../../src-shared/notes/replicated/apply.ts'
 import { validateTag } from '../../../../src-shared/notes/replicated/command-check.ts'
 import { tagLengthMax, tagsMax } from '../../../../src-shared/notes/replicated/limits.ts'
-import { isNull } from '../../../../src-shared/notes/tags-property.ts'
+import { tagsPropertiesOf } from '../../../../src-shared/notes/tags-property.ts'
 import { displayPath, listed, type Reason } from '../rejected-file.ts'
 import { readDate } from './dates.ts'
 
@@ -76,7 +75,7 @@ export function frontMatterMetadataOf(text: string): FrontMatterMetadata {
     for (const key of keys) {
       const written = properties.text(key)
       // A template has a placeholder there.
-      if (written === null || isNull(written) || /\{\{|<%/.test(written)) continue
+      if (written === null || /^(?:null|~)$|\{\{|<%/i.test(written)) continue
       const read = readDate(written)
       if (read.kind === 'time') return read.time
       const property = `${key}: ${displayPath(written)}`
@@ -119,33 +118,15 @@ function isTooLong(text: string, start: number): boolean {
 }
 
 function yamlIn(head: string): Properties | null {
-  // Word processors and some keyboards write no-break spaces. Replacing them one for one keeps the offsets.
-  const spaced = !/[\u00a0\u2000-\u200a\u202f\u3000]/.test(head)
-    ? head
-    : head.replace(/^[^:\n]{0,200}:[^\S\r\n]+|^[^\S\r\n]*-[^\S\r\n]*/gm, (lead) =>
-        lead.replace(/[^\S\t\r\n]/g, ' '),
-      )
-  const matter = frontMatterOf(spaced)
+  const matter = frontMatterOf(head)
   if (matter === null) return null
-  const tags = matter.fields.flatMap((field) => {
-    if (field.key !== 'tags' && field.key !== 'tag') return []
-    const items = listUnder({ ...matter, fields: [field] }, field.key)
-    if (isNull(field.head.replace(/^\[(.*)\]$/, '$1'))) return []
-    const isList = field.head === '' || field.head.startsWith('[')
-    return isList ? items : splitTags(items, /^["']|,/.test(field.head))
-  })
+  const tags = tagsPropertiesOf(head).flatMap(({ items }) => items.map(({ written }) => written))
   return {
-    isPlainYaml: spaced === head,
+    isPlainYaml: true,
     end: matter.end,
-    tags,
+    tags: tags.map((tag) => tag.trim()).filter((tag) => tag !== ''),
     text: (key) => textUnder(matter, key),
   }
-}
-
-/** Spaces separate tags only where nothing else does. */
-function splitTags(items: readonly string[], keepsSpaces: boolean): string[] {
-  const isSeparated = keepsSpaces || items.some((item) => item.includes(';'))
-  return items.flatMap((item) => item.split(isSeparated ? ';' : /\s+/))
 }
 
 function tomlIn(head: string, warnings: Reason[]): Properties | null {
@@ -161,7 +142,7 @@ function tomlIn(head: string, warnings: Reason[]): Properties | null {
     }
     const taxonomies = values.get('taxonomies') as { tags?: unknown } | undefined
     const tags = values.get('tags') ?? values.get('tag') ?? taxonomies?.tags ?? []
-    const items = Array.isArray(tags) ? tags.map(String) : splitTags(String(tags).split(','), true)
+    const items = Array.isArray(tags) ? tags.map(String) : String(tags).split(/[,;]/)
     return { isPlainYaml: false, end: found[0].length, tags: items, text }
   } catch (cause) {
     const [line = ''] = cause instanceof Error ? cause.message.split('\n') : []

@@ -94,7 +94,10 @@ function scalarChange(
       return isInsisted ? set(text) : fail(t('Enter a date such as 2024-01-15.'))
     // A date field makes 0024 of a year that is half typed.
     if (text.startsWith('00') && !isInsisted) return fail(t('The date is incomplete.'))
-    return set(text, { kind: 'date', text })
+    const shown = { kind: 'date', text } as const
+    // The cell has shown the old time in the local zone, whichever one the note has.
+    if (draftOf(cell, { type: 'text' })?.type !== 'datetime') return set(text, shown)
+    return ok({ change: { kind: 'set', value: text, isLocalTime: true }, shown })
   }
   // A column's first value decides its type. So does the correction of its only one, if that is like `10o` or `1,200`.
   const isTypo = typeof cell === 'string' && /^-?\d/.test(cell) && Number.isNaN(Number(cell))

@@ -55,8 +55,8 @@ export interface CellWrites extends Readable<UnsavedCells> {
   flush(): Promise<void>
 }
 
-/** The change that undoes the one that was sent, or why that failed. */
-type Response = Outcome<PropertyChange, string>
+/** The change that undoes the one that was sent, or why that failed. The value is null if nothing has changed. */
+type Response = Outcome<PropertyChange | null, string>
 
 export interface CellWritesPorts {
   readonly notices: Pick<Notices, 'notify'>
@@ -158,7 +158,8 @@ export function createCellWrites({ notices, connection, send }: CellWritesPorts)
     const sent = await inTurn(id, property, back)
     if (!sent.ok) return sent.error
     // Only the response tells what the value was. One that somebody has set since then is put back.
-    if (change.kind !== 'set' || isSameValue(textsIn(sent.value), textsIn(change))) return null
+    if (sent.value === null || change.kind !== 'set') return null
+    if (isSameValue(textsIn(sent.value), textsIn(change))) return null
     const restored = await inTurn(id, property, sent.value)
     return restored.ok
       ? t('“{property}” has changed since, so it was kept.', { property })
@@ -202,15 +203,19 @@ export function createCellWrites({ notices, connection, send }: CellWritesPorts)
         return { edit, sent, settle }
       }),
     )
-    const saved = answers.flatMap(({ edit, sent }) => (sent.ok ? { edit, back: sent.value } : []))
+    const saved = answers.flatMap(({ edit, sent }) =>
+      sent.ok && sent.value !== null ? { edit, back: sent.value } : [],
+    )
     const failed = answers.flatMap(({ edit, sent }) => (sent.ok ? [] : { edit, why: sent.error }))
     announce(saved)
+    if (edits.length > 0 && saved.length + failed.length === 0)
+      notices.notify(t('There was nothing to change.'))
     if (failed[0] !== undefined) {
       const run = () => void write(failed.map(({ edit }) => edit))
       const { edit, why } = failed[0]
       notices.notify(failedText(edit, why), { label: t('Try again'), run }, [edit.id])
     }
-    if (saved.length > 0) await refresh()
+    if (failed.length < edits.length) await refresh()
     for (const { settle } of answers) settle(null)
   }
   const problem = (): string | null => {

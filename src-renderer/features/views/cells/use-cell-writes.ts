@@ -22,7 +22,7 @@ function writesOf(bridge: WindowBridge, notices: Notices, unconfirmed: Unconfirm
     connection: bridge.connection,
     send: async (id, name, change) => {
       const sent = await bridge.call('notes/set-property', { id, name, change }).catch(fail)
-      if (sent.ok) return ok(sent.value.change)
+      if (sent.ok) return ok(sent.value.unchanged ? null : sent.value.change)
       return sent.error instanceof LostConnection ? null : fail(errorMessage(sent.error))
     },
   })

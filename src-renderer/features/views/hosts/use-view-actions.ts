@@ -1,5 +1,6 @@
 import { useMemo, useRef } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
+import { frontMatterOf } from '../../../../src-shared/markdown/front-matter.ts'
 import { setProperty } from '../../../../src-shared/properties/set-property.ts'
 import type { BaseChange } from '../../../../src-shared/views/editing/rewrite.ts'
 import {
@@ -67,7 +68,8 @@ export function useViewActions(view: View, index: number, writer: BaseWriter | n
       workspace.openDraft(notebook === null ? null : { notebook })
       if (body === '') return
       // The first line below the properties becomes the title.
-      const anchor = /^(?:---\n.*?\n---\n)?[^\n]*/s.exec(body)?.[0].length ?? 0
+      const start = frontMatterOf(body)?.end ?? 0
+      const anchor = start + body.slice(start).search(/\n|$/)
       workspace.editors.session.get()?.prefill(body, anchor)
     }
     return {

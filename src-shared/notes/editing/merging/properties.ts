@@ -1,6 +1,7 @@
 /** Merges front matter by key. A scalar is one value, a list merges by item, and a mapping by its own keys. */
-import { areValidYaml, frontMatterOf } from '../../../markdown/front-matter.ts'
+import { frontMatterOf, linesOfField } from '../../../markdown/front-matter.ts'
 import type { Span } from '../../../markdown/span.ts'
+import { readFields } from '../../../markdown/yaml/fields.ts'
 import type { MergeConflict, MergedText } from './merged-text.ts'
 import { mergeLists, namesIn } from './property-lists.ts'
 import { orderOf } from './structures/order.ts'
@@ -60,8 +61,8 @@ function checked(entries: Three<readonly Entry[]>): MergedText {
   const texts = mapThree(entries, (all) => all.map(({ text }) => text))
   const [, ...sides] = texts
   if (sides.some((each) => each.join('') === merged.text)) return merged
-  const isValid = areValidYaml(entriesOf(linesOf(merged.text), 0).map(({ text }) => text))
-  if (isValid || !sides.every(areValidYaml)) return merged
+  const isValid = (yaml: string) => readFields(yaml).problem === null
+  if (isValid(merged.text) || !sides.every((each) => isValid(each.join('')))) return merged
   const [base, committed, ours] = mapThree(entries, (all, side) =>
     spanOf(all[0]?.from ?? 0, texts[side].join('')),
   )
@@ -74,23 +75,28 @@ function shifted({ from, to }: Span, by: number): Span {
 }
 
 function entriesOf(lines: readonly string[], start: number): readonly Entry[] {
-  const indent = /^ */.exec(lines.find((line) => /^\s*[^\s#]/.test(line)) ?? '')?.[0].length ?? 0
-  const goesOn = (line = '') => /^(?:\s|-\s|[\]}])/.test(line.slice(indent) || line)
+  const yaml = lines.join('')
+  const starts = new Map(
+    readFields(yaml).fields.map((field) => [linesOfField(yaml, field).from, field]),
+  )
   const entries: Entry[] = []
   const keys = new Set<string>()
-  let from = start
-  for (const [at, line] of lines.entries()) {
-    const [last, to] = [entries.at(-1), from + line.length]
-    const isInside = goesOn(line) || (line.startsWith('#') && goesOn(lines[at + 1]))
-    if (last !== undefined && isInside) {
+  let from = 0
+  let valueEnd = 0
+  for (const line of lines) {
+    const last = entries.at(-1)
+    const field = starts.get(from)
+    const to = start + from + line.length
+    if (last !== undefined && field === undefined && (from < valueEnd || /^\s/.test(line))) {
       entries[entries.length - 1] = { ...last, to, text: last.text + line }
     } else {
-      let key = /^([^#].*?):\s/.exec(line)?.[1] ?? line
+      let key = field?.colon ? yaml.slice(from, field.colon - 1) : line
       while (keys.has(key)) key += '\n'
       keys.add(key)
-      entries.push({ key, text: line, from, to })
+      entries.push({ key, text: line, from: start + from, to })
+      valueEnd = field?.value.to ?? 0
     }
-    from = to
+    from += line.length
   }
   return entries
 }

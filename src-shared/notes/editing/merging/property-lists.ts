@@ -1,4 +1,6 @@
 /** Merges a list in front matter by item, in either YAML style. */
+import { readFields } from '../../../markdown/yaml/fields.ts'
+import type { YamlValue } from '../../../markdown/yaml/values.ts'
 import type { MergedText } from './merged-text.ts'
 import { idsOf } from './structures/ids.ts'
 import { orderOf } from './structures/order.ts'
@@ -16,35 +18,54 @@ interface List {
   readonly names: readonly string[]
 }
 
-const flowItem = /"(?:[^"\\]|\\.)*"|'(?:[^']|'')*'|\[\[.*?\]\]|[^\s,[\]{}][^,[\]{}\r\n]*/g
-
 /** Tags may be listed without brackets. */
 const plainTags = /^: +[\p{L}\p{N}_/-]+(?:, *[\p{L}\p{N}_/-]+)*$/u
 
 /** `value` begins with the colon. Null if it is a mapping or a text of several lines. */
 function listOf(value: string, isTags = false): List | null {
-  const list = (style: List['style'], parts: readonly string[], sources: readonly string[]) => {
-    const [head = '', lead = '', tail = ''] = parts
-    const nameOf = (source: string) => source.replace(/\s+#.*$/, '').replace(/^(["'])(.*)\1$/, '$2')
-    return { style, head, lead, tail, sources, names: sources.map(nameOf) }
-  }
-  const [, open, inner = '', close = ''] =
-    /^(: +\[\s*)(.*?)(\s?\](?: +#.*)?\s*)$/s.exec(value) ?? []
-  if (open !== undefined) {
-    if (/[^\s,]/.test(inner.replace(flowItem, '')) || /^\[.*\]$/.test(inner)) return null
-    const sources = (inner.match(flowItem) ?? []).map((each) => each.trim())
-    return list('flow', [open, /,\s*(?=\S)/.exec(inner)?.[0] ?? ', ', close], sources)
+  const yaml = `name${value}`
+  const read = readFields(yaml).fields[0]?.value
+  if (read === undefined || read.kind === 'map' || read.mark !== null) return null
+  const sourceOf = ({ from, to }: YamlValue) => yaml.slice(from, to)
+  const nameOf = (item: YamlValue) => (item.kind === 'scalar' ? item.text : sourceOf(item))
+  const list = (
+    style: List['style'],
+    [head = '', lead = '', tail = '']: readonly string[],
+    sources: readonly string[],
+    names = sources,
+  ): List => ({ style, head, lead, tail, sources, names })
+  if (read.kind === 'list' && read.isFlow) {
+    const { items } = read
+    const gaps = items.slice(1).map((item, at) => yaml.slice(items[at]?.to, item.from))
+    const isLink = /^\[\[[^[\]]*\]\]$/.test(sourceOf(read))
+    if (isLink || gaps.some((gap) => /[^\s,]/.test(gap))) return null
+    const head = yaml.slice('name'.length, items[0]?.from ?? read.from + 1)
+    const tail = yaml.slice(items.at(-1)?.to ?? read.from + 1)
+    const parts = [head, gaps[0]?.trimStart() ?? ', ', tail]
+    return list('flow', parts, items.map(sourceOf), items.map(nameOf))
   }
   const body = value.trimEnd()
-  const [, head, lead] = /^(:[ \t]*(?:#.*)?)([\r\n]+ *- +)/.exec(body) ?? []
   const tail = value.slice(body.length)
-  if (head !== undefined && lead !== undefined)
-    return list('block', [head, lead, tail], body.slice(head.length + lead.length).split(lead))
+  if (read.kind === 'list') {
+    const [, head, lead] = /^(:[ \t]*(?:#.*)?)([\r\n]+ *- +)/.exec(body) ?? []
+    if (head === undefined || lead === undefined) return null
+    // An item takes its comments along.
+    const sources = body.slice(head.length + lead.length).split(lead)
+    const items = read.items.filter((item) => yaml[item.from - 1] !== '-')
+    const names = items.map((item, at) => nameOf(item) || (sources[at] ?? ''))
+    return sources.length === names.length
+      ? list('block', [head, lead, tail], sources, names)
+      : null
+  }
   if (isTags && plainTags.test(body)) {
     const separator = /, */.exec(body)?.[0] ?? ', '
     return list('commas', [': ', separator, tail], body.slice(1).trim().split(/, */))
   }
-  return /[\r\n]/.test(body) ? null : list('scalar', [], body === ':' ? [] : [body.slice(1).trim()])
+  if (/[\r\n]/.test(body)) return null
+  const source = body.slice(1).trim()
+  return source === ''
+    ? list('scalar', [], [])
+    : list('scalar', [], [source], [read.text || source])
 }
 
 /** The values of a list's items, or the one of a scalar. */
@@ -77,7 +98,9 @@ export function mergeLists(values: Three<string>, isTags: boolean): MergedText |
     return { text, conflicts: [] }
   }
   // An item of a block list may hold what would end it between brackets.
-  if (sources.some((each) => each.match(flowItem)?.[0] !== each || /^[^"'].*\s#/.test(each)))
-    return null
-  return { text: form.head + sources.join(form.lead) + form.tail, conflicts: [] }
+  const text = form.head + sources.join(form.lead) + form.tail
+  const written = listOf(text, isTags)?.sources ?? []
+  const isKept =
+    written.length === sources.length && written.every((each, at) => each === sources[at])
+  return isKept || (sources.length < 2 && form.style === 'commas') ? { text, conflicts: [] } : null
 }

@@ -2,6 +2,8 @@
  * Splits text into segments, the smallest parts that are kept whole in a conflict: a sentence in prose, otherwise a line (item,
  * task, heading, table row, line of code). White space between segments belongs to no segment.
  */
+import { frontMatterOf } from '../../../markdown/front-matter.ts'
+import { nameAt } from '../../../markdown/yaml/entries.ts'
 
 export type Form = 'sentence' | 'line' | 'item' | 'task' | 'heading' | 'row' | 'code' | 'field'
 
@@ -31,12 +33,12 @@ interface Line {
 export function segmentsOf(text: string): readonly Segment[] {
   const lines = linesOf(text)
   const segments: Segment[] = []
-  const matterEnd = endOfFrontMatter(lines)
+  const matterEnd = frontMatterOf(text)?.end ?? 0
   let fence: { readonly mark: string; readonly head: number } | null = null
   lines.forEach((line, at) => {
     const add = (form: Form, head: number) => segments.push(segmentOf(line, form, head))
     const opens = /^\s*(`{3,}|~{3,})/.exec(line.text)?.[1]
-    if (at <= matterEnd) add('field', at === 0 ? -1 : Math.max(0, headAbove(segments, line)))
+    if (line.from < matterEnd) add('field', at === 0 ? -1 : Math.max(0, headAbove(segments, line)))
     else if (fence !== null) {
       add('code', fence.head)
       if (opens?.startsWith(fence.mark) === true && line.text.trim() === opens) fence = null
@@ -83,14 +85,6 @@ export function indentOf(line: string): number {
 
 function segmentOf({ from, text, indent }: Line, form: Form, head: number): Segment {
   return { form, from, to: from + text.length, text, indent, head }
-}
-
-/** Index of the line that closes the front matter; -1: there is none. */
-function endOfFrontMatter(lines: readonly Line[]): number {
-  if (lines[0]?.from !== 0 || lines[0].text !== '---') return -1
-  const end = lines.findIndex(({ text }, at) => at > 0 && (text === '---' || text === '...'))
-  const isField = ({ text, indent }: Line) => indent > 0 || /^(- |#|[^\s:][^:]*:(\s|$))/.test(text)
-  return lines.slice(1, Math.max(end, 1)).every(isField) ? end : -1
 }
 
 function formOf(text: string): Form {
@@ -191,7 +185,7 @@ export function levelOf({ form, text }: Segment): number {
 
 /** The front matter key; null for other segments and for continuation lines. */
 export function keyOf({ form, text }: Segment): string | null {
-  return form === 'field' ? (/^([^\s:#-][^:]*):/.exec(text)?.[1] ?? null) : null
+  return form === 'field' ? nameAt(text) : null
 }
 
 export function untickedText({ form, text }: Segment): string {

@@ -1,6 +1,6 @@
 /** Splits YAML into the lines of its keys and items, and writes such lines back. */
 import { isMap, isPair, isScalar, isSeq, type ParsedNode, parseDocument } from 'yaml'
-import { isTooDeep } from '../../../../markdown/yaml-depth.ts'
+import { isTooDeep } from '../../../../markdown/yaml/depth.ts'
 
 /** A key with its value, or an item of a list. */
 export interface Part {
