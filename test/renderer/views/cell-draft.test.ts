@@ -177,3 +177,11 @@ test.each<[Cell, string]>([
 ])('%j reads “%s”', (cell, text) => {
   expect(cellText(cell)).toBe(text)
 })
+
+test('a time that replaces a time is sent as a local one, so that the note keeps its zone', () => {
+  const cell: Cell = { kind: 'date', text: '2025-06-10T09:30:00' }
+  const draft: Draft = { type: 'datetime', text: '2025-06-11T09:30', items: [] }
+  expect(changeOf(cell, { type: 'datetime', fewValues: null }, draft)).toMatchObject({
+    value: { change: { kind: 'set', value: '2025-06-11T09:30', isLocalTime: true } },
+  })
+})
