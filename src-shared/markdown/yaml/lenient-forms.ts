@@ -45,10 +45,11 @@ function blockList(source: string, lines: readonly Line[], span: Span, parts: Pa
   return listOf(items, false, span)
 }
 
+const link = String.raw`\[\[[^[\]\n]*\]\]`
 /** People write `[#tag]` and mean no comment. */
-const plainItem = String.raw`(?:[^\s#"'[\]{},]|#(?=[^\s#]))(?:[ \t]*[^\s#,[\]{}]|#)*`
+const plainItem = String.raw`(?:[^\s#"'[\]{},]|#(?=[^\s#]))(?:[ \t]*(?:${link}|[^\s#,[\]{}])|#)*`
 const flowToken = new RegExp(
-  String.raw`(?<=[\r\n][ \t]{0,80})#.*|(${quoted}|\[\[[^[\]\n]*\]\]|${plainItem})(?:[ \t]+#.*)?|#.*|[\s,]+`,
+  String.raw`(?<=[\r\n][ \t]{0,80})#.*|(${quoted}|${link}|${plainItem})(?:[ \t]+#.*)?|#.*|[\s,]+`,
   'y',
 )
 
