@@ -44,6 +44,8 @@ function quickFields(source: string, { from, to }: Span): readonly Field[] | nul
   const { entries, hasStrayLines } = entriesIn(linesIn(source, from, to), to)
   // What a tab means can depend on the lines around it.
   if (hasStrayLines || source.slice(from, to).includes('\t')) return null
+  // So can whether a list or a map is allowed as a name.
+  if (entries.some(({ nameSpan }) => '[{'.includes(source.charAt(nameSpan.from)))) return null
   const usual = entries.map((entry) => usualField(source, entry))
   if (usual.filter((field) => field === null).length > separateParsesMax) return null
   const fields: Field[] = []
