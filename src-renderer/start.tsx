@@ -22,6 +22,7 @@ import { applyAppearance } from './features/settings/appearance.ts'
 import { shortenParseSlices } from './session/parse-slices.ts'
 import { loadDeferred } from './ui/deferred.tsx'
 import { nonceOfPage } from './ui/nonce.ts'
+import { watchPointer } from './ui/pointer.ts'
 import { followAddress } from './workspace/address.ts'
 import { missingReason } from './workspace/command-needs.ts'
 
@@ -41,6 +42,7 @@ followAddress(services)
 followTitle(services)
 closeQuickNoteOnEscape(services)
 keepFocus(document.body, '[data-pane]')
+watchPointer()
 for (const feature of features) feature.start?.()
 
 // A browser does not wait for a flush: store the edits for a reload and make it ask the user. The desktop shell asks by itself.

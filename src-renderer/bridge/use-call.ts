@@ -13,6 +13,8 @@ export interface Response<T> {
   readonly data: T | null
   /** Why the latest request got no response. */
   readonly error: string | null
+  /** False until a request has ended since the component appeared. `data` may be an earlier reader's. */
+  readonly isAnswered: boolean
 }
 
 interface UseCallOptions extends CallOptions {
@@ -29,7 +31,7 @@ export function useCall<N extends CallName>(
   { follows, version, ...rest }: UseCallOptions = {},
 ): Response<Calls[N]['result']> {
   const { client, options } = useQueries()
-  const { data, error } = useQuery(
+  const { data, error, isFetchedAfterMount } = useQuery(
     { ...options(name, params, { follows, version }), ...rest },
     client,
   )
@@ -37,5 +39,9 @@ export function useCall<N extends CallName>(
   const id = (params as { readonly id?: unknown } | null)?.id
   const last = useRef({ id, data })
   if (data !== undefined || id !== last.current.id) last.current = { id, data }
-  return { data: last.current.data ?? null, error: error && errorMessage(error) }
+  return {
+    data: last.current.data ?? null,
+    error: error && errorMessage(error),
+    isAnswered: isFetchedAfterMount,
+  }
 }

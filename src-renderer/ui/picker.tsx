@@ -11,6 +11,7 @@ import {
 } from 'react'
 import { flushSync } from 'react-dom'
 import { Dialog, type DialogProps, first } from './dialog.tsx'
+import { useHeldEntries } from './held-entries.ts'
 import { useScrollIntoView } from './use-scroll-into-view.ts'
 import './picker.css'
 
@@ -37,14 +38,23 @@ interface PickerProps extends DialogProps {
 /** A dialog with an input and a filtered list, used by the switcher, the palette and other pickers. */
 export function Picker({ title, placeholder, choices, nothing, isLoading, onClose }: PickerProps) {
   const [typed, setTyped] = useState('')
-  const [active, setActive] = useState<number | null>(null)
+  /** The key of the choice that the user has moved to. */
+  const [active, setActive] = useState<string | null>(null)
   const id = useId()
-  const visible = useMemo(() => choices(typed), [choices, typed])
+  const list = useRef<HTMLDivElement>(null)
+  const offered = useMemo(() => choices(typed), [choices, typed])
+  // A new match may take the first place, but a choice that is listed already does not change places with the selected one.
+  const settled = useRef<readonly PickerItem[]>([])
+  const isReordered = settled.current.some(({ key }) => key === offered.find(isFree)?.key)
+  const { entries: visible } = useHeldEntries(offered, {
+    list,
+    asked: typed,
+    keyOf: ({ key }) => key,
+    edited: active ?? (isReordered ? settled.current.find(isFree)?.key : null) ?? null,
+  })
+  settled.current = isLoading ? [] : visible
   // Until the user moves, the first choice that can be taken is selected; -1: there is none.
-  const at =
-    active === null
-      ? visible.findIndex(({ blocked }) => !blocked)
-      : Math.min(active, visible.length - 1)
+  const at = visible.findIndex(active === null ? isFree : ({ key }) => key === active)
   const activeRow = useScrollIntoView<HTMLDivElement>(at)
 
   const choose = (choice: PickerItem | undefined, event: Choosing): void => {
@@ -68,7 +78,7 @@ export function Picker({ title, placeholder, choices, nothing, isLoading, onClos
     const step = { ArrowDown: 1, ArrowUp: -1, PageDown: 8, PageUp: -8 }[event.key]
     if (step !== undefined) {
       event.preventDefault()
-      setActive(wrap(at < 0 && step < 0 ? step : at + step, visible.length))
+      setActive(visible[wrap(at < 0 && step < 0 ? step : at + step, visible.length)]?.key ?? null)
     } else if (event.key === 'Enter') {
       event.preventDefault()
       earlyEnter.current = isLoading && at < 0 ? event : null
@@ -96,7 +106,7 @@ export function Picker({ title, placeholder, choices, nothing, isLoading, onClos
         }}
         onKeyDown={keys}
       />
-      <div className="picker-list" role="listbox" id={`${id}-list`} aria-label={title}>
+      <div ref={list} className="picker-list" role="listbox" id={`${id}-list`} aria-label={title}>
         {visible.map((choice, index) => (
           // biome-ignore lint/a11y/useKeyWithClickEvents: the field above has the keys, as a combobox does.
           // biome-ignore lint/a11y/useFocusableInteractive: the focus stays in the field; aria-activedescendant points here.
@@ -109,7 +119,8 @@ export function Picker({ title, placeholder, choices, nothing, isLoading, onClos
             aria-disabled={Boolean(choice.blocked)}
             className="picker-choice"
             title={choice.blocked ?? undefined}
-            onMouseMove={() => setActive(index)}
+            data-entry={choice.key}
+            onMouseMove={() => setActive(choice.key)}
             onClick={(event) => choose(choice, event)}
           >
             <span className="picker-label">{choice.label}</span>
@@ -122,6 +133,10 @@ export function Picker({ title, placeholder, choices, nothing, isLoading, onClos
       {visible.length === 0 ? <p className="picker-empty">{nothing(typed)}</p> : null}
     </Dialog>
   )
+}
+
+function isFree({ blocked }: PickerItem): boolean {
+  return !blocked
 }
 
 function wrap(index: number, length: number): number {

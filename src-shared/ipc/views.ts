@@ -159,6 +159,8 @@ export interface ViewResult {
 export interface ViewDraft {
   readonly body: string
   readonly notebook: string | null
+  /** The view no longer has the group that was named by its value, so the note doesn't have that value. */
+  readonly isGroupGone?: boolean
 }
 
 /** A property that the notes use, for choosing columns and filters. */

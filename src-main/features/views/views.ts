@@ -1,4 +1,5 @@
 /** Answers the questions about views for one membership. This module is loaded at the first of them. */
+import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { englishOf, listOf, quoted } from '../../../src-shared/i18n/fields.ts'
 import type {
@@ -6,6 +7,7 @@ import type {
   ViewDraft,
   ViewRequest,
   ViewResult,
+  ViewRow,
 } from '../../../src-shared/ipc/views.ts'
 import { fromEpoch } from '../../../src-shared/views/dates.ts'
 import { draftFor } from '../../../src-shared/views/draft.ts'
@@ -58,12 +60,26 @@ export class Views {
     return { ...page, located }
   }
 
-  /** `group`: a position among the view's groups. */
-  async draft(request: ViewRequest, group?: number): Promise<ViewDraft> {
-    const { found, environment } = await this.#kept(request)
+  /** The rows of these notes, whether or not the view lists them. A note that is in Trash or deleted has none. */
+  async rows(request: ViewRequest, ids: readonly NoteId[]): Promise<readonly ViewRow[]> {
+    const view = await this.#kept(request)
+    if (view.found === null) return []
+    const files = ids.flatMap((id) => this.#catalog.note(id) ?? [])
+    const found = { ...view.found, selection: { ...view.found.selection, files } }
+    return (await this.#finish(pageOf({ ...view, found }, 0, files.length))).rows
+  }
+
+  /** `group`: a position among the view's groups, or a group's value as JSON, which stays right when others come and go. */
+  async draft(request: ViewRequest, group?: number | string): Promise<ViewDraft> {
+    const { head, found, environment } = await this.#kept(request)
     if (found === null) return { body: '', notebook: null }
-    const value = group === undefined ? undefined : found.selection.groups[group]?.value
-    return draftFor(found.plan, environment, value)
+    const at =
+      typeof group === 'string'
+        ? head.groups.findIndex(({ value }) => JSON.stringify(value) === group)
+        : group
+    const value = at === undefined ? undefined : found.selection.groups[at]?.value
+    const draft = draftFor(found.plan, environment, value)
+    return at === -1 ? { ...draft, isGroupGone: true } : draft
   }
 
   async plain(request: ViewRequest): Promise<Outcome<PlainView, ApiError>> {

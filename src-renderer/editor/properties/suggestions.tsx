@@ -77,8 +77,11 @@ export function SuggestingBox(props: SuggestingProps) {
   const id = useId()
   const [offer, setOffer] = useState<Offer | null>(null)
   const requests = useRef(0)
+  /** The notes for the link that is typed, while the offer is still that for an earlier text. */
+  const awaited = useRef<Promise<readonly Suggestion[]> | null>(null)
   const show = (next: Offer | null): void => {
     requests.current += 1
+    awaited.current = null
     offer?.field.removeAttribute('aria-activedescendant')
     if (next !== null && next.active >= 0)
       next.field.setAttribute('aria-activedescendant', id + next.active)
@@ -99,7 +102,9 @@ export function SuggestingBox(props: SuggestingProps) {
     const found =
       name === undefined ? suggestUsed(source, field.value.trim()) : source.notes(name, note)
     // Without the device there is nothing to suggest, and typing goes on.
-    const options = await found.catch(() => [])
+    const answer = found.catch(() => [])
+    awaited.current = name === undefined ? null : answer
+    const options = await answer
     if (request !== requests.current) return
     show(options.length === 0 ? null : { field, options, active: name === undefined ? -1 : 0 })
   }
@@ -109,8 +114,24 @@ export function SuggestingBox(props: SuggestingProps) {
     field.dispatchEvent(new Event('input', { bubbles: true }))
     show(null)
   }
+  const enter = (field: Field, option: Suggestion | undefined): void => {
+    if (option !== undefined) choose(field, option)
+    field.dispatchEvent(new window.KeyboardEvent('keydown', { key: 'Enter', bubbles: true }))
+  }
+  const enterFirstOf = (field: Field, answer: Promise<readonly Suggestion[]>): void => {
+    const typed = field.value
+    void answer.then(([first]) => {
+      if (field === document.activeElement && field.value === typed) enter(field, first)
+    })
+  }
   const keys = (event: KeyboardEvent): void => {
-    if (offer === null || event.nativeEvent.isComposing || !event.nativeEvent.isTrusted) return
+    if (event.nativeEvent.isComposing || !event.nativeEvent.isTrusted) return
+    if (event.key === 'Enter' && awaited.current !== null) {
+      event.preventDefault()
+      event.stopPropagation()
+      return enterFirstOf(event.target as Field, awaited.current)
+    }
+    if (offer === null) return
     const { field, options, active } = offer
     const step = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0
     const chosen = options[active]
@@ -147,10 +168,7 @@ export function SuggestingBox(props: SuggestingProps) {
               aria-selected={index === offer.active}
               onMouseDown={(event) => {
                 event.preventDefault()
-                choose(offer.field, option)
-                offer.field.dispatchEvent(
-                  new window.KeyboardEvent('keydown', { key: 'Enter', bubbles: true }),
-                )
+                enter(offer.field, option)
               }}
             >
               {escapeBidi(option.label)}

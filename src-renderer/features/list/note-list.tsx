@@ -2,6 +2,7 @@ import {
   type CSSProperties,
   type KeyboardEvent,
   type MouseEvent as ReactMouseEvent,
+  useCallback,
   useEffect,
   useLayoutEffect,
   useMemo,
@@ -15,9 +16,12 @@ import { useBrowse } from '../../notes/browse-store.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
 import { useSelection } from '../../notes/selection.ts'
 import { usePresence } from '../../session/presence-store.ts'
+import { useNotices } from '../../ui/announce.ts'
 import { classes } from '../../ui/button.tsx'
 import { useDialogs } from '../../ui/dialogs.tsx'
+import { pointedIn, useHeldEntries } from '../../ui/held-entries.ts'
 import { matches, rowForKey } from '../../ui/keys.ts'
+import { stopPointing, stopPointingIn } from '../../ui/pointer.ts'
 import { useSelected, useStore } from '../../ui/store.ts'
 import { useNow } from '../../ui/time.ts'
 import { useLayout } from '../../workspace/layout-store.ts'
@@ -44,6 +48,8 @@ const pageRows = 8
 const rowsAhead = 20
 /** A row that moves this soon after another device's edit of its note was moved by that edit. In ms. */
 const remoteMoveMs = 5_000
+/** A row that was clicked stays under the pointer for a second click, in ms. Then the list shows what has changed. */
+const secondClickMs = 1_000
 
 export function NoteList() {
   const layout = useLayout()
@@ -56,7 +62,9 @@ export function NoteList() {
   const { phase, first, byId } = useStore(useNoteStore())
   const { filter, query, found, resultQuery, draft, sort, isReversed, ...state } = useStore(browse)
   const open = useStore(usePresence().open)
-  const picking = usePicking()
+  const notices = useNotices()
+  const inSight = useRef<readonly Row[]>([])
+  const picking = usePicking(inSight)
   const { picked, isPicking, click, opened } = picking
   const shownFile = useSelected(workspace, (tabs) => {
     const page = activePage(tabs)
@@ -72,7 +80,7 @@ export function NoteList() {
     !hasQuery(query) &&
     sort === 'edited' &&
     !isReversed
-  const rows = useMemo(
+  const latest = useMemo(
     (): readonly Row[] =>
       isEarly
         ? first.map((note) => ({ note, hit: null }))
@@ -84,14 +92,31 @@ export function NoteList() {
   const dateKey = sort === 'created' ? 'createdAt' : 'updatedAt'
   const isGrouped = sort !== 'title' && !hasQuery(query)
   const today = new Date(now).setHours(0, 0, 0, 0)
-  const groups = useMemo(() => {
-    if (!isGrouped) return []
-    const at = (index: number) => {
-      const note = rows[index]?.note
-      return note?.pinned && filter.kind !== 'pinned' ? null : note?.[dateKey]
-    }
-    return dateGroups({ length: rows.length, at }, today)
-  }, [isGrouped, rows, filter, dateKey, today])
+  const groupsOf = useCallback(
+    (some: readonly Row[]) => {
+      if (!isGrouped) return []
+      const at = (index: number) => {
+        const note = some[index]?.note
+        return note?.pinned && filter.kind !== 'pinned' ? null : note?.[dateKey]
+      }
+      return dateGroups({ length: some.length, at }, today)
+    },
+    [isGrouped, filter, dateKey, today],
+  )
+  const listKey = JSON.stringify([filter, resultQuery, sort, isReversed])
+  const { entries: rows, order } = useHeldEntries(latest, {
+    list: scroller,
+    asked: `${listKey} ${hasQuery(query)} ${phase}`,
+    keyOf: ({ note }) => note.id,
+    headingsAbove: (all, index) => groupsOf(all).filter(({ start }) => start <= index).length,
+  })
+  inSight.current = rows
+  // A notice reports what the user has done, which the list must show at once.
+  useEffect(
+    () => notices.subscribe(() => pointedIn(scroller) === null || stopPointing()),
+    [notices],
+  )
+  const groups = useMemo(() => groupsOf(order), [groupsOf, order])
   const { virtual, sections, isCompact, style } = useVirtualRows(scroller, rows, groups)
   const lastSeen = virtual.getVirtualItems().at(-1)?.index ?? 0
   useEffect(() => {
@@ -100,7 +125,6 @@ export function NoteList() {
   const at = useMemo(() => rows.findIndex((row) => row.note.id === current), [rows, current])
   const isDrawn = virtual.getVirtualItems().some(({ index }) => index === at)
   const scrolledTo = useRef<string | null>(null)
-  const listKey = JSON.stringify([filter, resultQuery, sort, isReversed])
   const shown = useRef({ listKey, current })
   // A new list starts at its top, unless it was opened to show another note.
   useLayoutEffect(() => {
@@ -215,6 +239,7 @@ export function NoteList() {
       }
       aria-busy={isEarly}
       aria-activedescendant={isDrawn ? rowId(current) : undefined}
+      onClick={() => stopPointingIn(secondClickMs)}
       onKeyDown={move}
       onContextMenu={(event) => passMenuKey(event, current)}
     >

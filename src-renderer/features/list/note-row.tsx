@@ -68,6 +68,7 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
       aria-posinset={position}
       aria-setsize={size}
       className={classes('note-row', isCurrent && 'is-current', isPicked && 'is-picked')}
+      data-entry={note.id}
       draggable
       onDragStart={drag}
       onClick={(event) => onClick(event, note.id, pageInstead(hit))}

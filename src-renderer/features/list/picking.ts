@@ -1,4 +1,4 @@
-import { type KeyboardEvent, type MouseEvent, useCallback, useState } from 'react'
+import { type KeyboardEvent, type MouseEvent, type RefObject, useCallback, useState } from 'react'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { FileHit } from '../../../src-shared/ipc/files.ts'
 import type { Row } from '../../notes/browse.ts'
@@ -10,7 +10,7 @@ import { useRouter } from '../../workspace/router.ts'
 import { useOpenPage } from './file-hits.tsx'
 
 /** Multiple selection in the list: Shift selects a range from the open note; Ctrl or Command toggles one note, as does a tap after "Select notes". */
-export function usePicking() {
+export function usePicking(inSight: RefObject<readonly Row[]>) {
   const layout = useLayout()
   const selection = useSelection()
   const browse = useBrowse()
@@ -39,7 +39,16 @@ export function usePicking() {
         store.set(only === undefined || isSelecting ? ids : new Set())
         selection.isSelecting.set(isSelecting)
       }
-      if (event.shiftKey) return pick(idsBetween(selection.inList(), current, id))
+      if (event.shiftKey) {
+        // The rows may be held in an earlier order, and with some that have left the list.
+        const listed = new Set(selection.inList())
+        const range = idsBetween(
+          inSight.current.map(({ note }) => note.id),
+          current,
+          id,
+        )
+        return pick(new Set([...range].filter((each) => listed.has(each))))
+      }
       if (isSelecting) return pick(toggled(store.get(), null, id))
       if (event.ctrlKey || event.metaKey) {
         const listed = selection.inList().find((each) => each === current) ?? null
@@ -50,7 +59,7 @@ export function usePicking() {
       router.open(id)
       layout.reveal('main')
     },
-    [selection, browse, router, store, layout, openPageOf],
+    [selection, browse, router, store, layout, openPageOf, inSight],
   )
   /** Returns whether the key was handled. */
   const key = (event: KeyboardEvent, rows: readonly Row[]): boolean => {

@@ -11,7 +11,7 @@ import { useStore } from '../../ui/store.ts'
 import { useLayout } from '../../workspace/layout-store.ts'
 import type { Services } from '../../workspace/services.ts'
 import { namedLists } from './named-lists.ts'
-import { useNoteChoices } from './switcher.commands.tsx'
+import { useIsLoading, useNoteChoices } from './switcher.commands.tsx'
 
 /** Only a few notes are listed below the commands; the switcher lists more. */
 const notesMax = 8
@@ -31,6 +31,7 @@ function Palette({ onClose }: DialogProps) {
   const { run, labelOf, keysOf, disabledReason } = useCommands()
   const named = useNoteChoices(notesMax)
   const lists = useListChoices()
+  const isLoading = useIsLoading()
   const choices = (typed: string): readonly PickerItem[] => {
     const terms = typed.toLowerCase().split(/\s+/)
     const found = entries
@@ -66,6 +67,7 @@ function Palette({ onClose }: DialogProps) {
       title={t('Commands')}
       placeholder={t('Type a command or a note’s title…')}
       choices={choices}
+      isLoading={isLoading}
       nothing={(typed) => t('No results for “{query}”', { query: typed.trim() })}
       onClose={onClose}
     />

@@ -24,9 +24,19 @@ const visibleMax = 50
 
 type Aliases = ReadonlyMap<NoteId, readonly string[]>
 
+const kept = { gcTime: Number.POSITIVE_INFINITY }
+
+/** Whether a note or a file that has the typed name may be yet to come. */
+export function useIsLoading(): boolean {
+  const aliases = useCall('links/aliases', null, kept)
+  const files = useCall('files/openable', null, kept)
+  const { phase } = useStore(useNoteStore())
+  return phase === 'loading' || !aliases.isAnswered || !files.isAnswered
+}
+
 /** Those of the last time that a picker opened stand in until the current ones arrive. */
 function useAliases(): Aliases {
-  const { data } = useCall('links/aliases', null, { gcTime: Number.POSITIVE_INFINITY })
+  const { data } = useCall('links/aliases', null, kept)
   return useMemo(() => new Map(data?.map(({ id, names }) => [id, names])), [data])
 }
 
@@ -81,7 +91,7 @@ const filesMax = 8
 function useFileChoices(): (typed: string) => readonly PickerItem[] {
   const layout = useLayout()
   const router = useRouter()
-  const { data } = useCall('files/openable', null, { gcTime: Number.POSITIVE_INFINITY })
+  const { data } = useCall('files/openable', null, kept)
   const files = useMemo(
     () =>
       (data ?? [])
@@ -116,7 +126,7 @@ function Switcher({ onClose }: DialogProps) {
   const router = useRouter()
   const named = useNoteChoices()
   const files = useFileChoices()
-  const isLoading = useStore(useNoteStore()).phase === 'loading'
+  const isLoading = useIsLoading()
   const choices = (typed: string): readonly PickerItem[] => {
     const found = [...named(typed), ...files(typed)]
     // Until all notes are known, a new note might duplicate one of them.

@@ -1,10 +1,11 @@
-import { type KeyboardEvent, type ReactNode, useState } from 'react'
+import { type KeyboardEvent, type ReactNode, useRef, useState } from 'react'
 import { currentLocale, t } from '../../../src-shared/i18n/translate.ts'
 import type { ListedTask } from '../../../src-shared/ipc/daily.ts'
 import { localTimeOf } from '../../../src-shared/time/local-time.ts'
 import { useReadOnlyReason } from '../../bridge/status.ts'
 import { useNotices } from '../../ui/announce.ts'
 import { classes, ShowMore } from '../../ui/button.tsx'
+import { useFocusIn, useHeldEntries } from '../../ui/held-entries.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { richText } from '../../ui/rich-text.tsx'
 import { Segments } from '../../ui/segments.tsx'
@@ -46,6 +47,19 @@ export function TasksPage({ before }: { readonly before: ReactNode }) {
   const tasks = useTasks({ by, limit, withoutArchived: true })
   const today = localTimeOf(new Date(useNow())).date
   const { rows, total, more } = tasks
+  const list = useRef<HTMLDivElement>(null)
+  const [focused, setFocused] = useState<string | null>(null)
+  const grouped = (some: readonly ListedTask[]) => groupTasks(some, by, today)
+  const { entries } = useHeldEntries(
+    grouped(rows ?? []).flatMap((group) => group.tasks),
+    {
+      list,
+      asked: `${by} ${limit}`,
+      keyOf: taskId,
+      headingsAbove: (all, index) => grouped(all.slice(0, index + 1)).length,
+      cursor: useFocusIn(list) ? focused : null,
+    },
+  )
   return (
     <>
       <header className="pane-bar page-bar">
@@ -66,9 +80,16 @@ export function TasksPage({ before }: { readonly before: ReactNode }) {
         />
       </header>
       {/* biome-ignore lint/a11y/noStaticElementInteractions: the keys move between the checkboxes inside. */}
-      <div className="page-scroll tasks" tabIndex={-1} data-page-focus onKeyDown={moveByKey}>
-        {rows?.length === 0 ? <NoTasks /> : null}
-        {groupTasks(rows ?? [], by, today).map(({ key, tasks: groupedTasks }) => (
+      <div
+        ref={list}
+        className="page-scroll tasks"
+        tabIndex={-1}
+        data-page-focus
+        onKeyDown={moveByKey}
+        onFocus={({ target }) => setFocused(target.closest('li')?.dataset.entry ?? null)}
+      >
+        {rows !== null && entries.length === 0 ? <NoTasks /> : null}
+        {grouped(entries).map(({ key, tasks: groupedTasks }) => (
           <section key={key}>
             <h3>
               {by === 'due' ? (
@@ -108,7 +129,7 @@ function TaskRow({ task, tasks, today, namesNote }: TaskRowProps) {
   const at = { offset: task.offset }
   const isLate = !isDone && periodOf(due, today) === 'overdue'
   return (
-    <li className={classes('task', isDone && 'is-done')}>
+    <li className={classes('task', isDone && 'is-done')} data-entry={taskId(task)}>
       <label className="task-box">
         <input
           type="checkbox"

@@ -4,13 +4,18 @@ import { errorMessage, useBridge, whenConnected } from '../../bridge/bridge.ts'
 import { linksGapMs } from '../../bridge/queries.ts'
 import { useStore } from '../../ui/store.ts'
 import { withUsualTitles } from './column-titles.ts'
-import { createViewPages, pageRows, type ViewPages } from './view-pages.ts'
+import { createViewPages, indexIn, pageRows, type ViewPages } from './view-pages.ts'
 
-export interface View extends Pick<ViewPages, 'need' | 'refresh' | 'hold' | 'follow'> {
+export interface View
+  extends Pick<ViewPages, 'need' | 'refresh' | 'hold' | 'follow' | 'setInUse' | 'dismiss'> {
   /** What `result` answers. */
   readonly request: ViewRequest | null
   /** Null until the first response. The previous one stays while a changed request is under way. */
   readonly result: ViewResult | null
+  /** `result` with the groups and the number of the rows that are drawn. It differs while `isHeld`. */
+  readonly drawn: ViewResult | null
+  /** The rows keep an earlier order, because the user is at one of them. */
+  readonly isHeld: boolean
   /** Why the latest request got no response. */
   readonly error: string | null
   /** Undefined until the row has been needed and has arrived. */
@@ -25,7 +30,14 @@ const timedGapMs = 61_000
 /** A view as the device evaluates it, kept up to date. The object changes only if what it shows does. */
 export function useView(request: ViewRequest): View {
   const bridge = useBridge()
-  const pages = useMemo(() => createViewPages((page) => bridge.call('views/query', page)), [bridge])
+  const pages = useMemo(
+    () =>
+      createViewPages(
+        (page) => bridge.call('views/query', page),
+        (rows) => bridge.call('views/rows', rows),
+      ),
+    [bridge],
+  )
   const asked = JSON.stringify(request)
   useEffect(
     () => whenConnected(bridge, () => pages.show(JSON.parse(asked))),
@@ -63,24 +75,24 @@ export function useView(request: ViewRequest): View {
   }, [pages, isTimed])
   const loaded = useStore(pages)
   const result = useMemo(() => loaded.result && withUsualTitles(loaded.result), [loaded.result])
+  const { held } = loaded
+  const drawn = useMemo(() => (result && held ? { ...result, ...held } : result), [result, held])
   return useMemo(
     () => ({
       request: loaded.request,
       result,
+      drawn,
+      isHeld: loaded.held !== null,
       error: loaded.error === null ? null : errorMessage(loaded.error),
       rowAt: (index) => loaded.pages.get(Math.floor(index / pageRows))?.[index % pageRows],
-      indexOf: (isWanted) => {
-        for (const [page, rows] of loaded.pages) {
-          const at = rows.findIndex(isWanted)
-          if (at >= 0) return page * pageRows + at
-        }
-        return -1
-      },
+      indexOf: (isWanted) => indexIn(loaded.pages, isWanted),
       need: pages.need,
       refresh: pages.refresh,
       hold: pages.hold,
       follow: pages.follow,
+      setInUse: pages.setInUse,
+      dismiss: pages.dismiss,
     }),
-    [loaded, result, pages],
+    [loaded, result, drawn, pages],
   )
 }

@@ -1,16 +1,35 @@
 /** The rows of a view, loaded a page at a time. What is shown stays until all that replaces it has arrived. */
 
-import type { ViewRequest, ViewResult, ViewRow } from '../../../src-shared/ipc/views.ts'
+import {
+  rowsPerRequestMax,
+  type ViewRequest,
+  type ViewResult,
+  type ViewRow,
+} from '../../../src-shared/ipc/views.ts'
+import { type InUse, isDisturbed, notInUse, withLatestValues } from '../../ui/held-entries.ts'
 import { createStore, type Readable } from '../../ui/store.ts'
+import { rowKey } from './cells/cell-text.ts'
+import {
+  type Arrangement,
+  heldArrangement,
+  isSameKind,
+  missingNotes,
+  placesIn,
+  underColumns,
+} from './held-rows.ts'
 
 export const pageRows = 100
+
+type Pages = ReadonlyMap<number, readonly ViewRow[]>
 
 export interface Loaded {
   /** What `result` answers. */
   readonly request: ViewRequest | null
   /** Its `rows` are those of the first page. Null until the first response. */
   readonly result: ViewResult | null
-  readonly pages: ReadonlyMap<number, readonly ViewRow[]>
+  readonly pages: Pages
+  /** Where `pages` stand while the user is at a row that `result` has elsewhere. Null: as `result` says. */
+  readonly held: Arrangement | null
   /** Why the latest request got no response. */
   readonly error: unknown
 }
@@ -21,15 +40,38 @@ export interface ViewPages extends Readable<Loaded> {
   need(from: number, to: number): () => void
   /** Resolves when rows that were requested afterwards are shown, or the request has failed. */
   refresh(): Promise<void>
-  /** Keeps the rows where they are until the returned function is called, as while a cell is edited. */
+  /** Puts off refreshes until the returned function is called, as while a card is dragged. */
   hold(): () => void
   /** Keeps this note's row loaded wherever a refresh moves it, so that a cursor can go with it. */
   follow(id: string | null): void
+  /** Keeps the order while a refresh would disturb these rows. Values are refreshed all the same. */
+  setInUse(use: InUse): void
+  /** The user removes this row, so the refresh that drops it is not held back. */
+  dismiss(key: string): void
 }
 
 type Query = (
   request: ViewRequest & { offset: number; limit: number; locate?: string },
 ) => Promise<ViewResult>
+
+/** The rows of these notes, also if the view doesn't list them. */
+type RowsQuery = (request: ViewRequest & { ids: string[] }) => Promise<readonly ViewRow[]>
+
+const rowsIn = (pages: Pages): readonly ViewRow[] => [...pages.values()].flat()
+
+/** The position of a loaded row; -1 if there is none. */
+export function indexIn(pages: Pages, isWanted: (row: ViewRow) => boolean): number {
+  for (const [page, rows] of pages) {
+    const at = rows.findIndex(isWanted)
+    if (at >= 0) return page * pageRows + at
+  }
+  return -1
+}
+
+function placesOf({ result, held, pages }: Loaded) {
+  const arrangement = held ?? result ?? { groups: [], total: 0 }
+  return placesIn(arrangement, (key) => indexIn(pages, (row) => rowKey(row) === key))
+}
 
 /** The old value if the new one equals it, so that React skips what has not changed. */
 function unlessEqual<T>(old: T | undefined, next: T): T {
@@ -37,9 +79,9 @@ function unlessEqual<T>(old: T | undefined, next: T): T {
 }
 
 function withPages(old: Loaded, request: ViewRequest, answers: Map<number, ViewResult>): Loaded {
-  const known = new Map([...old.pages.values()].flat().map((row) => [row.path, row]))
+  const known = new Map(rowsIn(old.pages).map((row) => [row.path, row]))
   const pages = new Map<number, readonly ViewRow[]>()
-  let isSame = old.request === request && old.error === null
+  let isSame = old.request === request && old.error === null && old.held === null
   for (const [page, answer] of answers) {
     const rows = answer.rows.map((row) => unlessEqual(known.get(row.path), row))
     const before = old.pages.get(page)
@@ -49,17 +91,50 @@ function withPages(old: Loaded, request: ViewRequest, answers: Map<number, ViewR
   const { located, ...first } = answers.get(0) as ViewResult
   const columns = unlessEqual(old.result?.columns, first.columns)
   const result = unlessEqual(old.result ?? undefined, { ...first, columns })
-  return isSame && result === old.result ? old : { request, result, pages, error: null }
+  return isSame && result === old.result ? old : { request, result, pages, held: null, error: null }
 }
 
-export function createViewPages(query: Query): ViewPages {
-  const store = createStore<Loaded>({ request: null, result: null, pages: new Map(), error: null })
+/** The held pages come first, so that a row which has moved to another page is found in its former place. */
+function withOthers(held: Pages, others: Pages): Pages {
+  return new Map([...held, ...[...others].filter(([page]) => !held.has(page))])
+}
+
+/** The values of `latest` and of `others`, in the places that are shown. */
+function inPlacesOf(shown: Loaded, latest: Loaded, others: readonly ViewRow[]): Loaded {
+  const { result: before } = shown
+  const { result } = latest
+  if (before === null || result === null) return latest
+  const values = [...others, ...rowsIn(latest.pages)]
+  const pages = new Map<number, readonly ViewRow[]>()
+  for (const [page, rows] of shown.pages) {
+    const fitted = rows.map((row) => underColumns(row, before, result))
+    pages.set(page, withLatestValues(fitted, values, rowKey))
+  }
+  return {
+    ...latest,
+    pages: withOthers(pages, latest.pages),
+    held: heldArrangement(shown.held ?? before, result),
+  }
+}
+
+export function createViewPages(query: Query, queryRows: RowsQuery): ViewPages {
+  const store = createStore<Loaded>({
+    request: null,
+    result: null,
+    pages: new Map(),
+    held: null,
+    error: null,
+  })
   const needs = new Set<readonly [number, number]>()
   let request: ViewRequest | null = null
   let isOutdated = false
   let isLoading = false
   let holds = 0
   let followed: string | null = null
+  let use = notInUse
+  let dismissed: string | null = null
+  /** What is shown once the user has left the row for which it is held back. */
+  let withheld: Loaded | null = null
   let waiting: (() => void)[] = []
   /** The loaded pages that the latest refresh has confirmed. */
   let fresh = new Set<number>()
@@ -83,19 +158,49 @@ export function createViewPages(query: Query): ViewPages {
     if (page >= 0 && !answers.has(page)) answers.set(...(await fetchPage(page)))
     return answers
   }
+  const mustHold = (latest: Loaded): boolean => {
+    const shown = store.get()
+    if (shown.result === null || latest.result === null) return false
+    if (!isSameKind(shown.result, latest.result)) return false
+    const before = placesOf(shown)
+    const after = placesOf(latest)
+    if (dismissed !== null && before(dismissed) !== null && after(dismissed) === null) return false
+    // The pointer may come here after a search or a filter was changed, and must not hold back the answer.
+    const isAsked = latest.request !== shown.request
+    return isDisturbed(isAsked ? { ...use, pointed: null } : use, before, after)
+  }
+  const present = (latest: Loaded, others: readonly ViewRow[]): void => {
+    withheld = mustHold(latest) ? latest : null
+    if (dismissed !== null && placesOf(latest)(dismissed) === null) dismissed = null
+    store.set(withheld === null ? latest : inPlacesOf(store.get(), latest, others))
+  }
+  const catchUp = (): void => {
+    if (withheld !== null && holds === 0 && !mustHold(withheld)) present(withheld, [])
+  }
+  /** The values of the rows that stay only because they are held. */
+  const fetchHeld = async (asked: ViewRequest, latest: Loaded): Promise<readonly ViewRow[]> => {
+    const missing = missingNotes(rowsIn(store.get().pages), rowsIn(latest.pages))
+    // The cursor's row may have been edited, so it is never beyond the limit.
+    const ids = missing
+      .toSorted((a, b) => Number(b === use.cursor) - Number(a === use.cursor))
+      .slice(0, rowsPerRequestMax)
+    return ids.length === 0 ? [] : queryRows({ ...asked, ids })
+  }
   const reload = async (asked: ViewRequest): Promise<void> => {
     const answered = waiting
     waiting = []
     isOutdated = false
     try {
       const answers = await fetchPages(asked, neededPages())
+      const latest = withPages(store.get(), asked, answers)
+      const others = mustHold(latest) ? await fetchHeld(asked, latest) : []
       if (holds > 0 && asked === store.get().request) {
         isOutdated = true
         waiting.push(...answered.splice(0))
         return
       }
       fresh = new Set(answers.keys())
-      store.set(withPages(store.get(), asked, answers))
+      present(latest, others)
     } finally {
       for (const resolve of answered) resolve()
     }
@@ -109,12 +214,16 @@ export function createViewPages(query: Query): ViewPages {
     }
     const missing = neededPages().filter((page) => !fresh.has(page))
     if (shown === null || missing.length === 0) return false
-    const pages = new Map([...store.get().pages].filter(([page]) => fresh.has(page)))
-    for (const [page, { rows }] of await fetchPages(shown, missing)) {
-      pages.set(page, rows)
-      fresh.add(page)
+    const answers = await fetchPages(shown, missing)
+    const added = new Map([...answers].map(([page, { rows }]) => [page, rows]))
+    for (const page of answers.keys()) fresh.add(page)
+    if (withheld === null) {
+      const confirmed = [...store.get().pages].filter(([page]) => fresh.has(page))
+      store.merge({ pages: new Map([...confirmed, ...added]) })
+    } else {
+      withheld = { ...withheld, pages: new Map([...withheld.pages, ...added]) }
+      store.merge({ pages: withOthers(store.get().pages, added) })
     }
-    store.merge({ pages })
     return true
   }
   const load = async (): Promise<void> => {
@@ -152,10 +261,19 @@ export function createViewPages(query: Query): ViewPages {
     follow: (id) => {
       followed = id
     },
+    setInUse: (next) => {
+      use = next
+      catchUp()
+    },
+    dismiss: (key) => {
+      dismissed = key
+      catchUp()
+    },
     hold: () => {
       holds += 1
       return () => {
         holds -= 1
+        catchUp()
         void load()
       }
     },

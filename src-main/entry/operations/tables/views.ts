@@ -29,7 +29,10 @@ const page = request.extend({
   limit: count.max(rowsPerRequestMax),
   locate: string.optional(),
 })
-const draft = request.extend({ group: count.optional() })
+const rows = request.extend({ ids: z.array(noteIdSchema).max(rowsPerRequestMax) })
+const draft = request.extend({
+  group: z.union([count, string]).optional(),
+})
 
 const plainView = object(() => {
   const value = z
@@ -53,6 +56,9 @@ const viewsOf = async (device: Device) => (await device.member()).views()
 export const viewOperations = [
   call('views/query', page, async (request, device) =>
     (await viewsOf(device)).page(request, request.offset, request.limit, request.locate),
+  ),
+  call('views/rows', rows, async (request, device) =>
+    (await viewsOf(device)).rows(request, request.ids),
   ),
   call('views/draft', draft, async (request, device) =>
     (await viewsOf(device)).draft(request, request.group),

@@ -56,14 +56,17 @@ export function useViewActions(view: View, index: number, writer: BaseWriter | n
       changeView((fields) => setColumns(change(columnsIn(fields, shown)))(fields))
     }
     let isCreating = false
-    const create = async (
-      ...[group, property]: Parameters<ViewActions['newNote']>
-    ): Promise<void> => {
-      const { request } = latest.current.view
+    const create = async (...[group]: Parameters<ViewActions['newNote']>): Promise<void> => {
+      const { request, result } = latest.current.view
       if (request === null) return
-      const { body: plain, notebook } = await bridge.call('views/draft', { ...request, group })
+      const asked = { ...request, group: group && JSON.stringify(group.value) }
+      const { body: plain, notebook, isGroupGone } = await bridge.call('views/draft', asked)
+      const property = result?.groupBy?.property ?? null
+      const value = isGroupGone ? (group?.written ?? null) : null
       const set =
-        property && setProperty(plain, property.name, { kind: 'set', value: property.value })
+        property === null || value === null
+          ? null
+          : setProperty(plain, property, { kind: 'set', value })
       const body = set?.ok ? set.value.text : plain
       workspace.openDraft(notebook === null ? null : { notebook })
       if (body === '') return
@@ -94,10 +97,10 @@ export function useViewActions(view: View, index: number, writer: BaseWriter | n
       groupBy: (id) => changeView(setGroup(id === null ? null : { id, direction: 'ASC' })),
       orderGroups: (values) => changeView(setGroupOrder(values)),
       summarize: (id, name) => changeView(setSummary(id, name)),
-      newNote: (group, property) => {
+      newNote: (group) => {
         if (isCreating) return // a double click makes one note
         isCreating = true
-        void create(group, property)
+        void create(group)
           .catch((error: unknown) => notices.notify(errorMessage(error)))
           .finally(() => {
             isCreating = false

@@ -27,7 +27,7 @@ export function BoardLane(props: BoardLaneProps) {
   const { view, result, actions, board, at, helpId, onPress, onMenu } = props
   const { columns, options, groupBy } = result
   const { open } = useCellPorts()
-  const { value, written, group } = board.lanes[at] as Lane
+  const lane = board.lanes[at] as Lane
   const cards = board.cards[at] ?? []
   const cursor = board.cursor.lane === at ? board.cursor.card : -1
   const scroller = useRef<HTMLDivElement>(null)
@@ -46,13 +46,7 @@ export function BoardLane(props: BoardLaneProps) {
     kept: [cursor],
     rowsIn: (index) => [cards[index]].filter((card) => typeof card === 'number'),
   })
-  const name = groupName(value)
-  const newNote = (): void => {
-    const property = groupBy?.property ?? null
-    if (group !== null) actions?.newNote(group)
-    else if (property === null || written === undefined || written === null) actions?.newNote()
-    else actions?.newNote(undefined, { name: property, value: written })
-  }
+  const name = groupName(lane.value)
   return (
     // biome-ignore lint/a11y/useSemanticElements: it is no part of a form
     <div className="lane" role="group" aria-label={name}>
@@ -73,6 +67,7 @@ export function BoardLane(props: BoardLaneProps) {
                 aria-posinset={index + 1}
                 aria-setsize={cards.length}
                 data-index={index}
+                data-entry={row && rowKey(row)}
                 style={{ top: start, height: row ? undefined : size }}
               >
                 {/* biome-ignore lint/a11y/useKeyWithClickEvents: the board has the keys */}
@@ -117,7 +112,7 @@ export function BoardLane(props: BoardLaneProps) {
         blocked={actions === null ? t('This view can’t be changed here.') : null}
         tabIndex={cursor === cards.length ? 0 : -1}
         onFocus={() => board.moveCursor({ lane: at, card: cards.length })}
-        onClick={newNote}
+        onClick={() => actions?.newNote(lane)}
       >
         <Plus size={14} aria-hidden />
         {t('New')}

@@ -33,12 +33,12 @@ export function Board(props: LayoutProps) {
   const { view, result, writes } = props
   const { groupBy } = result
   const ports = useCellPorts()
-  const noteItems = useNoteItems()
-  const board = useBoard(props)
+  const noteItems = useNoteItems(view)
+  const element = useRef<HTMLDivElement>(null)
+  const board = useBoard(props, element)
   const editing = useCellEditing(view, writes)
   const { lanes, cards, cursor } = board
   const helpId = useId()
-  const element = useRef<HTMLDivElement>(null)
   const [asked, setAsked] = useState(lanesShownMax)
   const shown = Math.max(asked, cursor.lane + 1)
 

@@ -25,6 +25,7 @@ export function GridRows({ grid, style, children }: GridRowsProps) {
             role="row"
             aria-rowindex={index + 1}
             data-index={index}
+            data-entry={grid.entryOf(line)}
             className={`rows-line is-${line.kind}`}
             style={isSticky ? undefined : { top: start }}
           >

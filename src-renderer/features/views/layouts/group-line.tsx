@@ -18,13 +18,17 @@ export function GroupValue({ value }: { readonly value: Cell }) {
   return <CellValue cell={typeof value === 'boolean' ? cellText(value) : value} from={null} />
 }
 
-export function groupItems(grid: Grid, actions: ViewActions | null): MenuItem[] {
+export function groupItems(
+  grid: Grid,
+  result: ViewResult,
+  actions: ViewActions | null,
+): MenuItem[] {
   const { line } = grid
   if (line?.kind !== 'group') return []
   const label = line.isCollapsed ? t('Expand') : t('Collapse')
   const fold = { label, run: () => grid.toggleGroup(line.group) }
   if (actions === null) return [fold]
-  return [fold, { label: t('New note'), run: () => actions.newNote(line.group) }]
+  return [fold, { label: t('New note'), run: () => actions.newNote(result.groups[line.group]) }]
 }
 
 interface GroupCellProps {
@@ -60,7 +64,7 @@ export function GroupCell({ grid, at, result, actions }: GroupCellProps) {
           tabIndex={-1}
           onClick={(event) => {
             event.stopPropagation()
-            actions.newNote(line.group)
+            actions.newNote(group)
           }}
         >
           <Plus size={14} aria-hidden />

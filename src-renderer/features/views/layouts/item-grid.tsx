@@ -12,6 +12,7 @@ import type { ViewRow } from '../../../../src-shared/ipc/views.ts'
 import { classes } from '../../../ui/button.tsx'
 import { whereFor, whereForLink } from '../../../workspace/open-options.ts'
 import { useCellPorts } from '../cells/cell-ports.ts'
+import { rowKey } from '../cells/cell-text.ts'
 import { CardContent } from './card.tsx'
 import { GridRows } from './grid-rows.tsx'
 import { GroupCell, groupItems } from './group-line.tsx'
@@ -75,13 +76,13 @@ interface ItemGridProps extends LayoutProps {
 
 function ItemGrid({ view, result, actions, grid, perLine, className, children }: ItemGridProps) {
   const ports = useCellPorts()
-  const noteItems = useNoteItems()
+  const noteItems = useNoteItems(view)
   const { cursor, row } = grid
   const showMenu = (point?: MouseEvent): void => {
     const near = grid.cellAt(cursor)
     if (near === null) return
     const sections = row ? [openingItems(ports, row), linkItems(near, row), noteItems(row)] : []
-    showSections(near, [groupItems(grid, actions), ...sections], point)
+    showSections(near, [groupItems(grid, result, actions), ...sections], point)
   }
   const onKeyDown = (event: KeyboardEvent): void => {
     if (isMenuKey(event)) showMenu()
@@ -109,6 +110,7 @@ function ItemGrid({ view, result, actions, grid, perLine, className, children }:
           key={id}
           id={id}
           role="gridcell"
+          data-entry={shown && rowKey(shown)}
           aria-busy={shown === undefined || undefined}
           className={classes(className, id === grid.cellId(cursor) && 'is-cursor')}
           // A line that loads keeps its height.

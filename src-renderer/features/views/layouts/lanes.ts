@@ -52,6 +52,7 @@ export interface Move {
   readonly row: ViewRow
   /** The key of its new lane. */
   readonly to: string
+  readonly isWritten: boolean
 }
 
 /** A position among the view's rows, or a row that has been moved here. */
@@ -60,7 +61,7 @@ export type Card = number | ViewRow
 /** `indexOf`: where the view has a row now; -1 if it is not loaded. */
 export function cardsIn(
   { key, offset, count }: Lane,
-  moves: readonly Move[],
+  moves: readonly Pick<Move, 'row' | 'to'>[],
   indexOf: (row: ViewRow) => number,
 ): readonly Card[] {
   const placed = moves.map((move) => ({ ...move, index: indexOf(move.row) }))

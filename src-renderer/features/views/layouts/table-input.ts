@@ -29,12 +29,12 @@ function isTyping(event: KeyboardEvent): boolean {
 
 export function useTableInput(
   grid: Grid,
-  { result, actions, writes }: LayoutProps,
+  { view, result, actions, writes }: LayoutProps,
   editing: CellEditing,
 ) {
   const ports = useCellPorts()
   const notices = useNotices()
-  const noteItems = useNoteItems()
+  const noteItems = useNoteItems(view)
   const { cursor, line, row } = grid
   const column = result.columns[cursor.column]
   const stored = row?.cells[cursor.column] ?? null
@@ -47,6 +47,7 @@ export function useTableInput(
     if (editable === null && isSingle(block)) return notices.notify(t('This cell can’t be edited.'))
     const places = placesFor(block, grid, result.columns, editing.editable)
     if (!places.ok) return notices.notify(places.error)
+    grid.markEdited()
     const edits: Write[] = []
     const { length: count } = places.value.filter(
       ([cell, text]) => !cell.replace(text, (each) => edits.push(each)),
@@ -61,14 +62,17 @@ export function useTableInput(
       )
     })
   }
+  const clear = (): void => {
+    grid.markEdited()
+    editable?.replace('')
+  }
   const edit = (isReplacing = false): void => {
     const within = grid.element.current
     if (editable === null || within === null) return
-    // Ticking off one row after another must not scroll away with each.
+    grid.markEdited()
     if (editable.isCheckbox) return editable.toggle()
-    grid.expectMove()
     grid.reveal()
-    // A refresh that was under way, or a change of the base, may still move the row.
+    // A change of the base may still move the cell.
     const anchor = (): Element | null => {
       const { grid, result } = latest.current
       const isShown = result.columns[grid.cursor.column]?.id === column?.id
@@ -93,7 +97,7 @@ export function useTableInput(
   const showMenu = (point?: MouseEvent): void => {
     const near = grid.cellAt(cursor)
     if (near === null || line === undefined) return
-    if (line.kind === 'group') return showSections(near, [groupItems(grid, actions)], point)
+    if (line.kind === 'group') return showSections(near, [groupItems(grid, result, actions)], point)
     if (line.kind !== 'rows') {
       const show = line.kind === 'head' ? showColumnMenu : showSummaryMenu
       if (actions !== null) show({ near, result, at: cursor.column, actions })
@@ -104,7 +108,7 @@ export function useTableInput(
     const cellItems: MenuItem[] = [
       { label: t('Edit'), isDisabled: editable === null, run: () => edit() },
       { label: t('Copy'), run: copy },
-      { label: t('Clear'), isDisabled: editable === null, run: () => editable?.replace('') },
+      { label: t('Clear'), isDisabled: editable === null, run: clear },
     ]
     const sections = [cellItems, openingItems(ports, row), linkItems(near, row), noteItems(row)]
     showSections(near, sections, point)
@@ -123,7 +127,7 @@ export function useTableInput(
       else ports.open(row.target, 'here')
     } else if (key === 'F2' || key === ' ') edit()
     else if (key === 'Escape') return writes.discard(cellKey(rowKey(row), column?.property ?? ''))
-    else if ((key === 'Delete' || key === 'Backspace') && !event.repeat) editable?.replace('')
+    else if ((key === 'Delete' || key === 'Backspace') && !event.repeat) clear()
     else return false
     return true
   }

@@ -1,13 +1,15 @@
 /** A board's lanes with their cards, the card that has the cursor, and moving one. */
 
-import { useLayoutEffect, useMemo, useRef, useState } from 'react'
+import { type RefObject, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { ViewRow } from '../../../../src-shared/ipc/views.ts'
+import { useFocusIn, usePointedIn } from '../../../ui/held-entries.ts'
 import { rowKey } from '../cells/cell-text.ts'
 import { groupName } from './group-line.tsx'
 import { type Card, cardsIn, type Move } from './lanes.ts'
 import type { LayoutProps } from './layout-props.ts'
 import { useLanes } from './use-lanes.ts'
+import { useRowsInUse } from './use-rows-in-use.ts'
 
 export interface BoardPlace {
   readonly lane: number
@@ -16,11 +18,15 @@ export interface BoardPlace {
 
 export type BoardModel = ReturnType<typeof useBoard>
 
-export function useBoard(props: LayoutProps) {
+export function useBoard(props: LayoutProps, element: RefObject<HTMLElement | null>) {
   const { view, result, writes } = props
   const { keepLane, ...arrangement } = useLanes(props)
   const { lanes } = arrangement
   const [moves, setMoves] = useState<readonly Move[]>([])
+  // A card that was moved out of the view stays in its new lane for as long as the rows are held.
+  if (!view.isHeld && moves.some(({ isWritten }) => isWritten))
+    setMoves(moves.filter(({ isWritten }) => !isWritten))
+  const isMoving = moves.some(({ isWritten }) => !isWritten)
   const cards = useMemo(() => {
     const places = new Map(
       moves.map(({ row }) => [row, view.indexOf((each) => rowKey(each) === rowKey(row))]),
@@ -59,6 +65,10 @@ export function useBoard(props: LayoutProps) {
 
   const { follow } = view
   useLayoutEffect(() => follow(held.key), [follow, held.key])
+  const pointed = usePointedIn(element)
+  const cursorKey = useFocusIn(element) ? key : null
+  // The pointer that has dropped a card must not hold it back.
+  useRowsInUse(view, { pointed: isMoving ? null : pointed, edited: null, cursor: cursorKey })
 
   const property = result.groupBy?.property ?? null
   const canMove = (row: ViewRow | undefined): row is ViewRow =>
@@ -72,7 +82,7 @@ export function useBoard(props: LayoutProps) {
     }
     const emptied = lanes[cards.findIndex(isAlone)]
     if (emptied !== undefined) keepLane(emptied)
-    const move = { row, to: lane.key }
+    const move = { row, to: lane.key, isWritten: false }
     isUsed.current = true
     setMoves((old) => [...old.filter((each) => rowKey(each.row) !== rowKey(row)), move])
     setHeld({ lane: to, card: 0, key: rowKey(row) })
@@ -84,7 +94,7 @@ export function useBoard(props: LayoutProps) {
       draft: null,
       done: t('Moved “{name}” to “{group}”.', { name: row.name, group: groupName(lane.value) }),
     })
-    setMoves((old) => old.filter((each) => each !== move))
+    setMoves((old) => old.map((each) => (each === move ? { ...move, isWritten: true } : each)))
   }
   return {
     ...arrangement,
@@ -95,6 +105,6 @@ export function useBoard(props: LayoutProps) {
     moveCursor,
     canMove,
     moveCard,
-    isMoving: moves.length > 0,
+    isMoving,
   }
 }

@@ -15,10 +15,13 @@ import {
 } from 'react'
 import { flushSync } from 'react-dom'
 import type { ViewResult, ViewRow } from '../../../../src-shared/ipc/views.ts'
+import { useFocusIn, usePointedIn } from '../../../ui/held-entries.ts'
 import { rowKey } from '../cells/cell-text.ts'
+import { headingKey } from '../held-rows.ts'
 import type { View } from '../use-view.ts'
 import { bringIntoView } from './bring-into-view.ts'
 import { groupKey, type Line, lineOfRow, linesOf, type Place, placeAfter } from './lines.ts'
+import { useRowsInUse } from './use-rows-in-use.ts'
 import { useWindow } from './use-window.ts'
 
 interface GridOptions {
@@ -57,6 +60,12 @@ export function useGrid({ view, result, perLine, rowHeight }: GridOptions) {
     if (line?.kind !== 'rows') return undefined
     return view.rowAt(line.from + Math.min(column, line.count - 1))
   }
+  /** The key of a line's heading, or of its first row. */
+  const entryOf = (line: Line): string | undefined => {
+    if (line.kind === 'group') return headingKey(result.groups[line.group]?.value ?? null)
+    const row = line.kind === 'rows' ? view.rowAt(line.from) : undefined
+    return row && rowKey(row)
+  }
 
   const [held, setHeld] = useState<Cursor>({ line: 0, column: 0, key: null })
   // In a table's row, the cursor stays in its column when others come, go or move.
@@ -76,7 +85,9 @@ export function useGrid({ view, result, perLine, rowHeight }: GridOptions) {
   const cursor = { ...wanted, column: Math.min(wanted.column, columnsIn(wanted.line) - 1) }
   const row = rowAt(cursor)
   const key = row === undefined ? null : rowKey(row)
+  const hasFocus = useFocusIn(element)
   const isUsed = useRef(false)
+  isUsed.current ||= hasFocus
   if (
     isUsed.current &&
     columns === result.columns &&
@@ -86,10 +97,12 @@ export function useGrid({ view, result, perLine, rowHeight }: GridOptions) {
 
   const { follow } = view
   useLayoutEffect(() => follow(held.key), [follow, held.key])
+  const [edited, setEdited] = useState<string | null>(null)
+  if (edited !== null && (edited !== key || !hasFocus)) setEdited(null)
+  useRowsInUse(view, { pointed: usePointedIn(element), edited, cursor: hasFocus ? key : null })
 
   const cellId = ({ line, column }: Place): string => `${id}-${line}-${column}`
   const cellAt = (place: Place): HTMLElement | null => document.getElementById(cellId(place))
-  const edited = useRef<Cursor | null>(null)
   const isToReveal = useRef(false)
   const moveTo = (place: Place, isRevealed = true): void => {
     const there = rowAt(place)
@@ -99,13 +112,12 @@ export function useGrid({ view, result, perLine, rowHeight }: GridOptions) {
   }
   const reveal = (): void => bringIntoView(cellAt(cursor))
   useLayoutEffect(() => {
-    // An edit may sort its row elsewhere.
-    const hasMoved = edited.current !== null && edited.current.line !== cursor.line
-    const isAfterEdit =
-      hasMoved && edited.current?.key === key && element.current?.matches(':focus')
-    if (isToReveal.current || isAfterEdit) reveal()
-    if (hasMoved) edited.current = null
-    isToReveal.current = false
+    if (!isToReveal.current) return
+    reveal()
+    // The rows that were held for the cursor's last row move in a second render.
+    queueMicrotask(() => {
+      isToReveal.current = false
+    })
   })
 
   const drawn = useWindow(view, {
@@ -166,12 +178,11 @@ export function useGrid({ view, result, perLine, rowHeight }: GridOptions) {
     cellAt,
     placeOf,
     rowAt,
+    entryOf,
     moveTo,
     reveal,
-    /** Scrolls along if the cursor's row moves next. */
-    expectMove: (): void => {
-      edited.current = { ...cursor, key }
-    },
+    /** Keeps the cursor's row in its place until the cursor leaves it. */
+    markEdited: (): void => setEdited(key),
     toggleGroup,
     handleKey,
     /** For the element that scrolls. */

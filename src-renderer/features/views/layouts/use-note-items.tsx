@@ -14,11 +14,12 @@ import { nameDialog } from '../../../ui/name-dialog.tsx'
 import { useRouter } from '../../../workspace/router.ts'
 import { useTrash } from '../../../workspace/trash.ts'
 import { openRowDialog } from '../overlays.tsx'
+import type { View } from '../use-view.ts'
 
 const close = (): void => openRowDialog.set(null)
 
 /** Returns a function that lists what a row's menu does to its note. */
-export function useNoteItems(): (row: ViewRow) => MenuItem[] {
+export function useNoteItems({ dismiss }: View): (row: ViewRow) => MenuItem[] {
   const bridge = useBridge()
   const notices = useNotices()
   const store = useNoteStore()
@@ -57,11 +58,15 @@ export function useNoteItems(): (row: ViewRow) => MenuItem[] {
     if (target.kind !== 'note') return []
     const { id } = target
     const move = () => openRowDialog.set(<NotebookPicker ids={[id]} onClose={close} />)
+    const remove = (): void => {
+      dismiss(id)
+      // The Undo of `trash` would open the note.
+      void trash.trashAll([id])
+    }
     return [
       { label: t('Rename…'), run: () => startRename(id) },
       { label: t('Move to a notebook…'), run: move },
-      // The Undo of `trash` would open the note.
-      { label: t('Move to Trash'), run: () => void trash.trashAll([id]) },
+      { label: t('Move to Trash'), run: remove },
     ]
   }
 }

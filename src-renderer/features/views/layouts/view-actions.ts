@@ -1,3 +1,4 @@
+import type { ViewGroup } from '../../../../src-shared/ipc/views.ts'
 import type { PropertyValue } from '../../../../src-shared/properties/property-change.ts'
 
 /** What a layout asks of the frame around it, which edits the base. A `columnId` is a `ViewColumn`'s `id`. */
@@ -14,6 +15,6 @@ export interface ViewActions {
   /** Takes back the latest change to the base. False if there is none, or the window has a newer step to undo. */
   undo(): boolean
   summarize(columnId: string, name: string | null): void
-  /** `groupIndex` is a position in the result's `groups`. `property` is for the value of a group that has no rows. */
-  newNote(groupIndex?: number, property?: { name: string; value: PropertyValue }): void
+  /** The group need not have rows. */
+  newNote(group?: Pick<ViewGroup, 'value' | 'written'>): void
 }

@@ -31,7 +31,7 @@ export function ViewBody({ view, isEmbedded, actions }: ViewBodyProps) {
   const notices = useNotices()
   const ports = useNewCellPorts()
   const writes = useCellWrites(view)
-  const { result, request } = view
+  const { drawn: result, request } = view
   if (result === null || result.failure !== null) return null
 
   /** What a layout has no use for must not edit, rename or delete the note around it either. */
