@@ -1,5 +1,13 @@
 /** Loads the language before the rest of the window, whose modules translate their texts as they load. */
+import { captureWaitingKeys } from './ui/held-keys/capture.ts'
+import { keysWaitFor } from './ui/held-keys/held-keys.ts'
 import { applyLanguage } from './ui/language.ts'
 
-await applyLanguage()
-await import('./start.tsx')
+async function start(): Promise<boolean> {
+  await applyLanguage()
+  await import('./start.tsx')
+  return true
+}
+
+captureWaitingKeys()
+keysWaitFor(start())

@@ -1,4 +1,6 @@
+import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
+import { resumeWriting } from './app/resume-writing.ts'
 import { closing } from './editor/hang-mark.ts'
 import { keepFocus } from './ui/keep-focus.ts'
 import { followTitle } from './workspace/window-title.ts'
@@ -24,7 +26,7 @@ import { loadDeferred } from './ui/deferred.tsx'
 import { nonceOfPage } from './ui/nonce.ts'
 import { watchPointer } from './ui/pointer.ts'
 import { followAddress } from './workspace/address.ts'
-import { missingReason } from './workspace/command-needs.ts'
+import { isNoteComing, missingReason } from './workspace/command-needs.ts'
 
 shortenParseSlices()
 
@@ -34,7 +36,11 @@ const { bridge, notices, sessions, workspace, unconfirmed, editRecovery } = serv
 const features = createFeatures(services)
 const commands = createCommands(
   features.flatMap((feature) => feature.commands ?? []),
-  { notices, missing: (needs) => missingReason(needs, services) },
+  {
+    notices,
+    missing: (needs) => missingReason(needs, services),
+    isNoteComing: () => isNoteComing(services),
+  },
 )
 sessions.configure([editorExtensions(nonceOfPage()), features.map(({ editor = [] }) => editor)])
 workspace.start()
@@ -43,6 +49,7 @@ followTitle(services)
 closeQuickNoteOnEscape(services)
 keepFocus(document.body, '[data-pane]')
 watchPointer()
+resumeWriting(services)
 for (const feature of features) feature.start?.()
 
 // A browser does not wait for a flush: store the edits for a reload and make it ask the user. The desktop shell asks by itself.
@@ -56,7 +63,11 @@ bridge.connection.subscribe(() => {
   if (bridge.connection.get().kind === 'elsewhere') location.reload()
 })
 addEventListener('pagehide', () => editRecovery.now())
-bridge.onLeaving(() => unconfirmed.handOver().finally(closing))
+bridge.onLeaving(() => {
+  // The desktop app quits without a `pagehide`.
+  workspace.save()
+  return unconfirmed.handOver().finally(closing)
+})
 
 /** How long the first render waits for fonts, in ms. They are local, and a short wait is better than a layout shift. */
 const facesMsMax = 400
@@ -67,9 +78,13 @@ const deferredMsMax = 1_000
 const container = document.getElementById('page')
 if (container !== null) {
   await facesLoaded()
-  createRoot(container).render(<App {...{ services, features, commands }} />)
+  // At once: the keys that were typed meanwhile follow, and may be shortcuts.
+  flushSync(() => createRoot(container).render(<App {...{ services, features, commands }} />))
   if (bridge.shell === 'desktop') void takesKeys(services).then(bridge.ready)
-  await listAnswered()
+  void listAnswered().then(loadWhenIdle)
+}
+
+function loadWhenIdle(): void {
   // Safari has no idle callback.
   if (typeof requestIdleCallback === 'function')
     requestIdleCallback(loadDeferred, { timeout: deferredMsMax })

@@ -28,6 +28,7 @@ import { Panes } from './layout.tsx'
 import { followNativeMenus } from './native-menus.ts'
 import { NoticeNote } from './notice-note.tsx'
 import { Sidebar } from './sidebar.tsx'
+import { UndeliveredKeys } from './undelivered-keys.tsx'
 
 interface AppProps {
   readonly services: Services
@@ -96,6 +97,7 @@ function Frame({ bridge, browse, layout, unconfirmed, editRecovery, dialogs }: S
       </div>
       <Slot name="window" />
       <OpenDialog dialogs={dialogs} />
+      <UndeliveredKeys />
       <NoticeBar Subject={NoticeNote}>
         <RenameProgress />
       </NoticeBar>

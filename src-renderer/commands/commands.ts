@@ -10,6 +10,7 @@ import {
   neededBy,
 } from '../../src-shared/ipc/commands.ts'
 import type { Notices } from '../ui/announce.ts'
+import { runWhen } from '../ui/held-keys/held-keys.ts'
 import type { MenuItem } from '../ui/menu-items.ts'
 import { createService } from '../ui/service.ts'
 
@@ -30,18 +31,22 @@ export interface Commands {
   run(command: CommandId): void
   labelOf(command: CommandId): string
   disabledReason(command: CommandId): string | null
+  /** It cannot run yet, but `run` waits until it can. */
+  isEarly(command: CommandId): boolean
 }
 
 interface CommandPorts {
   readonly notices: Pick<Notices, 'report'>
   /** Why what a row needs is not there; null if it is. */
   missing(needs: NonNullable<CommandEntry['needs']>): string | null
+  /** The open note is about to be there for the commands that need it. */
+  isNoteComing(): boolean
 }
 
 /** Throws unless the tables implement every command exactly once. */
 export function createCommands(
   tables: readonly CommandTable[],
-  { notices, missing }: CommandPorts,
+  { notices, missing, isNoteComing }: CommandPorts,
 ): Commands {
   const find = (id: CommandId): Command => {
     const [found, ...others] = tables.flatMap((table) => table[id] ?? [])
@@ -56,8 +61,17 @@ export function createCommands(
     const needs = byId[id].needsNothing?.() ? null : neededBy(id)
     return (needs && missing(needs)) ?? byId[id].disabledReason?.() ?? null
   }
+  const isEarly = (id: CommandId): boolean =>
+    (neededBy(id) === 'note' || neededBy(id) === 'text') &&
+    disabledReason(id) !== null &&
+    isNoteComing()
   return {
-    run: (id) => notices.report(disabledReason(id)) && byId[id].run(),
+    run: (id) =>
+      runWhen(
+        () => !isEarly(id),
+        () => notices.report(disabledReason(id)) && byId[id].run(),
+      ),
+    isEarly,
     labelOf: (id) => byId[id].label?.() ?? t(labelOf(id)),
     disabledReason,
   }

@@ -1,8 +1,10 @@
 import { EditorView, runScopeHandlers } from '@codemirror/view'
-import { type CommandId, isCommandId } from '../../src-shared/ipc/commands.ts'
+import { type CommandId, isCommandId, neededBy } from '../../src-shared/ipc/commands.ts'
 import type { WindowBridge } from '../bridge/bridge.ts'
 import { activeCell } from '../editor/tables/find-table.ts'
 import { changedShortcuts, currentKeys, type ShortcutChanges } from '../ui/changed-shortcuts.ts'
+import { letOvertake } from '../ui/held-keys/capture.ts'
+import { inTurn } from '../ui/held-keys/held-keys.ts'
 import { acceleratorOf, formatShortcut, isApple, matches, pressOf } from '../ui/keys.ts'
 import { isBehindDialog } from './behind-dialog.ts'
 import type { Commands } from './commands.ts'
@@ -27,16 +29,19 @@ export function keysIn(
 /** Runs the commands that come from the keyboard, the mouse's side buttons and the native menu. Returns a function that stops. */
 export function listenForCommands(
   bridge: Pick<WindowBridge, 'shell' | 'onCommand'>,
-  { run, disabledReason }: Commands,
+  { run, disabledReason, isEarly }: Commands,
 ): () => void {
-  const canRun = (command: CommandId): boolean => disabledReason(command) === null
+  const canRun = (command: CommandId): boolean =>
+    disabledReason(command) === null || isEarly(command)
   const listening = new AbortController()
   const { signal } = listening
   listenForKeys(bridge.shell, run, canRun, signal)
   listenForBackAndForward((command) => canRun(command) && run(command), signal)
   signal.addEventListener(
     'abort',
-    bridge.onCommand((command) => isBehindDialog(command) || run(command)),
+    bridge.onCommand((command) =>
+      inTurn(() => isBehindDialog(command) || run(command), leadsElsewhere(command)),
+    ),
   )
   return () => listening.abort()
 }
@@ -93,8 +98,28 @@ function listenForKeys(
     else runCommand(event)
   }
 
+  const isLeaving = (event: KeyboardEvent): boolean =>
+    pressedShortcuts(table, changedShortcuts.get(), event, isApple()).some(
+      ({ id, scope }) => scope === 'everywhere' && isCommandId(id) && leadsElsewhere(id),
+    )
+
+  // Vim would take Ctrl-P for a motion, and the title that follows for commands.
+  const beforeVim = (event: KeyboardEvent): void => {
+    if (!editorOf(event.target)?.scrollDOM.classList.contains('cm-vimMode')) return
+    if (event.defaultPrevented || !isLeaving(event)) return
+    event.stopPropagation()
+    runCommand(event)
+  }
+
+  letOvertake(isLeaving)
   addEventListener('keydown', beforeEditor, { capture: true, signal })
+  addEventListener('keydown', beforeVim, { capture: true, signal })
   addEventListener('keydown', (event) => event.defaultPrevented || runCommand(event), { signal })
+}
+
+/** Such a command has no use for the open note. */
+function leadsElsewhere(command: CommandId): boolean {
+  return neededBy(command) === null
 }
 
 function isOfEditor({ scope }: Shortcut): boolean {

@@ -1,19 +1,21 @@
-import { type ComponentType, useEffect } from 'react'
+import { type ComponentType, useEffect, useState } from 'react'
+import { useKeysWait } from './held-keys/use-keys-wait.ts'
 import { createStore, useStore } from './store.ts'
 
 const loaders: (() => void)[] = []
 
-/** A component whose code is not part of the start. Unlike `lazy`, it renders at once when loaded, and retries a failed load. */
+/** A component whose code is not part of the start. Unlike `lazy`, it renders at once when loaded, and retries a failed load. Keys wait for it. */
 export function deferred<Props extends object>(
   load: () => Promise<ComponentType<Props>>,
 ): ComponentType<Props> {
   const loaded = createStore<ComponentType<Props> | null>(null)
   // Only a lost connection makes it fail, and the window already shows that.
-  const start = (): void => void load().then(loaded.set, () => undefined)
-  loaders.push(start)
+  loaders.push(() => void load().then(loaded.set, () => undefined))
   return function Deferred(props) {
     const Loaded = useStore(loaded)
-    useEffect(start, [])
+    const [hasFailed, setFailed] = useState(false)
+    useEffect(() => void load().then(loaded.set, () => setFailed(true)), [])
+    useKeysWait(Loaded !== null ? 'over' : hasFailed ? 'failed' : 'waiting')
     return Loaded === null ? null : <Loaded {...props} />
   }
 }

@@ -2,7 +2,9 @@ import { X } from 'lucide-react'
 import { type ReactNode, useEffect, useId, useRef } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { classes, IconButton } from './button.tsx'
+import { focusedElement } from './held-keys/holding-field.ts'
 import { formatShortcut } from './keys.ts'
+import { returnFocus } from './return-focus.ts'
 import { createStore } from './store.ts'
 import './dialog.css'
 
@@ -35,14 +37,14 @@ export function Dialog({ title, placement = 'middle', onClose, children, bare }:
   useEffect(() => {
     const dialog = box.current
     if (dialog === null || dialog.open) return
-    const before = document.activeElement
+    const before = focusedElement()
     dialog.showModal()
     openDialogs.set(openDialogs.get() + 1)
     dialog.querySelector<HTMLElement>('[data-first]')?.focus()
     return () => {
       dialog.close()
       openDialogs.set(openDialogs.get() - 1)
-      if (before instanceof HTMLElement && before.isConnected) before.focus()
+      returnFocus(before)
     }
   }, [])
   return (

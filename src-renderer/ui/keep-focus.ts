@@ -1,3 +1,5 @@
+import { isWaiting } from './held-keys/held-keys.ts'
+
 const focusable =
   'button:not([disabled]), input:not([disabled]), a[href], [tabindex="0"], [contenteditable="true"]'
 /** How many recently focused elements are remembered. */
@@ -20,6 +22,8 @@ export function keepFocus(root: HTMLElement, within: string): void {
     trail = [focusPositionOf(target, within), ...trail].slice(0, trailMax)
   }
   const check = (changes: readonly MutationRecord[]): void => {
+    // The focus is on its way, and a successor in another pane would make that one active.
+    if (isWaiting()) return
     const focused = document.activeElement
     // A hidden element keeps the focus until the next frame.
     const isHidden = changes.some(({ type }) => type === 'attributes') && !isVisible(focused)

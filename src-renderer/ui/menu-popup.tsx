@@ -2,7 +2,9 @@ import { Menu } from '@base-ui/react/menu'
 import { Check } from 'lucide-react'
 import { Fragment, useLayoutEffect, useMemo, useState } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
+import { focusedElement } from './held-keys/holding-field.ts'
 import type { MenuProps } from './menu-items.ts'
+import { returnFocus } from './return-focus.ts'
 
 function focusFirstItem(popup: HTMLElement | null): void {
   popup?.querySelector<HTMLElement>('.menu-item')?.focus({ preventScroll: true })
@@ -13,9 +15,9 @@ export function MenuPopup({ label, at, items, onClose }: MenuProps) {
   const anchor = useMemo(() => ({ getBoundingClientRect: () => DOMRect.fromRect(at) }), [at])
   // The focus moves in and out at once, not a frame later, so that the next key is never lost.
   useLayoutEffect(() => {
-    const before = document.activeElement
+    const before = focusedElement()
     return () => {
-      if (before instanceof HTMLElement && before.isConnected) before.focus()
+      returnFocus(before)
     }
   }, [])
   return (

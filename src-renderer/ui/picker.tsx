@@ -2,8 +2,6 @@ import {
   type KeyboardEvent,
   type MouseEvent,
   type ReactNode,
-  useEffect,
-  useEffectEvent,
   useId,
   useMemo,
   useRef,
@@ -12,6 +10,7 @@ import {
 import { flushSync } from 'react-dom'
 import { Dialog, type DialogProps, first } from './dialog.tsx'
 import { useHeldEntries } from './held-entries.ts'
+import { runWhen } from './held-keys/held-keys.ts'
 import { useScrollIntoView } from './use-scroll-into-view.ts'
 import './picker.css'
 
@@ -63,16 +62,13 @@ export function Picker({ title, placeholder, choices, nothing, isLoading, onClos
     flushSync(onClose)
     choice.run(event)
   }
-  const earlyEnter = useRef<KeyboardEvent | null>(null)
-  const chooseLate = useEffectEvent(() => {
-    const event = earlyEnter.current
-    earlyEnter.current = null
-    // An effect cannot close synchronously.
-    if (event !== null) queueMicrotask(() => choose(visible[at], event))
-  })
-  useEffect(() => {
-    if (!isLoading) chooseLate()
-  }, [isLoading])
+  const latest = useRef({ isLoading, choose, choice: visible[at] })
+  latest.current = { isLoading, choose, choice: visible[at] }
+  const enter = (event: KeyboardEvent): void =>
+    runWhen(
+      () => !latest.current.isLoading || latest.current.choice !== undefined,
+      () => latest.current.choose(latest.current.choice, event),
+    )
   const keys = (event: KeyboardEvent): void => {
     if (event.nativeEvent.isComposing) return
     const step = { ArrowDown: 1, ArrowUp: -1, PageDown: 8, PageUp: -8 }[event.key]
@@ -81,8 +77,7 @@ export function Picker({ title, placeholder, choices, nothing, isLoading, onClos
       setActive(visible[wrap(at < 0 && step < 0 ? step : at + step, visible.length)]?.key ?? null)
     } else if (event.key === 'Enter') {
       event.preventDefault()
-      earlyEnter.current = isLoading && at < 0 ? event : null
-      choose(visible[at], event)
+      enter(event)
     }
   }
   return (
@@ -102,7 +97,6 @@ export function Picker({ title, placeholder, choices, nothing, isLoading, onClos
         onChange={(event) => {
           setTyped(event.target.value)
           setActive(null)
-          earlyEnter.current = null
         }}
         onKeyDown={keys}
       />

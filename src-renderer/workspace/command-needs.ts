@@ -1,6 +1,7 @@
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { CommandEntry, CommandId } from '../../src-shared/ipc/commands.ts'
 import { isLocked } from '../editor/preview/mode.ts'
+import { isDeleted } from '../session/session-ports.ts'
 import type { Services } from './services.ts'
 
 /** Why what a command needs is not there; null if it is. */
@@ -19,6 +20,18 @@ export function missingReason(
   return needs === 'tag'
     ? t('Select a tag in the sidebar first.')
     : t('Select a notebook in the sidebar first.')
+}
+
+/** Whether a note is open that the list does not have yet: a draft that was typed in, or any note at the start. */
+export function isNoteComing({
+  layout,
+  router,
+  workspace,
+}: Pick<Services, 'layout' | 'router' | 'workspace'>): boolean {
+  const session = workspace.editors.session.get()
+  if (session === null || layout.get().screen !== 'notes' || router.current()) return false
+  const status = session.status.get()
+  return !isDeleted(status) && status.problem === null && (session.id !== null || status.unsent > 0)
 }
 
 function readOnlyReason({

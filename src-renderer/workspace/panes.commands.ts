@@ -1,4 +1,5 @@
 import type { CommandTable } from '../commands/commands.ts'
+import { focusSoon } from '../ui/held-keys/focus-soon.ts'
 import { type Layout, type Pane, visiblePanes } from './layout-store.ts'
 import type { Services } from './services.ts'
 import type { Workspace } from './workspace.ts'
@@ -31,19 +32,19 @@ function cyclePane(layout: Layout, workspace: Workspace, step: number): void {
   const entered = halves.at(step > 0 ? 0 : -1)
   if (next === 'main' && entered !== undefined) workspace.select(entered.active)
   layout.reveal(next)
-  // Panes under the sidebar overlay can take the focus only after it has closed.
-  requestAnimationFrame(() => focusPane(next, workspace))
+  focusPane(next, workspace)
 }
 
-function focusPane(pane: Pane, { editors }: Workspace): void {
-  const view = editors.editor.get()
-  if (pane === 'main' && view !== null) return view.focus()
+function focusPane(pane: Pane, workspace: Workspace): void {
+  if (pane === 'main' && workspace.editors.session.get() !== null) return workspace.focus()
   const target = {
     sidebar: ['[aria-current="page"]', '.member', 'button'],
     list: ['[role="listbox"]', 'input'],
     main: ['.is-active [data-page-focus]', '[tabindex="0"]', 'button'],
   }[pane]
-  const box = document.querySelector(`[data-pane="${pane}"]`)
-  const found = target.flatMap((each) => box?.querySelector<HTMLElement>(each) ?? [])
-  found[0]?.focus()
+  // Panes under the sidebar overlay can take the focus only after it has closed.
+  focusSoon(() => {
+    const box = document.querySelector(`[data-pane="${pane}"]`)
+    return target.flatMap((each) => box?.querySelector<HTMLElement>(each) ?? [])[0]
+  })
 }

@@ -84,7 +84,13 @@ function PaneView({ pane, name, isActive, hasTabs, ...props }: PaneViewProps) {
 function PageView(props: PageProps) {
   const [View] = useFeatures().flatMap(({ pages }) => pages?.[props.page.kind] ?? [])
   return (
-    <Suspense fallback={<header className="pane-bar page-bar">{props.before}</header>}>
+    <Suspense
+      fallback={
+        <header className="pane-bar page-bar" aria-busy>
+          {props.before}
+        </header>
+      }
+    >
       {View === undefined ? null : <View {...props} />}
     </Suspense>
   )

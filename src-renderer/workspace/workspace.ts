@@ -1,6 +1,5 @@
 /** What is open in the window: opening pages, Back and Forward, tabs and the second pane. */
 
-import type { EditorView } from '@codemirror/view'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { CommandId } from '../../src-shared/ipc/commands.ts'
@@ -12,8 +11,10 @@ import type { Sessions } from '../session/sessions.ts'
 import type { Notices } from '../ui/announce.ts'
 import { createService } from '../ui/service.ts'
 import { createStore, type Readable, type Store } from '../ui/store.ts'
+import { afterCursorMoves } from './cursor-moves.ts'
 import type { OpenOptions, Target, Where } from './open-options.ts'
 import { createPaneEditors, type PaneEditor, type PaneEditors } from './pane-editors.ts'
+import { focusNote, focusOtherPage, isVisible } from './pane-focus.ts'
 import { restorePosition, revealTarget } from './reveal.ts'
 import { loadTabs, saveTabs } from './stored-tabs.ts'
 import {
@@ -71,8 +72,10 @@ export interface Workspace extends Readable<Tabs> {
   moveBeside(): void
   /** Closes the tabs of notes that do not exist. A visible one stays unless `evenVisible`: its text may be wanted. */
   closeMissing(evenVisible: boolean): void
-  /** Moves the keyboard focus into the active pane. */
+  /** Moves the keyboard focus into the active pane. Keys wait until it is there. */
   focus(): void
+  /** Stores the tabs with each cursor, for the next start. */
+  save(): void
   /** For a page that loads late: takes the focus if `focus` was called for it. */
   focusIfRequested(): void
 }
@@ -147,14 +150,12 @@ export function createWorkspace({ sessions, notices, exists, file }: WorkspacePo
   const focus = (): void => {
     const state = store.get()
     const { kind } = activePage(state)
-    if (kind === 'note' || kind === 'draft') {
-      editors.whenVisible(state.active, (view) => {
-        if (store.get().active === state.active) focusWhenVisible(view)
-      })
-    } else {
-      isFocusRequested = true
-      requestAnimationFrame(focusIfRequested)
-    }
+    if (kind === 'note' || kind === 'draft') return focusNote(editors, state.active)
+    isFocusRequested = true
+    focusOtherPage(() => {
+      focusIfRequested()
+      return !isFocusRequested
+    })
   }
   const focusIfRequested = (): void => {
     if (isFocusRequested) isFocusRequested = !focusPage()
@@ -183,9 +184,11 @@ export function createWorkspace({ sessions, notices, exists, file }: WorkspacePo
     if (isFocused) focus()
   }
 
+  const save = (): void => saveTabs(placed())
+  afterCursorMoves(save)
   addEventListener('pagehide', () => {
     calm()
-    saveTabs(placed())
+    save()
   })
   return {
     get: store.get,
@@ -198,6 +201,7 @@ export function createWorkspace({ sessions, notices, exists, file }: WorkspacePo
     open,
     focus,
     focusIfRequested,
+    save,
     replacePage: (page, next) =>
       commit(mapTabs(store.get(), (tab) => (tab.page === page ? { ...tab, page: next } : tab))),
     openDraft: (filing, where) => {
@@ -279,18 +283,6 @@ function opened(state: Tabs, page: Page, where: Where, isJump: boolean): Tabs {
   const selected = selectTab(state, tab.key)
   if (!isJump && isSamePage(tab.page, page)) return selected
   return changeTab(selected, tab.key, (old) => visit(old, page))
-}
-
-function isVisible(view: EditorView): boolean {
-  return view.dom.getClientRects().length > 0
-}
-
-/** How many frames an editor may take to be uncovered: in a narrow window the list is in front of it. */
-const uncoverFramesMax = 60
-
-function focusWhenVisible(view: EditorView, frames = uncoverFramesMax): void {
-  if (isVisible(view) && view.dom.closest('[inert]') === null) view.focus()
-  else if (frames > 0) requestAnimationFrame(() => focusWhenVisible(view, frames - 1))
 }
 
 /** False: the page has nothing to focus yet. */

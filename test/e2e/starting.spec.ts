@@ -82,7 +82,7 @@ withDevice('keys typed while today’s note opens go into it', async ({ page, de
   await expect(page.getByText('Loading notes…')).toBeAttached()
   // The window is not connected yet.
   await page.keyboard.press('ControlOrMeta+Shift+d')
-  await expect(page.getByRole('textbox', { name: 'Today' })).toBeFocused()
+  await expect(page.getByRole('textbox', { name: 'Typed text' })).toBeFocused()
   await page.keyboard.type('Fir')
   release('status/alive')
   await expect(page.getByText('All notes are saved on this device.').first()).toBeAttached()

@@ -104,8 +104,9 @@ export class Windows {
     const { front } = this
     const others = this.all.filter((window) => window !== front)
     const showing = others.find((window) => noteAt(window.webContents.getURL()) === note)
-    if (showing === undefined) this.#make(noteSize, addressOf(note))
-    else bringToFront(showing)
+    if (showing !== undefined) return bringToFront(showing)
+    const window = this.#make(noteSize, addressOf(note))
+    if (front !== null) passEarlyKeys(front, window)
   }
 
   /** Opens the note in the front window. */

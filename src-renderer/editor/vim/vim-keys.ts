@@ -1,6 +1,14 @@
 import { Compartment, type Extension } from '@codemirror/state'
+import type { EditorView } from '@codemirror/view'
 import type { Readable } from '../../ui/store.ts'
 import { scopedPlugin } from '../scoped-plugin.ts'
+
+const loading = new WeakSet<EditorView>()
+
+/** Until then a key that is meant as a command would be typed. */
+export function isVimLoading(view: EditorView): boolean {
+  return loading.has(view)
+}
 
 /** Vim's keys while the setting is on. Their code loads only then. */
 export function vimKeys(isOn: Readable<boolean>): Extension {
@@ -8,7 +16,10 @@ export function vimKeys(isOn: Readable<boolean>): Extension {
   const off: Extension = []
   const follower = scopedPlugin((view, signal) => {
     const follow = async (): Promise<void> => {
-      const { vimMode } = await (isOn.get() ? import('./vim-mode.ts') : { vimMode: off })
+      if (isOn.get()) loading.add(view)
+      const { vimMode } = await (isOn.get()
+        ? import('./vim-mode.ts').finally(() => loading.delete(view))
+        : { vimMode: off })
       const target = isOn.get() ? vimMode : off
       if (!signal.aborted && slot.get(view.state) !== target)
         view.dispatch({ effects: slot.reconfigure(target) })

@@ -1,6 +1,8 @@
 /** What Settings offers for daily notes. */
+
 import { isDailyTemplate } from '../../../src-shared/daily/templates.ts'
 import { attempt } from '../../bridge/bridge.ts'
+import { keysWaitUntil } from '../../ui/held-keys/held-keys.ts'
 import { when } from '../../ui/store.ts'
 import { createStoredFlag } from '../../ui/stored.ts'
 import { isPlainStart } from '../../workspace/stored-tabs.ts'
@@ -12,20 +14,26 @@ export const opensTodayAtStart = createStoredFlag('quire.today-at-start')
 export function openTodayIfEnabled(ports: DailyPorts): void {
   if (!opensTodayAtStart.get() || !isPlainStart()) return
   const isLoaded = () => ports.store.get().phase !== 'loading'
-  when(ports.store, isLoaded, () => void openToday(ports))
+  when(ports.store, isLoaded, () => openToday(ports))
+  // The note of last time is shown meanwhile, and must not get the keys.
+  keysWaitUntil(() => (isLoaded() ? 'over' : 'waiting'))
 }
 
 /** Creates the template if there is none. It is found by its title and notebook, so they are not translated. */
-export async function openDailyTemplate(ports: DailyPorts): Promise<void> {
+export async function openDailyTemplate(ports: DailyPorts): Promise<boolean> {
   const { bridge, notices, store, router } = ports
   // Of several, the device uses the one with the lowest id.
   const [id] = [...store.get().byId.values()]
     .filter(isDailyTemplate)
     .map((note) => note.id)
     .sort()
-  if (id !== undefined) return router.openAt(id)
+  if (id !== undefined) {
+    router.openAt(id)
+    return true
+  }
   const template = { title: 'Daily', notebook: 'Templates', body: '# {{date}}\n\n' }
   const created = await attempt(bridge.call('notes/create', template))
   if (created.ok) router.openAt(created.value.id, { at: { offset: template.body.length } })
   else notices.notify(created.error)
+  return created.ok
 }

@@ -1,5 +1,6 @@
 import { flushSync } from 'react-dom'
 import { deferred } from '../../ui/deferred.tsx'
+import { keysWaitFor } from '../../ui/held-keys/held-keys.ts'
 import type { Feature } from '../../workspace/feature.tsx'
 import type { Services } from '../../workspace/services.ts'
 import { openNeighborDay, openToday } from './daily-actions.ts'
@@ -10,7 +11,7 @@ const DailySection = deferred(async () => (await import('./daily-section.tsx')).
 export function dailyFeature(services: Services): Feature {
   const editTemplate = (leave: () => void) => (): void => {
     flushSync(leave)
-    void openDailyTemplate(services)
+    keysWaitFor(openDailyTemplate(services))
   }
   return {
     commands: {
@@ -18,7 +19,7 @@ export function dailyFeature(services: Services): Feature {
       'go.day-after': () => openNeighborDay(services, 'after'),
       'go.today': () => {
         services.layout.showNotes('main')
-        void openToday(services)
+        openToday(services)
       },
     },
     slots: {

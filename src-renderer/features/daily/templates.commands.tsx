@@ -25,7 +25,7 @@ export function commands(services: Services): CommandTable {
       const { filter } = browse.get()
       const listed = filter.kind === 'notebook' ? filter.notebook : null
       const notebook = isTemplate({ notebook: listed, trashed: false }) ? null : listed
-      void createFromTemplate(services, template, { title, notebook })
+      createFromTemplate(services, template, { title, notebook })
     }
     const validate = ({ length }: string): string | null =>
       length > titleLengthMax
@@ -37,7 +37,7 @@ export function commands(services: Services): CommandTable {
   }
   return {
     'template.insert': {
-      run: () => pick(t('Insert a template'), (id) => void applyTemplate(services, id)),
+      run: () => pick(t('Insert a template'), (id) => applyTemplate(services, id)),
       disabledReason: () => {
         const view = layout.get().screen === 'notes' ? workspace.editors.editor.get() : null
         if (view === null) return t('Open a note first.')

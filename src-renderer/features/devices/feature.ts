@@ -1,3 +1,4 @@
+import { focusSoon } from '../../ui/held-keys/focus-soon.ts'
 import type { Feature } from '../../workspace/feature.tsx'
 import type { Services } from '../../workspace/services.ts'
 import { createPairing, providePairing } from './devices-store.ts'
@@ -9,9 +10,7 @@ export function devicesFeature({ bridge, layout }: Services): Feature {
       'devices.open': layout.showDevices,
       'devices.add': () => {
         layout.showDevices()
-        requestAnimationFrame(() =>
-          document.querySelector<HTMLElement>('.by-address input')?.focus(),
-        )
+        focusSoon(() => document.querySelector<HTMLElement>('.by-address input'))
       },
     },
   }

@@ -8,6 +8,7 @@ import { useNameOf, useReadOnlyReason } from '../../bridge/status.ts'
 import { type NoticeAction, useNotices } from '../../ui/announce.ts'
 import { Button } from '../../ui/button.tsx'
 import { deferred } from '../../ui/deferred.tsx'
+import { useKeysWait } from '../../ui/held-keys/use-keys-wait.ts'
 import { useStore } from '../../ui/store.ts'
 import { useNow } from '../../ui/time.ts'
 import { useRouter } from '../../workspace/router.ts'
@@ -65,6 +66,7 @@ function PendingReviews({ note }: { readonly note: NoteSummary }) {
     if (isOnlyCarried) notices.notify(notYet())
     else show((session && markAtCursor(session.state)) ?? 'first')
   }, [isRequested, isUndecided, isOnlyCarried, pane.request, session, show, notices])
+  useKeysWait(isRequested || (opened !== null && reviews === null) ? 'waiting' : 'over')
   const wanted = opened === 'first' ? null : opened
   const review = reviews?.find(({ id }) => id === (wanted?.review ?? edited)) ?? reviews?.[0]
   const close = () => open(null)

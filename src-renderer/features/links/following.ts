@@ -14,6 +14,7 @@ import { errorMessage, type WindowBridge } from '../../bridge/bridge.ts'
 import type { NoteLink } from '../../editor/preview/link-ports.ts'
 import { notebookProblem, titleProblem } from '../../notes/name-problems.ts'
 import type { Notices } from '../../ui/announce.ts'
+import { keysWaitFor } from '../../ui/held-keys/held-keys.ts'
 import { type OpenOptions, whereForLink } from '../../workspace/open-options.ts'
 import type { LinkStore } from './link-store.ts'
 
@@ -58,22 +59,25 @@ export function createFollowing(
     const id = noteInLink(address)
     return id && presentId(id, (each) => Boolean(summary(each)))
   }
-  const follow = async (from: NoteId | null, link: NoteLink, event: Gesture): Promise<void> => {
+  /** False: nothing was opened. */
+  const follow = async (from: NoteId | null, link: NoteLink, event: Gesture): Promise<boolean> => {
     const id = link.name === '' ? from : (idIn(link.name) ?? (await store.resolve(from, link))?.id)
-    if (id) return open(id, link, event)
-    if (link.name === '') return
+    if (id) open(id, link, event)
+    if (id || link.name === '') return true
     const created = await create(from, link.name)
-    if (isNoteId(created)) openAt(created, { where: whereForLink(event) })
-    else notices.notify(created)
+    if (!isNoteId(created)) return notices.report(created)
+    openAt(created, { where: whereForLink(event) })
+    return true
   }
   /** One after the other, so that a double click creates one note. */
-  let last = Promise.resolve()
+  let last = Promise.resolve(true)
   return {
     open,
     follow: (from, link, event) => {
       last = last
         .then(() => follow(from, link, event))
-        .catch((error) => notices.notify(errorMessage(error)))
+        .catch((error) => notices.report(errorMessage(error)))
+      keysWaitFor(last)
     },
     openAddress: (address, event) => {
       const id = idIn(address.split('#')[0] ?? '')

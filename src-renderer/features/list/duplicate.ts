@@ -10,16 +10,16 @@ import { displayTitle } from '../../workspace/open-button.tsx'
 import type { Services } from '../../workspace/services.ts'
 import { copyTitle, withTitleLine } from './copy-title.ts'
 
-/** Creates a copy of the note and opens it. The copy has a title of its own, so that links keep going to the original. */
+/** Creates a copy of the note and opens it; false if it could not. The copy has a title of its own, so that links keep going to the original. */
 export async function duplicate(
   { bridge, store, browse, workspace, router, layout, notices }: Services,
   { id, title, tags, notebook, icon }: NoteSummary,
-): Promise<void> {
+): Promise<boolean> {
   // The open note may have keystrokes that the device has yet to get.
   const session = workspace.editors.session.get()
   const isOpen = session?.id === id && session.status.get().phase === 'open'
   const text = isOpen ? session.text : await bridge.call('links/text', { id })
-  if (text === null) return notices.notify(t('Couldn’t duplicate the note. It was deleted.'))
+  if (text === null) return notices.report(t('Couldn’t duplicate the note. It was deleted.'))
   const titles = Array.from(store.get().byId.values(), (note) => note.title)
   const name = copyTitle(title || displayTitle(title), titles)
   const body = withTitleLine(await bridge.call('files/relink', { note: id, text }), title, name)
@@ -31,7 +31,10 @@ export async function duplicate(
     notebook,
     icon,
   })
-  if (!created.ok) return notices.notify(errorText(created.error), null, [id])
+  if (!created.ok) {
+    notices.notify(errorText(created.error), null, [id])
+    return false
+  }
   const copy = created.value.id
   const trashCopy = await undoOfAdding(store, [copy])
   // The copy is neither pinned nor archived, and has no conflicts.
@@ -46,4 +49,5 @@ export async function duplicate(
     return error
   }
   notices.notify(t('Duplicated the note.'), undoAction(undo), [id])
+  return true
 }

@@ -1,5 +1,6 @@
 import { createRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { focusSoon } from '../../ui/held-keys/focus-soon.ts'
 import { nameDialog } from '../../ui/name-dialog.tsx'
 import { createStore } from '../../ui/store.ts'
 import type { Feature } from '../../workspace/feature.tsx'
@@ -62,10 +63,9 @@ export function listFeature({
       'view.compact': () => compactRows.set(!compactRows.get()),
       'find.all': () => {
         show('all')()
-        // At once, or the next letters would go into the note. A field that was hidden until now takes the focus a frame later.
-        field.current?.select()
-        requestAnimationFrame(() => {
-          if (document.activeElement !== field.current) field.current?.select()
+        focusSoon(() => {
+          field.current?.select()
+          return field.current
         })
       },
       'search.save': {

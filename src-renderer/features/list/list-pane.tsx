@@ -8,6 +8,7 @@ import { type Filter, sidebarCountsOf, titleOf } from '../../notes/browse.ts'
 import { useBrowse } from '../../notes/browse-store.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
+import { keysWaitFor } from '../../ui/held-keys/held-keys.ts'
 import { createService } from '../../ui/service.ts'
 import { useSelected, useStore } from '../../ui/store.ts'
 import type { PageProps } from '../../workspace/feature.tsx'
@@ -63,11 +64,15 @@ function SearchField() {
       ? t('Search all notes')
       : t('Search all notes, starting in “{place}”', { place: titleOf(filter) })
   const box = useRef<HTMLDivElement>(null)
-  const openFirst = (): void => {
+  const openFirstResult = async (): Promise<boolean> => {
+    // Users often press Enter before the results arrive. Wait for them, and one frame for the list to render.
+    await browse.answer()
+    await new Promise(requestAnimationFrame)
     const find = (selector: string) =>
       box.current?.parentElement?.querySelector<HTMLElement>(selector)
     find('[role="listbox"], .other-files button')?.focus()
     find('.note-row, .other-files button')?.click()
+    return true
   }
   const begin = (start: string): void => {
     browse.search(start)
@@ -80,8 +85,7 @@ function SearchField() {
       browse.search('')
     } else if (event.key === 'ArrowDown' || event.key === 'Enter') {
       event.preventDefault()
-      // Users often press Enter before the results arrive. Wait for them, and one frame for the list to render.
-      void browse.answer().then(() => requestAnimationFrame(openFirst))
+      keysWaitFor(openFirstResult())
     }
   }
   return (

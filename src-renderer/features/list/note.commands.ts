@@ -1,6 +1,7 @@
 import { t, tIn } from '../../../src-shared/i18n/translate.ts'
 import { errorMessage } from '../../bridge/bridge.ts'
 import type { CommandTable } from '../../commands/commands.ts'
+import { keysWaitFor } from '../../ui/held-keys/held-keys.ts'
 import type { Services } from '../../workspace/services.ts'
 
 export function commands(services: Services): CommandTable {
@@ -21,9 +22,11 @@ export function commands(services: Services): CommandTable {
       run: () => {
         const note = router.current()
         if (note === undefined) return
-        import('./duplicate.ts')
-          .then(({ duplicate }) => duplicate(services, note))
-          .catch((error: unknown) => notices.notify(errorMessage(error)))
+        keysWaitFor(
+          import('./duplicate.ts')
+            .then(({ duplicate }) => duplicate(services, note))
+            .catch((error: unknown) => notices.report(errorMessage(error))),
+        )
       },
       disabledReason: unlessInTrash,
     },

@@ -10,6 +10,7 @@ import { useOrganise } from '../../notes/organise.ts'
 import type { NoteSession } from '../../session/session.ts'
 import { useNotices } from '../../ui/announce.ts'
 import { Button, classes } from '../../ui/button.tsx'
+import { keysWaitFor } from '../../ui/held-keys/held-keys.ts'
 import { useSelected, useStore } from '../../ui/store.ts'
 import { type PageProps, Slot } from '../../workspace/feature.tsx'
 import { useRouter } from '../../workspace/router.ts'
@@ -90,16 +91,17 @@ function NoteStrip({ session, note }: SessionProps) {
   const phase = useSelected(session.status, (status) => status.phase)
   const problem = useSelected(session.status, (status) => status.problem)
   const { run } = useCommands()
-  const saveCopy = async (): Promise<void> => {
+  const saveCopy = async (): Promise<boolean> => {
     const created = await attempt(bridge.call('notes/create', { body: session.text }))
     if (created.ok) router.open(created.value.id, 'text')
     else notices.notify(created.error)
+    return created.ok
   }
   if (phase === 'gone') {
     return (
       <div className="note-strip" role="status">
         <p>{t('This note was permanently deleted. You can still save its text.')}</p>
-        <Button onClick={() => void saveCopy()}>{t('Save as a new note')}</Button>
+        <Button onClick={() => keysWaitFor(saveCopy())}>{t('Save as a new note')}</Button>
       </div>
     )
   }

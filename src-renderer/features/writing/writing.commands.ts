@@ -22,15 +22,22 @@ import { toggleReading, toggleSource } from '../../editor/preview/mode-switch.ts
 import { startProperty } from '../../editor/properties/properties.ts'
 import { foreignFrontMatterIn } from '../../editor/properties/properties-state.ts'
 import { asOneUndoStep, redoWithGroups, undoWithGroups } from '../../session/undo-groups.ts'
+import { runWhen } from '../../ui/held-keys/held-keys.ts'
 import { isInPdf } from '../../workspace/command-needs.ts'
 import type { Services } from '../../workspace/services.ts'
 
 /** The commands that edit, format and fold the open note. */
 export function commands({ workspace, notices }: Services): CommandTable {
   const inEditor = (command: (view: EditorView) => unknown) => (): void => {
-    const view = workspace.editors.editor.get()
-    view?.focus()
-    if (view !== null) command(view)
+    const { editor, session } = workspace.editors
+    runWhen(
+      () => editor.get() !== null || session.get()?.status.get().phase !== 'opening',
+      () => {
+        const view = editor.get()
+        view?.focus()
+        if (view !== null) command(view)
+      },
+    )
   }
   // On macOS a text field gets these keys only through the menu, also where no note is open.
   const alsoInField = (name: string, command: (view: EditorView) => unknown): Command => ({

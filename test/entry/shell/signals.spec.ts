@@ -36,6 +36,25 @@ function untilInPage(shell: Shell, what: string, script: string): Promise<unknow
   )
 }
 
+test('after a renderer was killed, typing goes on at the cursor', async ({ machine }) => {
+  const { display } = machine
+  const shell = Shell.start(machine)
+  const { app } = shell
+  await display.focus(await display.window('Quire'))
+  await display.type('Buy milk')
+  await expect.poll(() => app.texts()).toEqual(['Buy milk'])
+  await display.keys('ctrl+Left')
+  await untilInPage(shell, 'the cursor', `localStorage['quire.tabs'].includes('"head":4')`)
+  await untilInPage(shell, 'an idle page', `!Object.keys(localStorage).join().includes('.busy.')`)
+
+  const killed = renderers(machine)
+  for (const pid of killed) process.kill(pid, 'SIGKILL')
+  await app.until('a new renderer', () => renderers(machine).some((pid) => !killed.includes(pid)))
+  await untilInPage(shell, 'the new page', 'true')
+  await display.type('some oat ')
+  await expect.poll(() => app.texts()).toEqual(['Buy some oat milk'])
+})
+
 test('a window whose renderer is killed comes back with its note, until that happens too often', async ({
   machine,
 }) => {

@@ -8,12 +8,15 @@ function commandsWith(table: CommandTable, missing: string | null = null) {
   const others = entries.filter(({ id }) => !(id in table)).map(({ id }) => [id, () => undefined])
   const notices = createNotices()
   const tables = [table, Object.fromEntries(others)]
-  return { ...createCommands(tables, { notices, missing: () => missing }), notices }
+  return {
+    ...createCommands(tables, { notices, missing: () => missing, isNoteComing: () => false }),
+    notices,
+  }
 }
 
 test('the window does not start if a command has no action, or two', () => {
   const all = Object.fromEntries(entries.map(({ id }) => [id, () => undefined]))
-  const ports = { notices: createNotices(), missing: () => null }
+  const ports = { notices: createNotices(), missing: () => null, isNoteComing: () => false }
   expect(() => createCommands([{ ...all, 'tab.new': undefined }], ports)).toThrow('tab.new')
   expect(() => createCommands([all, { 'note.pin': () => undefined }], ports)).toThrow('note.pin')
 })

@@ -1,8 +1,12 @@
-import type { Command } from '@codemirror/view'
+import type { Command, EditorView } from '@codemirror/view'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { derivedTitle } from '../../../../src-shared/notes/title.ts'
 import { insertBlock } from '../../../editor/formatting/block-commands.ts'
+import { modeOf } from '../../../editor/preview/mode.ts'
 import { ownTitleOf } from '../../../editor/title/title-place.ts'
+import { focusTriesMax } from '../../../ui/held-keys/focus-soon.ts'
+import { keysWaitUntil } from '../../../ui/held-keys/held-keys.ts'
+import { focusedElement } from '../../../ui/held-keys/holding-field.ts'
 import { fenceIdAt } from './fence-ids.ts'
 
 /** The fences whose view has yet to lead the user through its filter and columns. */
@@ -30,6 +34,21 @@ function fenceOf(layout: NewLayout, name: string): string {
   ].join('\n')
 }
 
+/** The new view's first panel takes the focus, once the code of views has loaded. */
+function awaitPanel(view: EditorView, fence: number): void {
+  let tries = 0
+  keysWaitUntil(
+    () => {
+      if (focusedElement()?.closest('[popover]')) return 'over'
+      // Source mode draws no view.
+      if (modeOf(view.state) !== 'live' || !view.dom.isConnected) return 'over'
+      if (!newFences.has(fence)) tries += 1
+      return tries < focusTriesMax ? 'waiting' : 'over'
+    },
+    { yields: true },
+  )
+}
+
 /** The cursor ends below the fence, so that its YAML does not show. */
 export function insertView(layout: NewLayout): Command {
   return (view) => {
@@ -44,11 +63,14 @@ export function insertView(layout: NewLayout): Command {
     return insertBlock(`${heading}${fenceOf(layout, name)}\n‸`)({
       state,
       dispatch: (transaction) => {
+        let fence = -1
         transaction.changes.iterChanges((_from, _to, start, _end, inserted) => {
           const from = start + inserted.toString().indexOf('```')
-          newFences.add(fenceIdAt(transaction.state, from))
+          fence = fenceIdAt(transaction.state, from)
+          newFences.add(fence)
         })
         view.dispatch(transaction)
+        awaitPanel(view, fence)
       },
     })
   }

@@ -18,6 +18,7 @@ import {
 import { isSameData } from '../../../../src-shared/views/editing/yaml-data.ts'
 import { errorMessage, useBridge } from '../../../bridge/bridge.ts'
 import { useNotices } from '../../../ui/announce.ts'
+import { keysWaitFor } from '../../../ui/held-keys/held-keys.ts'
 import { useWorkspace } from '../../../workspace/workspace.ts'
 import type { ViewActions } from '../layouts/view-actions.ts'
 import type { View } from '../use-view.ts'
@@ -56,9 +57,9 @@ export function useViewActions(view: View, index: number, writer: BaseWriter | n
       changeView((fields) => setColumns(change(columnsIn(fields, shown)))(fields))
     }
     let isCreating = false
-    const create = async (...[group]: Parameters<ViewActions['newNote']>): Promise<void> => {
+    const create = async (...[group]: Parameters<ViewActions['newNote']>): Promise<boolean> => {
       const { request, result } = latest.current.view
-      if (request === null) return
+      if (request === null) return false
       const asked = { ...request, group: group && JSON.stringify(group.value) }
       const { body: plain, notebook, isGroupGone } = await bridge.call('views/draft', asked)
       const property = result?.groupBy?.property ?? null
@@ -69,11 +70,12 @@ export function useViewActions(view: View, index: number, writer: BaseWriter | n
           : setProperty(plain, property, { kind: 'set', value })
       const body = set?.ok ? set.value.text : plain
       workspace.openDraft(notebook === null ? null : { notebook })
-      if (body === '') return
+      if (body === '') return true
       // The first line below the properties becomes the title.
       const start = frontMatterOf(body)?.end ?? 0
       const anchor = start + body.slice(start).search(/\n|$/)
       workspace.editors.session.get()?.prefill(body, anchor)
+      return true
     }
     return {
       changeBase,
@@ -100,11 +102,13 @@ export function useViewActions(view: View, index: number, writer: BaseWriter | n
       newNote: (group) => {
         if (isCreating) return // a double click makes one note
         isCreating = true
-        void create(group)
-          .catch((error: unknown) => notices.notify(errorMessage(error)))
-          .finally(() => {
-            isCreating = false
-          })
+        keysWaitFor(
+          create(group)
+            .catch((error: unknown) => notices.report(errorMessage(error)))
+            .finally(() => {
+              isCreating = false
+            }),
+        )
       },
     }
   }, [bridge, notices, workspace])

@@ -1,0 +1,72 @@
+import { useEffect, useRef } from 'react'
+import { flushSync } from 'react-dom'
+import { t } from '../../src-shared/i18n/translate.ts'
+import { copyText } from '../bridge/clipboard.ts'
+import { useNotices } from '../ui/announce.ts'
+import { Button } from '../ui/button.tsx'
+import { Dialog, DialogActions, first } from '../ui/dialog.tsx'
+import { undelivered } from '../ui/held-keys/held-keys.ts'
+import { useStore } from '../ui/store.ts'
+import { useLayout } from '../workspace/layout-store.ts'
+import { useRouter } from '../workspace/router.ts'
+import './undelivered-keys.css'
+
+/** Offers typed text that reached no target: in a dialog, which also takes the rest of the sentence, or else by a notice. */
+export function UndeliveredKeys() {
+  const notices = useNotices()
+  const offer = useStore(undelivered)
+  useEffect(() => {
+    if (offer === null || offer.isInterrupted) return
+    undelivered.set(null)
+    notices.notify(t('What you typed wasn’t written anywhere.'), {
+      label: t('Show'),
+      run: () => undelivered.set({ ...offer, isInterrupted: true }),
+    })
+  }, [offer, notices])
+  return offer?.isInterrupted ? <OfferDialog key={offer.text} text={offer.text} /> : null
+}
+
+function OfferDialog({ text }: { readonly text: string }) {
+  const notices = useNotices()
+  const layout = useLayout()
+  const router = useRouter()
+  const field = useRef<HTMLTextAreaElement>(null)
+  const typed = (): string => field.current?.value ?? text
+  const save = (): void => {
+    const body = typed()
+    flushSync(() => undelivered.set(null))
+    layout.showNotes('main')
+    router.newNote(body)
+  }
+  const copy = (): void =>
+    void copyText(typed()).then(
+      () => undelivered.set(null),
+      () => notices.notify(t('Couldn’t copy')),
+    )
+  return (
+    <Dialog
+      title={t('Typed text')}
+      onClose={() => undelivered.set({ text: typed(), isInterrupted: false })}
+    >
+      <div className="dialog-body">
+        <p>{t('What you typed wasn’t written anywhere.')}</p>
+        <textarea
+          ref={field}
+          className="undelivered-text"
+          aria-label={t('Typed text')}
+          rows={5}
+          defaultValue={text}
+          {...first}
+          onFocus={({ target }) => target.setSelectionRange(target.textLength, target.textLength)}
+        />
+      </div>
+      <DialogActions>
+        <Button onClick={() => undelivered.set(null)}>{t('Discard')}</Button>
+        <Button onClick={copy}>{t('Copy')}</Button>
+        <Button variant="main" onClick={save}>
+          {t('Save as a new note')}
+        </Button>
+      </DialogActions>
+    </Dialog>
+  )
+}

@@ -1,0 +1,49 @@
+/** Moves the focus into the active pane. Keys wait until its page is there to take them. */
+import type { EditorView } from '@codemirror/view'
+import { isVimLoading } from '../editor/vim/vim-keys.ts'
+import { focusTriesMax } from '../ui/held-keys/focus-soon.ts'
+import { advance, keysWaitUntil, type WaitState } from '../ui/held-keys/held-keys.ts'
+import type { PaneEditors } from './pane-editors.ts'
+
+export function isVisible(view: EditorView): boolean {
+  return view.dom.getClientRects().length > 0
+}
+
+/** Fails if the note is gone, or if the pane goes on to another page first. */
+export function focusNote(editors: PaneEditors, pane: number): void {
+  const session = editors.session.get()
+  let isFirst = true
+  let tries = 0
+  const check = (): WaitState => {
+    // A dialog that has just run the command is about to close.
+    const mayClose = isFirst
+    isFirst = false
+    if (document.querySelector('dialog[open]') !== null) return mayClose ? 'waiting' : 'over'
+    if (session === null || editors.session.get() !== session) return 'failed'
+    const { phase, isEarly } = session.status.get()
+    if (phase === 'missing') return 'failed'
+    const view = editors.viewOf(pane)
+    if (view === null || isEarly || isVimLoading(view)) return 'waiting'
+    // In a narrow window the list is in front of the editor.
+    if (!isVisible(view) || view.dom.closest('[inert]') !== null) {
+      tries += 1
+      return tries < focusTriesMax ? 'waiting' : 'failed'
+    }
+    view.focus()
+    return 'over'
+  }
+  keysWaitUntil(check, { yields: true })
+  editors.whenVisible(pane, () => queueMicrotask(advance))
+}
+
+/** `tryFocus` returns whether it is done. A page may have nothing to focus, so keys wait for long only while its code loads. */
+export function focusOtherPage(tryFocus: () => boolean): void {
+  let tries = 0
+  const check = (): WaitState => {
+    const isLoading = document.querySelector('.is-active .page-bar[aria-busy]') !== null
+    if (!isLoading) tries += 1
+    // At the first try, the page before is still there.
+    return (tries > 1 && tryFocus()) || tries >= focusTriesMax ? 'over' : 'waiting'
+  }
+  keysWaitUntil(check, { yields: true })
+}

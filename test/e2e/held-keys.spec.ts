@@ -1,0 +1,292 @@
+/** Keys that are typed before their target is there. `slow-commands.spec.ts` tries every command; here are the kinds of key. */
+import AxeBuilder from '@axe-core/playwright'
+import { expect, type Page } from '@playwright/test'
+import { overdueMs, waitMsMax } from '../../src-renderer/ui/held-keys/limits.ts'
+import type { CallName } from '../../src-shared/ipc/calls.ts'
+import { wordKey } from './support/keys.ts'
+import { press, runCommand, test } from './support/open-note.ts'
+import { slowDown } from './support/slow-device.ts'
+import type { TestDevice } from './support/test-device.ts'
+
+const source = 'See [[Fresh]]'
+
+function gate(): { readonly passed: Promise<undefined>; readonly open: () => void } {
+  let open = (): void => {}
+  const passed = new Promise<undefined>((resolve) => {
+    open = () => resolve(undefined)
+  })
+  return { passed, open }
+}
+
+/** Holds back a call until the result is called. */
+function holdBack(device: TestDevice, call: CallName): () => void {
+  const { passed, open } = gate()
+  device.proxy.responses[call] = () => passed
+  return open
+}
+
+const followLink = (page: Page) => press(page, 'ControlOrMeta+End', 'ArrowLeft', 'Alt+Enter')
+const offer = (page: Page) => page.getByRole('dialog', { name: 'Typed text' })
+const texts = (device: TestDevice) => async () =>
+  Promise.all((await device.notes()).map(({ id }) => device.text(id)))
+
+test('Enter, Backspace, arrows, shortcuts and a paste arrive in order', async ({
+  page,
+  device,
+  note,
+}) => {
+  await note.open(source)
+  await press(page, 'ControlOrMeta+Home', 'Shift+ArrowRight', 'ControlOrMeta+c')
+  const release = holdBack(device, 'notes/create')
+  await followLink(page)
+  await page.keyboard.type('- onx')
+  await press(page, 'Backspace', 'e', 'Enter', 'ControlOrMeta+v', 'o', 'Space', 'n', 'o')
+  await press(page, `${wordKey}+Backspace`, 'ControlOrMeta+b', 'a', 'c', 'ArrowLeft', 'b')
+  await expect(page.getByLabel('Typed text')).toHaveValue('- one\nSo acb')
+  release()
+  await expect.poll(texts(device)).toEqual([source, '- one\n- So **abc**'])
+})
+
+test('keys after a second command wait for that one', async ({ page, device, note }) => {
+  await device.add({ title: 'Bread', body: 'rye', age: 5 })
+  await note.open(source)
+  const release = holdBack(device, 'notes/create')
+  await followLink(page)
+  await page.keyboard.type('first')
+  await press(page, 'ControlOrMeta+p')
+  await page.keyboard.type('Bred')
+  await press(page, 'ArrowLeft', 'a', 'Enter')
+  await page.keyboard.type('dark ')
+  await press(page, 'ControlOrMeta+k', 'Escape')
+  await page.keyboard.type('sour ')
+  release()
+  await expect.poll(texts(device)).toEqual(['dark sour rye', source, 'first'])
+})
+
+test('a dead key and an input method’s word stay whole when the note arrives in their middle', async ({
+  page,
+  device,
+  note,
+}) => {
+  await note.open(source)
+  const session = await page.context().newCDPSession(page)
+  const compose = (text: string) =>
+    session.send('Input.imeSetComposition', {
+      text,
+      selectionStart: text.length,
+      selectionEnd: text.length,
+    })
+  const release = holdBack(device, 'notes/create')
+  await followLink(page)
+  await page.keyboard.type('caf')
+  await compose('´')
+  await session.send('Input.insertText', { text: 'é' })
+  await compose('に')
+  release()
+  await expect(page.getByLabel('Title', { exact: true })).toHaveValue('Fresh')
+  await compose('にほん')
+  await session.send('Input.insertText', { text: '日本' })
+  await page.keyboard.type('!')
+  await expect.poll(texts(device)).toEqual([source, 'café日本!'])
+})
+
+test('if the note cannot be created, the text is offered and written nowhere else', async ({
+  page,
+  device,
+  note,
+}) => {
+  const impossible = 'See [[../../Fresh]]'
+  await note.open(impossible)
+  const release = holdBack(device, 'links/resolve')
+  await page.reload()
+  await expect(page.locator('.cm-content')).toBeFocused()
+  await followLink(page)
+  await page.keyboard.type('Call\nthe ')
+  release()
+  await expect(offer(page).getByRole('textbox')).toBeFocused()
+  await page.keyboard.type('plumber')
+  await press(page, 'Escape')
+  await page.getByRole('button', { name: 'Show', exact: true }).click()
+  await expect(offer(page).getByRole('textbox')).toHaveValue('Call\nthe plumber')
+  expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations).toEqual([])
+  expect(await texts(device)()).toEqual([impossible])
+  await offer(page).getByRole('button', { name: 'Save as a new note' }).click()
+  await expect.poll(texts(device)).toEqual([impossible, 'Call\nthe plumber'])
+})
+
+test('a wait for a device that hangs ends by a click, by Escape, or in time', async ({
+  page,
+  device,
+  note,
+}) => {
+  await note.open(source)
+  holdBack(device, 'daily/open')
+  const pass = (ms: number) =>
+    page.evaluate((skipped) => {
+      const now = performance.now.bind(performance)
+      performance.now = () => now() + skipped
+    }, ms)
+  for (const end of [
+    () => page.mouse.click(400, 600),
+    () => pass(overdueMs).then(() => press(page, 'Escape')),
+    () => pass(waitMsMax),
+  ]) {
+    await press(page, 'ControlOrMeta+Shift+d')
+    await page.keyboard.type('Long day')
+    await end()
+    await expect(offer(page).getByRole('textbox')).toHaveValue('Long day')
+    await offer(page).getByRole('button', { name: 'Discard' }).click()
+  }
+  expect(await texts(device)()).toEqual([source])
+})
+
+test('with Vim keys, Go to note takes the title, and the next note takes commands', async ({
+  page,
+  device,
+  note,
+}) => {
+  await page.addInitScript(() => localStorage.setItem('quire.vim', 'true'))
+  await device.add({ title: 'Odd jobs', body: 'paint', age: 5 })
+  await note.open('one\ntwo')
+  await expect(page.getByText('--NORMAL--')).toBeVisible()
+  slowDown(device)
+  await press(page, 'ControlOrMeta+p')
+  await page.keyboard.type('Odd jobs\nA the door')
+  await press(page, 'Escape', '0', 'x')
+  await expect.poll(texts(device)).toEqual(['aint the door', 'one\ntwo'])
+})
+
+test('with Vim keys, a dialog that loads late takes the keys, and so does Vim after a reload', async ({
+  page,
+  note,
+}) => {
+  await page.addInitScript(() => {
+    localStorage.setItem('quire.vim', 'true')
+    Object.assign(window, { requestIdleCallback: () => 0 })
+  })
+  await note.open('one\ntwo')
+  await expect(page.getByText('--NORMAL--')).toBeVisible()
+  const holdFile = async (name: RegExp): Promise<() => void> => {
+    const { passed, open } = gate()
+    await page.route(name, (route) => passed.then(() => route.continue()))
+    return open
+  }
+  const releaseDialog = await holdFile(/deleted-text-dialog.*\.js/)
+  await runCommand(page, 'Find deleted text')
+  await page.keyboard.type('odd')
+  releaseDialog()
+  await expect(page.getByRole('dialog').locator('input').first()).toHaveValue('odd')
+  const releaseVim = await holdFile(/vim-mode.*\.js/)
+  await page.reload()
+  await expect(page.locator('.cm-content')).toBeVisible()
+  await page.keyboard.type('jA!')
+  releaseVim()
+  await note.becomes('one\ntwo!')
+})
+
+test('after a reload, typing goes on at the cursor', async ({ page, device, note }) => {
+  await note.open('one\ntwo\nthree')
+  await press(page, 'ArrowDown', 'End')
+  const release = holdBack(device, 'notes/open')
+  await page.reload()
+  await page.keyboard.type(' and')
+  release()
+  await page.keyboard.type(' a half')
+  await note.becomes('one\ntwo and a half\nthree')
+})
+
+test('typing at the start goes into today’s note, if that is to open', async ({
+  page,
+  device,
+  note,
+}) => {
+  await note.open('Milk')
+  await page.evaluate(() => localStorage.setItem('quire.today-at-start', 'true'))
+  const release = holdBack(device, 'notes/summaries')
+  const next = await page.context().newPage()
+  await next.goto(device.open)
+  await expect(next.locator('.cm-content')).toHaveText('Milk')
+  await next.keyboard.type('Long day')
+  release()
+  await expect.poll(texts(device)).toEqual(['Milk', expect.stringMatching(/Long day$/)])
+  await next.close()
+})
+
+test('Find waits until a draft has become a note', async ({ page, device, note }) => {
+  await note.open('Milk')
+  const release = holdBack(device, 'notes/create')
+  await press(page, 'Alt+n')
+  await page.keyboard.type('Rye bread')
+  await press(page, 'ControlOrMeta+f')
+  await page.keyboard.type('bread')
+  release()
+  await expect(page.locator('[main-field]')).toHaveValue('bread')
+  await expect.poll(texts(device)).toEqual(['Milk', 'Rye bread'])
+})
+
+test('a search that is entered at once opens its own result, and keys follow it', async ({
+  page,
+  device,
+  note,
+}) => {
+  await device.add({ title: 'Bread', body: 'rye', age: 5 })
+  await note.open('Milk')
+  await press(page, 'ControlOrMeta+Shift+F')
+  await page.keyboard.type('milk')
+  await expect(page.getByRole('searchbox')).toHaveValue('milk')
+  await expect(page.getByRole('option')).toHaveCount(1)
+  slowDown(device)
+  await press(page, 'ControlOrMeta+Shift+F')
+  await page.keyboard.type('rye\n\n')
+  await press(page, 'ControlOrMeta+End', 's')
+  await expect.poll(texts(device)).toEqual(['ryes', 'Milk'])
+})
+
+test('Find takes the keys again while its bar is open', async ({ page, note }) => {
+  await note.open('one two')
+  await press(page, 'ControlOrMeta+f', 'o', 'Enter')
+  await page.locator('.cm-line').click()
+  await press(page, 'ControlOrMeta+End', '!', 'ControlOrMeta+f')
+  await page.keyboard.type('two')
+  await expect(page.locator('[main-field]')).toHaveValue('two')
+  await note.becomes('one two!')
+})
+
+test('a new note’s title and text stay whole when the title is left at once', async ({
+  page,
+  device,
+  note,
+}) => {
+  await note.open(source)
+  slowDown(device)
+  await followLink(page)
+  await press(page, 'F2')
+  await page.keyboard.type('Garden plan\nDig the beds')
+  await expect.poll(async () => device.text(1)).toBe('Dig the beds')
+  await expect.poll(async () => (await device.note(1))?.title).toBe('Garden plan')
+})
+
+test('a draft keeps its cursor when the list arrives', async ({ page, device, note }) => {
+  await note.open('Milk')
+  const release = holdBack(device, 'notes/summaries')
+  await page.reload()
+  await press(page, 'Alt+n')
+  await page.keyboard.type('First')
+  release()
+  await expect(page.getByText('Loading notes…')).toHaveCount(0)
+  await page.keyboard.type(' words')
+  await expect.poll(texts(device)).toEqual(['Milk', 'First words'])
+})
+
+test('after a click on a tab, typing goes on in its note', async ({ page, device, note }) => {
+  await note.open('Milk')
+  await press(page, 'End', 'Alt+t')
+  await page.keyboard.type('Bread')
+  await expect(page.getByRole('tab', { name: /Bread/ })).toBeVisible()
+  const release = holdBack(device, 'notes/open')
+  await page.reload()
+  await page.getByRole('tab', { name: /Milk/ }).click()
+  await page.keyboard.type(' and eggs')
+  release()
+  await expect.poll(texts(device)).toEqual(['Milk and eggs', 'Bread'])
+})
