@@ -71,6 +71,7 @@ export function createEditingParts(
       },
       gaveUp: (id, reason) => log.warn(`app: note ${id}: ${reason}`),
       notPurged: (note) => keptNotes.add(note),
+      awaitsRename: (document) => renames.mustPrecede(document),
     },
     Math.max(options.versionFloor, identity.bootCounter * 2 ** 32),
   )

@@ -12,12 +12,20 @@ export const route = 'Route\n- [ ] book the ferry\nSee [[Packing]] #trip\n'
 
 /** Seals all that is pending, and packs it for a device that has none of it. */
 export async function shipmentsOf(device: Device): Promise<Shipment[]> {
+  const shipments = await sealedShipments(device)
+  const { proposer } = await device.member()
+  if (shipments.length < [...proposer.pending].length) throw new Error('nothing was sealed')
+  return shipments
+}
+
+/** The same, without the notes whose edits stay home. */
+export async function sealedShipments(device: Device): Promise<Shipment[]> {
   const { documents, proposer } = await device.member()
   const shipments: Shipment[] = []
   for (const open of [...proposer.pending]) {
     await documents.carried.seal(open)
     const { carried } = open.document.pending
-    if (carried === undefined) throw new Error('nothing was sealed')
+    if (carried === undefined) continue
     const keys = new Set(carried.parcels.map(({ command }) => keyOf(command)))
     shipments.push(toShipment(open.document, carried, keys))
   }

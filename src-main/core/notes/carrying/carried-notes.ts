@@ -53,14 +53,15 @@ export class CarriedNotes {
 
   /** Resolves when the parcels are durable, or the disk has refused them. */
   seal(open: OpenNote): Promise<void> {
-    if (open.late === null) this.#notes.moved(open, seal(open.document))
+    if (open.late === null && this.#maySeal(open.document))
+      this.#notes.moved(open, seal(open.document))
     return open.saving.catch(() => undefined) // the proposer has reported the error
   }
 
   /** Gives a screen that was kept while parcels were committed the text that every other holder shows [G11]. */
   async replayKept(open: OpenNote): Promise<void> {
     const { document } = open
-    if (open.late !== null || this.#replaying.has(open) || !canCarry(document)) return
+    if (open.late !== null || this.#replaying.has(open) || !this.#maySeal(document)) return
     if (isTyping(open, this.#ports.clock.now())) return
     this.#replaying.add(open)
     try {
@@ -90,7 +91,7 @@ export class CarriedNotes {
     const { notes, purged } = this.#ports.state()
     const open = this.#notes.byId.get(id)
     if (purged.has(id) || appliedIndexOf(notes.get(id) ?? null) !== index) return null
-    if (open !== undefined && !canCarry(open.document)) return null
+    if (open !== undefined && !this.#maySeal(open.document)) return null
     const held = new Set(open?.durable?.carried?.parcels.map(({ command }) => keyOf(command)))
     return keys.filter((key) => !held.has(key))
   }
@@ -136,7 +137,7 @@ export class CarriedNotes {
   async #receive(open: OpenNote, shipment: Shipment): Promise<boolean> {
     const { document } = open
     const isLevel = appliedIndexOf(document.note) === shipment.index
-    if (open.late !== null || !isLevel || !canCarry(document)) return false
+    if (open.late !== null || !isLevel || !this.#maySeal(document)) return false
     const arriving = fromShipment(shipment, document)
     if (arriving === null) return false
     const isLong = document.text.length >= longTextLength && arriving.start !== document.text
@@ -149,6 +150,11 @@ export class CarriedNotes {
       () => !this.#ports.proposer.isStopped,
       () => false, // the proposer has reported the error
     )
+  }
+
+  /** Receiving and replaying seal this device's own commands too. */
+  #maySeal(document: Document): boolean {
+    return canCarry(document) && !this.#ports.awaitsRename?.(document)
   }
 
   /** `next` was worked out from `before`, perhaps on another thread. */

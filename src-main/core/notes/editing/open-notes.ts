@@ -51,6 +51,8 @@ export interface DocumentsPorts {
   gaveUp(id: NoteId, reason: string): void
   /** This device's purge was withdrawn, because another device has changed the note. */
   notPurged(note: Note): void
+  /** See `Renames.mustPrecede`. Absent: this device renames nothing. */
+  awaitsRename?(document: Document): boolean
 }
 
 /** The table of the notes that a window has open or that have pending commands, and the changes that all its users share. */

@@ -2,9 +2,10 @@ import type { ConditionWaiter } from '../../../../src-shared/base/condition-wait
 import { type NoteId, newEpoch } from '../../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import type { Random } from '../../../../src-shared/base/random.ts'
-import { draftOfDocument } from '../../../../src-shared/notes/editing/document.ts'
+import { type Document, draftOfDocument } from '../../../../src-shared/notes/editing/document.ts'
 import { changesIn, withMoves } from '../../../../src-shared/notes/editing/moves.ts'
-import { isMove } from '../../../../src-shared/notes/editing/preconditions.ts'
+import { isMove, usesNames } from '../../../../src-shared/notes/editing/preconditions.ts'
+import { unsealedOf } from '../../../../src-shared/notes/editing/queue.ts'
 import { validateNotebook } from '../../../../src-shared/notes/fields.ts'
 import { validateTag } from '../../../../src-shared/notes/replicated/command-check.ts'
 import { encodeRename } from '../../../../src-shared/notes/replicated/command-codec.ts'
@@ -89,6 +90,18 @@ export class Renames {
   /** Whether a rename has not reached the group yet, or may not have. */
   get isRenaming(): boolean {
     return !this.#jobs.isOpen || this.#unsent.length > 0
+  }
+
+  /**
+   * Whether a rename has to reach the log before the note's new commands, because they use its old name again. If another device
+   * carried them there first, the rename would move the note.
+   */
+  mustPrecede(document: Document): boolean {
+    if (!this.isRenaming) return false
+    if (!unsealedOf(document.pending).some((each) => usesNames(each) && !isMove(each))) return false
+    if (!this.#jobs.isOpen) return true
+    const draft = draftOfDocument(document)
+    return draft !== null && this.#unsent.some((job) => changesIn(draft, job).length > 0)
   }
 
   get #unsent(): readonly RenameJob[] {
