@@ -6,6 +6,7 @@ import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { sleptMs } from '../../src-main/core/notes/editing/group-contact.ts'
 import {
   type Group,
   type HeadlessDevice,
@@ -140,7 +141,8 @@ test('editing one line on both sides of a partition keeps both edits and records
 test('the conflict is also recorded when the stopped device was the leader, or stopped only briefly', async () => {
   for (const [who, ms] of [
     ['leader', downtimeMs],
-    ['follower', 100],
+    // A shorter stop is live typing, unless the device happens to be catching up.
+    ['follower', sleptMs + 100],
   ] as const) {
     const { note } = await mergeOffline('milk\n', who, ms)
     await until('a receipt everywhere', async () => {
