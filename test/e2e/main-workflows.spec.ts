@@ -180,6 +180,25 @@ const jobs: Readonly<Record<string, Job>> = {
     // Whoever goes on by keyboard starts from what took its place, and not from nowhere.
     expect(await page.evaluate(() => document.activeElement?.tagName)).not.toBe('BODY')
   },
+
+  '11 delete a note for good, with the files that only it uses': async (page, hands, device) => {
+    for (const name of ['own.txt', 'shared.txt']) await device.attach(name, name)
+    await device.add({ body: 'Kept\n[a](shared.txt)\n' })
+    await device.add({ body: 'Old\n[a](own.txt) [b](shared.txt)\n', trashed: true })
+    await page.goto(device.open)
+    await expect(text(page)).toBeVisible()
+    const sidebar = page.getByRole('navigation', { name: 'Notes' })
+    await hands.press(sidebar.getByRole('button', { name: /^Trash/ }))
+    await expect(text(page)).toContainText('Old')
+    await hands.press(button(page, 'Delete permanently'))
+    const dialog = page.getByRole('dialog', { name: 'Permanently delete this note?' })
+    await hands.into(dialog.getByRole('checkbox', { name: /1 attachment that .*: “own\.txt”$/ }))
+    if (hands !== mouse) await page.keyboard.press('Space')
+    await hands.press(dialog.getByRole('button', { name: 'Delete permanently' }))
+    const files = () => device.api.files.list({ note: null, unused: null })
+    await expect.poll(files).toMatchObject([{ path: 'shared.txt' }])
+    expect(await device.notes()).toMatchObject([{ title: 'Kept' }])
+  },
 }
 
 // Every key is asked after: on a busy machine that takes its time.

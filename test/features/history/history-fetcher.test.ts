@@ -5,14 +5,17 @@ import {
   HistoryFetcher,
   historyRequest,
   idleScanMs,
+  nextScanMs,
+  notesPerScan,
   snapshotScanMs,
 } from '../../../src-main/features/history/history-fetcher.ts'
 import type { History } from '../../../src-main/features/history/storage/history.ts'
 import { Peers } from '../../../src-main/network/net/peer-requests.ts'
 import { fail } from '../../../src-shared/base/outcome.ts'
 import { turns } from '../../app/support/desk.ts'
+import { until } from '../../app/support/devices.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
-import { Author, noteId, openHistory } from './storage/support.ts'
+import { Author, createAll, noteId, openHistory } from './storage/support.ts'
 
 const log = { debug() {}, info() {}, warn() {}, error() {} }
 
@@ -130,4 +133,18 @@ test('a peer’s response is verified, and a malformed request is rejected', asy
   for (const body of [null, {}, { id: noteId }, { id: 'x', from: 0 }, { id: noteId, from: -1 }]) {
     expect(await honest.handle('3', 'history/read', body)).toMatchObject({ ok: false })
   }
+})
+
+test('the scans go on until more notes than `notesPerScan` have their history', async () => {
+  const holder = openHistory(new LyingDisk())
+  const notes = createAll(holder.history, Array(notesPerScan + 1).fill('one'), 1)
+  const joiner = openHistory(new LyingDisk(), notes)
+  const { member } = members({ '2': holder, '3': joiner })
+  const lacking = async () => (await joiner.history.lacking(notes.length)).length
+  expect(await lacking()).toBe(notes.length)
+  member('3').fetcher.scheduleScan(nextScanMs)
+  await until('no history is lacking', async () => {
+    member('3').advance(nextScanMs)
+    return (await lacking()) === 0
+  })
 })

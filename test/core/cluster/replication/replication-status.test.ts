@@ -102,3 +102,12 @@ test('a note is only as safe as the files that it shows', () => {
   expect(rung('1', '3')).toEqual({ state: 'safe', holders: 2, members: 3, filesOn: 2 })
   expect(rung('1', '2', '3')).toEqual({ state: 'all', holders: 3, members: 3 })
 })
+
+test('a member that has lost its log no longer counts as holding what it had acknowledged', () => {
+  const replication = new ReplicationStatus('1')
+  replication.receive(table(2, 10, 7, 5))
+  replication.lost('2')
+  expect(rung(replication, 7)).toEqual({ state: 'saved', holders: 1, members: 3 })
+  replication.receive(table(2, 10, 7, 5))
+  expect(rung(replication, 5)).toEqual({ state: 'safe', holders: 2, members: 3 })
+})

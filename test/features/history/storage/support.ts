@@ -89,14 +89,15 @@ export class Author {
 }
 
 /** Creates a note for each text, at the log indexes from `first` on. */
-export function createAll(history: History, bodies: readonly string[], first: number): void {
-  for (const [n, body] of bodies.entries()) {
+export function createAll(history: History, bodies: readonly string[], first: number): Note[] {
+  return bodies.map((body, n) => {
     const position = { index: first + n, term: 1 }
     const command = create({ noteId: String(position.index).padStart(32, '0'), seq: 1, body })
     const { note, change } = applyNote(newState(), command, position)
     if (note === null) throw new Error('no note')
     history.applied({ command, note, change }, position)
-  }
+    return note
+  })
 }
 
 /** Time passes where somebody waits for it: `after(0)` is the next turn. */

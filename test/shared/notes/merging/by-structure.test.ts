@@ -106,3 +106,16 @@ test.each([comparedRowsMax + 1, 600])(
     expect(merge(base, tableOf(reversed), edited).text).toBe(tableOf(reversed, 'fruit7'))
   },
 )
+
+test('a conflict in the body is located in each text, whatever the length of its front matter', () => {
+  const note = (keys: string, line: string) => `---\n${keys}\n---\nList\n\n${line}\n`
+  const base = note('a: 1', 'Meet at 9')
+  const there = note('a: 1\nb: 2', 'Meet at 10')
+  const here = note('a: 1\nplace: Paris', 'Meet at 11')
+  const [conflict, ...others] = merge(base, there, here).conflicts
+  const passage = (text: string, { from, to }) => text.slice(from, to)
+  expect(others).toEqual([])
+  expect(passage(base, conflict.base)).toBe('Meet at 9')
+  expect(passage(there, conflict.committed)).toBe('Meet at 10')
+  expect(passage(here, conflict.ours)).toBe('Meet at 11')
+})
