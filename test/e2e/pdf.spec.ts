@@ -3,6 +3,7 @@ import { expect, type Locator, type Page } from '@playwright/test'
 import { pdfBytesMax } from '../../src-renderer/features/pdf/documents.ts'
 import { value } from '../app/support/devices.ts'
 import { samplePdf } from '../support/sample-pdfs.ts'
+import { texPdf } from '../support/tex-pdf.ts'
 import { command } from './state-actions.ts'
 import { type EditorPage, test } from './support/editor-page.ts'
 import { manualPdf, scansPdf } from './support/handmade-pdfs.ts'
@@ -366,6 +367,32 @@ test('a search result opens its page with the words highlighted, also in a PDF t
   }
   await page.locator('.file-used-in').getByRole('button', { name: 'Sample' }).click()
   await expect(editor.content).toContainText('Signed')
+})
+
+test('words whose accents TeX has drawn apart are found and highlighted whole', async ({
+  editor,
+  page,
+  device,
+}) => {
+  const paper = texPdf([['Sommaire'], ['Déjà un élé-', 'ment : FRANÇAIS, théorèmes à connaître.']])
+  await openWith(editor, 'Read [[paper.pdf]]', { 'paper.pdf': paper })
+  await (await device.api.member()).pdfs.forSearch(60_000)
+  const highlighted = async () =>
+    (await page.locator('.highlight.selected').allTextContents()).join('').replaceAll(' ', '')
+  await page.getByLabel('Search all notes').fill('théorèmes')
+  await expect(page.locator('.note-row-preview mark')).toHaveText('théorèmes')
+  await page.locator('.file-hit-page', { hasText: '2' }).click()
+  await expect.poll(highlighted).toBe('th´eor`emes')
+  for (const [typed, drawn] of [
+    ['déjà', 'D´ej`a'],
+    ['élément', '´el´e-ment'],
+    ['français', 'FRANC¸AIS'],
+    ['a connaitre', '`aconnaˆıtre'],
+    ['th´eor`emes', 'th´eor`emes'],
+  ] as const) {
+    await page.getByLabel('Find in this PDF').fill(typed)
+    await expect.poll(highlighted).toBe(drawn)
+  }
 })
 
 test('a PDF is suggested for a link, gives a link to its page, and has room in a table', async ({
