@@ -42,7 +42,13 @@ export function createFeatures(services: Services): readonly Feature[] {
     noteFeature(services),
     listFeature(services),
     attachments,
-    { editor: writingTools({ usesVimKeys, attach: (files, at) => void attach(files, at) }) },
+    {
+      editor: writingTools({
+        usesVimKeys,
+        attach: (files, at) => void attach(files, at),
+        notify: (text) => services.notices.notify(text),
+      }),
+    },
     historyFeature,
     { editor: originsButton(services) },
     linksFeature(services),

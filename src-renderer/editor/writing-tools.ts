@@ -19,10 +19,11 @@ import { vimKeys } from './vim/vim-keys.ts'
 
 export interface WritingPorts extends PastePorts {
   readonly usesVimKeys: Readable<boolean>
+  notify(text: string): void
 }
 
 /** Everything around the live preview. It must follow the extension for files, which takes a pasted picture first. */
-export function writingTools({ usesVimKeys, attach }: WritingPorts): Extension {
+export function writingTools({ usesVimKeys, attach, notify }: WritingPorts): Extension {
   const chooseFiles = (): void => {
     const input = Object.assign(document.createElement('input'), { type: 'file', multiple: true })
     input.addEventListener('change', () => attach([...(input.files ?? [])]))
@@ -41,7 +42,7 @@ export function writingTools({ usesVimKeys, attach }: WritingPorts): Extension {
     pasting({ attach }),
     copying,
     folding,
-    slashMenu(chooseFiles),
+    slashMenu({ chooseFiles, notify }),
     selectionToolbar,
     viewUpdates,
   ]

@@ -11,6 +11,7 @@ import {
   useRef,
   useState,
 } from 'react'
+import { focusedElement } from './held-keys/holding-field.ts'
 import { pointed } from './pointer.ts'
 import { useSelected } from './store.ts'
 
@@ -69,7 +70,7 @@ export function useFocusIn(list: ListElement): boolean {
   const [hasFocus, setHasFocus] = useState(false)
   useEffect(() => {
     const check = (): void => {
-      const focused = document.activeElement
+      const focused = focusedElement()
       if (list.current?.contains(focused)) setHasFocus(true)
       // While a button is down, what is below the list must not move away from under the pointer.
       else if (!focused?.closest(passing) && !isPressed) setHasFocus(false)

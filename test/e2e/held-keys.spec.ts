@@ -114,6 +114,23 @@ test('if the note cannot be created, the text is offered and written nowhere els
   await expect.poll(texts(device)).toEqual([impossible, 'Call\nthe plumber'])
 })
 
+test('Enter takes a link’s first suggestion when that comes, and the keys after it follow', async ({
+  page,
+  device,
+  note,
+}) => {
+  await device.addAll(['Atlas', 'Bread'].map((title) => ({ title, body: 'old', age: 5 })))
+  await note.open('---\nsee: [map]\n---\nTrip')
+  const release = holdBack(device, 'links/names')
+  await page.getByLabel('Add to see').click()
+  await page.keyboard.type('[[Atl\n[[Bre\nrope\n')
+  await expect(page.getByLabel('Typed text')).toHaveValue('[[Bre\nrope\n')
+  release()
+  await expect
+    .poll(texts(device))
+    .toContain('---\nsee: [map, "[[Atlas]]", "[[Bread]]", rope]\n---\nTrip')
+})
+
 test('a wait for a device that hangs ends by a click, by Escape, or in time', async ({
   page,
   device,

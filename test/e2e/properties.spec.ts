@@ -151,3 +151,14 @@ test('names and values that other notes use are suggested', async ({ page, devic
   await press(page, 'ArrowDown', 'Enter')
   await expect.poll(() => device.text(id)).toMatch(/^---\nstatus: "?Published, twice"?\n---\nNew$/)
 })
+
+test('the slash menu says why a note with TOML gets no property', async ({ page, device }) => {
+  const body = '+++\ntitle = "Roof"\n+++\n\n'
+  const id = await device.add({ body })
+  await page.goto(device.open)
+  await page.locator('.cm-content').press('ControlOrMeta+End')
+  await page.keyboard.type('/prop')
+  await page.getByRole('option', { name: 'Property' }).click()
+  await expect(page.locator('.notice')).toContainText('front matter is TOML')
+  await expect.poll(() => device.text(id)).toBe(body)
+})

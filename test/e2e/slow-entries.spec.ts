@@ -81,6 +81,44 @@ test('typing goes to the cursor’s row after somebody else has taken it out of 
   await expect(cellOf(page, 'Gas', 0)).toHaveCount(0)
 })
 
+test('a row that has left the view stays while keys wait in its cell', async ({
+  page,
+  device,
+  note,
+}) => {
+  const [gas] = await device.addAll(bills)
+  const body = shelf([...table, unfinished, byName])
+  await note.open(body)
+  await cellOf(page, 'Gas', 1).click()
+  await press(page, 'ControlOrMeta+a')
+  await page.keyboard.type('done')
+  await press(page, 'Tab')
+  await shown(page, device, gas, bill('done'))
+  let release = (): void => {}
+  const released = new Promise<undefined>((resolve) => {
+    release = () => resolve(undefined)
+  })
+  device.proxy.responses['links/names'] = () => released
+  await page.mouse.move(0, 0)
+  await page.keyboard.type('[[Wat\n')
+  await expect(page.getByLabel('Typed text')).toBeFocused()
+  release()
+  await expectTexts(device, [bill('done', '"[[Water]]"'), bill('open'), bill('open'), body])
+  await expect(cellOf(page, 'Gas', 2)).toHaveClass(/is-cursor/)
+})
+
+test('a card that is moved to another time keeps its zone', async ({ page, device, note }) => {
+  const call = (time: string) => `---\ntags: [book]\nat: ${time}\n---\n`
+  const [early] = await device.addAll([
+    { title: 'Early', body: call('2025-06-10T09:30:00-07:00'), age: 60 },
+    { title: 'Late', body: call('2025-06-11T12:00:00Z'), age: 60 },
+  ])
+  await note.open(shelf(['type: board', 'groupBy: at']))
+  await page.getByRole('article', { name: 'Early' }).focus()
+  await press(page, 'Shift+ArrowRight')
+  await expect.poll(() => device.text(early)).toBe(call('2025-06-11T05:00:00-07:00'))
+})
+
 test('a second click on a row’s checkbox takes the first back', async ({ page, device, note }) => {
   const [gas] = await device.addAll(bills)
   const body = shelf([...table, `filters: 'paid != true'`, byName])

@@ -29,7 +29,7 @@ import { localTimeOf } from '../../../src-shared/time/local-time.ts'
 import type { IconCompletion } from '../completion.tsx'
 import { lineMarks } from '../line-marks.ts'
 import { makeLink } from '../markdown-keys.ts'
-import { startProperty } from '../properties/properties.ts'
+import { addProperty } from '../properties/properties.ts'
 import { activeCell } from '../tables/find-table.ts'
 import {
   insertBlock,
@@ -65,7 +65,12 @@ function insertText(view: EditorView, text: string, back = 0): boolean {
 
 const linkToNote: Command = (view) => insertText(view, '[[]]', 2) && startCompletion(view)
 
-function entries(chooseFiles: () => void): readonly Entry[] {
+interface SlashPorts {
+  chooseFiles(): void
+  notify(text: string): void
+}
+
+function entries({ chooseFiles, notify }: SlashPorts): readonly Entry[] {
   const line = (kind: Parameters<typeof setLineKind>[0]) => setLineKind(kind, false)
   const attach = (): boolean => {
     chooseFiles()
@@ -132,7 +137,7 @@ function entries(chooseFiles: () => void): readonly Entry[] {
     {
       label: msg('Property'),
       icon: TableProperties,
-      run: startProperty,
+      run: addProperty(notify),
       also: 'properties frontmatter yaml',
     },
   ]
@@ -167,8 +172,8 @@ export function isClearCommand(before: string, typed: string): boolean {
 
 const command = /(?<=^|\s)\/(?:\p{L}[\p{L}\d ]{0,20})?$/u
 
-export function slashMenu(chooseFiles: () => void): Extension {
-  const own = entries(chooseFiles)
+export function slashMenu(ports: SlashPorts): Extension {
+  const own = entries(ports)
   // The menu keeps its highlight on an option only while that stays the same object.
   let all: readonly { readonly entry: Entry; readonly completion: IconCompletion }[] | undefined
   const autocomplete: CompletionSource = (context) => {

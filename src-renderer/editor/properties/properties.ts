@@ -8,6 +8,8 @@ import {
   type Transaction,
 } from '@codemirror/state'
 import { type Command, Decoration, type DecorationSet, EditorView } from '@codemirror/view'
+import { translate } from '../../../src-shared/i18n/message.ts'
+import { explainPropertyError } from '../../../src-shared/properties/property-errors.ts'
 import { editsOf, lineEndOf, mapSelection } from '../changes.ts'
 import { modeOf } from '../preview/mode.ts'
 import { redraw } from '../preview/revealing.ts'
@@ -134,6 +136,15 @@ export const startProperty: Command = (view) => {
     ],
   })
   return true
+}
+
+/** Like `startProperty`, and says why if the note can have none. */
+export function addProperty(notify: (text: string) => void): Command {
+  return (view) => {
+    const foreign = foreignFrontMatterIn(view.state)
+    if (foreign !== null) notify(translate(explainPropertyError(foreign, '')))
+    return startProperty(view)
+  }
 }
 
 export const propertiesPanel: Extension = [

@@ -2,12 +2,14 @@
 
 import { Facet } from '@codemirror/state'
 import type { EditorView } from '@codemirror/view'
-import { type KeyboardEvent, type ReactNode, useId, useRef, useState } from 'react'
+import { type FocusEvent, type KeyboardEvent, type ReactNode, useId, useRef, useState } from 'react'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { searchForm } from '../../../src-shared/links/name-ranking.ts'
 import { textsOf } from '../../../src-shared/properties/property-edits.ts'
 import { noteOf } from '../../session/note-of.ts'
+import { runWhen } from '../../ui/held-keys/held-keys.ts'
+import { isHoldingField } from '../../ui/held-keys/holding-field.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { propertiesField } from './properties-state.ts'
 import './suggestions.css'
@@ -114,18 +116,36 @@ export function SuggestingBox(props: SuggestingProps) {
     field.dispatchEvent(new Event('input', { bubbles: true }))
     show(null)
   }
+  const ownEnter = useRef<Event | null>(null)
   const enter = (field: Field, option: Suggestion | undefined): void => {
     if (option !== undefined) choose(field, option)
-    field.dispatchEvent(new window.KeyboardEvent('keydown', { key: 'Enter', bubbles: true }))
+    ownEnter.current = new window.KeyboardEvent('keydown', { key: 'Enter', bubbles: true })
+    field.dispatchEvent(ownEnter.current)
   }
+  const isEnterWaiting = useRef(false)
   const enterFirstOf = (field: Field, answer: Promise<readonly Suggestion[]>): void => {
-    const typed = field.value
-    void answer.then(([first]) => {
-      if (field === document.activeElement && field.value === typed) enter(field, first)
+    let options: readonly Suggestion[] | null = null
+    void answer.then((found) => {
+      options = found
     })
+    isEnterWaiting.current = true
+    runWhen(
+      () => options !== null,
+      () => {
+        isEnterWaiting.current = false
+        enter(field, options?.[0])
+      },
+    )
+  }
+  /** While Enter waits, the focus is only lent, and the edit goes on. */
+  const ignoreLending = (event: FocusEvent): void => {
+    if (!isEnterWaiting.current) return
+    if (isHoldingField(event.relatedTarget)) event.stopPropagation()
+    // The wait may have been given up.
+    if (event.type === 'focus') isEnterWaiting.current = false
   }
   const keys = (event: KeyboardEvent): void => {
-    if (event.nativeEvent.isComposing || !event.nativeEvent.isTrusted) return
+    if (event.nativeEvent.isComposing || event.nativeEvent === ownEnter.current) return
     if (event.key === 'Enter' && awaited.current !== null) {
       event.preventDefault()
       event.stopPropagation()
@@ -147,6 +167,8 @@ export function SuggestingBox(props: SuggestingProps) {
     // biome-ignore lint/a11y/noStaticElementInteractions: it only follows the events of its fields
     <div
       className={property === null ? 'property-name-box' : 'property-value'}
+      onFocusCapture={ignoreLending}
+      onBlurCapture={ignoreLending}
       onFocus={() => onFocusChange?.(true)}
       onBlur={() => {
         show(null)

@@ -1,9 +1,7 @@
 import { unfoldAll } from '@codemirror/language'
 import { openSearchPanel } from '@codemirror/search'
 import type { EditorView } from '@codemirror/view'
-import { translate } from '../../../src-shared/i18n/message.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { explainPropertyError } from '../../../src-shared/properties/property-errors.ts'
 import { isInField } from '../../commands/behind-dialog.ts'
 import type { Command, CommandTable } from '../../commands/commands.ts'
 import { openReplace } from '../../editor/find/find-panel.tsx'
@@ -19,8 +17,7 @@ import { makeLink, toggleMark, toggleTask } from '../../editor/markdown-keys.ts'
 import { moveDown, moveUp } from '../../editor/move-lines.ts'
 import { followAtCursor } from '../../editor/preview/following.ts'
 import { toggleReading, toggleSource } from '../../editor/preview/mode-switch.ts'
-import { startProperty } from '../../editor/properties/properties.ts'
-import { foreignFrontMatterIn } from '../../editor/properties/properties-state.ts'
+import { addProperty } from '../../editor/properties/properties.ts'
 import { asOneUndoStep, redoWithGroups, undoWithGroups } from '../../session/undo-groups.ts'
 import { runWhen } from '../../ui/held-keys/held-keys.ts'
 import { isInPdf } from '../../workspace/command-needs.ts'
@@ -62,11 +59,7 @@ export function commands({ workspace, notices }: Services): CommandTable {
     'format.italic': inEditor(toggleMark('*')),
     'format.link': inEditor(makeLink),
     'format.task': inEditor(asOneUndoStep(toggleTask)),
-    'note.property': inEditor((view) => {
-      const foreign = foreignFrontMatterIn(view.state)
-      if (foreign === null) startProperty(view)
-      else notices.notify(translate(explainPropertyError(foreign, '')))
-    }),
+    'note.property': inEditor(addProperty((text) => notices.notify(text))),
     'format.strikethrough': inEditor(toggleMark('~~')),
     'format.highlight': inEditor(toggleMark('==')),
     'format.code': inEditor(toggleMark('`')),

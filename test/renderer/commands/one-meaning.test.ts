@@ -14,7 +14,7 @@ import { commands } from '../../../src-shared/ipc/commands.ts'
 // The editor's settings are read as its modules load.
 vi.hoisted(() => vi.stubGlobal('localStorage', { getItem: () => null }))
 
-const tools = writingTools({ usesVimKeys: createStore(false), attach: () => {} })
+const tools = writingTools({ usesVimKeys: createStore(false), attach: () => {}, notify: () => {} })
 const bindings = EditorState.create({ extensions: [editorExtensions(''), tools] })
   .facet(keymap)
   .flat()

@@ -1,6 +1,11 @@
 /** The columns of a board, called lanes to tell them from a view's columns. */
 
 import type { Cell, ViewGroup, ViewResult, ViewRow } from '../../../../src-shared/ipc/views.ts'
+import type {
+  PropertyChange,
+  PropertyValue,
+} from '../../../../src-shared/properties/property-change.ts'
+import { draftOf } from '../cells/cell-draft.ts'
 import { groupKey } from './lines.ts'
 
 export interface Lane extends Pick<ViewGroup, 'value' | 'offset' | 'count'> {
@@ -45,6 +50,14 @@ export function lanesOf(
     add(emptyLane(true, true), lanes.findIndex(({ value }) => value === false) + 1)
   }
   return lanes
+}
+
+/** What puts a card into the lane of this value. A lane shows its time in the local zone, whichever one the note has. */
+export function changeFor(value: Cell, written: PropertyValue): PropertyChange {
+  const isLocalTime = draftOf(value, { type: 'text' })?.type === 'datetime'
+  return isLocalTime
+    ? { kind: 'set', value: written, isLocalTime }
+    : { kind: 'set', value: written }
 }
 
 /** A card that was moved, until the view's rows show it. */

@@ -6,7 +6,7 @@ import type { ViewRow } from '../../../../src-shared/ipc/views.ts'
 import { useFocusIn, usePointedIn } from '../../../ui/held-entries.ts'
 import { rowKey } from '../cells/cell-text.ts'
 import { groupName } from './group-line.tsx'
-import { type Card, cardsIn, type Move } from './lanes.ts'
+import { type Card, cardsIn, changeFor, type Move } from './lanes.ts'
 import type { LayoutProps } from './layout-props.ts'
 import { useLanes } from './use-lanes.ts'
 import { useRowsInUse } from './use-rows-in-use.ts'
@@ -89,7 +89,7 @@ export function useBoard(props: LayoutProps, element: RefObject<HTMLElement | nu
     await writes.write({
       id: row.target.id,
       property,
-      change: { kind: 'set', value: lane.written },
+      change: changeFor(lane.value, lane.written),
       shown: lane.value,
       draft: null,
       done: t('Moved “{name}” to “{group}”.', { name: row.name, group: groupName(lane.value) }),
