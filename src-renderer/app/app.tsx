@@ -28,7 +28,7 @@ import { Panes } from './layout.tsx'
 import { followNativeMenus } from './native-menus.ts'
 import { NoticeNote } from './notice-note.tsx'
 import { Sidebar } from './sidebar.tsx'
-import { UndeliveredKeys } from './undelivered-keys.tsx'
+import { UndeliveredKeys, UndeliveredNotice } from './undelivered-keys.tsx'
 
 interface AppProps {
   readonly services: Services
@@ -100,6 +100,7 @@ function Frame({ bridge, browse, layout, unconfirmed, editRecovery, dialogs }: S
       <UndeliveredKeys />
       <NoticeBar Subject={NoticeNote}>
         <RenameProgress />
+        <UndeliveredNotice />
       </NoticeBar>
       {kind === 'locked' ? <Locked /> : null}
     </>

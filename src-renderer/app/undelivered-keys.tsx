@@ -1,9 +1,10 @@
-import { useEffect, useRef } from 'react'
+import { X } from 'lucide-react'
+import { useRef } from 'react'
 import { flushSync } from 'react-dom'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { copyText } from '../bridge/clipboard.ts'
 import { useNotices } from '../ui/announce.ts'
-import { Button } from '../ui/button.tsx'
+import { Button, IconButton } from '../ui/button.tsx'
 import { Dialog, DialogActions, first } from '../ui/dialog.tsx'
 import { undelivered } from '../ui/held-keys/held-keys.ts'
 import { useStore } from '../ui/store.ts'
@@ -11,19 +12,27 @@ import { useLayout } from '../workspace/layout-store.ts'
 import { useRouter } from '../workspace/router.ts'
 import './undelivered-keys.css'
 
-/** Offers typed text that reached no target: in a dialog, which also takes the rest of the sentence, or else by a notice. */
+/** Offers typed text that reached no target in a dialog, which also takes the rest of the sentence. */
 export function UndeliveredKeys() {
-  const notices = useNotices()
   const offer = useStore(undelivered)
-  useEffect(() => {
-    if (offer === null || offer.isInterrupted) return
-    undelivered.set(null)
-    notices.notify(t('What you typed wasn’t written anywhere.'), {
-      label: t('Show'),
-      run: () => undelivered.set({ ...offer, isInterrupted: true }),
-    })
-  }, [offer, notices])
   return offer?.isInterrupted ? <OfferDialog key={offer.text} text={offer.text} /> : null
+}
+
+/** The offer while its dialog is closed. It holds the only copy of the text, so neither time nor another notice removes it. */
+export function UndeliveredNotice() {
+  const offer = useStore(undelivered)
+  if (offer === null || offer.isInterrupted) return null
+  return (
+    <div className="notice">
+      <span className="notice-text">{t('What you typed wasn’t written anywhere.')}</span>
+      <Button variant="quiet" onClick={() => undelivered.set({ ...offer, isInterrupted: true })}>
+        {t('Show')}
+      </Button>
+      <IconButton label={t('Discard')} onClick={() => undelivered.set(null)}>
+        <X size={15} aria-hidden />
+      </IconButton>
+    </div>
+  )
 }
 
 function OfferDialog({ text }: { readonly text: string }) {

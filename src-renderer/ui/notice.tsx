@@ -15,7 +15,7 @@ const leftMs = 1_000
 interface NoticeBarProps {
   /** Names a notice's subject. */
   readonly Subject: ComponentType<{ readonly id: NoteId }>
-  /** The progress of long work, which stands above the notice. */
+  /** What lasts, such as the progress of long work. It stands above the notice. */
   readonly children?: ReactNode
 }
 
@@ -29,8 +29,10 @@ export function NoticeBar({ Subject, children }: NoticeBarProps) {
       {children}
       {notice === null ? null : (
         <div className="notice" key={notice.id}>
-          {notice.subject === null ? null : <Subject id={notice.subject} />}
-          <span className="notice-text">{notice.text}</span>
+          <span className="notice-text">
+            {notice.subject === null ? null : <Subject id={notice.subject} />}
+            <span>{notice.text}</span>
+          </span>
           {notice.action === null ? null : (
             <Button
               variant="quiet"

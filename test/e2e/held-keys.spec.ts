@@ -114,6 +114,47 @@ test('if the note cannot be created, the text is offered and written nowhere els
   await expect.poll(texts(device)).toEqual([impossible, 'Call\nthe plumber'])
 })
 
+test('the strip of waiting keys grows with its lines', async ({ page, device, note }) => {
+  await note.open(source)
+  const release = holdBack(device, 'notes/create')
+  await followLink(page)
+  const height = () => page.getByLabel('Typed text').evaluate((strip) => strip.clientHeight)
+  await page.keyboard.type('Call')
+  const oneLine = await height()
+  await page.keyboard.type('\nthe plumber')
+  expect(await height()).toBeGreaterThan(oneLine)
+  release()
+  await expect.poll(texts(device)).toEqual([source, 'Call\nthe plumber'])
+})
+
+test('offered text outlasts other notices, and later text joins it', async ({
+  page,
+  device,
+  note,
+}) => {
+  await note.open('See [[../../Fresh]]')
+  const typeInVain = async (text: string): Promise<void> => {
+    const release = holdBack(device, 'links/resolve')
+    await page.locator('.cm-content').focus()
+    await followLink(page)
+    await page.keyboard.type(text)
+    release()
+    await expect(offer(page).getByRole('textbox')).toBeFocused()
+  }
+  await typeInVain('Call the plumber')
+  const sentence = await offer(page).getByText('wasn’t written anywhere').boundingBox()
+  const field = await offer(page).getByRole('textbox').boundingBox()
+  const focusRingPx = 4
+  expect(field?.y).toBeGreaterThan((sentence?.y ?? 0) + (sentence?.height ?? 0) + focusRingPx)
+  await press(page, 'Escape')
+  await runCommand(page, 'Move to Trash')
+  await page.locator('.notice').getByRole('button', { name: 'Undo' }).click()
+  await expect(page.getByRole('button', { name: 'Show', exact: true })).toBeVisible()
+  await expect(page.locator('.cm-content')).toContainText('Fresh')
+  await typeInVain('and the roofer')
+  await expect(offer(page).getByRole('textbox')).toHaveValue('Call the plumber\nand the roofer')
+})
+
 test('Enter takes a link’s first suggestion when that comes, and the keys after it follow', async ({
   page,
   device,

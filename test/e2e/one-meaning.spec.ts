@@ -110,3 +110,14 @@ test('each notice about a note names it, also after another note has opened', as
     await expect(notice(page)).toContainText(`“Plan” Undone: ${said}`)
   }
 })
+
+test('a note’s name begins the first line of a notice that wraps', async ({ page, note }) => {
+  await note.open('Plan for the roof')
+  await runCommand(page, 'Move to Trash')
+  await notice(page).hover()
+  await page.setViewportSize({ width: 300, height: 600 })
+  const name = await notice(page).locator('.notice-subject').boundingBox()
+  const text = await notice(page).locator('.notice-text').boundingBox()
+  expect(text?.height).toBeGreaterThan(name?.height ?? 0)
+  expect(name).toMatchObject({ x: text?.x, y: text?.y })
+})

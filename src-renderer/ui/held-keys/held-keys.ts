@@ -128,7 +128,14 @@ export function giveUp(): void {
   held = []
   waits.clear()
   removeField()
-  if (text.trim() !== '') undelivered.set({ text, isInterrupted: true })
+  offer(text, true)
+}
+
+/** An earlier text that is still on offer stays before it. */
+function offer(text: string, isInterrupted: boolean): void {
+  if (text.trim() === '') return
+  const earlier = undelivered.get()
+  undelivered.set({ text: earlier === null ? text : `${earlier.text}\n${text}`, isInterrupted })
 }
 
 function heldText(): string {
@@ -151,8 +158,7 @@ async function deliver(): Promise<void> {
     isDelivering = false
     progressAt = performance.now()
   }
-  const text = textOf(refused)
-  if (text.trim() !== '') undelivered.set({ text, isInterrupted: false })
+  offer(textOf(refused), false)
 }
 
 /** Unlike a timer, it is not slowed down when it is repeated. */

@@ -29,6 +29,7 @@ function setUp() {
   const writes = createCellWrites({
     notices,
     connection,
+    nameOf: (asked) => (asked === id ? 'Dune' : 'another note'),
     send: async (_, name, change) => {
       if (note.cutsNext) {
         note.cutsNext = false
@@ -91,7 +92,7 @@ test('a write that fails keeps its text and its reason, and can be tried again',
   await writes.write(typed('Reading'))
   expect(writes.get().get(key)).toMatchObject({ draft: { text: 'Reading' }, error: 'nested' })
   expect(writes.isUnsaved()).toBe(true)
-  expect(writes.problem()).toBe('Couldn’t save “Reading”. nested')
+  expect(writes.problem()).toBe('Couldn’t save “Reading” in “Dune”. nested')
   note.text = front('Planned')
   notices.get()?.action?.run()
   await expect.poll(() => writes.get().size).toBe(0)

@@ -36,6 +36,10 @@ export function cellKey(id: string, property: string): string {
   return `${id} ${property}`
 }
 
+function noteIn(key: string): NoteId {
+  return key.slice(0, key.indexOf(' ')) as NoteId
+}
+
 export interface CellWrites extends Readable<UnsavedCells> {
   /** The writes are one step for Undo. Resolves when the rows show the changes, or they have failed. */
   write(...writes: readonly Write[]): Promise<void>
@@ -49,7 +53,7 @@ export interface CellWrites extends Readable<UnsavedCells> {
   addView(refresh: () => Promise<void>): () => void
   /** Whether a write is under way, waits for the connection, or has failed and kept its text. */
   isUnsaved(): boolean
-  /** Quotes a text that could not be saved, with the reason; its row may have left every view. Null: there is none. */
+  /** Quotes a text that could not be saved, with its note and the reason; its row may have left every view. Null: there is none. */
   problem(): string | null
   /** Resolves when the device has answered all writes so far. */
   flush(): Promise<void>
@@ -61,6 +65,7 @@ type Response = Outcome<PropertyChange | null, string>
 export interface CellWritesPorts {
   readonly notices: Pick<Notices, 'notify'>
   readonly connection: Readable<Pick<Connection, 'kind'>>
+  nameOf(id: NoteId): string
   /** Null: the connection was lost. */
   send(id: NoteId, name: string, change: PropertyChange): Promise<Response | null>
 }
@@ -119,7 +124,8 @@ function failedText({ draft, shown, property }: Write, reason: string): string {
     : t('Couldn’t save “{text}”. {reason}', { text, reason })
 }
 
-export function createCellWrites({ notices, connection, send }: CellWritesPorts): CellWrites {
+export function createCellWrites(ports: CellWritesPorts): CellWrites {
+  const { notices, connection, nameOf, send } = ports
   const store = createStore<UnsavedCells>(new Map())
   const put = (key: string, unsaved: Unsaved | null): void => {
     const next = new Map(store.get())
@@ -219,10 +225,13 @@ export function createCellWrites({ notices, connection, send }: CellWritesPorts)
     for (const { settle } of answers) settle(null)
   }
   const problem = (): string | null => {
-    const failed = [...store.get().values()].find(({ error }) => error !== null)
-    if (!failed?.error) return null
-    const text = quoted(cellText(failed.shown))
-    return t('Couldn’t save “{text}”. {reason}', { text, reason: failed.error })
+    const [key, failed] = [...store.get()].find(([, { error }]) => error !== null) ?? []
+    if (key === undefined || !failed?.error) return null
+    return t('Couldn’t save “{text}” in “{name}”. {reason}', {
+      text: quoted(cellText(failed.shown)),
+      name: nameOf(noteIn(key)),
+      reason: failed.error,
+    })
   }
   return {
     get: store.get,

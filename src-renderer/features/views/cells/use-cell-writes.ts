@@ -6,20 +6,28 @@ import {
   useBridge,
   type WindowBridge,
 } from '../../../bridge/bridge.ts'
+import { type NotesStore, useNoteStore } from '../../../notes/notes-store.ts'
 import { type UnconfirmedEdits, useUnconfirmed } from '../../../session/unconfirmed.ts'
 import { type Notices, useNotices } from '../../../ui/announce.ts'
+import { displayTitle } from '../../../workspace/open-button.tsx'
 import type { View } from '../use-view.ts'
 import { type CellWrites, createCellWrites } from './cell-writes.ts'
 
 /** All views of a window share them, so that an edit outlives its view. */
 const byWindow = new WeakMap<WindowBridge, CellWrites>()
 
-function writesOf(bridge: WindowBridge, notices: Notices, unconfirmed: UnconfirmedEdits) {
+function writesOf(
+  bridge: WindowBridge,
+  notices: Notices,
+  unconfirmed: UnconfirmedEdits,
+  notes: NotesStore,
+) {
   const known = byWindow.get(bridge)
   if (known !== undefined) return known
   const writes = createCellWrites({
     notices,
     connection: bridge.connection,
+    nameOf: (id) => displayTitle(notes.get().byId.get(id)?.title ?? ''),
     send: async (id, name, change) => {
       const sent = await bridge.call('notes/set-property', { id, name, change }).catch(fail)
       if (sent.ok) return ok(sent.value.unchanged ? null : sent.value.change)
@@ -32,7 +40,7 @@ function writesOf(bridge: WindowBridge, notices: Notices, unconfirmed: Unconfirm
 }
 
 export function useCellWrites({ refresh }: View): CellWrites {
-  const writes = writesOf(useBridge(), useNotices(), useUnconfirmed())
+  const writes = writesOf(useBridge(), useNotices(), useUnconfirmed(), useNoteStore())
   useEffect(() => writes.addView(refresh), [writes, refresh])
   return writes
 }
