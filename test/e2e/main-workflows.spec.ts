@@ -189,6 +189,13 @@ const jobs: Readonly<Record<string, Job>> = {
     await expect(text(page)).toBeVisible()
     const sidebar = page.getByRole('navigation', { name: 'Notes' })
     await hands.press(sidebar.getByRole('button', { name: /^Trash/ }))
+    const old = page.getByRole('option', { name: /^Old/ })
+    if (hands === mouse) await old.click()
+    else {
+      await old.waitFor()
+      await hands.into(page.getByRole('listbox'))
+      await page.keyboard.press('ArrowDown')
+    }
     await expect(text(page)).toContainText('Old')
     await hands.press(button(page, 'Delete permanently'))
     const dialog = page.getByRole('dialog', { name: 'Permanently delete this note?' })
