@@ -1,6 +1,5 @@
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
-import { resumeWriting } from './app/resume-writing.ts'
 import { closing } from './editor/hang-mark.ts'
 import { keepFocus } from './ui/keep-focus.ts'
 import { followTitle } from './workspace/window-title.ts'
@@ -16,7 +15,9 @@ import { App } from './app/app.tsx'
 import { createServices } from './app/create-services.ts'
 import { createFeatures } from './app/features.ts'
 import { closeQuickNoteOnEscape } from './app/quick-note.ts'
+import { resumeWriting } from './app/resume-writing.ts'
 import { takesKeys } from './app/takes-keys.ts'
+import { guardUndelivered } from './app/undelivered-keys.tsx'
 import { openBridge } from './bridge/bridge.ts'
 import { createCommands } from './commands/commands.ts'
 import { editorExtensions } from './editor/editor-setup.ts'
@@ -49,6 +50,7 @@ followTitle(services)
 closeQuickNoteOnEscape(services)
 keepFocus(document.body, '[data-pane]')
 watchPointer()
+guardUndelivered(unconfirmed)
 resumeWriting(services)
 for (const feature of features) feature.start?.()
 

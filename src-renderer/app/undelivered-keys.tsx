@@ -3,6 +3,7 @@ import { useRef } from 'react'
 import { flushSync } from 'react-dom'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { copyText } from '../bridge/clipboard.ts'
+import type { UnconfirmedEdits } from '../session/unconfirmed.ts'
 import { useNotices } from '../ui/announce.ts'
 import { Button, IconButton } from '../ui/button.tsx'
 import { Dialog, DialogActions, first } from '../ui/dialog.tsx'
@@ -11,6 +12,17 @@ import { useStore } from '../ui/store.ts'
 import { useLayout } from '../workspace/layout-store.ts'
 import { useRouter } from '../workspace/router.ts'
 import './undelivered-keys.css'
+
+/** Closing the window would drop the offered text, so it asks first. */
+export function guardUndelivered(unconfirmed: UnconfirmedEdits): void {
+  const isUnsaved = (): boolean => undelivered.get() !== null
+  unconfirmed.addFile({
+    isUnsaved,
+    problem: () => (isUnsaved() ? t('What you typed wasn’t written anywhere.') : null),
+    flush: () => Promise.resolve(),
+    subscribe: undelivered.subscribe,
+  })
+}
 
 /** Offers typed text that reached no target in a dialog, which also takes the rest of the sentence. */
 export function UndeliveredKeys() {

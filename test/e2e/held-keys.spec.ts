@@ -110,8 +110,12 @@ test('if the note cannot be created, the text is offered and written nowhere els
   await expect(offer(page).getByRole('textbox')).toHaveValue('Call\nthe plumber')
   expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations).toEqual([])
   expect(await texts(device)()).toEqual([impossible])
+  const asksBeforeClosing = () =>
+    page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })))
+  expect(await asksBeforeClosing()).toBe(true)
   await offer(page).getByRole('button', { name: 'Save as a new note' }).click()
   await expect.poll(texts(device)).toEqual([impossible, 'Call\nthe plumber'])
+  await expect.poll(asksBeforeClosing).toBe(false)
 })
 
 test('the strip of waiting keys grows with its lines', async ({ page, device, note }) => {
