@@ -26,14 +26,14 @@ function isByName({ excerpt }: FileHit): boolean {
   return excerpt === ''
 }
 
-export function useOpenPage(): (hit: FileHit, where?: Where) => void {
+export function useOpenPage(): (hit: FileHit, where?: Where, focus?: boolean) => void {
   const router = useRouter()
   const layout = useLayout()
   return useMemo(
     () =>
-      (hit, where = 'here') => {
+      (hit, where = 'here', focus = true) => {
         const place = isByName(hit) ? {} : { page: hit.page, find: hit.match }
-        router.openFile(hit.path, { ...place, where })
+        router.openFile(hit.path, { ...place, where, focus })
         layout.reveal('main')
       },
     [router, layout],

@@ -12,7 +12,7 @@ import { keysWaitFor } from '../../ui/held-keys/held-keys.ts'
 import { createService } from '../../ui/service.ts'
 import { useSelected, useStore } from '../../ui/store.ts'
 import type { PageProps } from '../../workspace/feature.tsx'
-import { OtherFiles } from './file-hits.tsx'
+import { OtherFiles, useOpenPage } from './file-hits.tsx'
 import { ListMenu } from './list-menu.tsx'
 import { NoteList } from './note-list.tsx'
 import { useSearches } from './saved-searches.ts'
@@ -64,14 +64,19 @@ function SearchField() {
       ? t('Search all notes')
       : t('Search all notes, starting in “{place}”', { place: titleOf(filter) })
   const box = useRef<HTMLDivElement>(null)
-  const openFirstResult = async (): Promise<boolean> => {
+  const openPage = useOpenPage()
+  const openFirstResult = async (isArrow: boolean): Promise<boolean> => {
     // Users often press Enter before the results arrive. Wait for them, and one frame for the list to render.
     await browse.answer()
     await new Promise(requestAnimationFrame)
     const find = (selector: string) =>
       box.current?.parentElement?.querySelector<HTMLElement>(selector)
     find('[role="listbox"], .other-files button')?.focus()
-    find('.note-row, .other-files button')?.click()
+    const row = find('.note-row')
+    const [file] = browse.get().found.unlinkedFiles ?? []
+    if (row) row.click()
+    // After an arrow key the next keys go on through the results.
+    else if (file !== undefined) openPage(file, 'here', !isArrow)
     return true
   }
   const begin = (start: string): void => {
@@ -85,7 +90,7 @@ function SearchField() {
       browse.search('')
     } else if (event.key === 'ArrowDown' || event.key === 'Enter') {
       event.preventDefault()
-      keysWaitFor(openFirstResult())
+      keysWaitFor(openFirstResult(event.key === 'ArrowDown'))
     }
   }
   return (
