@@ -89,7 +89,9 @@ async function returned(rest: readonly Machine[], victim: Machine): Promise<stri
   const made = await victim.device.call<{ id: string }>('POST', '/v1/notes?wait=0', {
     body: 'from outside',
   })
-  const ms = await timed(() => until('it to know', () => isRemoved(victim), 5_000))
+  // The members name the older copy, and not the removal, as their reason.
+  const hasStopped = async () => /stopped syncing/.test((await status(victim)).trouble ?? '')
+  const ms = await timed(() => until('it to know', hasStopped, 5_000))
   for (const { device, name } of rest) {
     const note = await device.call('GET', `/v1/notes/${made.body.id}`)
     if (note.status !== 404) throw new Error(`${name} has taken its note`)
