@@ -363,7 +363,7 @@ test('bold, italic and link as Markdown', async ({ page, device }) => {
   await page.keyboard.press('ControlOrMeta+i')
   await page.keyboard.press('ControlOrMeta+b')
   await expect.poll(device.text).toBe('word')
-  await page.keyboard.press('ControlOrMeta+k')
+  await page.keyboard.press('ControlOrMeta+Shift+k')
   await expect.poll(device.text).toBe('[word]()')
 })
 
