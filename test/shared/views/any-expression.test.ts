@@ -21,7 +21,7 @@ function check(base) {
   for (const each of [result, json]) expect(JSON.parse(JSON.stringify(each))).toStrictEqual(each)
   for (const problem of [result.failure ?? [], result.problems].flat()) {
     expect(problem.message).not.toBe('')
-    expect(problem.line).toBeLessThanOrEqual(view.source.split('\n').length)
+    expect(problem.line).toBeLessThanOrEqual(view.source.split(/\r\n?|\n/).length)
     expect(problem.expression?.at ?? 0).toBeLessThanOrEqual(problem.expression?.text.length ?? 0)
   }
   if (view.found !== null) expect(draftFor(view.found.plan, environment).body).toBeTypeOf('string')
