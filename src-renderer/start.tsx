@@ -81,7 +81,11 @@ const container = document.getElementById('page')
 if (container !== null) {
   await facesLoaded()
   // At once: the keys that were typed meanwhile follow, and may be shortcuts.
-  flushSync(() => createRoot(container).render(<App {...{ services, features, commands }} />))
+  flushSync(() =>
+    createRoot(container).render(
+      <App services={services} features={features} commands={commands} />,
+    ),
+  )
   if (bridge.shell === 'desktop') void takesKeys(services).then(bridge.ready)
   void listAnswered().then(loadWhenIdle)
 }

@@ -225,13 +225,15 @@ export function createCellWrites(ports: CellWritesPorts): CellWrites {
     for (const { settle } of answers) settle(null)
   }
   const problem = (): string | null => {
-    const [key, failed] = [...store.get()].find(([, { error }]) => error !== null) ?? []
-    if (key === undefined || !failed?.error) return null
-    return t('Couldn’t save “{text}” in “{name}”. {reason}', {
-      text: quoted(cellText(failed.shown)),
-      name: nameOf(noteIn(key)),
-      reason: failed.error,
-    })
+    for (const [key, { shown, error }] of store.get()) {
+      if (!error) continue
+      return t('Couldn’t save “{text}” in “{name}”. {reason}', {
+        text: quoted(cellText(shown)),
+        name: nameOf(noteIn(key)),
+        reason: error,
+      })
+    }
+    return null
   }
   return {
     get: store.get,
