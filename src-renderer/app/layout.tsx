@@ -41,7 +41,9 @@ export function Panes({ sidebar, list, main, children }: PanesProps) {
   }, [isOver, layout])
   const splitter = (name: 'sidebar' | 'list', label: string, width: number) => (
     <Splitter
-      {...{ label, width, ...widths[name] }}
+      label={label}
+      width={width}
+      {...widths[name]}
       onResize={(to) => layout.resize(name, to)}
       onReset={() => layout.resize(name, widths[name].usual)}
     />

@@ -82,7 +82,8 @@ function listenForKeys(
 
   const beforeEditor = (event: KeyboardEvent): void => {
     if (Object.keys(changedShortcuts.get()).length === 0 || event.isComposing) return
-    const [view, pressed] = [editorOf(event.target), acceleratorOf(event)]
+    const view = editorOf(event.target)
+    const pressed = acceleratorOf(event)
     if (view === null || pressed === null) return
     const here = table.filter(({ scope }) => scope !== 'table' || activeCell(view.state) !== null)
     const active = here.filter((each) => currentKeys(each) === pressed)

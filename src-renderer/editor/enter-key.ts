@@ -128,7 +128,8 @@ function codeMargin(state: EditorState): string | null {
   const { ranges, main } = state.selection
   const code = closestNode(syntaxTree(state).resolve(main.from, -1), 'FencedCode')
   if (code === null || ranges.length > 1) return null
-  const [first, line] = [state.doc.lineAt(code.from), state.doc.lineAt(main.from)]
+  const first = state.doc.lineAt(code.from)
+  const line = state.doc.lineAt(main.from)
   const lead = state.sliceDoc(first.from, code.from)
   const isClosed = code.getChildren('CodeMark').length > 1
   if (lead.trim() === '' || (isClosed && main.to >= code.to)) return null
@@ -191,7 +192,9 @@ function overClosingMarks(state: EditorState): { spec: TransactionSpec; opening:
 function splitMarks(state: EditorState): { spec: TransactionSpec; opening: string } | null {
   const { head, empty } = state.selection.main
   if (!empty) return null
-  let [at, opening, closing] = [head, '', '']
+  let at = head
+  let opening = ''
+  let closing = ''
   let node: SyntaxNode | null = syntaxTree(state).resolveInner(head, 0)
   // The marks would become part of the link.
   if (isInside(node, /^(?:Link|Image|WikiLink|WikiEmbed)$/)) return null
@@ -210,9 +213,11 @@ function splitMarks(state: EditorState): { spec: TransactionSpec; opening: strin
   if (closing === '') return at === head ? null : { spec: { selection: { anchor: at } }, opening }
   // A mark beside a space is no mark.
   const line = state.doc.lineAt(at)
-  const [left, right] = [state.sliceDoc(line.from, at), state.sliceDoc(at, line.to)]
+  const left = state.sliceDoc(line.from, at)
+  const right = state.sliceDoc(at, line.to)
   if (!/[^\s>]/.test(left) || right.trim() === '') return null // The text already spans the line break.
-  const [from, to] = [line.from + left.trimEnd().length, line.to - right.trimStart().length]
+  const from = line.from + left.trimEnd().length
+  const to = line.to - right.trimStart().length
   const selection = { anchor: from + closing.length }
   return { spec: { changes: { from, to, insert: closing }, selection }, opening }
 }

@@ -187,7 +187,8 @@ export function countedLists(): Extension {
     const isMoved = transaction.isUserEvent('move') || transaction.isUserEvent('input.indent')
     const isMore = transaction.isUserEvent('input.paste') && newDoc.lines > startState.doc.lines
     if (!isLess && !isMoved && !isMore) return transaction
-    let [from, to] = [newDoc.length, 0]
+    let from = newDoc.length
+    let to = 0
     changes.iterChangedRanges((_from, _to, start, end) => {
       from = Math.min(from, start)
       to = Math.max(to, end)
@@ -210,11 +211,15 @@ export function countedLists(): Extension {
 
 /** The first line of the outermost ordered list around `line`. */
 function listStart(lines: Lines, line: number): number {
-  let [start, indent] = [line, Infinity]
+  let start = line
+  let indent = Infinity
   for (let at = line; at >= Math.max(1, line - countedMax); at--) {
     const item = itemAt(lines, at)
     if (item !== null && item.number !== null) {
-      if (item.indent <= indent) [start, indent] = [at, item.indent]
+      if (item.indent <= indent) {
+        start = at
+        indent = item.indent
+      }
     } else if (at < line && indentAt(lines, at) === 0) break
   }
   return start
@@ -223,7 +228,8 @@ function listStart(lines: Lines, line: number): number {
 /** Many users write `1.` before every item and let Markdown do the numbering. */
 function isUniform(lines: Lines, first: number): boolean {
   const item = itemAt(lines, first)
-  let [items, line] = [0, first]
+  let items = 0
+  let line = first
   for (let next = item; item !== null && next?.indent === item.indent; next = itemAt(lines, line)) {
     if (next.number !== item.number) return false
     items++

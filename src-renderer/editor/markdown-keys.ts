@@ -22,7 +22,8 @@ export function toggleMark(mark: string): StateCommand {
       const left = range.empty ? leaving(state, range.from, mark) : null
       if (left !== null) return left
       const spans = range.empty ? [range] : wordsIn(state, range)
-      const [first, last] = [spans[0], spans.at(-1)]
+      const first = spans[0]
+      const last = spans.at(-1)
       if (first === undefined || last === undefined) return { range }
       const marks = spans.map(
         (span) => marksAround(state, span, mark) ?? marksBeside(state, span, mark),
@@ -41,7 +42,8 @@ export function toggleMark(mark: string): StateCommand {
       if (range.empty && !isMarked) {
         return { changes, range: EditorSelection.cursor(range.from + mark.length) }
       }
-      const [from, to] = [changes.mapPos(first.from, 1), changes.mapPos(last.to, -1)]
+      const from = changes.mapPos(first.from, 1)
+      const to = changes.mapPos(last.to, -1)
       return { changes, range: EditorSelection.range(from, Math.max(from, to)) }
     })
     dispatch(state.update(changed, { userEvent: 'input', scrollIntoView: true }))
@@ -201,7 +203,8 @@ const noTaskIn = ['FencedCode', 'CodeBlock', 'MathBlock', 'FrontMatter', 'Horizo
 const addBoxes: StateCommand = ({ state, dispatch }) => {
   const { doc, selection } = state
   const { from, to } = selection.main
-  const [first, last] = [doc.lineAt(from).number, doc.lineAt(Math.max(from, to - 1)).number]
+  const first = doc.lineAt(from).number
+  const last = doc.lineAt(Math.max(from, to - 1)).number
   const added: { from: number; insert: string }[] = []
   for (let number = first; number <= last; number++) {
     const line = doc.line(number)

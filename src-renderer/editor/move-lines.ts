@@ -62,7 +62,8 @@ function moving(isDown: boolean): StateCommand {
       const whole = linesOf(state, node)
       return keepsMarks ? { ...whole, from: node.getChild('ListMark')?.to ?? whole.from } : whole
     }
-    const [own, other] = [partOf(item), partOf(neighbor)]
+    const own = partOf(item)
+    const other = partOf(neighbor)
     const text = state.sliceDoc(other.from, other.to)
     // The neighbor is what is cut and inserted, so that the selection stays in its text.
     const [from, to] = isDown ? [own.to, other.to] : [other.from, own.from]

@@ -66,7 +66,8 @@ export function wrapping(state: EditorState, typed: string): TransactionSpec | n
     const text = state.sliceDoc(range.from, range.to)
     const from = range.to - text.trimStart().length
     const to = range.from + text.trimEnd().length
-    const [first, last] = [state.doc.lineAt(from), state.doc.lineAt(to)]
+    const first = state.doc.lineAt(from)
+    const last = state.doc.lineAt(to)
     const isBlock =
       typed === '`' && first.to < to && range.from <= first.from && last.to <= range.to
     // The first backtick has made the whole fence.

@@ -101,7 +101,8 @@ function longLines(text: string, offset: number): readonly Span[] {
 function linesAfter(before: readonly Span[], { changes, newDoc }: Transaction): readonly Span[] {
   let lines = before.map((line) => mapped(line, changes))
   changes.iterChangedRanges((_fromA, _toA, fromB, toB) => {
-    const [{ from }, { to }] = [newDoc.lineAt(fromB), newDoc.lineAt(toB)]
+    const { from } = newDoc.lineAt(fromB)
+    const { to } = newDoc.lineAt(toB)
     const others = lines.filter((line) => line.to < from || line.from > to)
     lines = [...others, ...longLines(newDoc.sliceString(from, to), from)]
   })
@@ -124,7 +125,8 @@ function collapseLines(
   const builder = new RangeSetBuilder<Decoration>()
   for (const line of lines) {
     for (const { from, to } of gapsIn(line, retained)) {
-      const [start, end] = [besidePair(state, from), besidePair(state, to)]
+      const start = besidePair(state, from)
+      const end = besidePair(state, to)
       builder.add(start, end, Decoration.replace({ widget: new Rest({ length: end - start }) }))
     }
   }

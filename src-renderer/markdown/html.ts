@@ -13,7 +13,8 @@ export type InlineTag =
   | { readonly kind: 'whole'; readonly node: Node | string }
 
 function picture(rendering: Rendering, read: (name: string) => string | null): Node {
-  const [destination, alt] = [read('src') ?? '', read('alt') ?? '']
+  const destination = read('src') ?? ''
+  const alt = read('alt') ?? ''
   const width = Number.parseInt(read('width') ?? '', 10) || null
   return renderEmbed(rendering, { destination, link: null, alt, width })
 }

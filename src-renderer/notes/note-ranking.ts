@@ -40,7 +40,10 @@ export function rankNotes(
     let alias: string | null = null
     for (const name of aliases.get(note.id) ?? noAliases) {
       const other = (rankOf(searchForm(name)) ?? Number.POSITIVE_INFINITY) + aliasPenalty
-      if (other < rank) [rank, alias] = [other, name]
+      if (other < rank) {
+        rank = other
+        alias = name
+      }
     }
     if (Number.isFinite(rank)) keepBest(best, { note, alias, rank }, limit, compare)
   }

@@ -15,7 +15,8 @@ export function mapOnce(
   remote: ChangeSet,
 ): { local: ChangeSet; remote: ChangeSet } {
   const equal = equalReplacements(local, remote)
-  const [mine, theirs] = [without(local, equal), without(remote, equal)]
+  const mine = without(local, equal)
+  const theirs = without(remote, equal)
   return { local: mine.map(theirs), remote: theirs.map(mine, true) }
 }
 

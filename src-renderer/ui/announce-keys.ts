@@ -19,7 +19,8 @@ function undoesByItself({ target }: Event): boolean {
  */
 export function listenForUndo(notices: Notices): () => void {
   /** The newest step before the latest typing, and before the latest key of any kind. */
-  let [beforeTyping, beforeKey] = [0, 0]
+  let beforeTyping = 0
+  let beforeKey = 0
   const unsubscribe = notices.subscribe(() => {
     // The shortcut that led to this step did not edit the text.
     if (notices.get()?.action?.undo) beforeKey = beforeTyping

@@ -126,7 +126,8 @@ export function visit(tab: Tab, page: Page): Tab {
 
 /** One step back or forward, over pages that no longer exist. Null: there is none. */
 export function travel(tab: Tab, step: -1 | 1, exists: (page: Page) => boolean): Tab | null {
-  const [back, forward] = [tab.back.filter(exists), tab.forward.filter(exists)]
+  const back = tab.back.filter(exists)
+  const forward = tab.forward.filter(exists)
   const page = step < 0 ? back.pop() : forward.shift()
   if (page === undefined) return null
   if (step < 0) forward.unshift(...asHistoryEntries(tab.page))

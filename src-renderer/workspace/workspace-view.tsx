@@ -25,7 +25,8 @@ export function WorkspaceView({ before }: Pick<PageProps, 'before'>) {
           at === 0 ? null : <PaneSplitter key="splitter" />,
           <PaneView
             key={pane.key}
-            {...{ pane, hasTabs }}
+            pane={pane}
+            hasTabs={hasTabs}
             before={at === 0 ? before : null}
             name={!isSplit ? null : at === 0 ? t('First pane') : t('Second pane')}
             isActive={pane.key === state.active}

@@ -14,7 +14,8 @@ export function pushTo<K, V>(lists: Map<K, V[]>, key: K, value: V): void {
 
 /** Binary search: `holds` must be false for a beginning of `items` and true for the rest. The length, if it never holds. */
 export function firstWhere<T>(items: readonly T[], holds: (item: T) => boolean): number {
-  let [low, high] = [0, items.length]
+  let low = 0
+  let high = items.length
   while (low < high) {
     const middle = (low + high) >> 1
     if (holds(items[middle] as T)) high = middle

@@ -68,11 +68,13 @@ export function folded(name: string): string {
 
 function foldedLetter(letter: number): number {
   if (letter < 0x80) return letter >= 0x41 && letter <= 0x5a ? letter + 0x20 : letter
-  let [low, high] = [0, runs.length / 4 - 1]
+  let low = 0
+  let high = runs.length / 4 - 1
   while (low <= high) {
     const middle = (low + high) >> 1
     const at = middle * 4
-    const [first, last] = [runs[at] ?? 0, runs[at + 1] ?? 0]
+    const first = runs[at] ?? 0
+    const last = runs[at + 1] ?? 0
     if (letter < first) high = middle - 1
     else if (letter > last) low = middle + 1
     else return (letter - first) % (runs[at + 2] ?? 1) === 0 ? letter + (runs[at + 3] ?? 0) : letter

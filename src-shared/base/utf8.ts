@@ -41,7 +41,8 @@ export function utf8Length(text: string): number {
 
 /** The longest prefix of whole characters that has at most `bytesMax` bytes in UTF-8. */
 export function withinBytes(text: string, bytesMax: number): string {
-  let [bytes, length] = [0, 0]
+  let bytes = 0
+  let length = 0
   for (const letter of text) {
     bytes += utf8Length(letter)
     if (bytes > bytesMax) return text.slice(0, length)

@@ -56,15 +56,14 @@ function longerCodeMarks(text: string, values: readonly Value[]): readonly Edit[
       if (name !== 'InlineCode' && name !== 'FencedCode') return
       const [open, close] = node.getChildren('CodeMark')
       if (open === undefined) return
-      const [sign, slotted] = [text.charAt(open.from), text.slice(open.to, close?.from ?? node.to)]
+      const sign = text.charAt(open.from)
+      const slotted = text.slice(open.to, close?.from ?? node.to)
       const code = filled(slotted, values)
       const runs = code.match(new RegExp(`${sign}+`, 'g')) ?? []
       if (code.split(sign).length === slotted.split(sign).length) return
       const length = runs.reduce((most, run) => Math.max(most, run.length + 1), open.to - open.from)
-      const [mark, gap] = [
-        sign.repeat(length),
-        name === 'InlineCode' && /^`|`$/.test(code) ? ' ' : '',
-      ]
+      const mark = sign.repeat(length)
+      const gap = name === 'InlineCode' && /^`|`$/.test(code) ? ' ' : ''
       edits.push({ from: open.from, to: open.to, insert: mark + gap })
       if (close !== undefined) edits.push({ from: close.from, to: close.to, insert: gap + mark })
     },
@@ -88,7 +87,8 @@ function inBase(yaml: string, values: readonly Value[]): string {
 function inField(field: string, values: readonly Value[]): string {
   const fill = (text: string): string => filled(text, values)
   if (field.search(slots) < 0 || isTooDeep(withoutLoneCr(field))) return fill(field)
-  let [written, done] = ['', 0]
+  let written = ''
+  let done = 0
   const source = withoutLoneCr(field)
   visit(parseDocument(source, { schema: 'failsafe', logLevel: 'silent' }), {
     Scalar: (_key, { value, range, type }, path) => {
@@ -101,7 +101,11 @@ function inField(field: string, values: readonly Value[]): string {
       // An unquoted `[[link]]` is a list in a list to YAML, but a link to its writer.
       const isLink = source.endsWith('[[', from) && source.startsWith(']]', to)
       if (type === 'PLAIN' && isPlain(text, isWords && !isLink, isInFlow)) return
-      if (type === 'PLAIN' && isLink) [from, to, text] = [from - 2, to + 2, `[[${text}]]`]
+      if (type === 'PLAIN' && isLink) {
+        from = from - 2
+        to = to + 2
+        text = `[[${text}]]`
+      }
       const quoted =
         type === 'QUOTE_SINGLE' ? `'${text.replaceAll("'", "''")}'` : JSON.stringify(text)
       written += fill(field.slice(done, from)) + quoted

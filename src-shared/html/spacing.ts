@@ -103,7 +103,8 @@ export function keepApart(root: HtmlElement): void {
     if (gap === 'line' && last !== '') parent?.insertBefore(document.createElement('br'), start)
     else if (gap === 'space' && /[^\s([“"']/.test(last) && /^[^\s.,;:!?)\]”"']/.test(text))
       parent?.insertBefore(document.createTextNode(' '), start)
-    ;[last, gap] = [text.slice(-1), 'none']
+    last = text.slice(-1)
+    gap = 'none'
   }
   const visit = (parent: HtmlElement, isKept: boolean, outer: HtmlNode | null): void => {
     const isBox = /flex|grid/.test(styleOf(parent, 'display'))
@@ -126,8 +127,10 @@ export function keepApart(root: HtmlElement): void {
         (isInline && (isColumn || (!isBox && isStyledAsBlock(node))))
       const element = node
       const edge = (side: 'left' | 'right'): void => {
-        if (endsLine) [last, gap] = ['', 'none']
-        else if (isLine) widen('line')
+        if (endsLine) {
+          last = ''
+          gap = 'none'
+        } else if (isLine) widen('line')
         else if (isBox || hasGap(element, side)) widen('space')
       }
       edge('left')

@@ -5,7 +5,8 @@ export const passphraseLengthMax = 1024
 
 /** For a new passphrase, which must also be one that can be typed at the prompt of `age`. */
 export function validatePassphrase(text: string): Message | null {
-  const [min, max] = [passphraseLengthMin, passphraseLengthMax]
+  const min = passphraseLengthMin
+  const max = passphraseLengthMax
   if (text.length >= min && text.length <= max && !/[\p{Cc}\p{Cs}]/u.test(text)) return null
   return message(
     'backup.passphrase-invalid',

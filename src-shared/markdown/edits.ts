@@ -16,7 +16,8 @@ export function disjointEdits(edits: readonly Edit[]): Edit[] {
 
 /** All offsets refer to `text` as given. */
 export function applyEdits(text: string, edits: readonly Edit[]): string {
-  let [result, at] = ['', 0]
+  let result = ''
+  let at = 0
   for (const { from, to, insert } of disjointEdits(edits)) {
     result += text.slice(at, from) + insert
     at = to
@@ -27,7 +28,8 @@ export function applyEdits(text: string, edits: readonly Edit[]): string {
 /** Maps ranges of `applyEdits(text, edits)` back to `text`. The ranges must be in order and not empty. */
 export function spansBefore(edits: readonly Edit[], spans: readonly Span[]): Span[] {
   const ordered = disjointEdits(edits)
-  let [next, shift] = [0, 0]
+  let next = 0
+  let shift = 0
   /** The source of the unit at this offset. */
   const sourceOf = (offset: number): Span => {
     for (let edit = ordered[next]; edit !== undefined; edit = ordered[++next]) {

@@ -79,10 +79,14 @@ const marks = /[\\*_~=[\]()<>`$%&^\n]/g
 
 /** Where the chunk that begins at `from` ends. */
 function chunkEnd(text: string, from: number): number {
-  let [count, open, isCode, lastOpening] = [0, 0, false, from]
+  let count = 0
+  let open = 0
+  let isCode = false
+  let lastOpening = from
   marks.lastIndex = from
   for (let mark = marks.exec(text), previous = from; mark !== null; mark = marks.exec(text)) {
-    const [sign, at] = [mark[0], mark.index]
+    const sign = mark[0]
+    const at = mark.index
     if (count >= chunkMarks && !isCode) {
       if (sign === '\n') return at
       const space = open === 0 ? text.slice(previous, at).indexOf(' ') : -1

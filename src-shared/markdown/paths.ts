@@ -45,7 +45,8 @@ export function joinedPath(folder: string, path: string): string | null {
 
 /** The way from `folder` to `path`, both from the root. The inverse of `joinedPath`. */
 export function pathFrom(folder: string, path: string): string {
-  const [from, to] = [folder === '' ? [] : folder.split('/'), path.split('/')]
+  const from = folder === '' ? [] : folder.split('/')
+  const to = path.split('/')
   let shared = 0
   while (shared < to.length - 1 && from[shared] === to[shared]) shared++
   return '../'.repeat(from.length - shared) + to.slice(shared).join('/')

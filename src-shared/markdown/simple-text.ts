@@ -30,7 +30,8 @@ export function isLiteral(source: string): boolean {
 function simpleInline(line: string): string | null {
   if (!anySign.test(line)) return line
   if (markedAddress.test(line)) return null
-  let [plain, at] = ['', 0]
+  let plain = ''
+  let at = 0
   for (;;) {
     inline.lastIndex = at
     const found = inline.exec(line)

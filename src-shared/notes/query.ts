@@ -121,7 +121,8 @@ function readTerm({ 0: all, groups = {} }: RegExpExecArray, outerKey: string): C
     return { isPositive, kind: 'any', options: options.map((option) => [option]) }
   }
   const name = (phrase ?? word).trim()
-  const [field, state] = [key.toLowerCase(), name.toLowerCase()]
+  const field = key.toLowerCase()
+  const state = name.toLowerCase()
   // `task:""` finds any task.
   if (isPart(field) && written.endsWith(':""'))
     return { isPositive, kind: 'any', within: field, options: [[]] }

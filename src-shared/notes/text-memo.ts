@@ -130,7 +130,8 @@ function packed(edits: readonly Edit[]): string {
   const parts: string[] = []
   let at = 0
   for (const { from, to, insert } of edits) {
-    let [retained, dropped] = [from - at, to - from]
+    let retained = from - at
+    let dropped = to - from
     for (; retained > unitMax; retained -= unitMax) parts.push(String.fromCharCode(unitMax, 0, 0))
     for (; dropped > unitMax; dropped -= unitMax, retained = 0)
       parts.push(String.fromCharCode(retained, unitMax, 0))
@@ -141,7 +142,8 @@ function packed(edits: readonly Edit[]): string {
 }
 
 function withoutMarkup(text: string, markup: string): string {
-  let [plain, at] = ['', 0]
+  let plain = ''
+  let at = 0
   for (let next = 0; next < markup.length; ) {
     const end = at + markup.charCodeAt(next)
     const insertEnd = next + 3 + markup.charCodeAt(next + 2)

@@ -44,9 +44,11 @@ export function encode(text: string, style: Style, isInFlow = false): string {
 
 /** Replaces only the part that differs. */
 function replace({ source }: Properties, { from, to }: Span, insert: string): Edit {
-  const [before, after] = [[...source.slice(from, to)], [...insert]]
+  const before = [...source.slice(from, to)]
+  const after = [...insert]
   const shorter = Math.min(before.length, after.length)
-  let [head, tail] = [0, 0]
+  let head = 0
+  let tail = 0
   while (head < shorter && before[head] === after[head]) head++
   while (head + tail < shorter && before.at(-1 - tail) === after.at(-1 - tail)) tail++
   return {

@@ -257,7 +257,8 @@ function addItems(draft: Draft, [first, ...rest]: readonly string[], style: Styl
 
 /** The last item goes separately, because it takes the comma before it. */
 function removeItems(draft: Draft, isUnwanted: (item: Scalar, at: number) => boolean): void {
-  const [unwanted, last] = [draft.items.filter(isUnwanted), draft.items.at(-1)]
+  const unwanted = draft.items.filter(isUnwanted)
+  const last = draft.items.at(-1)
   draft.edit((all, now) =>
     unwanted.flatMap((item) => (item === last ? [] : removeItem(all, now, item))),
   )

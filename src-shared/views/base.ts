@@ -218,7 +218,9 @@ class Reader {
     return {
       name: textOf(entries.get('name')) || type.charAt(0).toUpperCase() + type.slice(1),
       formerNames: this.#items(entries.get('formerNames')).map(textOf),
-      ...{ type, layout, offset },
+      type,
+      layout,
+      offset,
       filter: this.#filter(entries.get('filters'), 0),
       columns: order.length > 0 ? order.map(columnName) : fallback,
       sort: this.#items(entries.get('sort')).flatMap((each) => this.#sort(each) ?? []),

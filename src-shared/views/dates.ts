@@ -5,7 +5,8 @@ import type { DateValue, Duration } from './values.ts'
 export const dayMs = 86_400_000
 /** The mean, for a duration that starts on no particular day. */
 const monthMs = (146_097 / 4_800) * dayMs
-const [firstMs, lastMs] = [Date.parse('0001-01-01T00:00Z'), Date.parse('9999-12-31T23:59:59.999Z')]
+const firstMs = Date.parse('0001-01-01T00:00Z')
+const lastMs = Date.parse('9999-12-31T23:59:59.999Z')
 
 export function dateAt(ms: number, hasTime: boolean): DateValue {
   if (!(ms >= firstMs && ms <= lastMs)) throw unreadable(String(ms), 'date')
@@ -82,7 +83,8 @@ const units = [
 export function readDuration(text: string): Duration | null {
   const [, sign, rest = ''] = /^([+-]?)(.*)$/s.exec(text.trim()) ?? []
   const part = / {0,3}(\d{1,12}(?:\.\d{1,12})?) {0,3}([A-Za-z]{1,12})/y
-  let [months, ms] = [0, 0]
+  let months = 0
+  let ms = 0
   do {
     const [, count, word = ''] = part.exec(rest) ?? []
     const name = word.toLowerCase().replace(/s$/, '')
@@ -122,7 +124,8 @@ function totalMonths(duration: Duration): number {
   if (since === undefined) return totalMs(duration) / monthMs
   let whole = Math.floor(ms / monthMs) - 1
   while (addMonths(since, whole + 1) <= since + ms) whole++
-  const [from, to] = [addMonths(since, whole), addMonths(since, whole + 1)]
+  const from = addMonths(since, whole)
+  const to = addMonths(since, whole + 1)
   return whole + (since + ms - from) / (to - from)
 }
 

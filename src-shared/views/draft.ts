@@ -84,7 +84,8 @@ class Draft {
       if (node.operator === '&&') this.#meet(node.right, source)
     } else if (node.kind === 'binary') {
       const { left, right, operator } = node
-      const [ofLeft, ofRight] = [columnOf(left), columnOf(right)]
+      const ofLeft = columnOf(left)
+      const ofRight = columnOf(right)
       if (ofLeft !== null) this.#compare(ofLeft, operator, constant(right))
       else if (ofRight !== null)
         this.#compare(ofRight, mirrored[operator] ?? operator, constant(left))

@@ -136,7 +136,8 @@ function convert(text: string, node: Node, depth: number): Expression {
     case 'ThisExpression':
       return { kind: 'name', name: 'this', at }
     case 'MemberExpression': {
-      const [of, index] = [inner(node.object), inner(node.property)]
+      const of = inner(node.object)
+      const index = inner(node.property)
       if (!node.computed && index.kind === 'name')
         return { kind: 'field', of, name: index.name, at: index.at }
       return index.kind === 'literal' && typeof index.value === 'string'
@@ -154,7 +155,8 @@ function convert(text: string, node: Node, depth: number): Expression {
       if (node.operator !== '!' && node.operator !== '-') throw unexpected(text, at)
       return { kind: 'unary', operator: node.operator, of: inner(node.argument), at }
     case 'BinaryExpression': {
-      const [left, right] = [inner(node.left), inner(node.right)]
+      const left = inner(node.left)
+      const right = inner(node.right)
       const sign = Math.max(0, text.lastIndexOf(node.operator, startOf(node.right as Node) - 1))
       const operator = operators.find((each) => each === node.operator)
       if (operator === undefined) throw unexpected(text, sign)

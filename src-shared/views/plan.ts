@@ -75,7 +75,9 @@ export function planView(base: Base, view: View): Plan {
     !id.startsWith('formula.') || base.formulas.has(id.slice(8))
   const { image } = view.options
   return {
-    ...{ base, view, matches },
+    base,
+    view,
+    matches,
     columns: view.columns.map(column),
     summaries: view.columns.map(({ id }) => {
       const name = view.summaries.get(id)

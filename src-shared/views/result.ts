@@ -21,9 +21,21 @@ export interface OpenView {
 }
 
 const nothing: ViewResult = {
-  ...{ views: [], index: -1, layout: 'table', options: optionsOf(), columns: [], groupBy: null },
-  ...{ groups: [], sort: [], rows: [], total: 0, matching: 0, summaries: [] },
-  ...{ summaryNames: [], failure: null, problems: [] },
+  views: [],
+  index: -1,
+  layout: 'table',
+  options: optionsOf(),
+  columns: [],
+  groupBy: null,
+  groups: [],
+  sort: [],
+  rows: [],
+  total: 0,
+  matching: 0,
+  summaries: [],
+  summaryNames: [],
+  failure: null,
+  problems: [],
 }
 
 export function* openView(

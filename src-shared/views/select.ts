@@ -31,7 +31,8 @@ export function* select(plan: Plan, run: Run, search = ''): Work<Selection> {
   const found: VaultFile[] = []
   const keys: SortKey[] = []
   const keyMakers = plan.sort.map((column) => keyMaker(run, column))
-  let [failure, hasPassed] = [null as Fault | null, false]
+  let failure = null as Fault | null
+  let hasPassed = false
   for (const file of scope.vault.files) {
     if (run.isTurnOver) yield
     scope.enter(file)

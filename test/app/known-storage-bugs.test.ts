@@ -12,7 +12,8 @@ afterEach(async () => {
 })
 
 async function two() {
-  const [hereDir, thereDir] = [await house.newDir(), await house.newDir()]
+  const hereDir = await house.newDir()
+  const thereDir = await house.newDir()
   const here = await house.start('Here', hereDir)
   const there = await house.start('There', thereDir)
   await house.pair(here, there)
@@ -70,7 +71,8 @@ test('of two edits neither the longer nor the later one wins: both are applied (
     there.notes.putText(id, { body: `${body}one more line\n`, baseRev: 1 }, wait),
   ])
   await until('both are applied', async () => {
-    const [one, other] = [await textOf(here, id), await textOf(there, id)]
+    const one = await textOf(here, id)
+    const other = await textOf(there, id)
     return one === 'keep\nend\none more line\n' && other === one
   })
 })
@@ -88,7 +90,8 @@ test('whatever two devices do to one note at once, there is one note and one of 
     ]).flat(),
   )
   await until('both are equal', async () => {
-    const [[one, ...more], [other]] = [await here.notes.all(), await there.notes.all()]
+    const [one, ...more] = await here.notes.all()
+    const [other] = await there.notes.all()
     return more.length === 0 && JSON.stringify(one?.tags) === JSON.stringify(other?.tags)
   })
   const [note] = await here.notes.all()
@@ -107,7 +110,8 @@ test('a device merges to the same result after its cached note files are deleted
   value(await thereAgain.notes.putText(id, { body: 'one\ntwo, there\n', baseRev: null }, { ms: 0 }))
   const hereAgain = await house.start('Here', hereDir)
   await until('both have both', async () => {
-    const [one, other] = [await textOf(hereAgain, id), await textOf(thereAgain, id)]
+    const one = await textOf(hereAgain, id)
+    const other = await textOf(thereAgain, id)
     return one === 'one, here\ntwo, there\n' && other === one
   })
 })
@@ -123,7 +127,8 @@ test('joining with existing notes needs a decision about them, and neither side 
   expect((await joiner.notes.all()).map((note) => note.id)).toEqual([theirs])
   value(await member.pairing.add({ ...request, bring: true }))
   await until('both have both', async () => {
-    const [one, other] = [await member.notes.all(), await joiner.notes.all()]
+    const one = await member.notes.all()
+    const other = await joiner.notes.all()
     const all = [mine, theirs].sort().join()
     return [one, other].every(
       (notes) =>

@@ -21,7 +21,8 @@ interface Two {
 
 /** Two devices of one group: with one of them closed, the other is offline. */
 async function twoDevices(): Promise<Two> {
-  const [hereDir, thereDir] = [await house.newDir(), await house.newDir()]
+  const hereDir = await house.newDir()
+  const thereDir = await house.newDir()
   const here = await house.start('Here', hereDir)
   const there = await house.start('There', thereDir)
   await house.pair(here, there)
@@ -65,7 +66,8 @@ async function committed(
   id: string,
 ): Promise<string> {
   return until('both agree', async () => {
-    const [one, other] = [await textOf(here, id), await textOf(there, id)]
+    const one = await textOf(here, id)
+    const other = await textOf(there, id)
     return one !== null && one === other && one
   })
 }
@@ -218,7 +220,8 @@ test('a storm of renames on both sides ends in one title, one note and no confli
   )
   const title = async (device: Device) => (await device.notes.all()).map((note) => note.title)
   await until('both have one title', async () => {
-    const [one, other] = [await title(two.here), await title(two.there)]
+    const one = await title(two.here)
+    const other = await title(two.there)
     return one.length === 1 && one[0] === other[0]
   })
   expect(await committed(two, id)).toBe('untouched')

@@ -21,13 +21,11 @@ const tagging = (id) => ({ id, tags: { add: ['trip'], remove: [] } })
 
 test('tagging in the window keeps the date, also where it edits the property; the API and a new title do not', async () => {
   const device = await house.start('Laptop')
-  const [plain, withProperty, single, byApi, titled] = [
-    await create(device, { body: 'plain' }),
-    await create(device, { body: '---\ntags: [old]\n---\ntext' }),
-    await create(device, { body: 'single' }),
-    await create(device, { body: 'by the API' }),
-    await create(device, { body: 'titled' }),
-  ]
+  const plain = await create(device, { body: 'plain' })
+  const withProperty = await create(device, { body: '---\ntags: [old]\n---\ntext' })
+  const single = await create(device, { body: 'single' })
+  const byApi = await create(device, { body: 'by the API' })
+  const titled = await create(device, { body: 'titled' })
   value(await call(device, 'notes/edit-all', { edits: [plain, withProperty].map(tagging) }))
   value(await call(device, 'notes/edit', tagging(single)))
   value(await call(device, 'notes/edit', { id: titled, title: 'A title' }))
@@ -60,11 +58,9 @@ test.each([
   ['with', '---\ntags: [old]\n---\ntext'],
 ])('tagging offline, %s a property, leaves the date of an edit made meanwhile', async (_, body) => {
   const dirs = [await house.newDir(), await house.newDir(), await house.newDir()]
-  const [laptop, desktop, server] = [
-    await house.start('Laptop', dirs[0]),
-    await house.start('Desktop', dirs[1]),
-    await house.start('Server', dirs[2]),
-  ]
+  const laptop = await house.start('Laptop', dirs[0])
+  const desktop = await house.start('Desktop', dirs[1])
+  const server = await house.start('Server', dirs[2])
   await house.pair(laptop, desktop)
   await house.pair(laptop, server)
   const id = await create(laptop, { body })

@@ -62,10 +62,8 @@ test('the note’s tags and title follow its properties', async () => {
 
 test('a request is rejected for invalid YAML, a nested value, or beyond its limits', async () => {
   const device = await house.start('Laptop')
-  const [broken, id] = [
-    await create(device, note('a: [')),
-    await create(device, note('a:\n  b: 1')),
-  ]
+  const broken = await create(device, note('a: ['))
+  const id = await create(device, note('a:\n  b: 1'))
   const error = (kind: string, text = '') => ({
     error: { kind, message: expect.stringContaining(text) },
   })
@@ -161,7 +159,8 @@ const rows: readonly {
 
 async function twoDevices() {
   const dirs = [await house.newDir(), await house.newDir()] as const
-  const [here, there] = [await house.start('Here', dirs[0]), await house.start('There', dirs[1])]
+  const here = await house.start('Here', dirs[0])
+  const there = await house.start('There', dirs[1])
   await house.pair(here, there)
   await house.settled([here, there])
   const ids: string[] = []

@@ -71,11 +71,10 @@ test('a link to a file without an ending is found in a text that is out of memor
 })
 
 test('an offline edit of an evicted note is there after a restart, and reaches the group', async () => {
-  const [dir, otherDir] = [await house.newDir(), await house.newDir()]
-  const [laptop, desktop] = [
-    await house.start('Laptop', dir),
-    await house.start('Desktop', otherDir),
-  ]
+  const dir = await house.newDir()
+  const otherDir = await house.newDir()
+  const laptop = await house.start('Laptop', dir)
+  const desktop = await house.start('Desktop', otherDir)
   await house.pair(laptop, desktop)
   await house.settled([laptop, desktop])
   const id = await create(laptop, 'one')

@@ -29,7 +29,8 @@ async function losing(dir: string, write: () => Promise<void>): Promise<void> {
 
 test('[22] a member with a truncated log halts, stays readable, and rejoins under a new id', async () => {
   const dirs = [await household.newDir(), await household.newDir()]
-  const [a, c] = [await household.start('A', dirs[0]), await household.start('C')]
+  const a = await household.start('A', dirs[0])
+  const c = await household.start('C')
   let b = await household.start('B', dirs[1])
   await household.pair(a, c)
   await household.settled([a, c])

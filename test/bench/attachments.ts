@@ -28,7 +28,8 @@ export async function benchAttachments(print: (line: object) => void): Promise<v
 async function whileTyping(print: (line: object) => void): Promise<void> {
   const group = await startGroup(['Laptop', 'Desktop'])
   const browser = await chromium.launch({ executablePath: findChromium(), args: ['--no-sandbox'] })
-  const [from, to] = [group.device(0), group.device(1)]
+  const from = group.device(0)
+  const to = group.device(1)
   try {
     const before = (await clusterOf(from)).term
     const variants = {
@@ -103,7 +104,8 @@ async function atAStart(print: (line: object) => void): Promise<void> {
       times.plain.push(await startMs(plain))
       times.full.push(await startMs(full))
     }
-    const [plainMs, fullMs] = [median(times.plain), median(times.full)]
+    const plainMs = median(times.plain)
+    const fullMs = median(times.full)
     const ofPlain = rounded(fullMs / plainMs)
     print({ what: 'a start', pictures, plainMs, fullMs, ofPlain, goal: 1.05 })
   } finally {

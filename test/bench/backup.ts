@@ -11,7 +11,8 @@ const keyMs = 50
 
 export async function benchBackup(print: (line: object) => void): Promise<void> {
   const files = vaultFiles()
-  const [small, large] = [await measure(files.slice(0, 1_000)), await measure(files)]
+  const small = await measure(files.slice(0, 1_000))
+  const large = await measure(files)
   print(small)
   print(large)
   const times = (figure: 'ms' | 'peakMiB') => Math.round((10 * large[figure]) / small[figure]) / 10
@@ -32,12 +33,11 @@ async function measure(files: readonly Buffer[]) {
     await filesWritten(device)
     const { id } = (await device.call('POST', '/v1/notes', { body: '' })).body
     await quiet([device.pid])
-    const [beforeMiB, beforeCpuMs, begun] = [
-      residentMiB(device.pid),
-      cpuMsOf([device.pid]),
-      performance.now(),
-    ]
-    let [ms, peakMiB] = [0, beforeMiB]
+    const beforeMiB = residentMiB(device.pid)
+    const beforeCpuMs = cpuMsOf([device.pid])
+    const begun = performance.now()
+    let ms = 0
+    let peakMiB = beforeMiB
     const backingUp = device.call('POST', '/v1/backups', { folder }).finally(() => {
       ms = Math.round(performance.now() - begun)
     })

@@ -6,7 +6,8 @@ import { measureImport } from './speed/import-formats.ts'
 export async function benchImportLarge(print: (line: object) => void): Promise<void> {
   const fileMiB = Number(process.env.ENEX_MIB ?? 2048)
   // Base64 makes a picture about 1 MiB, and every hundredth note has a recording of 100 MiB.
-  const [picture, recording] = [randomBytes(776_000), randomBytes(77_600_000)]
+  const picture = randomBytes(776_000)
+  const recording = randomBytes(77_600_000)
   const notes = Math.ceil(fileMiB / 199) * 100
   function* chunks(): Generator<string> {
     yield enexHead

@@ -35,7 +35,8 @@ export async function keysAcross(
   })
   const context = await browser.newContext()
   try {
-    const [writer, reader] = [await context.newPage(), await context.newPage()]
+    const writer = await context.newPage()
+    const reader = await context.newPage()
     await openNote(writer, from, title)
     await openNote(reader, to, title)
     await watchText(reader)

@@ -74,7 +74,8 @@ async function transfer(print: Print): Promise<void> {
 
 async function oursMs(bytes: Uint8Array): Promise<number> {
   const clock = new ManualClock()
-  const [from, to] = [await networkDevice('1', { clock }), await networkDevice('2', { clock })]
+  const from = await networkDevice('1', { clock })
+  const to = await networkDevice('2', { clock })
   await start(from, to)
   const { reader } = byteReader(bytes)
   const ms = await timed(
@@ -124,7 +125,9 @@ async function joining(print: Print): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'quire-bench-'))
   const device = (name: string) => new HeadlessDevice(name, join(folder, name))
   const joiners = Array.from({ length: pairings }, (_, at) => device(`newcomer ${at}`))
-  const [member, full, last] = [device('member'), device('full'), device('last')]
+  const member = device('member')
+  const full = device('full')
+  const last = device('last')
   const devices = [member, full, last, ...joiners]
   try {
     await Promise.all(devices.map((one) => one.start()))

@@ -17,7 +17,9 @@ import { noteIdAt } from '../support/filled-directory.ts'
 import { rounded } from './editing/stats.ts'
 
 const sizes = (process.env.QUIRE_BENCH_NOTES ?? '1000,10000').split(',').map(Number)
-const [linksPerNote, renamedLinks, requests] = [10, 500, 200]
+const linksPerNote = 10
+const renamedLinks = 500
+const requests = 200
 const words = 'lake ember quiet north paper river stone garden window letter amber field'.split(' ')
 
 const nameOf = (n: number) => `${words[n % 12]} ${words[(n * 7) % 11]} ${n}`

@@ -8,7 +8,8 @@ import { filesWritten, importVault } from './speed/vault.ts'
 const pagesInAll = 500
 
 export async function benchPaging(print: (line: object) => void): Promise<void> {
-  const [small, large] = [await passMs(1_000), await passMs(10_000)]
+  const small = await passMs(1_000)
+  const large = await passMs(10_000)
   const ratio = Math.round((10 * large) / small) / 10
   print({ what: 'all pages, processor ms', at1000: small, at10000: large, ratio, goal: 10 })
 }

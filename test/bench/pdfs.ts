@@ -33,7 +33,8 @@ export async function benchPdfs(print: (line: object) => void): Promise<void> {
     while ((await device.call<{ pendingFiles: number }>('GET', path)).body.pendingFiles > 0);
   }
   const measure = async (what: string, times: number, work: () => Promise<void>) => {
-    const [began, used] = [performance.now(), processorMs(device)]
+    const began = performance.now()
+    const used = processorMs(device)
     for (let turn = 0; turn < times; turn++) await work()
     const each = (ms: number) => Math.round(ms / times)
     print({

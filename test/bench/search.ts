@@ -80,7 +80,8 @@ async function typed(device: HeadlessDevice) {
     }
     throw new Error('the device has gone')
   }
-  const [pages, counts]: [number[], number[]] = [[], []]
+  const pages: number[] = []
+  const counts: number[] = []
   for (const query of queries) {
     for (let letters = 1; letters <= query.length; letters++) {
       const request = { query: query.slice(0, letters), within: { kind: 'all' }, limit: searchHits }

@@ -18,7 +18,8 @@ const few = 100
 
 /** The projection on a real disk: what a reflection costs its caller, and what the writing behind costs the disk. */
 export async function benchStore(print: (line: object) => void): Promise<void> {
-  const [large, small] = [await filled(many), await filled(few)]
+  const large = await filled(many)
+  const small = await filled(few)
   print({ figure: 'all notes written, and read back', notes: many, ...large.figures })
   const [costMany, costFew] = alternately(large, small)
   print({ figure: 'reflections per second, written behind', perSecond: await behind(large) })
@@ -38,12 +39,14 @@ export async function benchStore(print: (line: object) => void): Promise<void> {
 
 /** Committed edits through the machine, with the projection coalescing behind. */
 async function benchApply(print: (line: object) => void): Promise<void> {
-  const [large, small] = [await applying(many), await applying(few)]
+  const large = await applying(many)
+  const small = await applying(few)
   const costs: [number[], number[]] = [[], []]
   for (let round = 0; round < 21; round++) {
     for (const [at, each] of [large, small].entries()) costs[at]?.push(await each.edits(1_000))
   }
-  const [costMany, costFew] = [median(costs[0]), median(costs[1])]
+  const costMany = median(costs[0])
+  const costFew = median(costs[1])
   const perSecond = (cost: number) => Math.round(1e6 / cost)
   print({
     figure: 'edits applied per second of processor time',

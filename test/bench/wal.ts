@@ -64,7 +64,9 @@ async function appends(directory: string, print: Print): Promise<void> {
     const count = savesPerRound * 20
     many.push(await rate(count, () => writer.many(count)))
   }
-  const [bareRate, oneRate, manyRate] = [median(bare), median(one), median(many)]
+  const bareRate = median(bare)
+  const oneRate = median(one)
+  const manyRate = median(many)
   print({ what: 'bare write and datasync', writers: 1, perSecond: bareRate, bytes: perSave })
   print({ what: 'save', writers: 1, perSecond: oneRate })
   print({ what: 'save', writers: writersAtOnce, perSecond: manyRate })

@@ -67,7 +67,8 @@ for (const way of ['restore', 'revert']) {
     page,
     device,
   }) => {
-    const [old, current] = ['Pasta\n\nServes two.\n', 'Spaghetti\n\nServes four.\n']
+    const old = 'Pasta\n\nServes two.\n'
+    const current = 'Spaghetti\n\nServes four.\n'
     const id = await addHistory(device, [
       { age: 60, by: 'Laptop', text: old },
       { age: 2, by: 'Laptop', text: current },

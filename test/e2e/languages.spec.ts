@@ -10,10 +10,8 @@ import { Devices } from './support/real-members.ts'
 const devices = new Devices()
 test.afterEach(() => devices.end())
 
-const [wide, narrow] = [
-  { width: 1440, height: 900 },
-  { width: 420, height: 800 },
-]
+const wide = { width: 1440, height: 900 }
+const narrow = { width: 420, height: 800 }
 
 async function run(page: Page, command: CommandId, catalogue = {}) {
   const label = catalogue[labelOf(command)] || labelOf(command)

@@ -15,7 +15,8 @@ test('words that a stale save removed are shown as removed, and can be restored'
   page,
   device,
 }) => {
-  const [old, newer] = ['Shop\n\nmilk\n', 'Shop\n\nmilk\nbutter for the cake\n']
+  const old = 'Shop\n\nmilk\n'
+  const newer = 'Shop\n\nmilk\nbutter for the cake\n'
   const file = join(root, 'stale/Shop.md')
   const id = await device.add({ body: old })
   value(await device.api.mirror.choose(join(root, 'stale')))

@@ -234,7 +234,8 @@ test('an embed keeps its place while the note is edited, leaves the wheel to the
 }) => {
   const body = `Above\n\n![[lease.pdf#page=3&height=300]]\n\n![](lease.pdf#page=2)\n\n${'More\n\n'.repeat(400)}End`
   await openWith(editor, body, { 'lease.pdf': samplePdf('chromium') })
-  const [embed, second] = [page.locator('quire-pdf').first(), page.locator('quire-pdf').nth(1)]
+  const embed = page.locator('quire-pdf').first()
+  const second = page.locator('quire-pdf').nth(1)
   const pages = embed.getByRole('document')
   const scrollOf = (box: Locator) => box.evaluate((element) => element.scrollTop)
   await expect(embed.getByText('The deposit is three months')).toBeInViewport()
@@ -258,10 +259,8 @@ test('an embed keeps its place while the note is edited, leaves the wheel to the
   await editor.press('Escape', 'Escape')
   await expect(editor.content).toBeFocused()
 
-  const [scrolled, canvas] = [
-    await scrollOf(pages),
-    await sheet(embed, 1).locator('canvas').elementHandle(),
-  ]
+  const scrolled = await scrollOf(pages)
+  const canvas = await sheet(embed, 1).locator('canvas').elementHandle()
   await editor.press('ControlOrMeta+Home')
   await page.keyboard.type('One\nTwo ')
   await editor.device.changeElsewhere(editor.id, 0, 0, 'Far\n')

@@ -165,10 +165,8 @@ test('a picture is selected by the arrow keys and shows its source on Enter; oth
   const body =
     'Press ![[icon.svg]] then go\n\n[[a.pdf#page=3]]\n![[a.canvas]]\n<p align="center"><img src="icon.svg" alt="inner"></p>\n\n![Big|300](big one.svg)'
   await editor.open(body, files)
-  const [icon, big] = [
-    page.getByRole('img', { name: 'icon.svg' }),
-    page.getByRole('img', { name: 'Big' }),
-  ]
+  const icon = page.getByRole('img', { name: 'icon.svg' })
+  const big = page.getByRole('img', { name: 'Big' })
   await expect(icon).toHaveJSProperty('naturalWidth', 16)
   await expect(big).toHaveJSProperty('width', 300)
   await expect(page.getByRole('img', { name: 'inner' })).toHaveJSProperty('naturalWidth', 16)

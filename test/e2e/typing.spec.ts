@@ -114,10 +114,8 @@ test('two people type in one paragraph through a leader crash and a partition: n
   browser,
 }) => {
   const id = await newNote('Typing: left <>, right <>.')
-  const [here, there] = [
-    await openOn(browser, laptop, 'Typing'),
-    await openOn(browser, desktop, 'Typing'),
-  ]
+  const here = await openOn(browser, laptop, 'Typing')
+  const there = await openOn(browser, desktop, 'Typing')
   const { body } = await laptop.call('POST', '/v1/leader', { deviceId: nas.deviceId })
   await until(`the NAS to lead: ${JSON.stringify(body)}`, async () => {
     return (await leaderOf(group.devices)) === nas
@@ -158,10 +156,8 @@ test('concurrent typing of emoji and composed words at one position splits no ch
   browser,
 }) => {
   const id = await newNote('Signs:')
-  const [here, there] = [
-    await openOn(browser, laptop, 'Signs'),
-    await openOn(browser, desktop, 'Signs'),
-  ]
+  const here = await openOn(browser, laptop, 'Signs')
+  const there = await openOn(browser, desktop, 'Signs')
   for (const page of [here, there]) await cursorBehind(page, 'Signs:')
   const families = ['👩‍🚀', '🧑🏽‍🌾', '🇩🇪', '𝒳', 'é', '한', '👍🏿']
   const typeSigns = async (page: Page): Promise<void> => {

@@ -67,7 +67,8 @@ try {
   await page.locator('.cm-content').waitFor()
   const paths = (await device.call('files/openable', null)) as readonly string[]
   const bases = paths.filter((path) => /\.base$/i.test(path))
-  let [views, notes] = [0, 0]
+  let views = 0
+  let notes = 0
   for (const path of bases) views += await photographBase(path)
   for (const { id, title } of await device.notes()) {
     if (!/^!\[\[[^\]]+\.base[#|\]]/m.test(await device.text(id))) continue

@@ -36,7 +36,8 @@ function png(width: number, height = 8): Buffer {
 
 const vault = new Map<string, Buffer>()
 const notes = Array.from({ length: 60 }, (_, n) => {
-  const [title, folder] = [`Note ${100 + n}`, `Area ${n % 4}/Täg ${n % 15}`]
+  const title = `Note ${100 + n}`
+  const folder = `Area ${n % 4}/Täg ${n % 15}`
   const pictures: [path: string, link: string][] = [
     [`assets/${n % 7}/wiki ${n}.png`, `![[wiki ${n}.png]]`],
     [`${folder}/img/a b.png`, '![](img/a%20b.png)'],

@@ -124,7 +124,8 @@ test('changes to a base file are saved together, keep its other bytes, and can b
     'Books.base': booksBase,
   })
   const stored = () => device.call('files/text', { path: 'Books.base' })
-  const [view, other] = [page.locator('.base').first(), page.locator('.base').last()]
+  const view = page.locator('.base').first()
+  const other = page.locator('.base').last()
   await expect(count(view)).toHaveText('2 results')
   await expect(count(other)).toHaveText('4 results')
   await button(view, 'Sort 1').click()
@@ -304,7 +305,8 @@ test('a search that ends without a match leaves no YAML selected', async ({ edit
 test('the keys beside a view treat it as one block', async ({ editor, page }) => {
   const fence = fenced(booksBase)
   await editor.open(`above\n${fence}\nbelow\n${fence}`)
-  const [first, last] = [page.locator('quire-view').first(), page.locator('quire-view').last()]
+  const first = page.locator('quire-view').first()
+  const last = page.locator('quire-view').last()
   await expect(count(last)).toHaveText('4 results')
   await editor.enter('Home')
   await editor.press('ArrowDown')

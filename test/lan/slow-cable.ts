@@ -14,7 +14,9 @@ export function slowed(
 ): void {
   const ip = (...args: readonly string[]) =>
     execFileSync('ip', ['-n', hub, ...args], { stdio: ['ignore', 'ignore', 'pipe'] })
-  const [near, far, bridge] = [`a${machine}`, `b${machine}`, `own${machine}`]
+  const near = `a${machine}`
+  const far = `b${machine}`
+  const bridge = `own${machine}`
   for (const tap of [near, far]) ip('tuntap', 'add', 'dev', tap, 'mode', 'tap')
   ip('link', 'add', bridge, 'type', 'bridge', 'mcast_snooping', '0')
   ip('link', 'set', bridge, 'up')

@@ -14,7 +14,8 @@ const deviceOf = (name, ...extra) => {
   devices.push(new HeadlessDevice(name, join(root, name), extra))
   return devices.at(-1)
 }
-const [laptop, desktop] = [deviceOf('Laptop'), deviceOf('Desktop')]
+const laptop = deviceOf('Laptop')
+const desktop = deviceOf('Desktop')
 const picture = Buffer.concat([Buffer.from('\x89PNG\r\n\x1a\n', 'latin1'), randomBytes(300_000)])
 const ids = {}
 /** An attachment that was added offline. */
@@ -85,7 +86,8 @@ test('--restore starts a new group with ids, trash, history, conflicts, files an
     async () => (await send(restored, 'GET', '/v1/status')).outbox.pending === 0,
   )
   for (const id of Object.values(ids)) {
-    const [before, now] = [await noteOn(laptop, id), await noteOn(restored, id)]
+    const before = await noteOn(laptop, id)
+    const now = await noteOn(restored, id)
     const { tags, notebook, pinned, trashed, createdAt } = before
     expect(now).toMatchObject({
       body: before.draft ?? before.body,
@@ -102,10 +104,8 @@ test('--restore starts a new group with ids, trash, history, conflicts, files an
   }
   expect((await restored.bytes('/v1/files/pond.png')).equals(picture)).toBe(true)
   expect(await restored.bytes(`/v1/files/${late.path}`)).toHaveLength(1_000)
-  const [status, old] = [
-    await send(restored, 'GET', '/v1/status'),
-    await send(laptop, 'GET', '/v1/status'),
-  ]
+  const status = await send(restored, 'GET', '/v1/status')
+  const old = await send(laptop, 'GET', '/v1/status')
   expect(status.cluster.id).not.toBe(old.cluster.id)
   expect(status.members.filter(({ removed }) => !removed)).toHaveLength(1)
   await restored.end('SIGTERM')
@@ -149,10 +149,8 @@ test('single notes come back as a new version, or under a new id with their file
   const { restored } = await send(laptop, 'POST', '/v1/backups/restore', request)
   expect(restored.map(({ from, id }) => from === id)).toEqual([true, false])
   await until('the other device to have them', async () => {
-    const [draft, garden] = [
-      await noteOn(desktop, ids.draft),
-      await noteOn(desktop, restored[1].id),
-    ]
+    const draft = await noteOn(desktop, ids.draft)
+    const garden = await noteOn(desktop, restored[1].id)
     return draft.body === 'Draft, offline\n' && !draft.trashed && garden.tags?.[0] === 'garden'
   })
   const { rev } = await noteOn(laptop, ids.draft)

@@ -120,7 +120,8 @@ test('tasks are listed by note or by date, and ticked in a text that has changed
   }
 
   // The key of one of two equal tasks is ambiguous once their parents have changed places.
-  const [ann, bob] = ['- Ann\n  - [ ] Pay\n', '- Bob\n  - [ ] Pay\n']
+  const ann = '- Ann\n  - [ ] Pay\n'
+  const bob = '- Bob\n  - [ ] Pay\n'
   await laptop.call('PUT', `/v1/notes/${id}`, { body: `Flat\n${ann}${bob}` })
   const pay = (await list()).tasks.find(({ text }) => text === 'Pay')
   await laptop.call('PUT', `/v1/notes/${id}`, { body: `Flat\n${bob}${ann}` })

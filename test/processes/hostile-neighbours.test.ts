@@ -87,7 +87,8 @@ testOnLinux(
   'a constant stream of idle connections does not keep two members from reconnecting',
   async () => {
     const held = new Set<Socket>()
-    let [isOver, opened] = [false, 0]
+    let isOver = false
+    let opened = 0
     const hold = (address: string): void => {
       if (isOver) return
       const [host = '', port] = address.split(':')

@@ -49,9 +49,31 @@ async function plain(to: Port): Promise<Socket> {
 }
 
 const targets = [
-  ...['/', '//', '//x', '///', '/?', '/#', '/%', '/%f', '/%ff%00', '/%2e%2e/%2e%2e/etc/hosts', '*'],
-  ...['http://', 'http://[', 'http://a:b/', 'https:///', '\\\\', 'x', '/\\', '/v1/window', '/v1//'],
-  ...['/v1/notes/%', '/v1/notes?query=%', '/v1/notes/%00', `/${'a'.repeat(9_000)}`, '/v1/window%'],
+  '/',
+  '//',
+  '//x',
+  '///',
+  '/?',
+  '/#',
+  '/%',
+  '/%f',
+  '/%ff%00',
+  '/%2e%2e/%2e%2e/etc/hosts',
+  '*',
+  'http://',
+  'http://[',
+  'http://a:b/',
+  'https:///',
+  '\\\\',
+  'x',
+  '/\\',
+  '/v1/window',
+  '/v1//',
+  '/v1/notes/%',
+  '/v1/notes?query=%',
+  '/v1/notes/%00',
+  `/${'a'.repeat(9_000)}`,
+  '/v1/window%',
 ]
 const methods = ['GET', 'POST', 'HEAD', 'OPTIONS', 'CONNECT', 'DELETE']
 const upgrade = ['Connection: Upgrade', 'Upgrade: websocket']
@@ -146,7 +168,8 @@ test('exhausting all connections neither locks the owner out nor closes the owne
 
 test('a refused connection is not kept alive, and one that never finishes its request is closed', async () => {
   const api = portOf(device.ready.api)
-  const [slow, rejected] = [await plain(api), await plain(api)]
+  const slow = await plain(api)
+  const rejected = await plain(api)
   slow.resume().write('GET / HT')
   rejected.write(`GET /v1/status HTTP/1.1\r\nHost: ${api.host}:${api.port}\r\n\r\n`)
   const [response] = (await once(rejected, 'data')) as [Buffer]

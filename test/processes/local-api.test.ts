@@ -75,7 +75,8 @@ async function newNote(body: string): Promise<Written> {
 }
 
 test('selected notes are exported, also from the trash, and a missing one is named', async () => {
-  const [expected, trashed] = [await newNote('Only this'), await newNote('And this')]
+  const expected = await newNote('Only this')
+  const trashed = await newNote('And this')
   const other = await newNote('Not this')
   await device.call('DELETE', `/v1/notes/${trashed.id}`)
   const ids = [expected.id, trashed.id, expected.id]

@@ -33,10 +33,8 @@ afterAll(async () => {
 
 test('notes and attachments are written, rewritten, moved and removed with their notes', async () => {
   await send('PUT', '/v1/files/pond.png', undefined, { body: picture })
-  const [garden, other] = [
-    await create('Garden', '![](pond.png)\n', 'Home'),
-    await create('Other', 'x'),
-  ]
+  const garden = await create('Garden', '![](pond.png)\n', 'Home')
+  const other = await create('Other', 'x')
   await soon(() => [read('Home/Garden.md'), read('Home/pond.png'), read('Other.md')]).toEqual([
     '![](pond.png)\n',
     picture.toString(),
@@ -94,7 +92,8 @@ test('files that are added, renamed, moved and deleted in the folder', async () 
 })
 
 test('a link by a former name is written with the note’s path, and the note keeps its text', async () => {
-  const [shed, tools] = [await create('Shed', 'x'), await create('Tools', 'In the [[Shed]].\n')]
+  const shed = await create('Shed', 'x')
+  const tools = await create('Tools', 'In the [[Shed]].\n')
   await soon(() => read('Tools.md')).toBe('In the [[Shed]].\n')
   // A new title rewrites no link, like a rename by a device that had not seen this one.
   await send('PATCH', `/v1/notes/${shed}`, { title: 'Barn' })
@@ -104,10 +103,8 @@ test('a link by a former name is written with the note’s path, and the note ke
 })
 
 test('the status reports a missing disk; when it returns both sides merge, and a changed file saves its note', async () => {
-  const [plan, old] = [
-    await create('Meeting', 'On Friday.\n\nBring tea.\n'),
-    await create('Old', 'Old\n'),
-  ]
+  const plan = await create('Meeting', 'On Friday.\n\nBring tea.\n')
+  const old = await create('Old', 'Old\n')
   await soon(() => [read('Meeting.md') !== null, read('Old.md')]).toEqual([true, 'Old\n'])
   const away = `${folder}-away`
   fs.renameSync(folder, away)

@@ -95,7 +95,8 @@ test('the list of files says which PDFs are not searchable, and why', async () =
 test('a purge removes the text, also from a device that was off', async () => {
   const text = ({ dataDir }: HeadlessDevice) =>
     join(dataDir, 'files/text', hashOf(samplePdf('chromium')))
-  const [laptop, desktop] = [group.device(0), group.device(1)]
+  const laptop = group.device(0)
+  const desktop = group.device(1)
   expect([laptop, desktop].map((device) => existsSync(text(device)))).toEqual([true, true])
   await desktop.end('SIGTERM')
   await leaderOf([laptop, group.device(2)])

@@ -17,7 +17,8 @@ beforeAll(async () => {
 afterAll(() => group?.close())
 
 test('a device that quits with unsynced edits reports them, keeps them, and syncs them after a restart', async () => {
-  const [laptop, desktop] = [group.device(0), group.device(1)]
+  const laptop = group.device(0)
+  const desktop = group.device(1)
   const { body: note } = await laptop.call<{ id: string }>('POST', '/v1/notes', { body: 'one' })
   await until('the other has it', async () => {
     return (await desktop.call('GET', `/v1/notes/${note.id}`)).status === 200

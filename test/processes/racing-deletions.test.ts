@@ -206,7 +206,9 @@ for (const isMixed of [false, true]) {
         Tulips: { notebook: 'Balcony' },
         Beans: { notebook: 'Yard/Beds' },
         'New garden': { notebook: 'Garden' },
-        ...{ 'Again on A': again, 'Again on B': again, 'Again on C': again },
+        'Again on A': again,
+        'Again on B': again,
+        'Again on C': again,
       })
     })
 

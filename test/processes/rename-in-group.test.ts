@@ -4,7 +4,8 @@ import { exportVault, importVault, linksOf, listNotes } from '../shared/links/va
 import { here, startGroup, until } from '../support/headless-device.ts'
 import { releaseOrSkip, releases } from '../support/releases.ts'
 
-const [notes, written] = [250, 50]
+const notes = 250
+const written = 50
 const bodyOf = (n: number) =>
   `# Day ${n}\n\nDug the [[Garden]] all day.\n\n- water the [beds](../Garden.md#Beds)\n- rest\n`
 

@@ -9,7 +9,8 @@ let laptop: HeadlessDevice
 let desktop: HeadlessDevice
 beforeAll(async () => {
   group = await startGroup(['Laptop', 'Desktop'])
-  ;[laptop, desktop] = [group.device(0), group.device(1)]
+  laptop = group.device(0)
+  desktop = group.device(1)
 })
 afterAll(() => group?.close())
 

@@ -66,7 +66,8 @@ export class Agenda {
     let at = 0
     for (;;) {
       let below = 2 * at + 1
-      const [left, right] = [heap[below], heap[below + 1]]
+      const left = heap[below]
+      const right = heap[below + 1]
       if (left === undefined) break
       if (right !== undefined && isBefore(right, left)) below++
       const child = heap[below]

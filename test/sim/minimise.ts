@@ -15,7 +15,8 @@ const faultMsMin = 100
 export async function minimised(given: Profile, breaks: Breaks): Promise<Profile | null> {
   const rule = await breaks(given)
   if (rule === null) return null
-  let [profile, runs] = [given, 0]
+  let profile = given
+  let runs = 0
   const isStill = async (candidate: Profile): Promise<boolean> =>
     ++runs <= runsMax && (await breaks(candidate)) === rule
   for (let before: Profile | null = null; before !== profile; ) {

@@ -77,7 +77,8 @@ function changeOf({ dice }: World, { body }: Note, line: string, deletePercent: 
   const at = dice.below(starts.length)
   const isReplacing = dice.chance(deletePercent)
   const end = isReplacing ? Math.min(starts.length - 1, at + 1 + dice.below(replacedMax)) : at
-  const [from = 0, to = 0] = [starts[at], starts[end]]
+  const from = starts[at] ?? 0
+  const to = starts[end] ?? 0
   return replacing(body.length, from, to, line)
 }
 

@@ -170,8 +170,17 @@ export async function startProcess(options: ProcessOptions): Promise<Outcome<nul
   poll = () => reportFailure(app, options)
   const { machine, replica, proposer, documents, texts, roster, group, attachments } = app
   member.process = {
-    ...{ machine, replica, proposer, documents, texts, roster, group, attachments },
-    ...{ storage, store, outbox },
+    machine,
+    replica,
+    proposer,
+    documents,
+    texts,
+    roster,
+    group,
+    attachments,
+    storage,
+    store,
+    outbox,
     ticker: app.ticker,
     contact: app.contact,
     renames: app.renames,
@@ -223,7 +232,8 @@ function watched({ machine, files, raw }: MemberParts, options: ProcessOptions):
 function recoveredFrom({ storage }: Recovery): Recovered {
   const { hardState } = storage.initialState()
   const snapshot = storage.snapshotMetadata()
-  const [first, last] = [storage.firstIndex(), storage.lastIndex()]
+  const first = storage.firstIndex()
+  const last = storage.lastIndex()
   const entries = first > last ? ok([]) : storage.entries(first, last + 1, Number.MAX_SAFE_INTEGER)
   assert(entries.ok, 'the log that was just read is there')
   return { hardState, snapshot: snapshot.index === 0 ? null : snapshot, entries: entries.value }

@@ -169,7 +169,8 @@ test('seeds 803802826, 803813656, 803819779: a member that needs no snapshot rep
 })
 
 test('seed 806400903: the end of the log is spared by a misdirected write also while the next segment is being made', () => {
-  const [last, next] = ['wal/0000000020-0000000000001750', 'wal/0000000021-0000000000002066.tmp']
+  const last = 'wal/0000000020-0000000000001750'
+  const next = 'wal/0000000021-0000000000002066.tmp'
   expect(growingSegment(['wal/0000000019-0000000000001730', last, next, 'wal/mark'])).toBe(last)
 })
 

@@ -311,8 +311,10 @@ export class World {
   #misdirect(member: Member, files: readonly (readonly [string, Buffer])[]): void {
     const growing = growingSegment(files.map(([name]) => name))
     const others = files.filter(([name]) => name !== growing)
-    const [[name, { length }], [other, position]] = [this.dice.pick(others), this.dice.pick(others)]
-    const [at, to] = [this.dice.below(length), this.dice.below(position.length)]
+    const [name, { length }] = this.dice.pick(others)
+    const [other, position] = this.dice.pick(others)
+    const at = this.dice.below(length)
+    const to = this.dice.below(position.length)
     misdirect(member.disk, { name, at, other, to, sectorBytes: this.profile.sectorBytes })
     this.log(`${member.id} finds a sector of ${name} at ${at} in ${other} at ${to}`)
   }

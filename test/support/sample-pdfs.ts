@@ -70,7 +70,8 @@ export function pdfOf(
     }),
   ].map((body, at) => Buffer.concat([latin(`${at + 1} 0 obj\n`), body, latin('\nendobj\n')]))
   const header = '%PDF-1.4\n'
-  let [offset, table] = [header.length, '0000000000 65535 f \n']
+  let offset = header.length
+  let table = '0000000000 65535 f \n'
   for (const object of objects) {
     table += `${String(offset).padStart(10, '0')} 00000 n \n`
     offset += object.length

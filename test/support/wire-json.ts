@@ -110,7 +110,8 @@ export function complete(type: string, part: VectorJson): VectorJson {
 
 export function isSame(one: VectorValue, other: VectorValue | undefined): boolean {
   if (typeof one !== 'object' || typeof other !== 'object') return one === other
-  const [keys, others] = [Object.keys(one), Object.keys(other)]
+  const keys = Object.keys(one)
+  const others = Object.keys(other)
   const inner = (value: object, key: string) => (value as Record<string, VectorValue>)[key]
   return (
     keys.length === others.length &&

@@ -150,7 +150,9 @@ async function tortureRecords(specimen: Specimen, tally: Tally): Promise<void> {
     const records = recordsIn(content)
     const header = content.subarray(0, segmentHeaderBytes)
     for (let n = 0; n < records.length; n++) {
-      const [before, record, after] = [records.slice(0, n), records[n], records.slice(n + 1)]
+      const before = records.slice(0, n)
+      const record = records[n]
+      const after = records.slice(n + 1)
       if (record === undefined) continue
       const [next, ...rest] = after
       const variants = [

@@ -92,7 +92,8 @@ function spawnNode(args: readonly string[]): ChildProcess {
     stdio: ['ignore', descriptor, descriptor],
   })
   closeSync(descriptor)
-  const [stdout, stderr] = [new PassThrough(), new PassThrough()]
+  const stdout = new PassThrough()
+  const stderr = new PassThrough()
   let bytesRead = 0
   const forward = (): void => {
     const fresh = readFileSync(file).subarray(bytesRead)

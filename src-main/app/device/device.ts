@@ -93,7 +93,9 @@ export class Device {
       summary: (id) => this.#memberships.current.view.displaySummary(id),
     })
     this.activity = new Activity({
-      ...{ disk, clock, log },
+      disk,
+      clock,
+      log,
       mirror: () => this.mirror.status,
       changed: () => this.#events.emit({ name: 'activity', event: null }),
     })
@@ -114,12 +116,18 @@ export class Device {
     const { install } = ports.settings
     const changed = () => this.#events.status()
     this.backup = new BackupApi(member, {
-      ...{ ...ports, install, name, changed },
+      ...ports,
+      install,
+      name,
+      changed,
       ended: (error) => this.activity.backupEnded(error),
       restored: (notes) => this.activity.record({ kind: 'notes-restored', notes }),
     })
     this.mirror = new MirrorApi({
-      ...{ clock, dataDir, disk, install },
+      clock,
+      dataDir,
+      disk,
+      install,
       changed: () => {
         changed()
         this.activity.check()

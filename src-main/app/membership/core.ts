@@ -18,7 +18,13 @@ export function createCore(options: MemberOptions, machine: StateMachine, files:
   const { identity, disk, clock, log, offload, events } = options
   const self = new LocalMember()
   return {
-    ...{ options, files, machine, identity, self, clock, offload },
+    options,
+    files,
+    machine,
+    identity,
+    self,
+    clock,
+    offload,
     selfId: identity.nodeId,
     tickMs: options.tickMs ?? tickMs,
     conditions: new ConditionWaiter(clock),

@@ -47,7 +47,11 @@ export function createEditingParts(
   const isRemoved = (id: DeviceId) => isTombstoned(machine.state.members, id)
   const failed = (error: unknown) => log.warn(`app: carrying edits: ${String(error)}`)
   const proposer: Proposer = new Proposer({
-    ...{ outbox: files.outbox, clock, offload, isRemoved, failed: halt },
+    outbox: files.outbox,
+    clock,
+    offload,
+    isRemoved,
+    failed: halt,
     waitFor: (carried) => waitOf(selfId, peers.online(), carried),
     propose: (entry) => replica.propose(entry),
     gate: new ProposalGate({ state, catchUp, isRenaming: () => renames.isRenaming }),
@@ -59,8 +63,15 @@ export function createEditingParts(
   })
   const documents: Documents = new Documents(
     {
-      ...{ client: selfId, state, proposer, contact: parts.contact, clock, random },
-      ...{ offload, history, failed },
+      client: selfId,
+      state,
+      proposer,
+      contact: parts.contact,
+      clock,
+      random,
+      offload,
+      history,
+      failed,
       load: (id) => texts.load(id),
       longMerges: longMerges(offload),
       stepped: events.stepped,
@@ -76,7 +87,11 @@ export function createEditingParts(
     Math.max(options.versionFloor, identity.bootCounter * 2 ** 32),
   )
   const carrier = new Carrier({
-    ...{ clock, peers, isRemoved, failed, notes: documents.carried },
+    clock,
+    peers,
+    isRemoved,
+    failed,
+    notes: documents.carried,
     pending: () => proposer.pending,
     isCutOff: () => parts.contact.isCutOff,
     // While notes are migrated to it, a pending note counts as migrated already.
@@ -84,12 +99,19 @@ export function createEditingParts(
     arrived: (from, ids) => events.arrivedDirectly?.(from, ids),
   })
   const presence: PresenceExchange = new PresenceExchange({
-    ...{ clock, peers, isOn: options.isPresenceOn },
+    clock,
+    peers,
+    isOn: options.isPresenceOn,
     document: (id) => documents.get(id),
     changed: () => events.presence(),
   })
   const texts = new TextEviction({
-    ...{ machine, store: files.store, journal: files.journal, clock, log, failed: halt },
+    machine,
+    store: files.store,
+    journal: files.journal,
+    clock,
+    log,
+    failed: halt,
     snapshotIndex: () => files.storage.snapshotMetadata().index,
     isOpen: (id) => documents.get(id) !== undefined,
     limits: options.limits?.texts ?? undefined,
@@ -97,20 +119,38 @@ export function createEditingParts(
   machine.restIn(texts)
   files.store.repairFrom((note) => texts.fromSnapshot(note))
   const saver: StateSaver = new StateSaver({
-    ...{ machine, file: files.stateFile, clock, log, afterMs: options.limits?.saveMs },
+    machine,
+    file: files.stateFile,
+    clock,
+    log,
+    afterMs: options.limits?.saveMs,
     needsReplay: () =>
       !parts.history.isDurable || renames.lateArrivals.hasArrivals || isDifference(self.failure),
   })
   /** `by`: the requesting window, which may undo the writes. */
   const writes = (by?: WindowId): Writes =>
     new Writes({
-      ...{ documents, clock, offload, writeBlocker, by, ...hooks },
+      documents,
+      clock,
+      offload,
+      writeBlocker,
+      by,
+      ...hooks,
       isAlone: () => currentMembers(state().members).length < 2,
       load: (id) => texts.load(id),
     })
   const renames: Renames = new Renames({
-    ...{ disk, log, clock, random, selfId, conditions, documents },
-    ...{ state, writeBlocker, isClosed, catchUp },
+    disk,
+    log,
+    clock,
+    random,
+    selfId,
+    conditions,
+    documents,
+    state,
+    writeBlocker,
+    isClosed,
+    catchUp,
     writes: writes(),
     progress: memberProgress(parts),
     applied: () => machine.index,

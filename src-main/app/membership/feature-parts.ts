@@ -31,13 +31,23 @@ export function createFeatureParts(parts: EditingParts) {
     offload,
   })
   const deletedSearches = new DeletedSearches({
-    ...{ history, fetcher, documents, texts, clock, log },
+    history,
+    fetcher,
+    documents,
+    texts,
+    clock,
+    log,
     notes: () => machine.state.notes,
     isClosed: () => parts.self.isClosed,
   })
   const attachments = createAttachments(parts, () => pdfs.filesChanged())
   const pdfs: PdfTexts = new PdfTexts({
-    ...{ disk, clock, log, attachments, documents, contents: parts.options.contents },
+    disk,
+    clock,
+    log,
+    attachments,
+    documents,
+    contents: parts.options.contents,
     isOn: parts.options.readsPdfs === true && !parts.options.isBeside,
     changed: () => events.files(),
   })
@@ -52,12 +62,22 @@ export function createFeatureParts(parts: EditingParts) {
   })
   const failed = (error: unknown) => log.warn(`app: the search cache: ${String(error)}`)
   const derived = new DerivedCache({
-    ...{ disk, clock, offload, texts, failed, dir: `${notesDir}/derived` },
+    disk,
+    clock,
+    offload,
+    texts,
+    failed,
+    dir: `${notesDir}/derived`,
     notes: () => machine.state.notes,
     pending: (id) => documents.pending(id),
   })
   const view: NotesView = new NotesView({
-    ...{ documents, replication, clock, debounced, derived, failed },
+    documents,
+    replication,
+    clock,
+    debounced,
+    derived,
+    failed,
     state: () => machine.state,
     group: () => ({ members: roster.memberIds(), applied: machine.index }),
     hasFiles: (id) => attachments.hasFiles(id),
@@ -66,12 +86,18 @@ export function createFeatureParts(parts: EditingParts) {
   })
   const links: Links = createLinks({
     ...parts,
-    ...{ disk, log, random: parts.options.random, attachments, derived },
+    disk,
+    log,
+    random: parts.options.random,
+    attachments,
+    derived,
     retagged: (id) => events.notes([id]),
     renamed: (renaming) => baseRenames.followNotes(renaming),
   })
   const baseRenames: BaseRenames = new BaseRenames({
-    ...{ links, attachments, self: parts.self },
+    links,
+    attachments,
+    self: parts.self,
     warn: (error) => log.warn(`app: a base keeps a former name: ${String(error)}`),
   })
   return {
@@ -94,7 +120,9 @@ export function createFeatureParts(parts: EditingParts) {
       warn: (error) => log.warn(`app: an interrupted rename was refused: ${String(error)}`),
     }),
     views: lazyViews(() => ({
-      ...{ ...links, attachments, now: () => clock.wall() },
+      ...links,
+      attachments,
+      now: () => clock.wall(),
       storedLength: (id) => machine.state.notes.get(id)?.body.length ?? 0,
     })),
     confirmed: createConfirmedMemory(parts, attachments),
@@ -104,7 +132,10 @@ export function createFeatureParts(parts: EditingParts) {
 function createConfirmedMemory(parts: EditingParts, { holders }: Attachments): ConfirmedMemory {
   const { selfId, replication, files, machine, roster, network } = parts
   return new ConfirmedMemory({
-    ...{ selfId, replication, holders, file: files.confirmedFile },
+    selfId,
+    replication,
+    holders,
+    file: files.confirmedFile,
     others: () => roster.memberIds().filter((id) => id !== selfId),
     applied: () => machine.index,
     lastIndex: () => files.storage.lastIndex(),
@@ -118,7 +149,13 @@ function createAttachments(parts: EditingParts, changed: () => void): Attachment
   const { options, machine, self, selfId, conditions, peers, replica } = parts
   const { disk, contents, clock, log, events } = options
   const attachments: Attachments = new Attachments({
-    ...{ disk, contents, clock, log, selfId, conditions, peers },
+    disk,
+    contents,
+    clock,
+    log,
+    selfId,
+    conditions,
+    peers,
     pipes: parts.network,
     isBeside: options.isBeside ?? false,
     isClosed: () => self.isClosed,

@@ -34,7 +34,9 @@ export function createGroupParts(parts: EditingParts, listeners: GroupListeners)
   const { roster, replica, network, peers, replication } = parts
   const { clock, log, events } = options
   const shared = {
-    ...{ selfId, peers, conditions },
+    selfId,
+    peers,
+    conditions,
     leaderId: () => self.leaderId,
     members: () => roster.members(),
     record: (id: DeviceId) => machine.state.members.get(id),
@@ -75,7 +77,9 @@ export function createGroupParts(parts: EditingParts, listeners: GroupListeners)
     },
   })
   const { logServer, logFetcher } = createCatchUp({
-    ...{ ...parts, log, journal: files.journal },
+    ...parts,
+    log,
+    journal: files.journal,
     taken: (from, index) => parts.progress.confirm(from, index),
     broken: listeners.halt,
   })
@@ -89,7 +93,8 @@ export function createGroupParts(parts: EditingParts, listeners: GroupListeners)
     },
   })
   const arrivals = new Arrivals({
-    ...{ selfId, clock },
+    selfId,
+    clock,
     unfinished: () => roster.unfinished(),
     isOnline: (id) => roster.isOnline(id) === true,
     isLed: () => self.leaderId !== null,
@@ -103,17 +108,26 @@ export function createGroupParts(parts: EditingParts, listeners: GroupListeners)
     },
   })
   const memberAddresses = new MemberAddresses({
-    ...{ selfId, network, peers, conditions, hints: files.hints },
+    selfId,
+    network,
+    peers,
+    conditions,
+    hints: files.hints,
     addressBook: () => roster.addressBook(),
   })
   const comparison = new StateComparison({
-    ...{ selfId, peers, version: options.version },
+    selfId,
+    peers,
+    version: options.version,
     hashes: () => machine.hashes,
     wall: () => clock.wall(),
     judged: listeners.compared,
   })
   const repair = new StateRepair({
-    ...{ selfId, peers, conditions, log },
+    selfId,
+    peers,
+    conditions,
+    log,
     isNeeded: () => self.failure?.kind === 'differs',
     leaderId: () => self.leaderId,
     handOver: listeners.handOver,

@@ -53,7 +53,10 @@ export function createReplicationParts(core: Core, raw: RawNode, listeners: Repl
     hours,
   })
   const progress: ProgressReports = new ProgressReports({
-    ...{ selfId, replication, byIndex, hours },
+    selfId,
+    replication,
+    byIndex,
+    hours,
     heartbeatMs: () => ticker.heartbeatMs,
     raft: () => replica.status(),
     applied: () => machine.index,
@@ -80,7 +83,11 @@ export function createReplicationParts(core: Core, raw: RawNode, listeners: Repl
     request: (to, name, body, ms) => network.request(to, name, body, ms),
   })
   const chosenVoters: ChosenVoters = new ChosenVoters({
-    ...{ disk: options.disk, clock, log, peers, stored: files.chosenVoters },
+    disk: options.disk,
+    clock,
+    log,
+    peers,
+    stored: files.chosenVoters,
     applied: () => machine.index,
     votes: (id) => machine.state.confState.voters.includes(BigInt(id)),
     changed: () => events.status(),
@@ -101,7 +108,14 @@ export function createReplicationParts(core: Core, raw: RawNode, listeners: Repl
     snapshotLimits: options.limits?.snapshots,
   })
   return {
-    ...{ ...core, ticker, roster, progress, network, peers, chosenVoters, replica },
+    ...core,
+    ticker,
+    roster,
+    progress,
+    network,
+    peers,
+    chosenVoters,
+    replica,
     /** All other voters and learners. */
     others: () => othersIn(replica.confState, selfId),
     /** Whether this member is the only voter. */

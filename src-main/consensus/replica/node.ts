@@ -218,7 +218,8 @@ export class Node {
     if (leader === this.#leader) return
     const { hardState } = this.#raw.basicStatus()
     const at = `at term ${hardState.term}`
-    const [before, after] = [this.#leader.toString(16), leader.toString(16)]
+    const before = this.#leader.toString(16)
+    const after = leader.toString(16)
     if (this.#leader === nobody) {
       this.#log.info(`raft.node: ${this.#name()} elected leader ${after} ${at}`)
     } else if (leader === nobody) {

@@ -51,7 +51,8 @@ function keyedTasks(text: string, parse: Parse): readonly (Task & { readonly key
   const headings = totals.size < tasks.length ? headingsOf(text, parse) : []
   let above = 0
   return tasks.map((task, at) => {
-    const [total, index] = [totals.get(task.text), seen.get(task.text) ?? 0]
+    const total = totals.get(task.text)
+    const index = seen.get(task.text) ?? 0
     seen.set(task.text, index + 1)
     if (total === 1) return { ...task, key: keyOf([task.text]) }
     while ((headings[above]?.from ?? text.length) < task.from) above++

@@ -43,7 +43,9 @@ export function decodeSegment(bytes: Uint8Array): Segment | null {
     return Buffer.from(part.buffer, part.byteOffset, part.length).toString()
   }
   const copy = (): Uint8Array => new Uint8Array(reader.bytes())
-  const [ids, chains, records] = [text().split('\n'), text().split('\n'), copy()]
+  const ids = text().split('\n')
+  const chains = text().split('\n')
+  const records = copy()
   const tables = byTable(() => new WordTable({ ascii: text(), other: text(), lists: copy() }))
   const isWhole = reader.at === body.length && ids.length === chains.length
   return isWhole ? new Segment({ ids, chains, tables, records }) : null

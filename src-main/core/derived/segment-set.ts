@@ -88,7 +88,8 @@ export class SegmentSet {
   /** The segments to merge with so many new notes: none much larger than what it joins, so that a note is rewritten seldom. */
   mergeable(notes: number, bytes: number): readonly Segment[] {
     const chosen: Segment[] = []
-    let [count, size] = [notes, bytes]
+    let count = notes
+    let size = bytes
     for (const segment of this.all().sort((a, b) => a.parts.ids.length - b.parts.ids.length)) {
       const { length } = segment.parts.ids
       if (length > Math.max(smallNotesMax, 2 * count) || count + length > segmentNotesMax) break

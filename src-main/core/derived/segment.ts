@@ -40,8 +40,17 @@ export interface SegmentParts {
 const none: readonly never[] = []
 /** A record leaves out the facts that are like these. */
 const noFacts: TextFacts = {
-  ...{ links: none, tags: none, propertyTags: none, propertyNames: none, hasOpenTasks: false },
-  ...{ aliases: none, frontMatter: '', tasks: none, embeds: none, extraBytes: 0, hasBase: false },
+  links: none,
+  tags: none,
+  propertyTags: none,
+  propertyNames: none,
+  hasOpenTasks: false,
+  aliases: none,
+  frontMatter: '',
+  tasks: none,
+  embeds: none,
+  extraBytes: 0,
+  hasBase: false,
 }
 
 export class Segment {
@@ -110,7 +119,8 @@ export function* buildSegment(
   kept: readonly KeptSlots[],
   notes: readonly DerivedNote[],
 ): Generator<void, Segment> {
-  const [ids, chains]: [NoteId[], string[]] = [[], []]
+  const ids: NoteId[] = []
+  const chains: string[] = []
   const records = new VarintWriter()
   const builders = byTable(() => new WordTableBuilder())
   for (const { segment, slots } of kept) {

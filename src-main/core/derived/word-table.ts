@@ -104,7 +104,8 @@ export class WordTable {
 
   #makeGuide(): Guide {
     const { ascii, lists } = this.stored
-    const [wordStarts, listStarts]: [number[], number[]] = [[], []]
+    const wordStarts: number[] = []
+    const listStarts: number[] = []
     const reader = new VarintReader(lists)
     for (const [words, offset] of this.#parts()) {
       for (let at = 0, count = 0; at < words.length; at = endOfWord(words, at) + 1) {
@@ -128,7 +129,8 @@ export class WordTable {
 
 /** The last step that starts at or before the offset. */
 function stepAt({ wordStarts }: Guide, offset: number): number {
-  let [low, high] = [0, wordStarts.length - 1]
+  let low = 0
+  let high = wordStarts.length - 1
   while (low < high) {
     const middle = (low + high + 1) >> 1
     if ((wordStarts[middle] as number) <= offset) low = middle
@@ -169,7 +171,8 @@ export class WordTableBuilder {
   *finish(): Generator<void, WordTable> {
     // Sorted, so that the words with one beginning are in one stretch of the filter.
     const words = [...this.#slots.keys()].sort()
-    const [ascii, other] = [words.filter(isAscii), words.filter((word) => !isAscii(word))]
+    const ascii = words.filter(isAscii)
+    const other = words.filter((word) => !isAscii(word))
     const lists = new VarintWriter()
     for (const word of [...ascii, ...other]) {
       const gaps = (this.#slots.get(word) ?? []).map(

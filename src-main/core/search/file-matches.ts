@@ -67,7 +67,8 @@ export class FileMatches {
   constructor(matcher: Matcher, conditions: readonly Condition[], isInTime: () => boolean) {
     this.#matcher = matcher
     this.#conditions = conditions
-    const [terms, wanted] = [termsOf(conditions, false), termsOf(conditions, true)]
+    const terms = termsOf(conditions, false)
+    const wanted = termsOf(conditions, true)
     const isNamed = (path: string) => isFoundByName(path, conditions)
     this.#query = {
       terms: new Set(terms),

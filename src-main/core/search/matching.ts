@@ -49,7 +49,9 @@ export class Matcher {
     /** The rows from the first undecided one on that may match. */
     let queue: Row[] = []
     const undecided = new Set<NoteId>()
-    let [misses, steps, isInTime] = [0, 0, true]
+    let misses = 0
+    let steps = 0
+    let isInTime = true
     const pause = (): Promise<void> | null => {
       const now = clock.now()
       isInTime = now < deadline

@@ -132,7 +132,8 @@ function excerptIn(
 
 /** The whole lines that an excerpt may show, as far as they are `nearby`. */
 function linesAround(text: string, at: number): readonly [number, number] {
-  const [from, to] = [wordStart(text, Math.max(0, at - nearby), at), whole(text, at + nearby)]
+  const from = wordStart(text, Math.max(0, at - nearby), at)
+  const to = whole(text, at + nearby)
   const before = text.slice(from, Math.max(from, at - excerptBefore)).lastIndexOf('\n')
   const after = text.slice(at + excerptMax, to).indexOf('\n')
   return [from + before + 1, after < 0 ? to : at + excerptMax + after]

@@ -145,7 +145,8 @@ function* filtered(rows: Iterable<Row>, accepts: (row: Row) => boolean): Iterabl
 
 /** Of the first note that is listed behind `age`. */
 function positionAfter({ ids, times }: Order, age: Age): number {
-  let [low, high] = [0, ids.length]
+  let low = 0
+  let high = ids.length
   while (low < high) {
     const middle = (low + high) >> 1
     if (byAge(age, { id: ids[middle] as NoteId, updatedAt: times[middle] as string }) < 0)
@@ -158,12 +159,11 @@ function positionAfter({ ids, times }: Order, age: Age): number {
 /** The order without `removed` and with `added`, which is sorted. One pass, which compares no two old notes. */
 function merged(old: Order, removed: ReadonlySet<NoteId>, added: readonly Placed[]): Order {
   const room = old.ids.length + added.length
-  const [ids, times, places] = [
-    new Array<NoteId>(room),
-    new Array<string>(room),
-    new Int32Array(room),
-  ]
-  let [from, length] = [0, 0]
+  const ids = new Array<NoteId>(room)
+  const times = new Array<string>(room)
+  const places = new Int32Array(room)
+  let from = 0
+  let length = 0
   const put = (id: NoteId, time: string, place: number): void => {
     ids[length] = id
     times[length] = time

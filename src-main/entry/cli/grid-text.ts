@@ -29,7 +29,8 @@ function widthOf(text: string): number {
 
 function cut(text: string, width: number): string {
   if (widthOf(text) <= width) return text
-  let [kept, used] = ['', 1]
+  let kept = ''
+  let used = 1
   for (const letter of text) {
     used += widthOf(letter)
     if (used > width) break

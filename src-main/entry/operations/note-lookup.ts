@@ -13,7 +13,8 @@ export const similarNotesMax = 5
 
 /** The notes that match best: by id, then by title or `Notebook/Title`, exactly and then ignoring case. The Trash comes last. */
 export function matchNotes<T extends NamedNote>(notes: readonly T[], name: string): readonly T[] {
-  const [exact, folded] = [name.normalize(), fold(name)]
+  const exact = name.normalize()
+  const folded = fold(name)
   const isIdPrefix = folded.length >= idPrefixLengthMin
   const pathOf = ({ notebook, title }: T): string => (notebook ? `${notebook}/${title}` : title)
   const rules: readonly ((note: T) => boolean)[] = [

@@ -23,7 +23,8 @@ export function checkBearer(token: string, authorization: string | null): GateVe
 
 /** Constant-time comparison. The token's length is not secret. */
 export function isToken(token: string, given: string): boolean {
-  const [expected, other] = [Buffer.from(token), Buffer.from(given)]
+  const expected = Buffer.from(token)
+  const other = Buffer.from(given)
   return expected.length === other.length && timingSafeEqual(expected, other)
 }
 

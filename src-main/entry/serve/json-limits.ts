@@ -8,7 +8,8 @@ export const jsonContainersMax = 500_000
  * looks first. It does not validate.
  */
 export function jsonLimitError(text: string): string | null {
-  let [depth, containers] = [0, 0]
+  let depth = 0
+  let containers = 0
   for (let at = 0; at < text.length; at++) {
     const letter = text[at]
     if (letter === '"') at = endOfString(text, at)

@@ -69,12 +69,25 @@ export async function isTrayVisible(platform: string): Promise<boolean> {
   const get = 'org.freedesktop.DBus.Properties.Get'
   const responses = [
     await output('gdbus', [
-      ...['call', '--session', '--dest', watcher, '--object-path', path],
-      ...['--method', get, watcher, property],
+      'call',
+      '--session',
+      '--dest',
+      watcher,
+      '--object-path',
+      path,
+      '--method',
+      get,
+      watcher,
+      property,
     ]),
     await output('dbus-send', [
-      ...['--session', '--print-reply', `--dest=${watcher}`, path],
-      ...[get, `string:${watcher}`, `string:${property}`],
+      '--session',
+      '--print-reply',
+      `--dest=${watcher}`,
+      path,
+      get,
+      `string:${watcher}`,
+      `string:${property}`,
     ]),
   ]
   return responses.some((response) => /\btrue\b/.test(response))

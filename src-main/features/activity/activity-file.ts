@@ -65,7 +65,9 @@ export async function readActivity(disk: Disk): Promise<FileContent> {
   const bytes = size === 0 ? new Uint8Array() : await disk.read(activityFile, from, size)
   const text = Buffer.from(bytes).toString('latin1')
   const events = new Map<number, StoredEvent>()
-  let [lines, readLength, isNewer] = [0, 0, false]
+  let lines = 0
+  let readLength = 0
+  let isNewer = false
   for (const [line, sum, json = ''] of text.matchAll(linePattern)) {
     const fields = sum === checksum(json) ? jsonIn(json) : null
     if (!isFields(fields)) continue

@@ -263,7 +263,9 @@ export class Attachments {
     const deviceName = (id: DeviceId) => this.#ports.state().members.get(id)?.name ?? ''
     return {
       path: addressOf(record),
-      ...{ hash, size, type },
+      hash,
+      size,
+      type,
       isTrashed: state === 'trashed',
       isHere: this.#here?.has(hash) ?? false,
       holders: holders.length,

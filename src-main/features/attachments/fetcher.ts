@@ -219,7 +219,8 @@ export class Fetcher {
     const { clock, pipes } = this.#ports
     const pipe = await pipes.pipeFrom(from)
     if (pipe === null) return
-    let [buffer, spare] = [new Uint8Array(rangeBytesMax), new Uint8Array(rangeBytesMax)]
+    let buffer = new Uint8Array(rangeBytesMax)
+    let spare = new Uint8Array(rangeBytesMax)
     let offset = arriving.at
     let rangeBytes = rangeBytesStart
     const next = async (): Promise<Uint8Array | null> => {

@@ -45,7 +45,8 @@ export function suggestFiles(
 ): readonly { readonly path: string; readonly name: string }[] {
   if (query.trim() === '') return []
   const { attachments } = parts
-  const [rankOf, home] = [nameRanker(query), from === null ? homeOfNote(null) : homeIn(parts, from)]
+  const rankOf = nameRanker(query)
+  const home = from === null ? homeOfNote(null) : homeIn(parts, from)
   const ranked = [...attachments.records()]
     .filter(({ state }) => state === 'active')
     .map((file) => ({ file, rank: rankOf(searchForm(nameOf(file.path))) ?? pathRank }))
@@ -59,7 +60,8 @@ export function suggestFiles(
 
 /** A link to a page, for a note that was written in the app. Null if the file is gone, or another import has the same path. */
 export function linkToPage({ attachments }: Parts, path: string, page: number): string | null {
-  const [file, home] = [attachments.at(path), homeOfNote(null)]
+  const file = attachments.at(path)
+  const home = homeOfNote(null)
   if (file === null) return null
   const name = wikiNameOf(attachments.names, file, home)
   if (name !== null) return `[[${name}#page=${page}]]`

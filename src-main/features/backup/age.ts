@@ -24,7 +24,8 @@ export interface Cipher {
 
 export async function cipherOf(identities: readonly string[]): Promise<Cipher> {
   const newest = identities.at(-1) ?? ''
-  const [encrypter, decrypter] = [new Encrypter(), new Decrypter()]
+  const encrypter = new Encrypter()
+  const decrypter = new Decrypter()
   encrypter.addRecipient(await identityToRecipient(newest))
   for (const identity of identities.toReversed()) decrypter.addIdentity(identity)
   const keyed = (key: string, text: string) => createHmac('sha256', key).update(text).digest('hex')

@@ -48,7 +48,8 @@ export class BackupApi {
 
   contents(path: string, opening: Opening = {}): Promise<Outcome<BackupContents, Refusal>> {
     return this.#open(path, opening, async (backup) => {
-      const [missing, isDamaged] = [missingNotesIn(backup), backup.damage !== null]
+      const missing = missingNotesIn(backup)
+      const isDamaged = backup.damage !== null
       if (opening.partial !== true) refuseDamage(backup, missing)
       const older = isDamaged
         ? await backupBefore(path, backup.keys?.cipher ?? null, missing)

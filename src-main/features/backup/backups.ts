@@ -256,7 +256,8 @@ export class Backups {
     const { clock, install } = this.#ports
     const { isEncrypted } = this.#settings
     if (isEncrypted && known === null) throw new PassphraseError('unavailable')
-    const [keys, cipher] = [isEncrypted ? known : null, known?.cipher ?? null]
+    const keys = isEncrypted ? known : null
+    const cipher = known?.cipher ?? null
     const about = { createdAt: clock.wall(), device: this.#ports.name(), isScheduled }
     const path = await makeBackup(
       setOf(folder, install),

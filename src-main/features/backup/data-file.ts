@@ -107,7 +107,8 @@ function pieceName(number: number): string {
 
 /** All pieces but the last have exactly `size` bytes. */
 async function* inPieces(parts: AsyncIterable<Uint8Array>, size: number): AsyncGenerator<Buffer> {
-  let [waiting, waitingBytes] = [[] as Uint8Array[], 0]
+  let waiting = [] as Uint8Array[]
+  let waitingBytes = 0
   for await (const part of parts) {
     waiting.push(part)
     waitingBytes += part.length

@@ -92,9 +92,18 @@ export function infoOf(found: FoundBackup): BackupInfo {
   const { device = '', notes = 0, trashed = 0, files = [] } = manifest ?? {}
   const { missingFiles = 0, missingNotes = 0 } = manifest ?? {}
   return {
-    ...{ path, createdAt, device, clusterId: (manifest ?? cover)?.clusterId ?? '' },
-    ...{ notes, trashed, files: files.length, missingFiles, missingNotes },
-    ...{ verified: manifest !== null || isLocked, isEncrypted, isLocked },
+    path,
+    createdAt,
+    device,
+    clusterId: (manifest ?? cover)?.clusterId ?? '',
+    notes,
+    trashed,
+    files: files.length,
+    missingFiles,
+    missingNotes,
+    verified: manifest !== null || isLocked,
+    isEncrypted,
+    isLocked,
   }
 }
 

@@ -19,7 +19,8 @@ export async function makeBackup(
   const name = nameAt(writing.createdAt)
   const partial = name + partialSuffix
   await withDisk(set, async (disk) => {
-    const [replaced, leftOut] = [new Set<string>(), new Set<string>()]
+    const replaced = new Set<string>()
+    const leftOut = new Set<string>()
     const content: BackupSource['content'] = async (file) =>
       leftOut.has(file.hash) ? null : source.content(file)
     for (;;) {

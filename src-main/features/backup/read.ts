@@ -56,14 +56,17 @@ export async function withBackup<T>(
   const keys = await unlock(path, access)
   const cipher = keys?.cipher ?? null
   const { manifest, damage } = await manifestOrCopy(path, cipher)
-  const [disk, set] = [new NodeDisk(path), new NodeDisk(dirname(path))]
+  const disk = new NodeDisk(path)
+  const set = new NodeDisk(dirname(path))
   try {
     const read = dataReader(disk, manifest, cipher)
     const isWhole = (await hashOf(chunksFrom(read))) === manifest.hashes.data
     const { spans, ...found } = await (isWhole ? readWhole(read) : readPart(path, read, cipher))
     const names = new Map(manifest.files.map(({ hash, name }) => [hash, name]))
     return await work({
-      ...{ manifest, keys, ...found },
+      manifest,
+      keys,
+      ...found,
       damage: isWhole ? damage : damaged(dataFile),
       note: async (id) => {
         const span = spans.get(id)

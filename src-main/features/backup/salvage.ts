@@ -46,7 +46,8 @@ export async function salvage(entries: readonly IndexEntry[], read: ReadData): P
     }
   }
   const intact = await readState(records(), false)
-  const [missing, rebuilt] = [[] as MissingPart[], [] as PendingNote[]]
+  const missing = [] as MissingPart[]
+  const rebuilt = [] as PendingNote[]
   for (const [id, { state, pending, history }] of byNote) {
     const name = state?.title ?? pending?.title ?? ''
     const report = (kind: MissingPart['kind']) => missing.push({ kind, id, name })

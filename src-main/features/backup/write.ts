@@ -84,7 +84,8 @@ export async function writeBackup(
   await makeDurableDir(disk, name)
   const cipher = keys?.cipher ?? null
   const tally: Tally = { notes: new SetHash(), history: new SetHash(), unreadable: new Set() }
-  const [data, records] = [createHash('sha256'), [] as IndexEntry[]]
+  const data = createHash('sha256')
+  const records = [] as IndexEntry[]
   async function* parts(): AsyncGenerator<Uint8Array> {
     let size = 0
     for await (const [record, label] of recordsOf(source, tally)) {
@@ -108,7 +109,13 @@ export async function writeBackup(
   const version = hasParcels ? backupVersion : versionWithoutParcels
   const front = { format: 'quire-backup', version } as const
   const manifest: Manifest = {
-    ...{ ...front, ...about, clusterId, index, term, notes, trashed },
+    ...front,
+    ...about,
+    clusterId,
+    index,
+    term,
+    notes,
+    trashed,
     hashes: { data: data.digest('hex'), notes: tally.notes.hex, history: tally.history.hex },
     ...(pieces && { pieces }),
     ...(await fillPool(disk, source, cipher, signal)),

@@ -147,7 +147,8 @@ const missingAdvice =
   'Restore the missing files in outbox/, or a backup of the whole directory, before you start Quire.'
 
 function unsyncedFindings(pending: readonly PendingNote[]): JournalFinding[] {
-  const [edits, notes] = [commandCount(pending), pending.length]
+  const edits = commandCount(pending)
+  const notes = pending.length
   const what = `${edits} ${edits === 1 ? 'edit' : 'edits'} in ${notes} ${notes === 1 ? 'note' : 'notes'}`
   return edits === 0 ? [] : [note('outbox', `Not synced yet: ${what}.`)]
 }
@@ -231,8 +232,18 @@ const activityDamaged =
 const known = [
   `${activityDir}/`,
   ...membershipDirs.map((dir) => `${dir}/`),
-  ...['logs/', 'files/', 'old/', `${joiningDir}/`, `${inboxDir}/`, `${mirrorDir}/`, 'set-aside/'],
-  ...[settingsFile, backupSettingsFile, `${backupKeysDir}/`, 'lock', 'lock.guard'],
+  'logs/',
+  'files/',
+  'old/',
+  `${joiningDir}/`,
+  `${inboxDir}/`,
+  `${mirrorDir}/`,
+  'set-aside/',
+  settingsFile,
+  backupSettingsFile,
+  `${backupKeysDir}/`,
+  'lock',
+  'lock.guard',
 ]
 
 const uncleanStop = 'It was left by a process that did not stop cleanly.'

@@ -42,7 +42,8 @@ export function* exportedNotes(
 
 /** Captures the note as it is now. The function gives it with its text, or null if it is in the trash or purged. */
 export function capture(source: NoteSource, id: NoteId): () => Promise<ExportedNote | null> {
-  const [note = null, pending = null] = [source.note(id), source.pending(id)]
+  const note = source.note(id) ?? null
+  const pending = source.pending(id) ?? null
   return async () =>
     exportedNote(id, note === null || isLoaded(note) ? note : await source.whole(note), pending)
 }

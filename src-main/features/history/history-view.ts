@@ -115,7 +115,8 @@ export class HistoryView {
     let history = await this.#ports.history.read(note)
     if (changesBetween(history, from, note.rev) === null)
       history = (await this.whole(id)) ?? history
-    const [before, changes] = [textAt(history, from), changesBetween(history, from, to)]
+    const before = textAt(history, from)
+    const changes = changesBetween(history, from, to)
     if (before === null || changes === null) return fail(notHere)
     return ok({ from, to, history, before, changes })
   }

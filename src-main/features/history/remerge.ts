@@ -53,7 +53,8 @@ function mergeOf(
   const before = known.get(record)
   if (before !== undefined) return before
   const { base, over, rev, changes } = record
-  const [text, theirs] = [textAt(history, base), textAt(history, over[1])]
+  const text = textAt(history, base)
+  const theirs = textAt(history, over[1])
   const result = textAt(history, rev)
   if (theirs === null || result === null) return null
   if (isRemoval(record)) {
@@ -89,8 +90,10 @@ export function remerged(
   const [original, theirs, mine] = texts
   const { text, conflicts: positions } = merge(...texts)
   const toResult = diff(text, result)
-  const [before, after] = [splitText(original), splitText(result)]
-  const [myText, theirText] = [splitText(mine), splitText(theirs)]
+  const before = splitText(original)
+  const after = splitText(result)
+  const myText = splitText(mine)
+  const theirText = splitText(theirs)
   const ranges = positions.map(({ merged }) => mapRange(merged, toResult))
   const conflicts: Conflict[] = []
   for (const [at, { base: old, committed, ours }] of positions.entries()) {

@@ -67,7 +67,9 @@ function shifted(
   length: number,
 ): Changes {
   const sections: Section[] = []
-  let [next, shift, done] = [0, 0, 0]
+  let next = 0
+  let shift = 0
+  let done = 0
   for (const { from, to, insert } of replacements) {
     for (let each = later[next]; each !== undefined && each.to <= from; each = later[++next]) {
       shift += each.insert.length - (each.to - each.from)

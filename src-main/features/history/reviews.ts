@@ -92,7 +92,8 @@ interface CurrentConflict extends Omit<Conflict, 'swaps'> {
 }
 
 function toReviewConflict({ keeping, ...conflict }: CurrentConflict, text: string): ReviewConflict {
-  const [keepingMine, keepingTheirs] = [keeping('mine'), keeping('theirs')]
+  const keepingMine = keeping('mine')
+  const keepingTheirs = keeping('theirs')
   return {
     ...conflict,
     ...excerptOf(conflict, text),

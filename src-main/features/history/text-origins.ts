@@ -28,7 +28,8 @@ export async function textOrigins(
   id: NoteId,
   { from, text }: { readonly from: number; readonly text: string },
 ): Promise<Outcome<readonly TextOrigin[], ApiError>> {
-  const [read, document] = [await historyView.whole(id), await historyView.document(id)]
+  const read = await historyView.whole(id)
+  const document = await historyView.document(id)
   if (document === null) return fail(noSuchNote)
   const [start] = [document.text.indexOf(text, from), document.text.lastIndexOf(text, from)]
     .filter((at) => at >= 0)

@@ -84,7 +84,8 @@ export class TextTrace {
     for (let from = part.from; from < part.to; ) {
       const lineEnd = text.indexOf('\n', from) + 1 || text.length
       const lineStart = from === 0 ? 0 : text.lastIndexOf('\n', from - 1) + 1
-      const [start, end] = [Math.max(edit.from, lineStart), Math.min(edit.to, lineEnd)]
+      const start = Math.max(edit.from, lineStart)
+      const end = Math.min(edit.to, lineEnd)
       const inserted = text.slice(start, end)
       const line = {
         from: end - inserted.trimStart().length,
@@ -110,16 +111,20 @@ export class TextTrace {
     before: string,
   ): void {
     const deletions = edits.filter(({ insert }) => insert.length >= movedLineLengthMin)
-    let [compared, isRestored]: [string | null, boolean] = [null, false]
+    let compared: string | null = null
+    let isRestored: boolean = false
     for (const [part, { line, text }] of this.#candidates) {
-      if (text.length === before.length && text !== compared)
-        [compared, isRestored] = [text, text === before]
+      if (text.length === before.length && text !== compared) {
+        compared = text
+        isRestored = text === before
+      }
       let shift = isRestored && text === compared ? 0 : null
       for (const { from, insert, shift: by } of shift === null ? deletions : []) {
         const at = positionIn(insert, line, part.rev - rev <= 1)
         if (at >= 0) shift ??= from + by + at - line.from
       }
-      const [from, to] = [Math.max(part.from, line.from), Math.min(part.to, line.to)]
+      const from = Math.max(part.from, line.from)
+      const to = Math.min(part.to, line.to)
       if (shift === null || from >= to) continue
       this.#candidates.delete(part)
       this.added.delete(part)

@@ -107,7 +107,8 @@ export interface Mention extends Span {
 /** The edit that makes a link of the mention, which keeps its words; none if it is no longer there. */
 export function mentionEdits(index: LinkIndex, text: string, mention: Mention): TextEdit[] {
   const { id, note, from, to, match } = mention
-  const [target, pattern] = [index.names.get(id), patternOf(index, id)]
+  const target = index.names.get(id)
+  const pattern = patternOf(index, id)
   if (target === undefined || pattern === null || text.slice(from, to) !== match) return []
   if (!mentionsIn(text, pattern).some((span) => span.from === from && span.to === to)) return []
   const name = wikiLinkTo(index.names, baseOf(index, note), target)

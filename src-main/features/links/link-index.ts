@@ -224,7 +224,8 @@ export class LinkIndex implements NoteObserver {
     const searchNames = [titleForm].concat(
       others.map((each) => (each === title ? titleForm : searchForm(each))),
     )
-    const [text, textStamp] = [known?.text ?? null, known?.textStamp ?? null]
+    const text = known?.text ?? null
+    const textStamp = known?.textStamp ?? null
     const aliasStamp = stamp
     this.#notes.set(id, {
       names,
@@ -263,7 +264,8 @@ export class LinkIndex implements NoteObserver {
     if (note === undefined) return null
     const keysIn = (text: TextInfo | null) =>
       new Set(text?.links.flatMap((packed) => linkKeys(packed.slice(1))))
-    const [before, after] = [keysIn(note.text), keysIn(info)]
+    const before = keysIn(note.text)
+    const after = keysIn(info)
     for (const key of before) {
       const sources = after.has(key) ? undefined : this.#sources.get(key)
       sources?.splice(sources.indexOf(id), 1)

@@ -108,7 +108,13 @@ export function createLinks(member: LinksPorts): Links {
   const renames = new Renames(ports, runner)
   const { slices, write, isFile } = ports
   return {
-    ...{ index, notes, offload, slices, write, isFile, renames },
+    index,
+    notes,
+    offload,
+    slices,
+    write,
+    isFile,
+    renames,
     tags: new TagRenames(ports, runner),
     titles: new TypedTitles(ports, renames),
     watchCreation: () => watchCreation(ports, runner),

@@ -156,7 +156,8 @@ export function undoing(repairs: readonly Repair[]): readonly Repair[] {
 
 async function stepOf(ports: PlanPorts, request: NameRequest): Promise<Step | null> {
   const { id, naming, notebook } = request
-  const [note, before] = [ports.notes.note(id), ports.index.get(id)?.names]
+  const note = ports.notes.note(id)
+  const before = ports.index.get(id)?.names
   if (note === null || before === undefined) return null
   const settings: FieldSetting[] = []
   if (notebook !== undefined) settings.push({ field: 'notebook', value: notebook })
@@ -203,7 +204,8 @@ async function repairsOf(
 ): Promise<readonly Repair[]> {
   const { index, slices } = ports
   const byNote = (repairs: readonly Repair[]) => new Map(repairs.map((r) => [r.id, r.rewrites]))
-  const [preferredIn, earlierIn] = [byNote(preferred), byNote(earlier ?? [])]
+  const preferredIn = byNote(preferred)
+  const earlierIn = byNote(earlier ?? [])
   const moved = steps.filter(({ before, after }) => before.folder !== after.folder)
   const ids = new Set([
     ...index.sourcesOf(steps.flatMap(({ before, after }) => [before, after])),
@@ -234,7 +236,8 @@ export async function repairOf(
   rules: RepairRules,
 ): Promise<Repair | null> {
   const text = await notes.text(id)
-  const [before, after] = [names.before.get(id), names.after.get(id)]
+  const before = names.before.get(id)
+  const after = names.after.get(id)
   if (text === null || before === undefined || after === undefined) return null
   const origin = notes.note(id)?.origin ?? null
   const { plan, edits } = planRepair(text, {

@@ -55,7 +55,8 @@ export class Renames {
     return this.#runner.inTurn(async () => {
       const { index, notes } = this.#ports
       await index.read()
-      const [note, names] = [notes.note(id), index.get(id)?.names]
+      const note = notes.note(id)
+      const names = index.get(id)?.names
       if (note === null || names === undefined) return fail(noSuchNote)
       const path = { folder: names.folder, name: title ?? '' }
       const isUnchanged = title === names.name

@@ -21,7 +21,8 @@ export function comparedWords(text: string): WordCounts {
 
 /** For the file that a note was imported from. An empty text resembles any text. */
 export function resembles(before: string, after: string): boolean {
-  const [one, other] = [longWordsOf(before), longWordsOf(after)]
+  const one = longWordsOf(before)
+  const other = longWordsOf(after)
   const shared = [...one].filter((word) => other.has(word)).length
   return shared >= sharedMin * Math.min(one.size, other.size)
 }

@@ -15,7 +15,8 @@ export async function takeAttachment(
   const { folder, records, notes, layout } = session
   const hash = await folder.hash(path).catch(nullIfMissing)
   if (hash === null || (await folder.find(path))?.stamp !== stamp) return false
-  const [known, placed] = [records.contents.get(path), layout.files.get(path)]
+  const known = records.contents.get(path)
+  const placed = layout.files.get(path)
   let address = known?.address
   if (known?.hash !== hash && placed?.hash !== hash) {
     const moved = known === undefined ? movedHere(session, path, hash, missing) : undefined

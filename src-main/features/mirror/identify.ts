@@ -104,13 +104,17 @@ async function closestAtPath(
   const ids = new Set(
     [records.contents.get(file.path)?.noteId ?? [], ...(formerOwners.get(file.path) ?? [])].flat(),
   )
-  let [closest, least]: [NoteId | null, number] = [null, Number.POSITIVE_INFINITY]
+  let closest: NoteId | null = null
+  let least: number = Number.POSITIVE_INFINITY
   for (const id of ids) {
     for (const { base } of (await records.entriesOf(id)).toReversed()) {
       const version = comparedWords(base?.text ?? '')
       if (!isVersion(version, words)) continue
       if (ids.size === 1) return id
-      if (differsBy(version, words) < least) [closest, least] = [id, differsBy(version, words)]
+      if (differsBy(version, words) < least) {
+        closest = id
+        least = differsBy(version, words)
+      }
     }
   }
   return closest
@@ -143,11 +147,9 @@ async function candidatesFor(
   const candidates: Candidate[] = []
   for (const id of [...ids].filter(notes.exists)) {
     await session.pause()
-    const [recordedPath, path, note] = [
-      recorded.get(id),
-      layout.notePaths.get(id),
-      await notes.read(id),
-    ]
+    const recordedPath = recorded.get(id)
+    const path = layout.notePaths.get(id)
+    const note = await notes.read(id)
     const entries = records
       .pathsOf(id)
       .flatMap((at) => [records.contents.get(at), ...(records.pasts.get(at) ?? [])])

@@ -20,7 +20,8 @@ export async function loadRecords(
   })
   // Without hard links the path is left empty, so another file there need not be a save of its note.
   for (const path of interrupted) {
-    const [content, file] = [records.contents.get(path), await folder.find(path)]
+    const content = records.contents.get(path)
+    const file = await folder.find(path)
     const isAnother = file === null || (file.inode !== null && file.inode !== content?.inode)
     if (content?.noteId && content.inode && isAnother) await records.advance(path, null)
   }

@@ -47,7 +47,8 @@ export class LateWrites {
       (path) => keyOf(path) === kept.key,
     )
     if (kept.kind === 'file') {
-      const [placed, hash] = [layout.files.get(known ?? ''), await folder.hash(kept.path)]
+      const placed = layout.files.get(known ?? '')
+      const hash = await folder.hash(kept.path)
       if (hash === kept.owner) return hash
       if (placed === undefined)
         await notes.addFile(known ?? recoveredName, folder.stream(kept.path))

@@ -129,7 +129,8 @@ export class Layout {
       .map((each) => ({ ...each, noteId: presentId(each.noteId, (id) => this.#outlines.has(id)) }))
     const notes = mirrorPaths(this.#outlines.values(), owned, (id) => this.#untitled.has(id))
     const placed = exportFiles(notes, this.#notes.files().records, this.#owners.attachments())
-    const [pathsBefore, filesBefore] = [this.notePaths, this.files]
+    const pathsBefore = this.notePaths
+    const filesBefore = this.files
     this.#links = new ExportLinks(notes, placed)
     this.notePaths = new Map(notes.map(({ path, note }) => [note.id, path]))
     this.files = new Map(placed.map(({ path, file }) => [path, file]))

@@ -35,7 +35,8 @@ export function chooseBase(
   if (isCutOff(texts[last]?.text ?? '', saved)) return { index: last, isUnsure: true }
   if (last === 0) return { index: 0, isUnsure: false }
   const [savedPart = '', ...parts] = withoutSharedLines([saved, ...texts.map(({ text }) => text)])
-  const [save, counts] = [featuresOf(savedPart), parts.map(featuresOf)]
+  const save = featuresOf(savedPart)
+  const counts = parts.map(featuresOf)
   const floor = newestSeen(texts, counts, save)
   const isBegun = ({ text }: SeenText) => text !== saved && saved.startsWith(text)
   // A file that was read while it was still being written.
@@ -146,7 +147,9 @@ function closestSafe(
 function dropsLines(seen: string, last: string, saved: string): boolean {
   const linesOf = (text: string) =>
     new Set(text.split(/\r?\n/).filter((line) => wordsOf(line).length > 0))
-  const [before, now, after] = [linesOf(seen), linesOf(last), linesOf(saved)]
+  const before = linesOf(seen)
+  const now = linesOf(last)
+  const after = linesOf(saved)
   const dropped = [...now].filter((line) => !before.has(line) && !after.has(line))
   const added = [...after].filter((line) => !now.has(line))
   const isEditOf = (line: string, edited: string) =>
@@ -161,10 +164,12 @@ function withoutSharedLines(texts: readonly string[]): readonly string[] {
   const all = texts.map((text) => text.split('\n'))
   const [first = []] = all
   const most = Math.min(...all.map(({ length }) => length))
-  let [start, end] = [0, 0]
+  let start = 0
+  let end = 0
   while (start < most && all.every((lines) => lines[start] === first[start])) start++
   while (start + end < most && all.every((lines) => lines.at(-end - 1) === first.at(-end - 1)))
     end++
-  const [from, cut] = [Math.max(0, start - 1), Math.max(0, end - 1)]
+  const from = Math.max(0, start - 1)
+  const cut = Math.max(0, end - 1)
   return all.map((lines) => lines.slice(from, lines.length - cut).join('\n'))
 }

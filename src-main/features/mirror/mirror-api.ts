@@ -187,7 +187,9 @@ export class MirrorApi {
   #run(settings: MirrorSettings): void {
     const { subscribe, files = nodeFileSystem } = this.#ports
     const ports = {
-      ...{ ...this.#ports, files, settings },
+      ...this.#ports,
+      files,
+      settings,
       folder: this.#open(settings.folder),
       marks: this.#marks(settings.folder),
       notes: () => this.#notes(settings.folder),

@@ -142,7 +142,8 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
     /** One change, so that links among the moved notes stay as they are. */
     async move(moves: readonly Move[]): Promise<void> {
       const requests = moves.flatMap(({ id, from, to }) => {
-        const [notebook, title] = [notebookOfPath(to), posix.parse(to).name]
+        const notebook = notebookOfPath(to)
+        const title = posix.parse(to).name
         const request = {
           ...(notebook === notebookOfPath(from) ? {} : { notebook }),
           ...(title === posix.parse(from).name ? {} : { naming: { title, isRenamed: true } }),

@@ -66,7 +66,9 @@ export async function readNoteFile(
   if (saved === null) return null
   const { hash, text } = saved
   return {
-    ...{ ...file, path, hash },
+    ...file,
+    path,
+    hash,
     hashes: [...hashesOf(text, [path]), ...(text.trim() === '' ? [] : [hash])],
     title: copyString(derivedTitle(text)),
     text: async () => (await readSaved(session, path, file))?.text ?? '',

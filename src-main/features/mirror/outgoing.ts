@@ -111,7 +111,8 @@ async function remove(session: Session, path: string): Promise<void> {
 
 /** Compares the bytes too: on some file systems a change keeps size and time. A file that differs is left to the next scan. */
 async function isAsRecorded({ folder, records }: Session, path: string): Promise<boolean> {
-  const [file, recorded] = [await folder.find(path), records.contents.get(path)]
+  const file = await folder.find(path)
+  const recorded = records.contents.get(path)
   if (file === null || recorded === undefined) return file === null && recorded === undefined
   if (file.stamp !== recorded.stamp) return false
   if ((await folder.hash(path).catch(nullIfMissing)) === recorded.hash) return true

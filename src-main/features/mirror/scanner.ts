@@ -34,11 +34,13 @@ export class Scanner {
 
   async scan(): Promise<readonly Difference[]> {
     const found = await this.#differences()
-    const [last, now] = [this.doubts, this.#clock.now()]
+    const last = this.doubts
+    const now = this.#clock.now()
     for (const path of last.keys()) if (!found.has(path)) this.#session.skipped.delete(path)
     this.doubts = new Map()
     return [...found].map(([path, file]) => {
-      const [before, stamp] = [last.get(path), file?.stamp ?? null]
+      const before = last.get(path)
+      const stamp = file?.stamp ?? null
       const doubt = before?.stamp === stamp ? before : { stamp, since: now }
       this.doubts.set(path, doubt)
       return {

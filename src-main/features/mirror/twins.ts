@@ -18,7 +18,8 @@ export async function foldTwins(session: Session, folded: Set<NoteId>): Promise<
     const path = hasFile ? undefined : layout.contestedPath(id)
     const holderId = records.contents.get(path ?? '')?.noteId
     if (path === undefined || !holderId || holderId === id) continue
-    const [arrived, holder] = [await notes.read(id), await notes.read(holderId)]
+    const arrived = await notes.read(id)
+    const holder = await notes.read(holderId)
     if (arrived === null) continue
     if (holder === null) {
       // The other device has moved the second note to Trash already, or it is still on its way after a join.

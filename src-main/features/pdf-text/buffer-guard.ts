@@ -24,7 +24,8 @@ const checkBytes = 1024 * 1024
  */
 export function guardBuffers(exceeded: () => never): (bytes: number) => void {
   const inUse = (): number => getHeapStatistics().external_memory
-  let [bytesMax, unchecked] = [Number.POSITIVE_INFINITY, 0]
+  let bytesMax = Number.POSITIVE_INFINITY
+  let unchecked = 0
   for (const name of typedArrays) {
     const original = globalThis[name]
     const guarded: typeof original = new Proxy(original, {

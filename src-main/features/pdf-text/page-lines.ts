@@ -61,14 +61,16 @@ function* rightToLeftJoined(pieces: readonly TextPiece[]): Iterable<TextPiece> {
   const xOf = ({ transform }: TextPiece): number => transform[4] ?? 0
   for (let from = 0; from < pieces.length; ) {
     const first = pieces[from] as TextPiece
-    let [last, to] = [first, from + 1]
+    let last = first
+    let to = from + 1
     for (let at = to; first.dir === 'rtl' && pieces[at - 1]?.hasEOL === false; at++) {
       const next = pieces[at]
       if (next === undefined || (next.dir !== 'rtl' && /[\p{L}\p{N}]/u.test(next.str))) break
       if (next.dir !== 'rtl') continue
       const gap = xOf(next) - xOf(last) - last.width
       if (xOf(next) < xOf(last) || gap > gutterMin * next.height) break
-      ;[last, to] = [next, at + 1]
+      last = next
+      to = at + 1
     }
     const str = pieces.slice(from, to).reduce((text, piece) => piece.str + text, '')
     yield { ...first, str, hasEOL: last.hasEOL, width: xOf(last) + last.width - xOf(first) }

@@ -55,7 +55,8 @@ async function readFile(
     report({ kind: 'opened', pages: document.numPages })
     let reason: UnreadReason | null = null
     let room = limits.textLengthMax
-    let [hasPrint, hasRemarks] = [false, false]
+    let hasPrint = false
+    let hasRemarks = false
     for (let number = 1; number <= document.numPages; number++) {
       if (number > limits.pagesMax || room <= 0) return 'too-large'
       const page = await readPage(document, number, Math.min(room, limits.pageLengthMax))

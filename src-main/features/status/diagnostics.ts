@@ -11,7 +11,8 @@ export function diagnosticsOf(member: StatusParts): Diagnostics {
   const { machine, comparison, proposer, files } = member
   const { index } = machine
   const { storage, store } = files
-  const [first, last] = [storage.firstIndex(), storage.lastIndex()]
+  const first = storage.firstIndex()
+  const last = storage.lastIndex()
   const snapshot = storage.snapshotMetadata().index
   const stored = store.durableIndex()
   const storeFailure = store.lastFailure()

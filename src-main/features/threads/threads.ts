@@ -21,7 +21,8 @@ type ThreadLog = Pick<Log, 'debug' | 'warn'>
 
 /** Offloads to two threads. Merges take seconds, so they have their own, and no save or apply waits for one. */
 export function threads(clock: Clock, log: ThreadLog): Offload {
-  const [merges, others] = [new Thread(clock, log), new Thread(clock, log)]
+  const merges = new Thread(clock, log)
+  const others = new Thread(clock, log)
   return {
     lengthMin: offloadLengthMin,
     run: (work, ...args) => (merging.includes(work) ? merges : others).run(work, args),

@@ -69,8 +69,15 @@ function currentTuple(tuple: unknown, titleOf: TitleOf): unknown {
 }
 
 const unchangedKinds: readonly unknown[] = [
-  ...['change', 'resolve', 'forget', 'tags', 'trash', 'restore', 'purge'],
-  ...['rename', 'reads'],
+  'change',
+  'resolve',
+  'forget',
+  'tags',
+  'trash',
+  'restore',
+  'purge',
+  'rename',
+  'reads',
 ]
 
 function withTextHash(command: NoteCommand): NoteCommand {

@@ -120,7 +120,8 @@ export class Catalog implements Vault {
     for (const id of ids) {
       const asked = index.names.get(id) === undefined ? null : notes.facts(id)
       const facts = asked instanceof Promise ? await asked : asked
-      const [note, known] = [notes.note(id), this.#notes.get(id)]
+      const note = notes.note(id)
+      const known = this.#notes.get(id)
       if (facts === null || note === null || note.trashed) {
         hasNewRows = this.#notes.delete(id) || hasNewRows
         continue
@@ -143,7 +144,8 @@ export class Catalog implements Vault {
     this.#namesVersion = index.namesVersion
     const paths = notePaths(this.#ports)
     for (const [id, file] of this.#notes) {
-      const [names, path] = [index.names.get(id), paths.get(id)]
+      const names = index.names.get(id)
+      const path = paths.get(id)
       if (names !== undefined && path !== undefined) file.setNames(names, path)
       const pause = slice()
       if (pause !== null) await pause

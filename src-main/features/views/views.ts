@@ -134,7 +134,8 @@ export class Views {
     if (this.#version !== this.#catalog.version) this.#open.clear()
     this.#version = this.#catalog.version
     const key = JSON.stringify([request.source, request.view, request.this, request.search])
-    const [known, at] = [this.#open.get(key), Date.parse(this.#ports.now())]
+    const known = this.#open.get(key)
+    const at = Date.parse(this.#ports.now())
     if (known !== undefined && Math.abs(at - known.at) < openMsMax) return known.view
     const view = this.#evaluate(request)
     this.#open.set(key, { at, view })
@@ -144,7 +145,8 @@ export class Views {
   }
 
   #evaluate(request: ViewRequest): Promise<OpenView> {
-    const [vault, given] = [this.#catalog, request.this]
+    const vault = this.#catalog
+    const given = request.this
     const self = given && ('note' in given ? vault.note(given.note) : vault.attachment(given.file))
     const now = fromEpoch(Date.parse(this.#ports.now()))
     return this.#finish(openView(request, { vault, self: self ?? null, now }))

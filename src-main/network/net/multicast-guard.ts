@@ -27,10 +27,14 @@ export interface DnsPacket {
 
 /** Returns the test whether a packet of so many bytes may be decoded now. */
 export function packetBudget(clock: Pick<Clock, 'now'>): (bytes: number) => boolean {
-  let [second, spent] = [0, 0]
+  let second = 0
+  let spent = 0
   return (bytes) => {
     const now = Math.floor(clock.now() / 1_000)
-    if (now !== second) [second, spent] = [now, 0]
+    if (now !== second) {
+      second = now
+      spent = 0
+    }
     if (bytes > packetBytesMax || spent + bytes > bytesPerSecondMax) return false
     spent += bytes
     return true

@@ -92,7 +92,9 @@ export function decodeFrameHeader(generation: number, bytes: Uint8Array): FrameH
   return { length, sequence: view.getUint32(4, true), payloadCrc: view.getUint32(8, true) }
 }
 
-const [openBracket, comma, closeBracket] = [0x5b, 0x2c, 0x5d]
+const openBracket = 0x5b
+const comma = 0x2c
+const closeBracket = 0x5d
 
 function headerCrc(generation: number, bytes: Uint8Array): number {
   const seed = new Uint8Array(4)

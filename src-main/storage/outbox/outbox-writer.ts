@@ -127,7 +127,8 @@ export class OutboxWriter {
     onWritten: (update: T, sequence: number) => void,
   ): Promise<{ size: number; sequence: number }> {
     const before = this.#current?.state ?? 'sound'
-    let [size, sequence] = [headerBytes, 0]
+    let size = headerBytes
+    let sequence = 0
     try {
       await writeAll(this.#disk, temporary, 0, encodeHeader(generation, before))
       for await (const group of grouped(updates)) {

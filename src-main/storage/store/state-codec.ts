@@ -114,7 +114,8 @@ export class StateReader {
   /** Null: the frames are not a whole state. */
   finish(): { readonly state: AppliedState; readonly snapshotIndex: number } | null {
     if (this.#commit === null) return null
-    const [[line, metadata], reading] = [splitLine(this.#commit), this.#reading]
+    const [line, metadata] = splitLine(this.#commit)
+    const reading = this.#reading
     const position = decodeSnapshotMetadata(metadata)
     if (!position.ok) return null
     const rows = reading.state.notes.size

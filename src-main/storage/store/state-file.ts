@@ -104,12 +104,17 @@ export class StateFile implements Adapter<AppliedState> {
   async read(): Promise<AppliedState | null> {
     const start = headerStart(this.#options.appVersion)
     const reader = new StateReader()
-    let [header, end, firstSize] = ['', noFrames, 0]
+    let header = ''
+    let end = noFrames
+    let firstSize = 0
     await this.#readFrames((frame, after) => {
       if (frame.kind === frameKinds.header) header = frame.body.toString()
       if (!header.startsWith(start)) return false
       if (frame.kind !== frameKinds.header) reader.add(frame)
-      if (frame.kind === frameKinds.commit) [end, firstSize] = [after, firstSize || after.size]
+      if (frame.kind === frameKinds.commit) {
+        end = after
+        firstSize = firstSize || after.size
+      }
       return true
     })
     const found = reader.finish()
@@ -133,7 +138,8 @@ export class StateFile implements Adapter<AppliedState> {
     if (source === null) return Promise.resolve()
     const { index, term, confState } = data
     const position = { index, term, confState }
-    const [seriesSeen, snapshotIndex] = [[...data.seriesSeen], source.snapshotIndex()]
+    const seriesSeen = [...data.seriesSeen]
+    const snapshotIndex = source.snapshotIndex()
     const change = { state: freeze(data), position, seriesSeen, snapshotIndex }
     const epoch = this.#epoch
     return this.#inTurn(() => this.#write(change, source.logId, () => this.#epoch !== epoch))
@@ -199,7 +205,9 @@ export class StateFile implements Adapter<AppliedState> {
   ): Promise<FramesEnd | null> {
     const { disk, clock } = this.#options
     const slice = timeSlices(clock, sliceMs, () => sleep(clock))
-    let [end, length, chunk] = [after, 0, [] as Frame[]]
+    let end = after
+    let length = 0
+    let chunk = [] as Frame[]
     for (const each of frames) {
       const frame = each instanceof Promise ? await each : each
       const pause = slice()
@@ -211,7 +219,9 @@ export class StateFile implements Adapter<AppliedState> {
       if (length < chunkBytes && frame.kind !== frameKinds.commit) continue
       const encoded = encodeFrames(chunk, end)
       await writeAll(disk, name, end.size, encoded.bytes)
-      ;[end, length, chunk] = [encoded.end, 0, []]
+      end = encoded.end
+      length = 0
+      chunk = []
     }
     return end
   }

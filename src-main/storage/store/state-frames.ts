@@ -34,7 +34,8 @@ export function encodeFrames(
 ): { readonly bytes: Buffer; readonly end: FramesEnd } {
   const length = frames.reduce((sum, { body }) => sum + headBytes + body.length + checksumBytes, 0)
   const bytes = Buffer.allocUnsafe(length)
-  let [at, checksum] = [0, after.checksum]
+  let at = 0
+  let checksum = after.checksum
   for (const { kind, body } of frames) {
     bytes.writeUInt32LE(body.length, at)
     bytes[at + 4] = kind
@@ -65,7 +66,8 @@ export async function readFrames(
   for (;;) {
     const read = await disk.read(name, size, size + buffer.length, buffer)
     const bytes = Buffer.from(read.buffer, read.byteOffset, read.length)
-    let [at, needed] = [0, headBytes]
+    let at = 0
+    let needed = headBytes
     while (at + headBytes <= bytes.length) {
       const length = bytes.readUInt32LE(at)
       if (length > bodyBytesMax) return

@@ -99,7 +99,8 @@ class Pasting {
   #insert(range: SelectionRange, markdown: string): void {
     const view = this.#view
     const items = pastedItems(view.state, range, markdown)
-    const [from, to] = [items?.from ?? range.from, range.to]
+    const from = items?.from ?? range.from
+    const to = range.to
     const isInCell = activeCell(view.state) !== null
     const whole =
       items?.text ?? (isInCell ? markdown : fitted(markdown, around(view.state, from, to)))

@@ -32,7 +32,8 @@ export function pastedItems(
     marker[0].replace(/^\d+/, (number) => String(Number(number) + index))
   /** The current outer item: its columns in the pasted text, and its new marker. */
   let item = { indent: 0, text: Number.POSITIVE_INFINITY, marker: '' }
-  let [count, isOver] = [0, false]
+  let count = 0
+  let isOver = false
   const lines = list.split('\n').map((text) => {
     if (text.trim() === '') return quote.trimEnd()
     const indent = countColumn(/^[ \t]*/.exec(text)?.[0] ?? '', tabStop)

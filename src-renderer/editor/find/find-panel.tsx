@@ -74,7 +74,7 @@ function createPanel(view: EditorView): Panel {
   const replacing = createStore(false)
   const root = createRoot(dom)
   // Render synchronously, so that the next keystroke goes into the field and not into the note.
-  flushSync(() => root.render(<FindBar {...{ view, changes, replacing }} />))
+  flushSync(() => root.render(<FindBar view={view} changes={changes} replacing={replacing} />))
   return {
     dom,
     top: true,

@@ -36,7 +36,8 @@ export function matchCountLabel(view: EditorView, query: SearchQuery): string {
   const matches = result?.kind === 'matches' ? result.matches.values() : null
   const cursor = isPatternMode(view.state) ? matches : query.getCursor(view.state)
   if (cursor === null) return ''
-  let [total, current] = [0, 0]
+  let total = 0
+  let current = 0
   for (let match = cursor.next(); match.done !== true; match = cursor.next()) {
     total += 1
     if (isSelected(view.state, match.value)) current = total

@@ -64,7 +64,8 @@ function expand(replacement: string, match: RegExpExecArray): string {
   return replacement.replace(/\$(?:[$&]|\d\d?|<[^>]+>)|\\[nt\\]/g, (code) => {
     if (code === '$&') return match[0]
     if (code[1] === '<') {
-      const [name, groups = {}] = [code.slice(2, -1), match.groups]
+      const name = code.slice(2, -1)
+      const groups = match.groups ?? {}
       return Object.hasOwn(groups, name) ? (groups[name] ?? '') : code
     }
     for (const length of [3, 2]) {

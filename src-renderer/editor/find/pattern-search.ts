@@ -185,7 +185,8 @@ export const replacePatternMatch = withMatches((view, matches) => {
   const { state } = view
   if (state.readOnly) return
   const at = matches.findIndex((match) => isSelected(state, match))
-  const [match, next] = [matches[at], matches[(at + 1) % matches.length]]
+  const match = matches[at]
+  const next = matches[(at + 1) % matches.length]
   if (match === undefined || next === undefined) {
     nextPatternMatch(view)
     return

@@ -24,7 +24,8 @@ export function wholeTree(state: EditorState): Tree {
 export function foldableOn(tree: Tree, line: Line): SyntaxNode | null {
   let node: SyntaxNode | null = tree.resolve(line.to, -1)
   for (; node !== null && node.from >= line.from; node = node.parent) {
-    const [level, next] = [levelOf(node), node.nextSibling]
+    const level = levelOf(node)
+    const next = node.nextSibling
     if (node.name === 'ListItem' && node.to > line.to) return node
     if (
       level !== null &&

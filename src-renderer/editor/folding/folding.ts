@@ -65,7 +65,8 @@ function measureArrow(view: EditorView, pointerY: number | null): ArrowPosition 
   const line = state.doc.lineAt(view.lineBlockAtHeight(pointerY - view.documentTop).from)
   const node = foldableOn(syntaxTree(state), line)
   const start = node?.getChild('ListMark')?.from ?? line.from
-  const [mark, text] = [view.coordsAtPos(start, 1), view.coordsAtPos(line.to, -1)]
+  const mark = view.coordsAtPos(start, 1)
+  const text = view.coordsAtPos(line.to, -1)
   if (node === null || mark === null || text === null) return null
   const frame = scrollDOM.getBoundingClientRect()
   const isRightToLeft = view.textDirectionAt(line.from) === Direction.RTL

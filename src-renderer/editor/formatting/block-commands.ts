@@ -122,7 +122,8 @@ export const insertCallout = enclosing('> [!note]\n> ‸', (lines) =>
 )
 
 export const insertCodeBlock = enclosing('```\n‸\n```', (lines) => {
-  const [first, last] = [lines[0], lines.at(-1)]
+  const first = lines[0]
+  const last = lines.at(-1)
   if (first === undefined || last === undefined) return []
   const runs = lines.flatMap(({ text }) => text.match(/`{3,}/g) ?? [])
   const fence = '`'.repeat(runs.reduce((most, run) => Math.max(most, run.length + 1), 3))

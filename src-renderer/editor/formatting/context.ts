@@ -20,7 +20,8 @@ export const literalNodes =
   /^(?:FencedCode|CodeBlock|LongCode|InlineCode|MathBlock|InlineMath|DisplayMath|FrontMatter|HTMLBlock)$/
 
 export function around({ doc }: EditorState, from: number, to: number): Around {
-  const [first, last] = [doc.lineAt(from), doc.lineAt(to)]
+  const first = doc.lineAt(from)
+  const last = doc.lineAt(to)
   return {
     lineAbove: first.number > 1 ? doc.line(first.number - 1).text : '',
     before: doc.sliceString(first.from, from),

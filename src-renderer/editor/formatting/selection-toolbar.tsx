@@ -77,7 +77,8 @@ class SelectionToolbar {
     const shouldShow = this.#isChosen && !this.#isPressed && view.hasFocus && !hidesToolbar.get()
     const isVisualMode = view.scrollDOM.classList.contains('cm-vimMode')
     if (!shouldShow || isVisualMode || isWithin(view.state, from, unformatted)) return this.#hide()
-    const [start, end] = [view.coordsAtPos(from, 1), view.coordsAtPos(to, -1)]
+    const start = view.coordsAtPos(from, 1)
+    const end = view.coordsAtPos(to, -1)
     if (start === null || end === null) return this.#hide()
     const isNew = this.#bar === null
     this.#bar ??= createBar(view)

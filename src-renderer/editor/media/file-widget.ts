@@ -45,7 +45,8 @@ export class FileWidget extends WidgetType {
   }
 
   override eq(other: FileWidget): boolean {
-    const [mine, theirs] = [this.#file, other.#file]
+    const mine = this.#file
+    const theirs = other.#file
     return (
       (mine === undefined) === (theirs === undefined) &&
       this.#url === other.#url &&
@@ -235,7 +236,8 @@ function nameIn(link: string): string {
 export function formatSize(bytes: number): string {
   if (bytes < 1_000) return t('{count, plural, one {# byte} other {# bytes}}', { count: bytes })
   const steps = ['KB', 'MB', 'GB']
-  let [size, step] = [bytes / 1_000, 0]
+  let size = bytes / 1_000
+  let step = 0
   while (size >= 1_000 && step < steps.length - 1) {
     size /= 1_000
     step += 1

@@ -12,7 +12,8 @@ export function isIconSize(width: number, height: number): boolean {
 
 /** Whether RGBA pixels are a dark drawing on a transparent ground. */
 export function isDarkInk(pixels: ArrayLike<number>): boolean {
-  let [cover, light] = [0, 0]
+  let cover = 0
+  let light = 0
   for (let at = 0; at < pixels.length; at += 4) {
     const alpha = (pixels[at + 3] ?? 0) / 255
     cover += alpha

@@ -42,7 +42,8 @@ export function pictureEdge(
   handle.addEventListener('pointerdown', (event) => {
     event.preventDefault()
     handle.setPointerCapture(event.pointerId)
-    const [start, width] = [event.clientX, picture.width]
+    const start = event.clientX
+    const width = picture.width
     const sign = getComputedStyle(handle).direction === 'rtl' ? -1 : 1
     const move = ({ clientX }: PointerEvent) => resize(width + sign * (clientX - start))
     handle.addEventListener('pointermove', move)

@@ -30,7 +30,8 @@ export const blockBuilder = StateField.define<Blocks>({
     const parsedTo = syntaxTree(state).length
     const spans = docChanged ? [changedBlocks(transaction)] : []
     if (drawnTo < parsedTo) spans.push({ from: drawnTo, to: parsedTo })
-    const [were, are] = [revealingRanges(startState), revealingRanges(state)]
+    const were = revealingRanges(startState)
+    const are = revealingRanges(state)
     if (were !== are) {
       const ends = [...were.map((range) => range.map(changes)), ...are]
       for (const at of new Set(ends.flatMap(({ from, to }) => [from, to]))) {
@@ -51,12 +52,14 @@ function drawAll(state: EditorState): Blocks {
 
 /** From the first block that the changes can affect to the first block after the last change that the old tree has too. */
 function changedBlocks({ changes, startState, state }: Transaction): { from: number; to: number } {
-  let [from, to] = [state.doc.length, 0]
+  let from = state.doc.length
+  let to = 0
   changes.iterChangedRanges((_fromA, _toA, fromB, toB) => {
     from = Math.min(from, fromB)
     to = Math.max(to, toB)
   })
-  const [old, now] = [syntaxTree(startState).topNode, syntaxTree(state).topNode]
+  const old = syntaxTree(startState).topNode
+  const now = syntaxTree(state).topNode
   const shift = changes.newLength - changes.length
   let block = now.childAfter(to)
   for (; block !== null; block = block.nextSibling) {
@@ -78,7 +81,8 @@ function drawBetween(state: EditorState, set: DecorationSet, start: number, end:
   const top = syntaxTree(state).topNode
   if (start > top.to) return set
   const { doc } = state
-  let [from, to] = [doc.lineAt(start).from, doc.lineAt(Math.min(end, top.to)).to]
+  let from = doc.lineAt(start).from
+  let to = doc.lineAt(Math.min(end, top.to)).to
   const add: Range<Decoration>[] = []
   const draw = drawingInto(state, add)
   let block = from === 0 ? top.firstChild : top.childAfter(from - 1)

@@ -5,7 +5,8 @@ import type { Construct } from './construct.ts'
 import { hideEnclosingMarks } from './emphasis.ts'
 
 const blocks = ['PercentCommentBlock', 'CommentBlock', 'LinkReference']
-const [hiddenLines, hiddenText] = [Decoration.replace({ block: true }), Decoration.replace({})]
+const hiddenLines = Decoration.replace({ block: true })
+const hiddenText = Decoration.replace({})
 
 /** Comments and the definitions of reference links: faint while editing, and left out of the reading view. */
 export const comments: Construct = {

@@ -54,7 +54,8 @@ export const footnotes: Construct = {
     const isCounted =
       node.name === 'FootnoteReference' && draw.state.doc.length <= numberedLengthMax
     if (isCounted && !footnotesOf(draw.state).uses.has(keyOf(draw.state, node))) return true
-    const [number, isTabStop] = [numberOf(draw.state, node), draw.mode === 'reading']
+    const number = numberOf(draw.state, node)
+    const isTabStop = draw.mode === 'reading'
     draw.replace(node.from, to, new Numeral({ number, isDefinition, isTabStop }))
     return isDefinition
   },

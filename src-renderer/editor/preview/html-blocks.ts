@@ -46,7 +46,8 @@ async function showPicture(picture: HTMLImageElement, view: EditorView): Promise
 
 /** Without the marks of enclosing quotes. */
 function htmlOf(node: SyntaxNode, read: Read): string {
-  let [source, at] = ['', node.from]
+  let source = ''
+  let at = node.from
   for (const mark of node.getChildren('QuoteMark')) {
     source += read(at, mark.from)
     at = mark.to

@@ -74,7 +74,8 @@ const scrollKeys = EditorView.domEventHandlers({
   keydown: ({ key, shiftKey, altKey, target }, view) => {
     if (modeOf(view.state) !== 'reading' || altKey || target !== view.contentDOM) return false
     const { clientHeight, scrollHeight } = view.scrollDOM
-    const [line, page] = [2 * view.defaultLineHeight, 0.9 * clientHeight]
+    const line = 2 * view.defaultLineHeight
+    const page = 0.9 * clientHeight
     const top = {
       ArrowDown: line,
       ArrowUp: -line,

@@ -114,7 +114,8 @@ const observers = EditorView.domEventObservers({
 
 /** False if the range holds only hidden text. */
 function hasWidth(view: EditorView, { from, to }: SelectionRange): boolean {
-  const [start, end] = [view.coordsAtPos(from, -1), view.coordsAtPos(to, 1)]
+  const start = view.coordsAtPos(from, -1)
+  const end = view.coordsAtPos(to, 1)
   if (start === null || end === null || view.state.doc.lineAt(from).to < to) return true
   return Math.abs(start.left - end.left) >= 1 || start.bottom <= end.top
 }

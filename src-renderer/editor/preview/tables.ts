@@ -15,7 +15,8 @@ export const tables: Construct = {
     const renderRow = (row: SyntaxNode): HTMLElement => {
       const cells = cellsOf(row)
       const made = Array.from({ length: Math.max(dashes.length, cells.length) }, (_, column) => {
-        const [cell, alignment] = [cells[column], alignmentOf(dashes[column] ?? '')]
+        const cell = cells[column]
+        const alignment = alignmentOf(dashes[column] ?? '')
         const box = element(row.name === 'TableHeader' ? 'th' : 'td')
         if (alignment !== null) box.setAttribute('align', alignment)
         if (cell !== undefined) box.append(renderInlines(rendering, cell))

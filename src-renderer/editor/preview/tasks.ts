@@ -47,7 +47,8 @@ class Checkbox extends PropsWidget<{ state: string; label: string; isMarker: boo
     const box = element('span', '', target)
     target.addEventListener('mousedown', (event) => event.preventDefault())
     target.addEventListener('click', (event) => {
-      const [at, hadFocus] = [view.posAtDOM(box), document.activeElement === input]
+      const at = view.posAtDOM(box)
+      const hadFocus = document.activeElement === input
       if (!toggle(view, at)) event.preventDefault()
       if (hadFocus && document.activeElement !== input) focusBoxAt(view, at)
     })
@@ -78,7 +79,8 @@ function toggle(view: EditorView, at: number): boolean {
   const node = syntaxTree(view.state).resolveInner(at, 1)
   const box = node.name === 'ListMark' ? node.nextSibling?.firstChild : node
   if (box?.name !== 'TaskMarker' || isLocked(view.state)) return false
-  const [from, to] = [box.from + 1, box.to - 1]
+  const from = box.from + 1
+  const to = box.to - 1
   const insert = view.state.sliceDoc(from, to) === ' ' ? 'x' : ' '
   view.dispatch(asUndoGroup(view.state, { from, to, insert }, false))
   // On a busy machine the parser would finish later, and the line that is drawn then would lose the focus.

@@ -97,7 +97,9 @@ export function PropertiesPanel({ view, state: { properties, isFolded, isAdding 
       {(isFolded ? [] : list).map((property) => (
         <PropertyRow
           key={rowKeys.get(property.name) ?? property.name}
-          {...{ view, property, report }}
+          view={view}
+          property={property}
+          report={report}
           rename={(name) => rename(property.name, name)}
         />
       ))}

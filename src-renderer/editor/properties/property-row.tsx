@@ -135,7 +135,7 @@ export function PropertyRow({ view, property, rename, report }: PropertyRowProps
             {outdented(view.state.sliceDoc(property.colon, valueSpan.to))}
           </button>
         ) : (
-          <Field {...{ view, property, type, edit }} />
+          <Field view={view} property={property} type={type} edit={edit} />
         )}
       </SuggestingBox>
     </div>

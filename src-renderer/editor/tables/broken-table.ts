@@ -16,7 +16,8 @@ export function brokenTableNotice(
   if (!dashesAndPipes.test(doc.line(first.number + 1).text)) return []
   if (!readOnly && selection.main.head >= from && selection.main.head <= to) return []
   const table = readTable(doc, from, to)
-  const [cells, dashes] = [rowOf(table, 0).cells.length, table.alignments.length]
+  const cells = rowOf(table, 0).cells.length
+  const dashes = table.alignments.length
   const problem =
     cells === dashes
       ? t('Invalid table: each cell in the second line needs dashes.')

@@ -106,7 +106,8 @@ function repair(state: EditorState, change: Edit): RepairedEdit | null {
   const table = gridAt(state, change.from)
   if (table === null) return belowTable(state, change)
   if (change.to > table.to) return null
-  const [first, last] = [doc.lineAt(change.from), doc.lineAt(change.to)]
+  const first = doc.lineAt(change.from)
+  const last = doc.lineAt(change.to)
   // Whole lines, as cut without a selection or edited with Vim keys.
   const isFromEdge = change.from === first.from || change.from === first.to
   const isToEdge = change.to === last.from || change.to === last.to
@@ -149,7 +150,8 @@ interface CellInRow {
 }
 
 function touchedCells(table: Table, { from, to }: Edit): readonly CellInRow[] {
-  const [first, last] = [addressAt(table, from), addressAt(table, to)]
+  const first = addressAt(table, from)
+  const last = addressAt(table, to)
   const touched: CellInRow[] = []
   for (let index = first.row; index <= last.row; index++) {
     const row = rowOf(table, index)
@@ -170,7 +172,8 @@ function inCell(
   const isPlainInsert =
     change.from === change.to && change.from >= cell.from && change.to <= cell.to
   const clamp = (at: number) => (isPlainInsert ? at : Math.min(Math.max(at, start), end))
-  let [from, to] = [clamp(change.from), clamp(change.to)]
+  let from = clamp(change.from)
+  let to = clamp(change.to)
   // An escaped pipe is one character.
   const splitsPipe = (at: number) =>
     at < cell.to &&
@@ -178,7 +181,8 @@ function inCell(
     endsInEscape(doc.sliceString(cell.from, at))
   if (splitsPipe(from)) from -= 1
   if (splitsPipe(to)) to += from === to - 1 && change.from === change.to ? -1 : 1
-  const [before, after] = [doc.sliceString(cell.from, from), doc.sliceString(to, cell.to)]
+  const before = doc.sliceString(cell.from, from)
+  const after = doc.sliceString(to, cell.to)
   const text = escapeCell(change.insert.replace(/\r?\n$/, ''), before)
   const mayEscapePipe = /^(?:\\\||$)/.test(after) && endsInEscape(before + text)
   let insert = mayEscapePipe ? `${text} ` : text

@@ -29,7 +29,8 @@ export function tableCommand(operation: TableOperation, isSelected = false): Sta
     if (done === null) return true
     const cell =
       cellOf(done.table, done.address) ?? rowOf(done.table, done.address.row).cells.at(-1)
-    const [start, end] = [cell?.start ?? head, cell?.end ?? head]
+    const start = cell?.start ?? head
+    const end = cell?.end ?? head
     const selection = EditorSelection.single(isSelected ? start : end, end)
     const apply: StateCommand = ({ dispatch }) => {
       dispatch(state.update({ changes: done.changes, selection, scrollIntoView: true }))

@@ -96,7 +96,8 @@ function rowText(table: Table, { start, to }: Row): string {
 /** Moves the other row past the row `anchor`, whose text stays untouched unless one of the two is the header. */
 function swapRows(table: Table, anchor: number, other: number, address: CellAddress): TableEdit {
   if (Math.min(anchor, other) === 0) return swapHeader(table, address)
-  const [stays, moves] = [rowOf(table, anchor), rowOf(table, other)]
+  const stays = rowOf(table, anchor)
+  const moves = rowOf(table, other)
   const line = table.doc.sliceString(moves.from, moves.to)
   const end = lineEndOf(table.doc.line(table.firstLine))
   const changes =
@@ -117,7 +118,8 @@ function swapHeader(table: Table, address: CellAddress): TableEdit {
   const widened = widen(table, rowOf(table, 1).cells.length, address)
   return andThen(widened, (wide) =>
     andThen(complete(wide, [rowOf(wide, 1)], address), (whole) => {
-      const [header, first] = [rowOf(whole, 0), rowOf(whole, 1)]
+      const header = rowOf(whole, 0)
+      const first = rowOf(whole, 1)
       const changes = [
         { from: header.start, to: header.to, insert: rowText(whole, first) },
         { from: first.start, to: first.to, insert: rowText(whole, header) },
@@ -196,7 +198,8 @@ export function moveColumn(step: 1 | -1): TableOperation {
     const other = column + step
     if (other < 0 || Math.max(column, other) >= table.alignments.length) return null
     return editColumns(table, { row, column: other }, ({ cells }, _isDelimiter, { doc }) => {
-      const [stays, moves] = [cells[column], cells[other]]
+      const stays = cells[column]
+      const moves = cells[other]
       if (stays === undefined || moves === undefined) return []
       const insert = doc.sliceString(moves.from, moves.to + 1)
       return [

@@ -80,7 +80,8 @@ const handles = scopedPlugin((view, signal) => {
   const measure = (): readonly Box[] | null => {
     const active = view.state.readOnly ? null : activeCell(view.state)
     const cellBox = active && cellElement(view, active.table, active.address)
-    const [grid, scroller] = [cellBox?.closest('.grid'), cellBox?.closest('.grid-scroller')]
+    const grid = cellBox?.closest('.grid')
+    const scroller = cellBox?.closest('.grid-scroller')
     if (!cellBox || !grid || !scroller) return null
     const clip = scroller.getBoundingClientRect()
     if (followsCursor) {
@@ -89,13 +90,15 @@ const handles = scopedPlugin((view, signal) => {
       followsCursor = false
     }
     const origin = view.scrollDOM.getBoundingClientRect()
-    const [x, y] = [view.scrollDOM.scrollLeft - origin.left, view.scrollDOM.scrollTop - origin.top]
+    const x = view.scrollDOM.scrollLeft - origin.left
+    const y = view.scrollDOM.scrollTop - origin.top
     const clipped = (of: Element): Box => {
       const { left, right, top, height } = of.getBoundingClientRect()
       const from = Math.max(left, clip.left)
       return { left: from + x, top: top + y, width: Math.min(right, clip.right) - from, height }
     }
-    const [cell, table] = [clipped(cellBox), clipped(grid)]
+    const cell = clipped(cellBox)
+    const table = clipped(grid)
     return [
       cell,
       { ...cell, left: table.left - size, width: size },

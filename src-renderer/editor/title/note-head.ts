@@ -34,7 +34,8 @@ const plugin = ViewPlugin.define((view) => {
   const title = createStore(shownTitle(titlePlaceOf(view.state)))
   let height = 0
   const measure = (): void => {
-    const [before, now] = [height, dom.offsetHeight]
+    const before = height
+    const now = dom.offsetHeight
     if (now === before || now === 0) return
     height = now
     const { scrollTop } = scrollDOM

@@ -97,7 +97,8 @@ export function createNoteFiles(ports: NoteFilesPorts, viewers: readonly FileVie
     const error = await errorMessageOf(bridge.call('files/mark', { path: file.path, as }))
     if (notices.report(error) && as === 'trashed') {
       const back = undoAction(() => void mark(file, 'kept'))
-      const [name, count] = [nameOf(file), file.notes.length]
+      const name = nameOf(file)
+      const count = file.notes.length
       const deleted = t('Deleted {name}.', { name })
       const used = t(
         'Deleted {name}, which is used in {count, plural, one {# note} other {# notes}}.',

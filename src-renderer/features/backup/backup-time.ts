@@ -6,7 +6,8 @@ const dayMs = 86_400_000
 
 /** "today at 04:10", "yesterday at 04:10" or "3 May 2026 at 04:10". */
 export function backupTime(iso: string, now: number): string {
-  const [at, time] = [Date.parse(iso), clockTime(iso)]
+  const at = Date.parse(iso)
+  const time = clockTime(iso)
   if (Number.isNaN(at)) return t('unknown date')
   if (sameDay(at, now)) return t('today at {time}', { time })
   if (sameDay(at, now - dayMs)) return t('yesterday at {time}', { time })

@@ -19,7 +19,7 @@ const visibleMax = 200
 export function commands(services: Services): CommandTable {
   const { browse, layout, dialogs, workspace } = services
   const pick = (title: string, onChoose: (id: string) => void): void =>
-    dialogs.open((props) => <TemplatePicker {...props} {...{ title, onChoose }} />)
+    dialogs.open((props) => <TemplatePicker {...props} title={title} onChoose={onChoose} />)
   const askTitle = (template: string): void => {
     const done = (title: string): void => {
       const { filter } = browse.get()

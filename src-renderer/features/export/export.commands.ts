@@ -26,7 +26,8 @@ export function commands(services: Services): CommandTable {
     return exportNotes(services, ids, title)
   }
   const onPaper = (format: PaperFormat) => (): void => {
-    const [session, note] = [workspace.editors.session.get(), router.current()]
+    const session = workspace.editors.session.get()
+    const note = router.current()
     if (session === null || note === undefined) return
     const source = { id: note.id, text: session.state.doc.toString() }
     import('./paper.ts')

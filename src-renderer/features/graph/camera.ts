@@ -15,9 +15,13 @@ export const scales = { min: 0.01, max: 6, fittedMax: 1.7 } as const
 const margin = 56
 
 export function fitted(positions: Float32Array, { width, height }: Size): Camera {
-  let [left, top, right, bottom] = [Infinity, Infinity, -Infinity, -Infinity]
+  let left = Infinity
+  let top = Infinity
+  let right = -Infinity
+  let bottom = -Infinity
   for (let at = 0; at < positions.length; at += 2) {
-    const [x, y] = [positions[at] ?? 0, positions[at + 1] ?? 0]
+    const x = positions[at] ?? 0
+    const y = positions[at + 1] ?? 0
     if (x < left) left = x
     if (x > right) right = x
     if (y < top) top = y
@@ -48,12 +52,16 @@ const reach = 14
 
 /** The node nearest to a point of the canvas; -1 if none is within reach. */
 export function nodeAt(positions: Float32Array, camera: Camera, x: number, y: number): number {
-  let [nearest, least] = [-1, reach ** 2]
+  let nearest = -1
+  let least = reach ** 2
   for (let at = 0; at < positions.length; at += 2) {
     const across = (positions[at] ?? 0) * camera.scale + camera.x - x
     const down = (positions[at + 1] ?? 0) * camera.scale + camera.y - y
     const distance = across ** 2 + down ** 2
-    if (distance < least) [nearest, least] = [at / 2, distance]
+    if (distance < least) {
+      nearest = at / 2
+      least = distance
+    }
   }
   return nearest
 }

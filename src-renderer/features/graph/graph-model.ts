@@ -25,7 +25,8 @@ export function modelOf(graph: LinkGraph, around: NoteId | null): GraphModel {
   })
   const { edges } = graph
   for (let at = 0; at < edges.length; at += 2) {
-    const [from, to] = [edges[at] ?? 0, edges[at + 1] ?? 0]
+    const from = edges[at] ?? 0
+    const to = edges[at + 1] ?? 0
     nodes[from]?.outgoing.push(to)
     nodes[to]?.incoming.push(from)
   }

@@ -30,7 +30,8 @@ export function GraphPage({ around, before }: GraphPageProps) {
   const store = useNoteStore()
   const workspace = useWorkspace()
   const title = useSelected(store, (state) => pageTitle({ kind: 'graph', around }, state))
-  const [viewKind, steps] = [useStore(form), useStore(depth)]
+  const viewKind = useStore(form)
+  const steps = useStore(depth)
   const [typed, setTyped] = useState('')
   const filter = useDeferredValue(typed)
   const { data } = useCall(

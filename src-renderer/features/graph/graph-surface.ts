@@ -136,7 +136,8 @@ export class GraphSurface {
   #redraw(): void {
     this.#frame ??= requestAnimationFrame(() => {
       this.#frame = null
-      const [canvas, size] = [this.#canvas, this.#size]
+      const canvas = this.#canvas
+      const size = this.#size
       const context = canvas.getContext('2d')
       if (context === null) return
       const width = Math.round(size.width * devicePixelRatio)
@@ -181,7 +182,8 @@ export class GraphSurface {
   #move(event: PointerEvent): void {
     const drag = this.#drag
     if (drag === null) return this.#hover(this.#nodeUnder(event))
-    const [across, down] = [event.clientX - drag.x, event.clientY - drag.y]
+    const across = event.clientX - drag.x
+    const down = event.clientY - drag.y
     if (!drag.hasMoved && Math.hypot(across, down) < clickSlack) return
     Object.assign(drag, { x: event.clientX, y: event.clientY, hasMoved: true })
     if (drag.node < 0) return this.#pan(across, down)

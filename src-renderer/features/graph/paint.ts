@@ -44,7 +44,9 @@ export function paint(context: CanvasRenderingContext2D, scene: Scene): void {
   const zoom = Math.min(1.3, Math.sqrt(camera.scale))
   const frame: Frame = {
     ...scene,
-    ...{ context, x, y },
+    context,
+    x,
+    y,
     isInView: (node) => inView[node] === 1,
     radius: (node) => Math.max(1, Math.min(11, 3 + Math.sqrt(degreeOf(model.nodes[node]))) * zoom),
   }
@@ -89,7 +91,8 @@ function drawEdges(
   context.lineWidth = 1
   for (let nth = 0; nth < visible.length; nth += stride) {
     const at = visible[nth] ?? 0
-    const [from, to] = [edges[at] ?? 0, edges[at + 1] ?? 0]
+    const from = edges[at] ?? 0
+    const to = edges[at + 1] ?? 0
     // One path with thousands of crossing lines takes far longer to rasterise.
     context.beginPath()
     context.moveTo(x(from), y(from))
@@ -130,7 +133,8 @@ function drawLabels({ context, model, size, x, y, radius }: Frame, nodes: readon
     const text = shortened(displayTitle(model.nodes[node]?.title ?? ''))
     const { width } = context.measureText(text)
     const left = Math.max(4, Math.min(x(node) - width / 2, size.width - width - 4))
-    const [right, top] = [left + width + 8, y(node) + radius(node) + 3]
+    const right = left + width + 8
+    const top = y(node) + radius(node) + 3
     const covers = (other: (typeof drawn)[number]): boolean =>
       Math.abs(other.top - top) < labelHeight && other.left < right && left < other.right
     if (node !== centre && node !== nodes[0] && drawn.some(covers)) continue

@@ -45,7 +45,12 @@ export function ChosenVersion(props: ChosenVersionProps) {
     <>
       <div className="history-tools">
         {versionGroup.versions.length === 1 ? null : (
-          <VersionSlider {...{ versionGroup, version, nameOf, onChoose }} />
+          <VersionSlider
+            versionGroup={versionGroup}
+            version={version}
+            nameOf={nameOf}
+            onChoose={onChoose}
+          />
         )}
         <Segments
           label={t('View of this version')}
@@ -54,10 +59,19 @@ export function ChosenVersion(props: ChosenVersionProps) {
           onChange={setView}
         />
       </div>
-      {view === 'current' ? <AgainstNow {...{ note, session, version, blocked }} /> : null}
-      {view === 'changes' ? <WhatChanged {...{ note, versionGroup, version }} /> : null}
+      {view === 'current' ? (
+        <AgainstNow note={note} session={session} version={version} blocked={blocked} />
+      ) : null}
+      {view === 'changes' ? (
+        <WhatChanged note={note} versionGroup={versionGroup} version={version} />
+      ) : null}
       {view === 'rendered' || view === 'source' ? (
-        <WholeText {...{ note, session, version }} isRendered={view === 'rendered'} />
+        <WholeText
+          note={note}
+          session={session}
+          version={version}
+          isRendered={view === 'rendered'}
+        />
       ) : null}
     </>
   )

@@ -122,7 +122,8 @@ function isInPlace(doc: Text, { from, to, before, now, after }: ConflictExcerpt)
 }
 
 function nearest(doc: Text, { from, before, now, after }: ConflictExcerpt): Span | null {
-  const [text, wanted] = [withLineFeeds(doc.toString()), withLineFeeds(before + now + after)]
+  const text = withLineFeeds(doc.toString())
+  const wanted = withLineFeeds(before + now + after)
   const [start] = [text.lastIndexOf(wanted, from), text.indexOf(wanted, from)]
     .filter((at) => at >= 0)
     .map((at) => at + before.length)

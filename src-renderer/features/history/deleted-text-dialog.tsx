@@ -76,7 +76,8 @@ export function DeletedTextDialog({ query, onSearch, onShow, onClose }: DeletedT
             return note === undefined ? null : (
               <Match
                 key={note.id}
-                {...{ note, match }}
+                note={note}
+                match={match}
                 query={progress.query}
                 onShow={() => onShow({ id: note.id, rev: match.rev })}
                 onPutBack={() => {
@@ -136,7 +137,7 @@ function Match({
         {note.trashed ? <small>{t('In Trash')}</small> : null}
       </h3>
       <MarkedText text={excerpt} spans={queryMatches(query, excerpt)} />
-      <ReturningText id={note.id} {...{ query, excerpt }} />
+      <ReturningText id={note.id} query={query} excerpt={excerpt} />
       <div className="answer-foot">
         <span>
           {deleted === null

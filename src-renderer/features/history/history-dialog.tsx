@@ -35,7 +35,7 @@ export function HistoryOfOpenNote({ rev, onClose }: OpenNoteProps) {
   const session = useStore(usePane().session)
   const note = useSelected(useNoteStore(), ({ byId }) => byId.get(session?.id ?? ''))
   if (session === null || note === undefined) return null
-  return <HistoryDialog key={note.id} {...{ note, session, rev, onClose }} />
+  return <HistoryDialog key={note.id} note={note} session={session} rev={rev} onClose={onClose} />
 }
 
 interface HistoryDialogProps extends OpenNoteProps {
@@ -111,7 +111,9 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
           <div className="history-list">
             {waiting === null ? null : <p className="history-hint">{waiting}</p>}
             <VersionGroupList
-              {...{ versionGroups, nameOf, now }}
+              versionGroups={versionGroups}
+              nameOf={nameOf}
+              now={now}
               chosen={chosen}
               newest={currentRev}
               onChoose={(at) => choose(versionGroups[at]?.newest.rev ?? chosenRev)}
@@ -129,7 +131,11 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
             {problem === null ? null : <p className="history-hint">{problem}</p>}
             {versionGroup === undefined || version === undefined || isSeeking ? null : (
               <ChosenVersion
-                {...{ session, versionGroup, version, blocked, nameOf }}
+                session={session}
+                versionGroup={versionGroup}
+                version={version}
+                blocked={blocked}
+                nameOf={nameOf}
                 note={note.id}
                 onChoose={(slid) => choose(slid.rev)}
               />
@@ -164,7 +170,10 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
       </Dialog>
       {!isReverting || whole === null || versionGroup === undefined ? null : (
         <RevertDialog
-          {...{ note, session, whole, nameOf }}
+          note={note}
+          session={session}
+          whole={whole}
+          nameOf={nameOf}
           changes={changesOf(versionGroup, oldestKept)}
           rev={version?.rev ?? whole.to}
           onClose={() => setReverting(false)}
@@ -173,7 +182,9 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
       )}
       {!isForgetting || versionGroup === undefined || kept === null ? null : (
         <ForgetDialog
-          {...{ note, versionGroup, kept }}
+          note={note}
+          versionGroup={versionGroup}
+          kept={kept}
           onClose={() => setForgetting(false)}
           onForgotten={onClose}
         />

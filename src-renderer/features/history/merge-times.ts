@@ -34,7 +34,8 @@ export function timePhrase(iso: string, now: number): string {
 
 /** "14:02–14:05", or one time if both are in the same minute. */
 export function clockRange(since: string, until: string): string {
-  const [from, to] = [clockTime(since), clockTime(until)]
+  const from = clockTime(since)
+  const to = clockTime(until)
   return from === to ? to : `${from}–${to}`
 }
 

@@ -51,7 +51,8 @@ function runsOf(
 }
 
 function goesOn(earlier: NoteVersion, later: NoteVersion): boolean {
-  const [one, next] = [earlier.extent, later.extent]
+  const one = earlier.extent
+  const next = later.extent
   if (one === undefined || next === undefined || earlier.deviceId !== later.deviceId) return false
   if (Math.abs(Date.parse(later.at) - Date.parse(earlier.at)) > changePauseMsMax) return false
   // Typing over a long selection.
@@ -75,7 +76,8 @@ function splitAtDeletions(run: Run): Run[] {
 }
 
 function changeOf(run: Run): OldChange {
-  const [first, last] = [run[0], run.at(-1) ?? run[0]]
+  const first = run[0]
+  const last = run.at(-1) ?? run[0]
   return {
     from: first.rev - 1,
     to: last.rev,

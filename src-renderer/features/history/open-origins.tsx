@@ -35,7 +35,17 @@ export function openOrigins(services: Services): void {
       after: doc.sliceString(to, Math.min(doc.lineAt(to).to, to + markReach)),
     }
     const onShow = (rev: number) => openHistory(services, { id, rev })
-    dialogs.open((props) => <Origins {...props} {...{ id, session, from, text, around, onShow }} />)
+    dialogs.open((props) => (
+      <Origins
+        {...props}
+        id={id}
+        session={session}
+        from={from}
+        text={text}
+        around={around}
+        onShow={onShow}
+      />
+    ))
   }
 }
 

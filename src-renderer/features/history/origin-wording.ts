@@ -76,7 +76,8 @@ export function quotation(
     const span = { from: to - part.trimStart().length, to: from + part.trimEnd().length }
     return span.from < span.to ? span : []
   })
-  const [first, last] = [marked[0]?.from ?? 0, marked.at(-1)?.to ?? 0]
+  const first = marked[0]?.from ?? 0
+  const last = marked.at(-1)?.to ?? 0
   const start = text.lastIndexOf('\n', first) + 1
   const end = text.includes('\n', last) ? text.indexOf('\n', last) : text.length
   let from = whole(Math.max(start, first - contextLengthMax))

@@ -56,7 +56,9 @@ export function OriginsDialog({ id, session, from, text, around, onShow, onClose
           {origins.slice(0, count).map((origin) => (
             <Origin
               key={origin.spans[0]?.from}
-              {...{ origin, quote, onShow }}
+              origin={origin}
+              quote={quote}
+              onShow={onShow}
               isOnly={origins.length === 1}
             />
           ))}

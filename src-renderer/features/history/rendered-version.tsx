@@ -25,7 +25,7 @@ interface RenderedVersionProps {
 /** A version as in the reading view, but only to look at: its boxes and links do nothing. */
 export function RenderedVersion({ session, text }: RenderedVersionProps) {
   if (text.trim() === '') return <p className="history-hint">{t('This version is empty.')}</p>
-  if (text.length <= renderedLengthMax) return <Page {...{ session, text }} />
+  if (text.length <= renderedLengthMax) return <Page session={session} text={text} />
   return (
     <>
       <p className="history-hint">

@@ -87,7 +87,13 @@ export function RevertDialog(props: RevertDialogProps) {
       </div>
       <div className="history revert-preview">
         {changes.length === 1 ? null : (
-          <ChangeList {...{ changes, whole, nameOf }} chosen={change} onChoose={choose} />
+          <ChangeList
+            changes={changes}
+            whole={whole}
+            nameOf={nameOf}
+            chosen={change}
+            onChoose={choose}
+          />
         )}
         <div className="history-text">
           {hint === null ? null : (

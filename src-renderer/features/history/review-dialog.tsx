@@ -54,7 +54,7 @@ export function ReviewDialog(props: ReviewDialogProps) {
               )
             : null}
         </p>
-        <Sides {...{ review, place, labels, choices, choose }} />
+        <Sides review={review} place={place} labels={labels} choices={choices} choose={choose} />
       </div>
       <DialogActions>
         <Button variant="quiet" blocked={blocked} onClick={onEdit}>
@@ -99,7 +99,8 @@ interface SidesProps {
 
 function Sides({ review, place, labels, choices, choose }: SidesProps) {
   if (review.kind === 'title') {
-    const [mine, theirs] = [escapeBidi(review.title ?? ''), escapeBidi(review.lost)]
+    const mine = escapeBidi(review.title ?? '')
+    const theirs = escapeBidi(review.lost)
     const sides = highlightedSides({ mine, theirs, now: mine })
     return (
       <div className="review-conflict is-title is-pair">
@@ -130,7 +131,8 @@ function Sides({ review, place, labels, choices, choose }: SidesProps) {
         // biome-ignore lint/suspicious/noArrayIndexKey: places have no other name, and never change their order.
         <li key={at}>
           <ConflictChooser
-            {...{ conflict, labels }}
+            conflict={conflict}
+            labels={labels}
             number={at + 1}
             isRequested={at === place}
             choice={choices[at] ?? 'both'}
@@ -162,7 +164,8 @@ function ConflictChooser(props: ConflictChooserProps) {
   const name = useId()
   const isEdited = typeof choice === 'object'
   const sides = useMemo(() => {
-    const [mine, theirs] = [chosenText(conflict, 'mine'), chosenText(conflict, 'theirs')]
+    const mine = chosenText(conflict, 'mine')
+    const theirs = chosenText(conflict, 'theirs')
     return highlightedSides({ ...conflict, mine, theirs })
   }, [conflict])
   const { before, after } = conflict
@@ -181,7 +184,8 @@ function ConflictChooser(props: ConflictChooserProps) {
         <Side
           name={side === inUse ? t('{name} (in use)', { name: label }) : label}
           parts={sides[side]}
-          {...{ before, after }}
+          before={before}
+          after={after}
         />
       </label>
     )
@@ -200,7 +204,8 @@ function ConflictChooser(props: ConflictChooserProps) {
           <Side
             name={t('Original, before both edits')}
             parts={sides.original}
-            {...{ before, after }}
+            before={before}
+            after={after}
           />
         </div>
       )}

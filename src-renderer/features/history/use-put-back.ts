@@ -12,8 +12,12 @@ import { takeBack } from './take-back.ts'
 
 /** Opens the note, and puts the deleted passage that has the words back into it. */
 export function usePutBack(): (note: NoteSummary, query: string) => Promise<void> {
-  const [bridge, store, notices] = [useBridge(), useNoteStore(), useNotices()]
-  const [router, layout, workspace] = [useRouter(), useLayout(), useWorkspace()]
+  const bridge = useBridge()
+  const store = useNoteStore()
+  const notices = useNotices()
+  const router = useRouter()
+  const layout = useLayout()
+  const workspace = useWorkspace()
   return async ({ id, trashed }, query) => {
     if (trashed && !notices.report(await store.restore([id]), [id])) return
     router.openAt(id)

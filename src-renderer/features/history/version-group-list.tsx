@@ -65,7 +65,7 @@ export function VersionGroupList(props: VersionGroupListProps) {
               </span>
             </span>
             <span className="version-who">{authorsOf(versionGroup, nameOf)}</span>
-            <Renames {...{ versionGroup, now }} />
+            <Renames versionGroup={versionGroup} now={now} />
             {after === null ? null : (
               <span
                 className="version-late"

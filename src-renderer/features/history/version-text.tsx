@@ -32,7 +32,8 @@ export function isComparable(before: string, after: string): boolean {
 
 /** How much the comparison marks as removed and as added, in UTF-16 units. */
 export function markedLengths(before: string, after: string): { removed: number; added: number } {
-  let [removed, added] = [0, 0]
+  let removed = 0
+  let added = 0
   for (const { changes } of Chunk.build(textOf(before), textOf(after), diffConfig)) {
     for (const { fromA, toA, fromB, toB } of changes) {
       removed += toA - fromA

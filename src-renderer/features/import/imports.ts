@@ -106,7 +106,8 @@ export function createImports(bridge: Pick<WindowBridge, 'call'>): Imports {
       return reason === null
     })
     const total = files.reduce((sum, { file }) => sum + file.size, 0)
-    let [done, isFirst] = [0, true]
+    let done = 0
+    let isFirst = true
     store.set({ kind: 'running', step: 'sending', done, total })
     const unreadable = (path: string) =>
       void run.refused.push({ path, reason: t('This file couldn’t be read.') })

@@ -48,7 +48,8 @@ export function createFollowing(
     const here = (from === null ? null : summary(from)?.notebook) ?? ''
     const isRelative = /^\.\.?\//.test(name) || !name.includes('/')
     const path = joinedPath(isRelative ? here : '', name.replace(/\.md$/i, ''))
-    const [title, notebook] = [fileNameOf(path ?? '').trim(), notebookOfPath(path ?? '')]
+    const title = fileNameOf(path ?? '').trim()
+    const notebook = notebookOfPath(path ?? '')
     if (path === null) return t('Couldn’t create the note: its path is outside your notebooks.')
     const problem = titleProblem(title) ?? notebookProblem(notebook)
     if (problem !== null) return t('Couldn’t create the note. {reason}', { reason: problem })

@@ -90,7 +90,8 @@ function linkBehind(view: EditorView, anchor: Element): MarkdownLink | null {
 
 /** Below the link, or above it if there is more room. */
 function position(box: HTMLElement, { left, top, bottom }: DOMRect): void {
-  const [above, below] = [top - 2 * gap, innerHeight - bottom - 2 * gap]
+  const above = top - 2 * gap
+  const below = innerHeight - bottom - 2 * gap
   const isBelow = below >= Math.min(above, innerHeight / 2.5)
   box.style.left = `${Math.max(gap, Math.min(left - gap, innerWidth - box.offsetWidth - gap))}px`
   box.style.setProperty('--room', `${isBelow ? below : above}px`)

@@ -109,7 +109,8 @@ function extended(
   const ids = rows.map(({ note }) => note.id)
   const from = Math.max(0, ids.indexOf(current ?? ''))
   const positions = ids.flatMap((id, at) => (picked.has(id) ? [at] : []))
-  const [first = from, last = from] = [positions[0], positions.at(-1)]
+  const first = positions[0] ?? from
+  const last = positions.at(-1) ?? from
   const end = Math.max(0, Math.min(ids.length - 1, (first < from ? first : last) + step))
   return new Set(ids.slice(Math.min(from, end), Math.max(from, end) + 1))
 }

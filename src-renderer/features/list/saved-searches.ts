@@ -44,7 +44,8 @@ export function createSavedSearches(browse: BrowseStore, notices: Notices): Save
     },
     save: (name) => {
       const { query, filter } = browse.get()
-      const [search, old] = [{ name, query: query.trim(), filter }, active()]
+      const search = { name, query: query.trim(), filter }
+      const old = active()
       const all = list.get()
       list.set(old === undefined ? [...all, search] : all.with(all.indexOf(old), search))
     },
@@ -77,7 +78,8 @@ export function createSavedSearches(browse: BrowseStore, notices: Notices): Save
         return named === undefined ? { ...old, name: search.name } : old
       }
       return () => {
-        const [shown, now] = [active(), browse.get().query]
+        const shown = active()
+        const now = browse.get().query
         const old = now === query ? typed : shown && restored(shown).query
         list.set(list.get().map(restored))
         if (old !== undefined && old !== now) browse.search(old)

@@ -77,7 +77,8 @@ function Still({ url }: { readonly url: string }) {
     const image = new Image()
     image.onload = () => {
       const side = Math.min(image.width, image.height)
-      const [x, y] = [(image.width - side) / 2, (image.height - side) / 2]
+      const x = (image.width - side) / 2
+      const y = (image.height - side) / 2
       canvas.current
         ?.getContext('2d')
         ?.drawImage(image, x, y, side, side, 0, 0, stillSize, stillSize)

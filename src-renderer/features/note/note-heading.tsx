@@ -60,7 +60,7 @@ export function NoteHeading({ session, note, isWritable }: NoteHeadingProps) {
           </>
         )}
       </div>
-      <TitleField {...{ session, note, isWritable, view, head }} />
+      <TitleField session={session} note={note} isWritable={isWritable} view={view} head={head} />
     </>,
     head.dom,
   )

@@ -78,7 +78,8 @@ export async function countSelection(
   // What lies beyond one chunk is counted like a note, from the start of a line if there is one.
   const lastLine = doc.lineAt(end).from
   const split = to <= end ? to : lastLine > from ? lastLine : end
-  const [first, last] = [from - start, split - start]
+  const first = from - start
+  const last = split - start
   const text = doc.sliceString(start, end)
   const edits = markupOf(text)
     .filter((edit) => edit.to > first && edit.from < last)

@@ -119,7 +119,8 @@ class Finder extends PDFFindController {
       const scroller = element?.closest('.pdf-scroller')
       const page = element?.closest('.page')?.getBoundingClientRect()
       if (!scroller || !page) return
-      const [frame, box] = [scroller.getBoundingClientRect(), element.getBoundingClientRect()]
+      const frame = scroller.getBoundingClientRect()
+      const box = element.getBoundingClientRect()
       const isBeside = box.left < frame.left || box.right > frame.right
       const edges = [page.top - frame.top, page.bottom - frame.top - scroller.clientHeight]
       const wanted = box.top - frame.top - frame.height / 3

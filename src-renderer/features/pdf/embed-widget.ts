@@ -19,7 +19,8 @@ export class PdfWidget extends WidgetType {
   }
 
   override eq(other: PdfWidget): boolean {
-    const [mine, theirs] = [this.#embed, other.#embed]
+    const mine = this.#embed
+    const theirs = other.#embed
     return (
       mine.file.hash === theirs.file.hash &&
       mine.file.path === theirs.file.path &&

@@ -54,7 +54,8 @@ function PdfEmbed({ box, view, embed, ports }: EmbedProps) {
   }
   return (
     <PdfView
-      {...{ ports, file }}
+      ports={ports}
+      file={file}
       ref={handle}
       usualZoom="page-width"
       start={() => positions.get(key) ?? { page: linked ?? 1 }}

@@ -85,7 +85,10 @@ export function PdfPage({
   }
   return (
     <PdfView
-      {...{ ports, file, onMove, onJump }}
+      ports={ports}
+      file={file}
+      onMove={onMove}
+      onJump={onJump}
       ref={view}
       usualZoom="auto"
       start={() => positionOf(shown.current ?? page)}

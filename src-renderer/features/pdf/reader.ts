@@ -176,7 +176,8 @@ export function createReader(
     setZoom,
     restore: () => goTo(position),
     isCutOff: (side) => {
-      const [page, { left }] = [currentBox(), scroller.getBoundingClientRect()]
+      const page = currentBox()
+      const { left } = scroller.getBoundingClientRect()
       if (page === undefined) return false
       return (side < 0 ? left - page.left : page.right - left - scroller.clientWidth) > 1
     },

@@ -13,7 +13,7 @@ export function settingsFeature(
   others: readonly SettingsPage[],
 ): Feature {
   const shown = createStore('appearance')
-  const dialog = (props: DialogProps) => <SettingsDialog {...props} {...{ shown, others }} />
+  const dialog = (props: DialogProps) => <SettingsDialog {...props} shown={shown} others={others} />
   const openAt = (page: string) => (): void => {
     shown.set(page)
     dialogs.open(dialog)

@@ -50,7 +50,9 @@ export function GroupPanel() {
             {text}
           </p>
           <div className="group-leader">
-            {lines.length === 0 ? null : <LeaderLine {...{ lines, isLost, isRemoved }} />}
+            {lines.length === 0 ? null : (
+              <LeaderLine lines={lines} isLost={isLost} isRemoved={isRemoved} />
+            )}
           </div>
         </div>
         <button
@@ -114,7 +116,14 @@ function LeaderLine({ lines, isLost, isRemoved }: LeaderLineProps) {
 
 function MemberDot({ member, total }: Omit<MemberLineProps, 'unsent'>) {
   const { online, isSelf, isJoining } = member
-  return <Dot isCatchingUp={isCatchingUp(member, total)} {...{ online, isSelf, isJoining }} />
+  return (
+    <Dot
+      isCatchingUp={isCatchingUp(member, total)}
+      online={online}
+      isSelf={isSelf}
+      isJoining={isJoining}
+    />
+  )
 }
 
 function displayed(

@@ -102,7 +102,13 @@ export function TasksPage({ before }: { readonly before: ReactNode }) {
             </h3>
             <ul>
               {groupedTasks.map((task) => (
-                <TaskRow key={taskId(task)} {...{ task, tasks, today }} namesNote={by === 'due'} />
+                <TaskRow
+                  key={taskId(task)}
+                  task={task}
+                  tasks={tasks}
+                  today={today}
+                  namesNote={by === 'due'}
+                />
               ))}
             </ul>
           </section>

@@ -38,7 +38,8 @@ export function useTasks(request: TasksRequest): Tasks {
   const stays = (id: string): boolean => pending.has(id) || ticked.current.has(id)
   visible.current = withKeptRows(data?.tasks ?? [], visible.current, stays)
   const write = async (task: ListedTask, done: boolean): Promise<ErrorMessage> => {
-    const [id, change] = [taskId(task), { done }]
+    const id = taskId(task)
+    const change = { done }
     setPending((old) => new Map(old).set(id, change))
     const tick = { id: task.noteId, key: task.key, done }
     const error = await errorMessageOf(bridge.call('tasks/tick', tick))

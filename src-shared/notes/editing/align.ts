@@ -53,7 +53,8 @@ function myers(
   range: Hunk,
   effortMax: number,
 ): readonly Hunk[] | null {
-  const [width, height] = [range.to - range.from, range.otherTo - range.otherFrom]
+  const width = range.to - range.from
+  const height = range.otherTo - range.otherFrom
   if (width === 0 && height === 0) return []
   if (width === 0 || height === 0) return [range]
   if (Math.abs(width - height) > effortMax) return null
@@ -87,11 +88,13 @@ function stepTo(furthest: Int32Array, at: number, isLowest: boolean, isHighest: 
 /** Backtracks through the rounds and collects the differences as hunks. */
 function walkBack(rounds: readonly Int32Array[], range: Hunk, found: number): readonly Hunk[] {
   const hunks: Hunk[] = []
-  let [x, y] = [range.to - range.from, range.otherTo - range.otherFrom]
+  let x = range.to - range.from
+  let y = range.otherTo - range.otherFrom
   for (let d = found; d > 0; d--) {
     const before = rounds[d - 1] as Int32Array // holds the diagonals 1 - d to d - 1
     const k = x - y
-    const [left, above] = [before[k + d - 2] as number, before[k + d] as number]
+    const left = before[k + d - 2] as number
+    const above = before[k + d] as number
     const isDown = k === -d || (k !== d && left < above)
     x = isDown ? above : left
     y = x - (isDown ? k + 1 : k - 1)

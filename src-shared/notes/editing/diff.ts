@@ -110,7 +110,8 @@ function wordsOf(text: string): readonly string[] {
 }
 
 function refined(before: string, after: string, hunk: Hunk): readonly Hunk[] {
-  const [length, otherLength] = [hunk.to - hunk.from, hunk.otherTo - hunk.otherFrom]
+  const length = hunk.to - hunk.from
+  const otherLength = hunk.otherTo - hunk.otherFrom
   if (length === 0 || otherLength === 0) return [hunk]
   if (Math.max(length, otherLength) <= refineLengthMax) {
     const words = alignTokens(wordsOf, before, after, hunk)
@@ -148,10 +149,8 @@ function lettersOf(before: string, after: string, hunk: Hunk): readonly Hunk[] {
   const gaps = one.length < other.length ? gapsIn(other, one) : gapsIn(one, other)
   if (gaps === null) return [hunk]
   return gaps.map(({ at, from, to }) => {
-    const [long, short] = [
-      { from, to },
-      { from: at, to: at },
-    ]
+    const long = { from, to }
+    const short = { from: at, to: at }
     const [mine, theirs] = one.length < other.length ? [short, long] : [long, short]
     return {
       from: hunk.from + mine.from,
@@ -172,7 +171,9 @@ interface Gap {
 /** The insertions that turn `short` into `long`; null if `short` is not a subsequence of `long`. */
 function gapsIn(long: string, short: string): readonly Gap[] | null {
   const gaps: Gap[] = []
-  let [from, to, at] = [0, 0, 0]
+  let from = 0
+  let to = 0
+  let at = 0
   for (const character of long) {
     const end = to + character.length
     if (short.startsWith(character, at)) {
@@ -188,7 +189,8 @@ function gapsIn(long: string, short: string): readonly Gap[] | null {
 
 /** From the first difference to the end of the last. */
 function spanOf(hunks: readonly Hunk[]): Hunk {
-  const [first, last] = [hunks[0] as Hunk, hunks.at(-1) as Hunk]
+  const first = hunks[0] as Hunk
+  const last = hunks.at(-1) as Hunk
   return { ...first, to: last.to, otherTo: last.otherTo }
 }
 

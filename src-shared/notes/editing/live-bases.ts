@@ -25,7 +25,8 @@ function isValid(text: string): boolean {
 /** Whether mapping by characters would mix two new values, or break YAML that is valid on both sides. */
 export function garblesBase(text: string, local: Changes, foreign: Changes): boolean {
   if (!mayShareFence(text, local, foreign)) return false
-  const [ours, theirs] = [splice(text, local), splice(text, foreign)]
+  const ours = splice(text, local)
+  const theirs = splice(text, foreign)
   if (!isValid(ours) || !isValid(theirs)) return false
   const others = changedRanges(foreign)
   const overlap = changedRanges(local).some(({ from, to }) =>

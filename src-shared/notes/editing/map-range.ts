@@ -9,7 +9,8 @@ export function mapRange(range: Span, changes: Changes): Span {
 }
 
 function startAfter(changes: Changes, position: number): number {
-  let [before, after] = [0, 0]
+  let before = 0
+  let after = 0
   for (const section of changes) {
     if (position === before) return after
     const length = typeof section === 'number' ? section : section[0]
@@ -26,7 +27,8 @@ function startAfter(changes: Changes, position: number): number {
 }
 
 function endAfter(changes: Changes, position: number): number {
-  let [before, after] = [0, 0]
+  let before = 0
+  let after = 0
   for (const section of changes) {
     const length = typeof section === 'number' ? section : section[0]
     if (typeof section === 'number') {

@@ -59,7 +59,8 @@ function keepingLines(text: string, changes: Changes, other: Changes): Changes {
 function withLineEnds(text: string, changes: Changes, other: Changes): Changes {
   const removed = lineRemovals(text, other).reverse()
   if (removed.length === 0) return changes
-  let [to, absorbed] = [0, 0]
+  let to = 0
+  let absorbed = 0
   const sections = changes.map((section, at): Section => {
     const from = to
     to += typeof section === 'number' ? section : section[0]
@@ -143,7 +144,8 @@ function replacementsIn(text: string, changes: Changes): readonly string[] {
  */
 function replacementAt(text: string, at: number, section: Section): string | null {
   if (typeof section === 'number' || section[0] === 0 || section.length === 1) return null
-  const [before, after] = [text.slice(at, at + section[0]), insertedBy(section)]
+  const before = text.slice(at, at + section[0])
+  const after = insertedBy(section)
   const shorter = Math.min(before.length, after.length)
   let start = 0
   while (start < shorter && before[start] === after[start]) start++

@@ -113,7 +113,8 @@ function spellAt(
   at: number,
   upTo: number,
 ): readonly NoteCommand[] {
-  let [to, end] = [at, at]
+  let to = at
+  let end = at
   for (; to < commands.length; to++) {
     const command = commands[to] as NoteCommand
     if (command.kind !== 'note.change') continue

@@ -23,7 +23,8 @@ export function isRemoval({ base, changes }: MergedFrom): boolean {
 export function removedPassages(before: string, after: string): readonly RemovedPassage[] {
   const wordsOf = (text: string) => text.match(/[\p{L}\p{N}\p{Extended_Pictographic}]+/gu) ?? []
   return diffLines(before, after).flatMap(({ from, to, otherFrom, otherTo }) => {
-    const [theirs, mine] = [before.slice(from, to), after.slice(otherFrom, otherTo)]
+    const theirs = before.slice(from, to)
+    const mine = after.slice(otherFrom, otherTo)
     const left = countsOf(wordsOf(mine))
     const isLost = (word: string) => (left.set(word, (left.get(word) ?? 0) - 1).get(word) ?? 0) < 0
     return wordsOf(theirs).some(isLost) ? [{ from: otherFrom, to: otherTo, mine, theirs }] : []

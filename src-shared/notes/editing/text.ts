@@ -17,7 +17,8 @@ export function composeAll(changes: readonly [Changes, ...Changes[]]): Changes {
   while (sets.length > 1) {
     const pairs: ChangeSet[] = []
     for (let at = 0; at < sets.length; at += 2) {
-      const [first, second] = [sets[at] as ChangeSet, sets[at + 1]]
+      const first = sets[at] as ChangeSet
+      const second = sets[at + 1]
       pairs.push(second === undefined ? first : first.compose(second))
     }
     sets = pairs

@@ -17,7 +17,8 @@ export function union(theirs: string, mine: string): Union {
   let at = 0
   let mineAt = 0
   for (const { from, to, otherFrom, otherTo } of diffLines(theirs, mine)) {
-    const [their, my] = [theirs.slice(from, to), mine.slice(otherFrom, otherTo)]
+    const their = theirs.slice(from, to)
+    const my = mine.slice(otherFrom, otherTo)
     // Their last line may lack a line break, and my lines now follow it.
     const seam = their !== '' && my !== '' && !their.endsWith('\n') ? '\n' : ''
     fromTheirs.push(to - at, [0, seam + my])

@@ -123,7 +123,9 @@ const subject = String.raw`(?:note|formula)\[${string}\]|(?:(?:note|file|formula
 const value = String.raw`${string}|${number}|link\(${string}\)|date\(["']${day}["']\)`
 
 const whole = (pattern: string): RegExp => new RegExp(`^(?:${pattern})$`, 'u')
-const [isName, isNumber, isDay] = [whole(name), whole(number), whole(day)]
+const isName = whole(name)
+const isNumber = whole(number)
+const isDay = whole(day)
 const reserved = /^(?:note|file|formula|this|true|false|null|value|values|index|acc)$/
 const link = /^\[\[([^[\]]+)\]\]$/
 /** These take a text as it is, also one that looks like a link. */
@@ -153,7 +155,8 @@ const unquote = (text: string): string => text.slice(1, -1).replace(/\\(.)/g, '$
 
 /** How an expression names a column. */
 export function referenceTo(id: string): string {
-  const [scope, key] = [id.slice(0, id.indexOf('.')), id.slice(id.indexOf('.') + 1)]
+  const scope = id.slice(0, id.indexOf('.'))
+  const key = id.slice(id.indexOf('.') + 1)
   if (!isName.test(key)) return `${scope}[${quote(key)}]`
   return scope === 'note' && !reserved.test(key) ? key : id
 }

@@ -40,15 +40,23 @@ type Run = readonly [from: number, to: number, start: number, end: number]
 
 function changedRuns(old: readonly string[], now: readonly string[], run: Run): readonly Run[] {
   let [from, to, start, end] = run
-  while (from < to && start < end && old[from] === now[start]) [from, start] = [from + 1, start + 1]
-  while (from < to && start < end && old[to - 1] === now[end - 1]) [to, end] = [to - 1, end - 1]
+  while (from < to && start < end && old[from] === now[start]) {
+    from = from + 1
+    start = start + 1
+  }
+  while (from < to && start < end && old[to - 1] === now[end - 1]) {
+    to = to - 1
+    end = end - 1
+  }
   if (from === to && start === end) return []
-  const [were, are] = [old.slice(from, to), now.slice(start, end)]
+  const were = old.slice(from, to)
+  const are = now.slice(start, end)
   const isOnce = (lines: readonly string[], line: string) =>
     lines.includes(line) && lines.indexOf(line) === lines.lastIndexOf(line)
   const anchor = were.find((line) => isOnce(are, line) && isOnce(were, line))
   if (anchor === undefined) return [[from, to, start, end]]
-  const [at, index] = [from + were.indexOf(anchor), start + are.indexOf(anchor)]
+  const at = from + were.indexOf(anchor)
+  const index = start + are.indexOf(anchor)
   return [
     ...changedRuns(old, now, [from, at, start, index]),
     ...changedRuns(old, now, [at + 1, to, index + 1, end]),

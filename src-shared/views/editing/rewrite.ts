@@ -131,7 +131,8 @@ function endOfLine({ text }: Source, at: number): number {
 function editBlock(source: Source, block: Block, before: unknown, after: unknown) {
   const { text, lineEnd } = source
   const entries = entriesOf(source, block)
-  const [from, to] = [entries[0]?.from ?? 0, entries.at(-1)?.to ?? 0]
+  const from = entries[0]?.from ?? 0
+  const to = entries.at(-1)?.to ?? 0
   const newline = lineEnd + ' '.repeat(from === 0 ? 0 : from - text.lastIndexOf('\n', from - 1) - 1)
   const parts = isMap(block)
     ? mapParts(source, entries, fieldsIn(before), fieldsIn(after), newline)
@@ -155,7 +156,8 @@ function mapParts(
   newline: string,
 ): readonly Part[] {
   const parts = entries.flatMap((entry, at) => {
-    const [was, is] = [fieldOf(before, entry.key), fieldOf(after, entry.key)]
+    const was = fieldOf(before, entry.key)
+    const is = fieldOf(after, entry.key)
     const anew = () => source.text.slice(entry.from, entry.valueFrom) + valueText(is, newline)
     return is === undefined
       ? []
@@ -179,7 +181,8 @@ function listParts(
   newline: string,
 ): readonly Part[] {
   return origins(before, after).map((at, index) => {
-    const [entry, item] = [entries[at], after[index]]
+    const entry = entries[at]
+    const item = after[index]
     const anew = () => itemText(item, newline)
     return { at, text: entry ? entryText(source, entry, before[at], item, anew) : anew() }
   })

@@ -204,7 +204,8 @@ export function removeFormula(name: string): BaseChange {
   const id = `formula.${name}`
   const without = (view: Fields): Fields => {
     const next: Record<string, unknown> = { ...view }
-    const [columns, sort] = [columnsIn(view, []), sortIn(view)]
+    const columns = columnsIn(view, [])
+    const sort = sortIn(view)
     if (columns.includes(id)) next.order = itemsIn(view.order).filter((key) => key !== id)
     if (sort.some((key) => key.id === id)) next.sort = sortBy(id, null)(view).sort
     if (groupIn(view)?.id === id) next.groupBy = undefined

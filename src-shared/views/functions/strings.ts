@@ -88,7 +88,8 @@ function splitAtMatches(text: string, pattern: Pattern, scope: Scope): readonly 
 
 /** `by` may hold `$1`, `$&` and `$$`. */
 function replaceMatches(text: string, pattern: Pattern, by: string, scope: Scope): string {
-  let [result, end] = ['', 0]
+  let result = ''
+  let end = 0
   for (const { from, to, groups } of matches(text, pattern, scope)) {
     scope.budget.spend(by.length)
     let length = result.length + from - end

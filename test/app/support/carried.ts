@@ -45,12 +45,15 @@ export async function deliver(shipments: readonly Shipment[], device: Device): P
  */
 export async function carriedPair(house: Household) {
   const starter = async (name: string) => {
-    const [dir, port] = [await house.newDir(), await unassignedPort()]
+    const dir = await house.newDir()
+    const port = await unassignedPort()
     const listen = { host: '127.0.0.1', port }
     return { dir, start: (more = {}) => house.start(name, dir, { listen, ...more }) }
   }
-  const [ofDesktop, ofLaptop] = [await starter('Desktop'), await starter('Laptop')]
-  const [first, laptop] = [await ofDesktop.start(), await ofLaptop.start()]
+  const ofDesktop = await starter('Desktop')
+  const ofLaptop = await starter('Laptop')
+  const first = await ofDesktop.start()
+  const laptop = await ofLaptop.start()
   await house.pair(first, laptop)
   await house.settled([first, laptop])
   const list = applied(await first.notes.create({ body: packing }, wait)).id
@@ -62,7 +65,8 @@ export async function carriedPair(house: Household) {
   const fresh = value(await laptop.notes.create({ body: 'Route\n', tags: ['maps'] }, saved)).id
   await shipmentsOf(laptop)
   value(await laptop.notes.putText(fresh, { body: route, baseRev: null }, saved))
-  const [shipments, laptopId] = [await shipmentsOf(laptop), laptop.id]
+  const shipments = await shipmentsOf(laptop)
+  const laptopId = laptop.id
   await house.stop(laptop)
   const desktop = await ofDesktop.start()
   await deliver(shipments, desktop)

@@ -46,7 +46,11 @@ export class ImportBench {
     this.desk = desk
     const { clock, machine, conditions, disk } = desk
     this.attachments = new Attachments({
-      ...{ disk, clock, conditions, contents: this.contents, selfId: '7' },
+      disk,
+      clock,
+      conditions,
+      contents: this.contents,
+      selfId: '7',
       log: quiet,
       peers: new Peers({ online: () => [], request: async () => fail({ kind: 'unreachable' }) }),
       pipes: { pipeFrom: async () => null, pipeTo: () => null },

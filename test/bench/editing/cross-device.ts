@@ -55,7 +55,8 @@ export async function measureAcross(browser: Browser): Promise<Across> {
 }
 
 async function openPair(browser: Browser, group: Group): Promise<readonly [Page, Page]> {
-  const [from, to] = [group.device(0), group.device(1)]
+  const from = group.device(0)
+  const to = group.device(1)
   const made = await from.call<{ id: string }>('POST', '/v1/notes', { body: 'Keys ' })
   await until('the other to have it', async () => {
     return (await to.call('GET', `/v1/notes/${made.body.id}`)).status === 200

@@ -16,7 +16,8 @@ export async function longMerge(bytesRequested: number): Promise<LongMerge> {
     line(at),
   )
   const group = await startGroup(['Laptop', 'Desktop'])
-  const [laptop, desktop] = [group.device(0), group.device(1)]
+  const laptop = group.device(0)
+  const desktop = group.device(1)
   try {
     const made = await laptop.call<{ id: string }>('POST', '/v1/notes', { body: lines.join('\n') })
     const path = `/v1/notes/${made.body.id}`

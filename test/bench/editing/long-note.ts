@@ -41,7 +41,8 @@ export async function longNote(bytes: number, host?: DeviceHost): Promise<LongNo
     await importVault(device(0), vaultZip([Buffer.from(text)]), 1)
     await arrived()
   }
-  const [first, other] = [textOf('first', bytes), textOf('other', bytes)]
+  const first = textOf('first', bytes)
+  const other = textOf('other', bytes)
   const edited = (text: string, line: number) => text.replace(`Line ${line} `, `Row ${line} `)
   const last = edited(edited(other, 7), 9).replaceAll(/(?<=[258]) of the/g, ' in our')
   const steps = {

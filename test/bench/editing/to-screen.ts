@@ -45,7 +45,8 @@ export async function measureToScreen(
     const reported = rush.stop()
     await Promise.all(edits)
     await page.waitForFunction((expected) => window.typing.shown.length >= expected, keys)
-    const [pressed, appeared] = [await pressedOn(page), await appearedOn(page)]
+    const pressed = await pressedOn(page)
+    const appeared = await appearedOn(page)
     return { ...statsOf(appeared.map((at, n) => at - (pressed[n] ?? at))), told: reported }
   } finally {
     await context.close()

@@ -25,8 +25,13 @@ export interface Tab {
 export async function bareBrowser(): Promise<BareBrowser> {
   const dir = await mkdtemp(join(tmpdir(), 'quire-bench-browser-'))
   const args = [
-    ...['--headless', '--no-first-run', '--window-size=1280,720', '--remote-debugging-port=0'],
-    ...['--disable-background-networking', '--disable-component-update', '--disable-sync'],
+    '--headless',
+    '--no-first-run',
+    '--window-size=1280,720',
+    '--remote-debugging-port=0',
+    '--disable-background-networking',
+    '--disable-component-update',
+    '--disable-sync',
     ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
     `--user-data-dir=${dir}`,
   ]

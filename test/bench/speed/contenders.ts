@@ -45,7 +45,8 @@ export function hasEtcd(): boolean {
 export async function etcd(): Promise<Contender> {
   const dir = mkdtempSync(join(tmpdir(), 'quire-bench-'))
   const urls = (await freePorts(6)).map((port) => `http://127.0.0.1:${port}`)
-  const [clients, peers] = [urls.slice(0, 3), urls.slice(3)]
+  const clients = urls.slice(0, 3)
+  const peers = urls.slice(3)
   const children = peers.map((peer, n) => {
     const args = [
       `--name=m${n}`,

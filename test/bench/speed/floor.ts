@@ -18,7 +18,8 @@ const host = '127.0.0.1'
 function openLog(durable: (bytes: number) => void, writing?: (batch: Buffer) => void) {
   const file = openSync(join(dir, port), 'w')
   const waiting: Buffer[] = []
-  let [size, isBusy] = [0, false]
+  let size = 0
+  let isBusy = false
   const drain = (): void => {
     isBusy = waiting.length > 0
     if (!isBusy) return

@@ -45,7 +45,8 @@ export function rowsOf(
   sizes: readonly number[],
   measured: (build: string, notes: number) => Named<number>,
 ): Row[] {
-  const [smallest = 0, largest = 0] = [sizes[1], sizes.at(-1)]
+  const smallest = sizes[1] ?? 0
+  const largest = sizes.at(-1) ?? 0
   return Object.entries(figures).map(([figure, { base }]) => {
     const at = (build: string, notes: number) => measured(build, notes)[figure]
     const ours = at('quire', largest) ?? Number.NaN

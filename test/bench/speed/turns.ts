@@ -87,6 +87,7 @@ export async function inTurns<T>(
 
 /** This build's figure divided by another contender's; undefined when that one did not take part. */
 export function timesOf(other: string, figure: string, medians: Named<Named<number>>) {
-  const [ours, theirs] = [medians.quire?.[figure], medians[other]?.[figure]]
+  const ours = medians.quire?.[figure]
+  const theirs = medians[other]?.[figure]
   return ours === undefined || theirs === undefined ? undefined : rounded(ours / theirs)
 }

@@ -202,7 +202,8 @@ describe('[B85] confirmations', () => {
 
   test('are not undone by an older one that arrives late', () => {
     const leader = committedLeader({ confState: votersAlone(1n, 2n, 3n, 4n, 5n) })
-    const [older, newer] = [params(leader, 'a'), params(leader, 'b')]
+    const older = params(leader, 'a')
+    const newer = params(leader, 'b')
     for (const beat of [newer[0], older[0], newer[1]]) leader.receive(responseTo(beat))
     expect(readsOf(leader)).toHaveLength(2)
   })

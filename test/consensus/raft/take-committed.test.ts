@@ -58,7 +58,8 @@ test('a later snapshot of an earlier term than a committed entry has forked', ()
 })
 
 test('a candidate gives up and keeps its vote, and a leader takes nothing', () => {
-  const [candidate, leader] = [member(), member()]
+  const candidate = member()
+  const leader = member()
   for (const each of [candidate, leader]) each.campaign()
   leader.receive(message('MsgVoteResp', 2n, { to: 1n, term: 3 }))
   expect(candidate.node.takeCommitted(run(1, 1, [2], 2))).toBe('taken')

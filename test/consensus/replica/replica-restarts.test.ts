@@ -68,7 +68,8 @@ test('a stop lets pending disk writes finish, and reports no failure afterwards'
 
 test('observers are notified when role, leader or log position changes', async () => {
   const world = new ReplicaWorld(3)
-  const [leader, follower] = [await world.elect(1), world.member(2)]
+  const leader = await world.elect(1)
+  const follower = world.member(2)
   await world.run(commitFlushTicks + 1)
   const before = follower.changes
   await world.run(2)

@@ -284,7 +284,9 @@ test('a clean stop also saves a commit index that was applied while the disk was
   world.isolate(2)
   const { journal, replica, machine } = world.member(2)
   const last = journal.entries.at(-1)
-  const [index, logTerm, term] = [last?.index ?? 0, last?.term ?? 0, journal.hardState.term]
+  const index = last?.index ?? 0
+  const logTerm = last?.term ?? 0
+  const term = journal.hardState.term
   const entry = (at: number, text: string) => {
     return { type: 'EntryNormal', term, index: at, data: new TextEncoder().encode(text) } as const
   }

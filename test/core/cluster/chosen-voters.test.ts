@@ -25,7 +25,11 @@ async function member() {
     },
   })
   const chosen = new ChosenVoters({
-    ...{ disk, peers, stored: {}, clock: new ManualClock(), changed() {} },
+    disk,
+    peers,
+    stored: {},
+    clock: new ManualClock(),
+    changed() {},
     log: { debug() {}, info() {}, warn() {}, error() {} },
     applied: () => state.applied,
     votes: (id) => state.voters.includes(id),

@@ -50,7 +50,8 @@ const isRemoved = async (device: Device): Promise<boolean> =>
   (await device.status()).device.role === 'removed'
 
 test('the last voter crashes before learning of the other’s removal, and learns it from that one’s longer log (etcd#7625)', async () => {
-  const [dirOfA, dirOfB] = [await house.newDir(), await house.newDir()]
+  const dirOfA = await house.newDir()
+  const dirOfB = await house.newDir()
   const disk = new StuckDisk(dirOfA)
   const a = await house.start('A', dirOfA, { disk })
   const b = await house.start('B', dirOfB)

@@ -22,7 +22,9 @@ test('[22] a device restored from a backup is rejected under its old id, also by
   const dirs = [await household.newDir(), await household.newDir(), await household.newDir()]
   const names = ['A', 'B', 'C']
   const start = (n: number): Promise<Device> => household.start(names[n] ?? '', dirs[n])
-  let [a, b, c] = [await start(0), await start(1), await start(2)]
+  let a = await start(0)
+  let b = await start(1)
+  let c = await start(2)
   await household.pair(a, b)
   await household.settled([a, b])
   await household.pair(a, c)

@@ -20,7 +20,9 @@ test('a diverged device is repaired from the others, quarantines its old state a
   const dirs = [await household.newDir(), await household.newDir(), await household.newDir()]
   const names = ['A', 'B', 'C']
   const start = (n: number): Promise<Device> => household.start(names[n] ?? '', dirs[n])
-  let [a, b, c] = [await start(0), await start(1), await start(2)]
+  let a = await start(0)
+  let b = await start(1)
+  let c = await start(2)
   await household.pair(a, b)
   await household.settled([a, b])
   await household.pair(a, c)
@@ -34,7 +36,8 @@ test('a diverged device is repaired from the others, quarantines its old state a
   expect(await textOf(c, id)).toBe('one\nrot\n')
   value(await c.notes.putText(id, { body: 'zero\none\nrot\n', baseRev: null }, { ms: 0 }))
   await until('it is in the outbox', async () => (await c.status()).outbox.pending === 1)
-  ;[a, b] = [await start(0), await start(1)]
+  a = await start(0)
+  b = await start(1)
   await until('C was mended', async () => (await comparedOf(c))?.verdict === 'agreed')
   expect((await c.status()).trouble).toBe(null)
   const text = await until('the unsent words arrive', async () => {
@@ -48,7 +51,8 @@ test('a diverged device is repaired from the others, quarantines its old state a
 
 test('two diverged devices both report it, reject writes, allow export, and reunite by the suggested steps', async () => {
   const dirs = [await household.newDir(), await household.newDir()]
-  let [a, b] = [await household.start('A', dirs[0]), await household.start('B', dirs[1])]
+  let a = await household.start('A', dirs[0])
+  let b = await household.start('B', dirs[1])
   await household.pair(a, b)
   const { id } = applied(await a.notes.create({ body: 'sound' }, wait))
   await until('B has it', async () => (await textOf(b, id)) === 'sound')
@@ -58,7 +62,8 @@ test('two diverged devices both report it, reject writes, allow export, and reun
     .map((member) => member.id)
   for (const device of [b, a]) await household.stop(device)
   await damageNote(dirs[1] ?? '', id, voters, (note) => ({ ...note, body: 'rotten' }))
-  ;[a, b] = [await household.start('A', dirs[0]), await household.start('B', dirs[1])]
+  a = await household.start('A', dirs[0])
+  b = await household.start('B', dirs[1])
   for (const device of [a, b]) {
     const failure = await until('it says so', async () => (await device.status()).trouble)
     expect(failure).toContain('have different notes')

@@ -157,8 +157,12 @@ test('a removed device shows who removed it, what is kept and what was never syn
 
 const removal = (members: MemberView[], targetId: string, leaderId: string | null = '1') =>
   removalConsequences({
-    ...{ members, targetId, leaderId },
-    ...{ heldNowhereElse: 0, pending: 0, filesNowhereElse: [] },
+    members,
+    targetId,
+    leaderId,
+    heldNowhereElse: 0,
+    pending: 0,
+    filesNowhereElse: [],
   })
 
 test('a lost third device can be removed', () => {

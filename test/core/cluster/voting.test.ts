@@ -10,14 +10,16 @@ const sentenceOf = (...members: Parameters<typeof votingOf>[0]) => votingOf(memb
 
 test('one sentence explains which devices vote and why', () => {
   const copies = [device('Old', 'learner', 20), device('Tablet', 'learner', 50)]
-  const [desktop, laptop] = [device('Desktop', 'voter', 70), device('Laptop', 'voter', 60)]
+  const desktop = device('Desktop', 'voter', 70)
+  const laptop = device('Laptop', 'voter', 60)
   expect(sentenceOf(device('NAS', 'voter', 168), desktop, laptop, ...copies)).toBe(
     'NAS votes because it is always online. Desktop and Laptop vote because they are online most often.',
   )
   expect(sentenceOf(desktop, laptop, device('Attic', 'voter', 51), ...copies)).toBe(
     'Attic, Desktop and Laptop vote because they are online most often.',
   )
-  const [nas, pi] = [device('NAS', 'voter', 168), device('Pi', 'voter', 167)]
+  const nas = device('NAS', 'voter', 168)
+  const pi = device('Pi', 'voter', 167)
   expect(sentenceOf(nas, pi, device('Server', 'voter', 168), ...copies)).toBe(
     'NAS, Pi and Server vote because they are always online.',
   )
@@ -46,7 +48,8 @@ test('there is no explanation up to three devices, and five voters get one of th
 })
 
 test('a chosen voter is said to vote by choice, whatever its uptime', () => {
-  const [nas, old] = [device('NAS', 'voter', 168), device('Old', 'learner', 20)]
+  const nas = device('NAS', 'voter', 168)
+  const old = device('Old', 'learner', 20)
   const chosen = (name: string) => ({ ...device(name, 'voter', 168), isChosen: true })
   expect(sentenceOf(nas, chosen('Air'), chosen('ThinkPad'), old)).toBe(
     'Air and ThinkPad vote because you chose them. NAS votes because it is always online.',

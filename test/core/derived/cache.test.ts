@@ -131,7 +131,10 @@ test('after a restart nothing is parsed, and metadata, words and properties need
     expect(page, query).toMatchObject([{ id: 'a' }])
   }
   expect(await shelf.cache.facts('a')).toMatchObject({
-    ...{ links: ['wAlpha'], tags: ['food'], aliases: ['Pie'], tasks: [{ text: 'bake unusually' }] },
+    links: ['wAlpha'],
+    tags: ['food'],
+    aliases: ['Pie'],
+    tasks: [{ text: 'bake unusually' }],
     frontMatter: '---\nstatus: done\naliases: [Pie]\n---\n',
   })
   expect([shelf.parses, shelf.reads.size]).toEqual([0, 0])

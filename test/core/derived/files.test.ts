@@ -8,7 +8,10 @@ import { expectFullScan, expectRightFacts } from './full-scan.ts'
 import { dir, Shelf } from './shelf.ts'
 
 const secret = {
-  ...{ id: 'secretid', title: 'secrettitle', notebook: 'secretbook', tags: ['secrettag'] },
+  id: 'secretid',
+  title: 'secrettitle',
+  notebook: 'secretbook',
+  tags: ['secrettag'],
   text: '---\nsecretkey: secretvalue\naliases: [secretalias]\n---\nsecretword [[secretlink]] #secretinline\n- [ ] secrettask',
 }
 const others = Array.from({ length: 40 }, (_, n) => ({

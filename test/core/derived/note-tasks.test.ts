@@ -53,7 +53,8 @@ test('a tick of a task that is done changes nothing, and one of a reworded task 
 })
 
 test('of tasks with the same words the right one is ticked, or none', () => {
-  const [monday, friday] = ['## Monday\n- [ ] Run\n', '## Friday\n- [ ] Run\n']
+  const monday = '## Monday\n- [ ] Run\n'
+  const friday = '## Friday\n- [ ] Run\n'
   const ticked = friday.replace('[ ]', '[x]')
   expect(tick(monday + friday, 1, `Week\n\n${monday}${friday}`)).toBe(`Week\n\n${monday}${ticked}`)
   expect(tick(monday + friday, 0, monday + ticked)).toBe(monday.replace('[ ]', '[x]') + ticked)
@@ -62,7 +63,8 @@ test('of tasks with the same words the right one is ticked, or none', () => {
 })
 
 test('equal tasks are told apart by their parents', () => {
-  const [ann, bob] = ['- Ann\n  - [ ] pay\n', '- Bob\n  - [ ] pay\n']
+  const ann = '- Ann\n  - [ ] pay\n'
+  const bob = '- Bob\n  - [ ] pay\n'
   expect(tick(ann + bob, 0, `Trip\n\n${ann}${bob}`)).toContain('- Ann\n  - [x] pay')
   expect(tick(ann + bob, 0, bob + ann)).toBeNull()
 })

@@ -87,7 +87,11 @@ export class Shelf {
     }
     const offload = { ...noOffload, lengthMin: 0, run }
     this.cache = new DerivedCache({
-      ...{ disk, dir, clock, failed, offload },
+      disk,
+      dir,
+      clock,
+      failed,
+      offload,
       notes: () => notes,
       pending: (id) => this.pending.get(id) ?? null,
       texts: {
@@ -101,7 +105,9 @@ export class Shelf {
       },
     })
     this.index = new SearchIndex({
-      ...{ clock, failed, derived: this.cache },
+      clock,
+      failed,
+      derived: this.cache,
       ids: () => notes.keys(),
       metadata: (id) => notes.get(id) ?? null,
       title: (id) => notes.get(id)?.title ?? '',
@@ -138,8 +144,17 @@ export class Shelf {
   }: SampleNote): void {
     const version = ++this.#version
     const note = {
-      ...{ id, title, tags, trashed, fields, body: text, origin, recent: [], rev: version },
-      ...{ chain: `chain${version}`, conflicts: Array(reviews).fill({}) },
+      id,
+      title,
+      tags,
+      trashed,
+      fields,
+      body: text,
+      origin,
+      recent: [],
+      rev: version,
+      chain: `chain${version}`,
+      conflicts: Array(reviews).fill({}),
       seqs: {},
       updatedAt: updatedAt ?? String(9e9 - version),
       ...(historyStart !== undefined && { historyStart: { rev: historyStart, text: '' } }),

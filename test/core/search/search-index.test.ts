@@ -103,7 +103,8 @@ test('each of many texts keeps its own signature, and counting a word reads none
 })
 
 test('a text that cannot hold the word is not read, unless it is too long for a signature', async () => {
-  const [longest, longer] = ['x'.repeat(signedLengthMax), 'x'.repeat(signedLengthMax + 1)]
+  const longest = 'x'.repeat(signedLengthMax)
+  const longer = 'x'.repeat(signedLengthMax + 1)
   const texts = new Map(Object.entries({ has: 'oat milk', lacks: 'bread', longest, longer }))
   const { find, sign, reads } = indexOf(texts)
   await sign()
@@ -127,34 +128,40 @@ test('a search finds text written since the last search, and not deleted text', 
 })
 
 const fragment = fc.constantFrom(
-  ...['ab', 'cd', 'e', 'fgh', 'ß', '会議', 'é', ' ', ' ', '\n', ', '],
-  ...[
-    '**ab**',
-    '*e*',
-    '_cd_',
-    '`e`',
-    '==🟢cd==',
-    '~~e~~',
-    '$e$',
-    '\\*',
-    '&eacute;',
-    '&amp;',
-    '<u>',
-    '</u>',
-    '<br>',
-  ],
-  ...[
-    '[cd](url)',
-    '[**e**](u "t")',
-    '![e|30](u)',
-    '[[x|ab]]',
-    '[[cd]]',
-    '![[x]]',
-    '[^1]',
-    '%% x %%',
-    '<!-- x -->',
-    '\n> ',
-  ],
+  'ab',
+  'cd',
+  'e',
+  'fgh',
+  'ß',
+  '会議',
+  'é',
+  ' ',
+  ' ',
+  '\n',
+  ', ',
+  '**ab**',
+  '*e*',
+  '_cd_',
+  '`e`',
+  '==🟢cd==',
+  '~~e~~',
+  '$e$',
+  '\\*',
+  '&eacute;',
+  '&amp;',
+  '<u>',
+  '</u>',
+  '<br>',
+  '[cd](url)',
+  '[**e**](u "t")',
+  '![e|30](u)',
+  '[[x|ab]]',
+  '[[cd]]',
+  '![[x]]',
+  '[^1]',
+  '%% x %%',
+  '<!-- x -->',
+  '\n> ',
 )
 
 test('whatever the reader sees is found, with and without the index', async () => {

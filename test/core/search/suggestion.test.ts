@@ -66,7 +66,8 @@ test('any single typing error leads back to the word', async () => {
   await fc.assert(
     fc.asyncProperty(words, errors, fc.nat(), async (word, error, place) => {
       const at = place % (word.length - 1)
-      const [a, b] = [word[at], word[at + 1]]
+      const a = word[at]
+      const b = word[at + 1]
       const middle = { add: `z${a}${b}`, drop: b, replace: `z${b}`, swap: b + a }[error]
       const typed = word.slice(0, at) + middle + word.slice(at + 2)
       fc.pre(!word.includes(typed))

@@ -2,7 +2,8 @@
 
 /** Objects are numbered from 1, and the first is the catalog. */
 function pdfOfObjects(bodies: readonly string[]): Buffer {
-  let [text, table] = ['%PDF-1.5\n', '0000000000 65535 f \n']
+  let text = '%PDF-1.5\n'
+  let table = '0000000000 65535 f \n'
   for (const [at, body] of bodies.entries()) {
     table += `${String(text.length).padStart(10, '0')} 00000 n \n`
     text += `${at + 1} 0 obj\n${body}\nendobj\n`

@@ -21,7 +21,8 @@ test('between two groups, a terminal is asked and a script is refused', async ()
     await run(['add', `Diary of ${owner}`])
     await run(['backup', disk])
   }
-  const [empty, used] = [await device(), await device()]
+  const empty = await device()
+  const used = await device()
   await used(['add', 'Mine'])
   for (const [run, ...flags] of [[empty], [used, '--all']] as const) {
     const args = ['restore', disk, ...flags]
@@ -71,7 +72,8 @@ test.each([
 })
 
 test('--encrypt asks twice, warns of plain backups, and holds until --stop-encrypting', async () => {
-  const [run, disk] = [await device(), await house.newDir()]
+  const run = await device()
+  const disk = await house.newDir()
   await run(['add', 'Diary'])
   await run(['backup', disk])
   const encrypt = (...typed: string[]) => run(['backup', '--encrypt'], { typed })
@@ -92,7 +94,8 @@ test('--encrypt asks twice, warns of plain backups, and holds until --stop-encry
 })
 
 test('a damaged note is named, and --partial restores the others', async () => {
-  const [run, disk] = [await device(), await house.newDir()]
+  const run = await device()
+  const disk = await house.newDir()
   for (const text of ['Plan\n\nMeet on Friday.', 'Plan B\n\nStay at home.'])
     await run(['add'], { stdin: text })
   const { path } = JSON.parse((await run(['backup', disk, '--json'])).stdout)

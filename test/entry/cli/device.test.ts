@@ -55,7 +55,8 @@ async function run(dir: string, ...args: string[]) {
 }
 
 test('two devices from the command line: code, add, status, rename, lead, outbox, leave, erase', async () => {
-  const [a, b] = [await served('A'), await served('B')]
+  const a = await served('A')
+  const b = await served('B')
   applied(await a.device.notes.create({ body: 'one' }, wait))
   const pairing = await run(b.dir, 'code')
   const [, code = '', address = ''] = /^Code (\d{6}), address (\S+),/.exec(pairing.text) ?? []
@@ -97,7 +98,8 @@ test('two devices from the command line: code, add, status, rename, lead, outbox
 })
 
 test('a waiting device prints its code, the device adding it, and when it has joined', async () => {
-  const [a, b] = [await served('A'), await served('B')]
+  const a = await served('A')
+  const b = await served('B')
   const printed: string[] = []
   const args = ['device', '--data-dir', b.dir, 'code', '--wait']
   const waiting = quire(args, { onOutput: (text) => printed.push(text.trimEnd()) })
@@ -131,7 +133,8 @@ test('status shows the progress of a device that is joining', () => {
 })
 
 test('recover works on a running device and on a stopped one; anything else needs it to run', async () => {
-  const [a, b] = [await served('A'), await served('B')]
+  const a = await served('A')
+  const b = await served('B')
   await house.pair(a.device, b.device)
   await house.settled([a.device, b.device])
   applied(await a.device.notes.create({ body: 'kept' }, wait))

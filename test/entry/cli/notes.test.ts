@@ -328,7 +328,8 @@ test('a folder is imported, exported, backed up and restored, with progress on a
 
 test('a stopped member accepts edits offline, and syncs them at its next start', async () => {
   const dir = await house.newDir()
-  const [a, b] = [await house.start('A'), await house.start('B', dir)]
+  const a = await house.start('A')
+  const b = await house.start('B', dir)
   await house.pair(a, b)
   const { id } = applied(await a.notes.create({ body: 'List\n\none\n\ntwo\n' }, wait))
   await house.settled([a, b])

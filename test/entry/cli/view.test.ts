@@ -9,7 +9,8 @@ import { Household } from '../../app/support/devices.ts'
 import { quire } from './support.ts'
 
 const house = new Household()
-const [dir, cwd] = [await house.newDir(), await house.newDir()]
+const dir = await house.newDir()
+const cwd = await house.newDir()
 const view = (args: string[], options = {}) =>
   quire(['--data-dir', dir, 'view', ...args], { cwd, ...options })
 

@@ -35,7 +35,8 @@ test('the built headless device starts from cached code', () => {
 test('a cache that is cut short, or is no cache, only costs time', () => {
   const dir = mkdtempSync(join(tmpdir(), 'quire-cached-'))
   onTestFinished(() => rmSync(dir, { recursive: true, force: true }))
-  const [main, part] = [join(dir, 'main.cjs'), join(dir, 'part.cjs')]
+  const main = join(dir, 'main.cjs')
+  const part = join(dir, 'part.cjs')
   writeFileSync(main, "exports.value = require('./part.cjs') === require('./part.cjs') // once")
   writeFileSync(part, "exports.join = require('node:path').join")
   expect(loaded(main, true)).toEqual({ value: true, anew: [main, part] })

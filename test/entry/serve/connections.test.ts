@@ -8,7 +8,8 @@ import {
 } from '../../../src-main/entry/serve/connections.ts'
 
 function connection() {
-  const [connections, socket] = [boundedConnections(), new PassThrough()]
+  const connections = boundedConnections()
+  const socket = new PassThrough()
   connections.opened(socket)
   const responses: PassThrough[] = []
   const request = (): boolean => {

@@ -12,7 +12,8 @@ import {
 import { ManualClock } from '../../network/net/manual-clock.ts'
 
 test('no collection is forced while somebody types, and one in the first pause', () => {
-  const [clock, collect] = [new ManualClock(), vi.fn()]
+  const clock = new ManualClock()
+  const collect = vi.fn()
   const changed = keepMemorySmall(clock, collect)
   for (let key = 0; key < 20; key++) {
     changed()
@@ -24,7 +25,8 @@ test('no collection is forced while somebody types, and one in the first pause',
 })
 
 test('the collections of a start wait for the rest after many changes too', () => {
-  const [clock, collect] = [new ManualClock(), vi.fn()]
+  const clock = new ManualClock()
+  const collect = vi.fn()
   let isBusy = true
   const changed = keepMemorySmall(clock, collect, () => (isBusy ? clock.now() : 0))
   for (let change = 0; change < manyChangesMin; change++) changed()
@@ -46,7 +48,8 @@ test.each([
   [manyChangesMin, 1],
   [5 * manyChangesMin, 1],
 ])('%i changes in a row are followed by %i collections at rest', (changes, collections) => {
-  const [clock, collect] = [new ManualClock(), vi.fn()]
+  const clock = new ManualClock()
+  const collect = vi.fn()
   let activeMs = 0
   const changed = keepMemorySmall(clock, collect, () => activeMs)
   const work = (pauses: number, msEach: number) => {

@@ -44,8 +44,15 @@ test('a misspelled word is corrected or learnt, and the text around it cut, copi
   }
   const { names, click, did } = menu(word)
   expect(names).toEqual([
-    ...['hello', 'help', 'Add to dictionary', 'separator'],
-    ...['Cut', 'Copy', 'Paste', 'Paste as plain text', 'Select all'],
+    'hello',
+    'help',
+    'Add to dictionary',
+    'separator',
+    'Cut',
+    'Copy',
+    'Paste',
+    'Paste as plain text',
+    'Select all',
   ])
   click('hello')
   click('Add to dictionary')

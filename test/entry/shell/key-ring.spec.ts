@@ -42,8 +42,15 @@ async function logIn(machine: Machine): Promise<Session> {
     execFileSync(program, args, { env: { ...machine.env, ...env }, encoding: 'utf8' })
   const call = (method: string, argument: string): string =>
     run('gdbus', [
-      ...['call', '--session', '--dest', service, '--object-path', '/org/freedesktop/secrets'],
-      ...['--method', `org.freedesktop.Secret.Service.${method}`, argument],
+      'call',
+      '--session',
+      '--dest',
+      service,
+      '--object-path',
+      '/org/freedesktop/secrets',
+      '--method',
+      `org.freedesktop.Secret.Service.${method}`,
+      argument,
     ])
   run('gdbus', ['wait', '--session', service])
   await until('the keyring', () => call('ReadAlias', 'default').includes('login'))

@@ -87,7 +87,8 @@ async function starts(...rings: readonly FakeKeyRing[]) {
 }
 
 test('the key moves into a new key ring, and is available again when a missing or locked ring returns', async () => {
-  const [service, none] = [new FakeKeyRing(true), new FakeKeyRing(false)]
+  const service = new FakeKeyRing(true)
+  const none = new FakeKeyRing(false)
   expect(await starts(none, service)).toEqual({ opened: ['opens'], by: 'system-key-ring' })
   expect(await starts(service, none, service)).toEqual({
     opened: ['locked', 'opens'],

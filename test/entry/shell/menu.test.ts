@@ -113,7 +113,12 @@ test('changed shortcuts replace the default ones, and invalid ones leave the ite
   const { all } = items('linux', changed)
   const ids = ['note.new', 'note.switch', 'note.pin', 'go.graph', 'find.all', 'tab.new']
   expect(ids.map((id) => all.find((item) => item.id === id)?.accelerator ?? null)).toEqual([
-    ...['CmdOrCtrl+Shift+9', null, null, 'F7', null, 'CmdOrCtrl+T'],
+    'CmdOrCtrl+Shift+9',
+    null,
+    null,
+    'F7',
+    null,
+    'CmdOrCtrl+T',
   ])
   expect(changed).not.toHaveProperty(['no.such'])
 })

@@ -62,8 +62,14 @@ test.beforeAll(() => {
   execFileSync(
     'npx',
     [
-      ...['electron-builder', '--linux', 'deb', 'AppImage', '--publish', 'never'],
-      ...[`-c.electronDist=${runtime}`, `-c.directories.output=${release}`],
+      'electron-builder',
+      '--linux',
+      'deb',
+      'AppImage',
+      '--publish',
+      'never',
+      `-c.electronDist=${runtime}`,
+      `-c.directories.output=${release}`,
     ],
     {
       cwd: root,

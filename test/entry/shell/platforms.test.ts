@@ -95,7 +95,8 @@ async function pack(id: string, bytes: Buffer): Promise<Buffer> {
 
 test('packing gives the macOS executable a stable UUID of its own, and changes nothing else', async () => {
   expect(builder.afterPack).toBe('src-main/entry/shell/resources/after-pack.mjs')
-  const [arm, intel] = [executable(0x100000c), executable(0x1000007)]
+  const arm = executable(0x100000c)
+  const intel = executable(0x1000007)
   const packed = await pack('app.quire.Quire', arm)
   const rest = (file: Buffer) => [file.subarray(0, 56), file.subarray(72)]
   expect(rest(packed)).toEqual(rest(arm))

@@ -26,11 +26,10 @@ const create = async (device: Device, body: string) =>
 const stored = (dir: string) => readFile(join(dir, 'activity/events.log'), 'utf8')
 
 async function pair() {
-  const [deskDir, lapDir] = [await house.newDir(), await house.newDir()]
-  const [desktop, laptop] = [
-    await house.start('Desktop', deskDir),
-    await house.start('Laptop', lapDir),
-  ]
+  const deskDir = await house.newDir()
+  const lapDir = await house.newDir()
+  const desktop = await house.start('Desktop', deskDir)
+  const laptop = await house.start('Laptop', lapDir)
   await house.pair(desktop, laptop)
   await house.settled([desktop, laptop])
   return { desktop, laptop, deskDir, lapDir }
@@ -112,7 +111,8 @@ test('edits made apart are reported as a merge and as a conflict', async () => {
 
 test('edits that arrive directly from a device have their own sentence', async () => {
   const { desktop, laptop } = await pair()
-  const [trip, plan] = [await create(desktop, 'Trip'), await create(desktop, 'Plan')]
+  const trip = await create(desktop, 'Trip')
+  const plan = await create(desktop, 'Plan')
   const { events } = (await desktop.member()).options
   events.arrivedDirectly(laptop.id, [trip])
   expect(await sentencesOn(desktop)).toContain('Edits to “Trip” arrived directly from Laptop')
@@ -151,7 +151,8 @@ class FullDisk extends NodeDisk {
 }
 
 test('backups and failures are stored as kinds, without the words of their errors', async () => {
-  const [dir, outside] = [await house.newDir(), await house.newDir()]
+  const dir = await house.newDir()
+  const outside = await house.newDir()
   const disk = new FullDisk(dir)
   const device = await house.start('Laptop', dir, { disk, workFactor: 2 })
   const id = await create(device, 'Canary\ncanary')

@@ -97,7 +97,9 @@ test('changes of voters are reported only in a group where not all vote', () => 
     trouble: null,
     mirror: null,
     members: [...roles].map((role, at) => ({
-      ...{ id: `${at + 1}`, isSelf: at === 0, online: true },
+      id: `${at + 1}`,
+      isSelf: at === 0,
+      online: true,
       role: role === 'v' ? ('voter' as const) : ('learner' as const),
     })),
   })

@@ -28,7 +28,10 @@ function start(disk: LyingDisk, index = 0, members: readonly object[] = []) {
   const machine = { index, state: { notes: new Map(), purged: new Map(), ...group } }
   const arrivals = { joining: [] as string[] }
   activity.follow({
-    ...{ selfId: '1', machine, documents: new Map(), arrivals },
+    selfId: '1',
+    machine,
+    documents: new Map(),
+    arrivals,
     roster: { members: () => members, isJoining: () => false },
     self: { failure: null, isRemoved: false, isClosed: false },
     files: { store: { lastFailure: () => null } },
@@ -47,8 +50,14 @@ function start(disk: LyingDisk, index = 0, members: readonly object[] = []) {
 }
 
 const event = (id: number) => ({
-  ...{ id, kind: 'backup', since: time(id), at: time(id) },
-  ...{ device: null, reason: null, count: 1, notes: [] },
+  id,
+  kind: 'backup',
+  since: time(id),
+  at: time(id),
+  device: null,
+  reason: null,
+  count: 1,
+  notes: [],
 })
 const bytesOf = (disk: LyingDisk) => disk.read(activityFile, 0, fileBytesMax)
 const idsOn = async (disk: LyingDisk) => (await readActivity(disk)).events.map(({ id }) => id)
@@ -165,8 +174,15 @@ test('a changed byte or a torn end loses only the line that it is in', async () 
 test('the file is rewritten when it would exceed its lines, and the longest lines fit its size', async () => {
   const big = Number.MAX_SAFE_INTEGER
   const longest = {
-    ...{ ...event(1), id: big, kind: 'arrived-directly', reason: 'unconfirmed', count: big },
-    ...{ device: `${big}`, member: `${big}`, index: big, notes: noteIds(activityNotesMax) },
+    ...event(1),
+    id: big,
+    kind: 'arrived-directly',
+    reason: 'unconfirmed',
+    count: big,
+    device: `${big}`,
+    member: `${big}`,
+    index: big,
+    notes: noteIds(activityNotesMax),
   }
   const { disk, file } = await fileWith(Array(linesMax).fill(longest))
   expect(await readActivity(disk)).toMatchObject({ lines: linesMax, isDamaged: false })
@@ -192,8 +208,14 @@ test('a line of version 1 is read', async () => {
   )
   expect((await start(disk).activity.list()).events).toEqual([
     {
-      ...{ id: 4, kind: 'merged', device: '7', reason: null, count: 1, notes: [noteId(1)] },
-      ...{ since: '2026-05-03T04:10:00.000Z', at: '2026-05-03T04:11:00.000Z' },
+      id: 4,
+      kind: 'merged',
+      device: '7',
+      reason: null,
+      count: 1,
+      notes: [noteId(1)],
+      since: '2026-05-03T04:10:00.000Z',
+      at: '2026-05-03T04:11:00.000Z',
     },
   ])
 })

@@ -99,7 +99,8 @@ test('a device without a majority accepts an image under a local name and keeps 
 })
 
 test('a joining device brings its images, and each note still shows the right ones', async () => {
-  const [group, joiner] = [await household.start('Group'), await household.start('Newcomer')]
+  const group = await household.start('Group')
+  const joiner = await household.start('Newcomer')
   for (const [device, text] of [
     [group, 'theirs'],
     [joiner, 'mine'],
@@ -162,7 +163,8 @@ test('the remainder of an interrupted upload is not accepted as the whole file',
 
 test('a damaged copy is fetched again, and the status sentence is updated', async () => {
   const dir = await household.newDir()
-  const [desktop, before] = [await household.start('Desk'), await household.start('Lap', dir)]
+  const desktop = await household.start('Desk')
+  const before = await household.start('Lap', dir)
   await household.pair(desktop, before)
   const { hash } = value(await desktop.files.put('a.png', [png('sound')], wait)).info
   await until('the bytes are there', () => bytesAt(before, 'a.png'))

@@ -116,7 +116,8 @@ async function piped({ bytesMax }: { readonly bytesMax: number }) {
   let settle = (_isFull: boolean): void => undefined
   const pipeFrom = async (): Promise<PipeIn> => ({
     fill: (bytes) => {
-      ;[into, filled] = [bytes, 0]
+      into = bytes
+      filled = 0
       return new Promise((resolve) => {
         settle = resolve
       })
@@ -134,8 +135,13 @@ async function piped({ bytesMax }: { readonly bytesMax: number }) {
   const seen = { ranges: [] as number[], chunks: 0, arrived: 0 }
   const nobody = new Peers({ online: () => [], request: async () => fail({ kind: 'lost' }) })
   new Fetcher({
-    ...{ contents: there, clock, log, peers: nobody, records: () => [record] },
-    ...{ arrived: () => undefined, pipes: { pipeFrom: async () => null, pipeTo } },
+    contents: there,
+    clock,
+    log,
+    peers: nobody,
+    records: () => [record],
+    arrived: () => undefined,
+    pipes: { pipeFrom: async () => null, pipeTo },
   })
   const peers = new Peers({
     online: () => ['1'],
@@ -148,8 +154,13 @@ async function piped({ bytesMax }: { readonly bytesMax: number }) {
     },
   })
   const fetcher = new Fetcher({
-    ...{ contents: here, clock, log, peers, records: () => records },
-    ...{ arrived: () => seen.arrived++, pipes: { pipeFrom, pipeTo: () => null } },
+    contents: here,
+    clock,
+    log,
+    peers,
+    records: () => records,
+    arrived: () => seen.arrived++,
+    pipes: { pipeFrom, pipeTo: () => null },
   })
   const isHere = async (): Promise<boolean> => {
     const bytes = await here.read(record.hash, 0, film.length)

@@ -11,9 +11,11 @@ const picture: FileRecord = { ...named, state: 'active', client: '1', at: '', ch
 
 /** Device 1 has the picture, and has heard what device 2 lacks. */
 async function withReport(lacks: readonly string[]) {
-  const [members, records] = [['1', '2'], [picture]]
+  const members = ['1', '2']
+  const records = [picture]
   const request = async () => ok({ index: 5, lacks, isAll: true })
-  const [clock, peers] = [new ManualClock(), new Peers({ online: () => ['2'], request })]
+  const clock = new ManualClock()
+  const peers = new Peers({ online: () => ['2'], request })
   const holders = new Holders({
     selfId: '1',
     clock,

@@ -48,7 +48,9 @@ test('an uncommitted file name is proposed again after a restart', async () => {
 })
 
 test('a committed name stays on disk until the local log records the commit', async () => {
-  const [disk, files, saved] = [new LyingDisk(), new Map<string, FileRecord>(), { commit: 6 }]
+  const disk = new LyingDisk()
+  const files = new Map<string, FileRecord>()
+  const saved = { commit: 6 }
   const naming = alone(disk, files, saved)
   const afterTickAndCrash = async () => {
     naming.tick()

@@ -34,7 +34,10 @@ function newWorld() {
       async restart() {
         device.disk = device.disk.crash(() => false)
         const naming = new Naming({
-          ...{ disk: device.disk, clock, selfId, log: quiet },
+          disk: device.disk,
+          clock,
+          selfId,
+          log: quiet,
           state: () => state,
           applied: () => device.index,
           savedCommit: () => device.index + device.unapplied,

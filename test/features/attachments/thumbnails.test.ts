@@ -14,10 +14,8 @@ test('a thumbnail is the first attached picture that is within the limit and not
   const create = async (body: string) => applied(await device.notes.create({ body }, wait)).id
   await put('words.png', Buffer.from('Only named like a picture'))
   await put('huge.png', png(thumbnailBytesMax + 1))
-  const [large, small] = [
-    await put('large.png', png(thumbnailBytesMax)),
-    await put('small.png', png(9)),
-  ]
+  const large = await put('large.png', png(thumbnailBytesMax))
+  const small = await put('small.png', png(9))
   const web = '![](https://example.org/small.png)'
   const ids = [
     await create(`${web} ![](words.png) ![](huge.png) ![[large.png]] ![](small.png)`),

@@ -36,10 +36,8 @@ async function notesOf(device: Device): Promise<Shown> {
 }
 
 beforeAll(async () => {
-  const [laptop, other] = [
-    await house.start('Laptop', undefined, cheap),
-    await house.start('Other'),
-  ]
+  const laptop = await house.start('Laptop', undefined, cheap)
+  const other = await house.start('Other')
   await house.pair(laptop, other)
   await house.settled([laptop, other])
   for (const name of ['pond.png', 'map.png']) await putFile(laptop, name, pictures[name])
@@ -106,14 +104,16 @@ function expectationOf(kind: string, path: string) {
   const isLost = (id: string, recordKind: string): boolean | null => {
     const record = index.records.find((each) => each.id === id && each.kind === recordKind)
     if (record === undefined) return null
-    const [from, to] = [record.from, record.from + record.length]
+    const from = record.from
+    const to = record.from + record.length
     if (pieces === undefined) return isHit('data', from, to)
     const { pieceBytes } = pieces
     return dataFiles
       .slice(Math.floor(from / pieceBytes), Math.ceil(to / pieceBytes))
       .some((name) => isHit(name))
   }
-  const [notes, missing] = [{} as Shown, [] as string[]]
+  const notes = {} as Shown
+  const missing = [] as string[]
   for (const [id, note] of Object.entries(shown)) {
     const [state, pending, history] = ['state', 'pending', 'history'].map((k) => isLost(id, k))
     const hasCommitted = state === false || history === false

@@ -52,8 +52,14 @@ test('a text that no file has any more, and an attachment on a bad sector, are l
   for (const name of bench.disk.files().keys())
     if (name.startsWith('snap/') || name.includes(noteId(0))) bench.disk.tamper(name, null)
   const source = {
-    ...{ clusterId: 'a'.repeat(32), index: 2, term: 1, notes: 2, trashed: 0 },
-    ...{ state: freeze(bench.machine.state), pending: [], pendingFiles: [] },
+    clusterId: 'a'.repeat(32),
+    index: 2,
+    term: 1,
+    notes: 2,
+    trashed: 0,
+    state: freeze(bench.machine.state),
+    pending: [],
+    pendingFiles: [],
     files: [{ source: '', path: 'scan.png', hash: 'b'.repeat(64), size: 9, type: 'image/png' }],
     whole: (note) => bench.texts.wholeIfReadable(note),
     history: async () => [],

@@ -41,7 +41,8 @@ const keychain: Vault = {
 }
 
 async function laptop(options = {}) {
-  const [dir, disk] = [await house.newDir(), await house.newDir()]
+  const dir = await house.newDir()
+  const disk = await house.newDir()
   const device = await house.start('Kitchen laptop', dir, { ...cheap, ...options })
   return { device, dir, disk, id: await fill(device) }
 }
@@ -110,11 +111,10 @@ test.each(['plain', 'encrypted'])('the %s fixture of version 2 restores', async 
 
 test('a new passphrase opens all backups, and the old one none, also on a disk that was away', async () => {
   const { device, disk } = await laptop()
-  const [away, other] = [join(await house.newDir(), 'usb'), await house.start('Other')]
-  const [near, far] = [
-    value(await backupsOn(device).create(disk, passphrase)).path,
-    value(await backupsOn(device).create(away)).path,
-  ]
+  const away = join(await house.newDir(), 'usb')
+  const other = await house.start('Other')
+  const near = value(await backupsOn(device).create(disk, passphrase)).path
+  const far = value(await backupsOn(device).create(away)).path
   const formerKey = readFileSync(join(near, 'identity.age'))
   renameSync(away, `${away}-unplugged`)
   value(await backupsOn(device).setPassphrase('black coffee'))

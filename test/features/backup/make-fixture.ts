@@ -10,7 +10,8 @@ import { readFolder } from '../upgrade/folders.ts'
 import { carriedFixtureFile } from './support.ts'
 
 const house = new Household()
-const [{ desktop }, disk] = [await carriedPair(house), await house.newDir()]
+const { desktop } = await carriedPair(house)
+const disk = await house.newDir()
 const path = relative(disk, value(await backupsOn(desktop).create(disk)).path)
 writeFileSync(carriedFixtureFile, gzipSync(JSON.stringify({ files: readFolder(disk).files, path })))
 await house.close()

@@ -20,7 +20,8 @@ afterAll(() => rmSync(root, { recursive: true, force: true }))
 test.each(['plain', 'encrypted'])(
   '%s daily backups are made, thinned out, missed while the disk is away, and resumed',
   async (kind) => {
-    const [dataDir, folder] = [join(root, kind, 'data'), join(root, kind, 'usb')]
+    const dataDir = join(root, kind, 'data')
+    const folder = join(root, kind, 'usb')
     const disk = new NodeDisk(dataDir)
     await disk.makeDir('')
     let now = Date.parse('2026-05-04T04:10:00Z')
@@ -38,9 +39,15 @@ test.each(['plain', 'encrypted'])(
     const info = { clusterId: 'a'.repeat(32), index: 1, term: 1, notes: 0, trashed: 0 }
     const quiet = () => undefined
     const ports = {
-      ...{ dataDir, disk, clock, random: systemRandom, install: 'abcdef01', changed: quiet },
+      dataDir,
+      disk,
+      clock,
+      random: systemRandom,
+      install: 'abcdef01',
+      changed: quiet,
       log: { warn: quiet, error: quiet },
-      ...{ vault: fileVault, workFactor: 1 },
+      vault: fileVault,
+      workFactor: 1,
       name: () => 'NAS',
       source: async () => ({ ...info, ...lists, state: freeze(newState()) }),
     }

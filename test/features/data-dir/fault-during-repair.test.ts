@@ -60,7 +60,8 @@ test('half-written settings removed by a start do not later replace new ones', a
 })
 
 test('a half-made log segment removed by a start does not later replace a new one', async () => {
-  const [first, small] = [new LyingDisk(), { segmentBytesMax: 200 }]
+  const first = new LyingDisk()
+  const small = { segmentBytesMax: 200 }
   const { journal } = await opened(first, small)
   await journal.save(null, entries(1, 5))
   cutAt(first, ({ verb, name }) => verb === 'sync' && name.endsWith('.tmp'))
@@ -117,7 +118,8 @@ test('an interrupted erase is finished on a full disk', async () => {
 })
 
 test('a fetch resumed after a failed fsync is intact after a power cut', async () => {
-  const [disk, bytes] = [new LyingDisk(), Buffer.alloc(2_000, 7)]
+  const disk = new LyingDisk()
+  const bytes = Buffer.alloc(2_000, 7)
   const hash = createHash('sha256').update(bytes).digest('hex')
   const arriving = () => new Contents({ disk, warn: ignore }).arriving(hash, bytes.length)
   const first = await arriving()

@@ -27,7 +27,9 @@ test('a corrupt spare snapshot does not delay the start and is reported later', 
   const [spare] = await disk.list('snap')
   flipBit(disk, `snap/${spare?.name}`, 8 * 100)
 
-  const [clock, machine, warned] = [new FrozenClock(), newMachine(), [] as string[]]
+  const clock = new FrozenClock()
+  const machine = newMachine()
+  const warned = [] as string[]
   const log = {
     debug: nothing,
     info: nothing,

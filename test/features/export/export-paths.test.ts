@@ -27,7 +27,8 @@ test('a note that came from a file goes back to its path', () => {
 })
 
 test('of two notes of one path the older gets it and the other a number', () => {
-  const [older, newer] = [note(1, from('x/a.mkd')), note(2, from('x/a.mkd'))]
+  const older = note(1, from('x/a.mkd'))
+  const newer = note(2, from('x/a.mkd'))
   expect(exportPaths([newer, older])).toEqual([
     { path: 'x/a (2).mkd', note: newer },
     { path: 'x/a.mkd', note: older },

@@ -29,7 +29,8 @@ async function written(device, first: string, ...bodies: string[]) {
 test('a revert is previewed, makes one new version, and changes nothing when it is repeated', async () => {
   const device = await household.start('Laptop')
   const id = await written(device, 'Milk\nEggs\nTea\n', 'Milk\nTea\n', 'Milk\nTea\nRice\n')
-  const [range, text] = [{ id, from: 1, to: 2 }, 'Milk\nEggs\nTea\nRice\n']
+  const range = { id, from: 1, to: 2 }
+  const text = 'Milk\nEggs\nTea\nRice\n'
   expect(value(await run(device, 'notes/revert-preview', range))).toEqual({
     from: 1,
     to: 2,

@@ -68,7 +68,8 @@ const edits = fc.array(fc.record({ at: fc.nat(), remove: fc.nat(4), add: someWor
 function edit(text: string[], { at, remove, add }, prefix = 0, suffix = 0): Changes {
   const lengthOf = (part: string[]) => part.join('').length
   const index = at % (text.length + 1)
-  const [length, from] = [prefix + lengthOf(text) + suffix, prefix + lengthOf(text.slice(0, index))]
+  const length = prefix + lengthOf(text) + suffix
+  const from = prefix + lengthOf(text.slice(0, index))
   return replacing(length, from, from + lengthOf(text.splice(index, remove, ...add)), add.join(''))
 }
 
@@ -77,7 +78,9 @@ test('with later edits elsewhere or none, the result is exactly the old text wit
     fc.property(someWords(12), someWords(12), someWords(12), edits, edits, edits, (...given) => {
       const [top, middle, bottom] = given.slice(0, 3).map((part) => [...part])
       const [, , , old, above, below] = given
-      const [upper, lower, was] = ['Upper line\n', '\nLower line', middle.join('')]
+      const upper = 'Upper line\n'
+      const lower = '\nLower line'
+      const was = middle.join('')
       const head = () => top.join('') + upper
       const tail = () => lower + bottom.join('')
       const before = head() + was + tail()

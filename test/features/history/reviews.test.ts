@@ -19,7 +19,8 @@ const body = 'eggs\nmilk\nbread\nsalt\n'
 function merged(): { log: Log; mine: Desk; theirs: Desk } {
   const log = new Log()
   Desk.create(log, '1009', body).settle()
-  const [mine, theirs] = [Desk.open(log, one), Desk.open(log, two)]
+  const mine = Desk.open(log, one)
+  const theirs = Desk.open(log, two)
   theirs.type('milk', ' x2').type('salt', ', coarse').type('', '# Theirs\n').settle()
   mine.type('eggs\n', 'oat ').type('salt', ' (sea)').type('bread', ' of rye')
   const last = mine.pending.commands.at(-1)?.seq ?? 0
@@ -155,7 +156,8 @@ test('a finished or unknown review is rejected with a message', async () => {
 test('a conflict that cannot be shown side by side can still be resolved', async () => {
   const log = new Log()
   Desk.create(log, '1009', body).settle()
-  const [mine, theirs] = [Desk.open(log, one), Desk.open(log, two)]
+  const mine = Desk.open(log, one)
+  const theirs = Desk.open(log, two)
   theirs.type('milk', ' x2').settle()
   mine.type('eggs\n', 'x'.repeat(conflictRecordLengthMax))
   mine.document = advance(mine.document, log.note, [], 1)

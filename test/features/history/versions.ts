@@ -21,7 +21,8 @@ export function historyOfTexts(written: readonly (string | Written)[], oldest = 
     const removed = changes === null ? '' : removedBy(all[at - 1].text, changes)
     if (at + 1 >= oldest) known.set(at + 1, { version, changes, removed })
   })
-  const [rev, body] = [all.length, all.at(-1).text]
+  const rev = all.length
+  const body = all.at(-1).text
   const historyStart = oldest > 1 ? { rev: oldest } : undefined
   const note = { id, rev, body, recent: [], updatedAt: '', historyStart }
   const history = { note, known, texts: new Map([[rev, body]]), isComplete: true }

@@ -52,7 +52,8 @@ const orders = (
 // Most of the time goes to waiting for the mirror.
 test.concurrent.for(orders)('the order makes no difference: %s, %s, %s', async (steps, context) => {
   const house = household(context)
-  const [member, joiner] = [await house.start('Laptop'), await house.start('Desktop')]
+  const member = await house.start('Laptop')
+  const joiner = await house.start('Desktop')
   const mirrors = new Map<Device, string>()
   let isPaired = false
   for (const step of steps) {

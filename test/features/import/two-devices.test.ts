@@ -83,7 +83,9 @@ async function apart(
 ): Promise<Device> {
   const dirs = [await house.newDir(), await house.newDir(), await house.newDir()]
   const start = (n: number) => house.start(`Device ${n}`, dirs[n])
-  const [laptop, desktop, away] = [await start(0), await start(1), await start(2)]
+  const laptop = await start(0)
+  const desktop = await start(1)
+  const away = await start(2)
   await pair(laptop, desktop)
   await house.pair(laptop, away)
   await house.settled([laptop, desktop, away])
@@ -111,7 +113,8 @@ async function purge(device: Device, waiting: { ms: number }): Promise<void> {
 const saved = { ms: 0 }
 const toSix = (device: Device) => edit(device, 'four', 'six')
 const toThyme = (device: Device) => edit(device, 'basil', 'thyme', saved)
-const [six, thyme] = [soup.replace('four', 'six'), soup.replace('basil', 'thyme')]
+const six = soup.replace('four', 'six')
+const thyme = soup.replace('basil', 'thyme')
 
 test.each([
   ['both edit', toSix, toThyme, six.replace('basil', 'thyme')],

@@ -12,7 +12,8 @@ test('links within an import still work after it has gone into a notebook', () =
       fields: { notebook },
       origin: { path, bom: false, imported: { source: 'Vault', text: '', rev: 1 } },
     })
-  const [from, to] = [imported('Work/Plan.md', 'Old/Work'), imported('Trip/Rome.md', 'Old/Trip')]
+  const from = imported('Work/Plan.md', 'Old/Work')
+  const to = imported('Trip/Rome.md', 'Old/Trip')
   const table = new NameTable().with([from, to])
   for (const name of ['/Trip/Rome.md', '../Trip/Rome.md', 'Trip/Rome.md', 'Rome'])
     expect(table.resolve(from, { form: 'markdown', name })?.note, name).toBe(to)

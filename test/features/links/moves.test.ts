@@ -83,7 +83,9 @@ function tableOf(notes: ExportedNote[], later: ReadonlySet<string> = new Set()):
 function vaultOf({ places, links, pictures }) {
   const notes: ExportedNote[] = places.map(({ folder, name, isImported }, at: number) =>
     exampleNote(at, {
-      ...{ title: name, body: '', notebook: notebookOf(folder) },
+      title: name,
+      body: '',
+      notebook: notebookOf(folder),
       ...(isImported ? from(posix.join(folder, `${name}.md`)) : {}),
     }),
   )
@@ -126,14 +128,16 @@ test('after a batch of moves every link means its note, in Quire and as a path i
     const isMoved = (note: ExportedNote, at: number) =>
       note.notebook !== notes[at].notebook || note.title !== notes[at].title
     const later = new Set(after.filter(isMoved).map(({ id }) => id))
-    const [was, is] = [tableOf(notes), tableOf(after, later)]
+    const was = tableOf(notes)
+    const is = tableOf(after, later)
     const repaired = after.map((note) => {
       const [before, now] = [was, is].map((names) => ({ names, from: names.get(note.id) }))
       const { edits } = planRepair(note.body, { before, after: now, isFile: () => false })
       const createdAt = is.get(note.id).since
       return { ...note, createdAt, body: applyEdits(note.body, edits) }
     })
-    const [oldPaths, paths] = [pathsOf(notes), pathsOf(repaired)]
+    const oldPaths = pathsOf(notes)
+    const paths = pathsOf(repaired)
     const placed = exportFiles(exportPaths(repaired), files)
     const exporting = new ExportLinks(exportPaths(repaired), placed)
     for (const [at, note] of repaired.entries()) {

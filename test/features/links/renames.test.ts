@@ -204,14 +204,13 @@ test('the oldest former names and undos are dropped at their limits', async () =
 
 test('concurrent offline renames keep both names, and every link keeps its target', async () => {
   const dirs = [await house.newDir(), await house.newDir()]
-  let [one, two] = [await house.start('One', dirs[0]), await house.start('Two', dirs[1])]
+  let one = await house.start('One', dirs[0])
+  let two = await house.start('Two', dirs[1])
   await house.pair(one, two)
   await house.settled([one, two])
-  const [garden, a, b] = [
-    await create(one, { title: 'Garden' }),
-    await create(one, { title: 'A' }),
-    await create(one, { title: 'B' }),
-  ]
+  const garden = await create(one, { title: 'Garden' })
+  const a = await create(one, { title: 'A' })
+  const b = await create(one, { title: 'B' })
   const body = 'Dig the [[Garden]] today.\n\n- [[Garden|plot]]\n\nSee [it](Garden.md).\n'
   const shared = await create(one, { title: 'Shared', body })
   const home = await create(one, { title: 'Home', body: 'First [[A]].\n\nSecond [[B]].\n' })

@@ -65,7 +65,8 @@ test.each(['renames', 'edits'])('rewrites yield when the offline device %s', asy
   for (const device of devices.slice(0, 2)) await house.stop(device)
   await apart(devices[2])
   await house.stop(devices[2])
-  const [one, two] = [await start(0), await start(1)]
+  const one = await start(0)
+  const two = await start(1)
   await together(one)
   await until('the commits', async () => (await one.status()).outbox.pending === 0)
   const three = await start(2)
@@ -96,7 +97,8 @@ test.each([
 })
 
 test('rewrites yield to an editor that saves a mirrored file from before the rename', async () => {
-  const [clock, folder] = [new FastClock(), await house.newDir()]
+  const clock = new FastClock()
+  const folder = await house.newDir()
   const device = await house.start('Laptop', undefined, { clock })
   clock.hurry(8)
   const garden = await create(device, { title: 'Garden' })

@@ -37,7 +37,8 @@ test('marks are no words, and each Chinese or Japanese character and each emoji 
 })
 
 test('repeated words count as often as they occur', () => {
-  const [one, other] = [countWords('milk milk milk rye'), countWords('milk tea')]
+  const one = countWords('milk milk milk rye')
+  const other = countWords('milk tea')
   expect([surplus(one, other), surplus(other, one), distance(one, other)]).toEqual([3, 1, 4])
 })
 

@@ -60,7 +60,8 @@ test('the conflict of an untouched stale buffer shows the removed line, and brin
 })
 
 test('attachments keep their names, and stay in a folder that is moved', async () => {
-  const [device, dir] = [await alone(), await house.newDir()]
+  const device = await alone()
+  const dir = await house.newDir()
   const text = '![map](./map.png)\n'
   write(dir, 'Trip/a.md', text)
   for (const name of ['map.png', 'Why?.pdf']) write(dir, `Trip/${name}`, name)
@@ -112,7 +113,8 @@ test('a note that is purged and restored at once gets its file back', async () =
 
 test('two mirrors that another tool keeps alike give one note for a file, even if it comes before its note', async () => {
   const [one, two] = await Promise.all([house.start('Laptop'), house.start('Desktop')])
-  const [here, there] = [await mirrored(one), await mirrored(two)]
+  const here = await mirrored(one)
+  const there = await mirrored(two)
   // The other disk rounds times down, as FAT does.
   const copy = (path) => {
     const seconds = Math.floor(fs.statSync(join(here, path)).mtimeMs / 1_000)

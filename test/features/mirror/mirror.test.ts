@@ -105,7 +105,9 @@ test('a save at a former path edits its note only if it resembles it', async () 
 
 test('stopping and starting again doubles nothing, whichever side has changed', async () => {
   const rest = '\n\nOne two three four five\n'
-  const [a, b, c] = [await create(`A${rest}`), await create(`B${rest}`), await create(`C${rest}`)]
+  const a = await create(`A${rest}`)
+  const b = await create(`B${rest}`)
+  const c = await create(`C${rest}`)
   const trashed = await create(`D${rest}`)
   await start()
   await save('A.md', `Books to read${rest}`, a)

@@ -107,7 +107,9 @@ test('a tag that a third device renames is rewritten once in a text that two dev
   const ports = [await unassignedPort(), await unassignedPort(), await unassignedPort()]
   const start = (at: number) =>
     house.start(names[at], dirs[at], { listen: { host: '127.0.0.1', port: ports[at] } })
-  let [desktop, office, laptop] = [await start(0), await start(1), await start(2)]
+  let desktop = await start(0)
+  let office = await start(1)
+  let laptop = await start(2)
   for (const joiner of [office, laptop]) await house.pair(desktop, joiner)
   await house.settled([desktop, office, laptop])
   const { id } = applied(await desktop.notes.create({ body: 'Old #trip\n' }, wait))

@@ -91,7 +91,8 @@ async function letIn(a: Device, n: Device, ...others: Device[]): Promise<void> {
 }
 
 test('a lone device can admit a joiner, and listens only while it shows the code', async () => {
-  const [a, n] = [await house.start('A'), await house.start('N')]
+  const a = await house.start('A')
+  const n = await house.start('N')
   await hosted(a)
   expect(a.pairing.port).not.toBe(null)
   await a.pairing.close()
@@ -136,7 +137,8 @@ test('an unreachable removed device rejoins with a member’s code, and cannot a
 })
 
 async function pairWithBackup() {
-  const [dir, backup] = [await house.newDir(), await house.newDir()]
+  const dir = await house.newDir()
+  const backup = await house.newDir()
   const a = await house.start('A')
   const b = await house.start('B', dir)
   await house.pair(a, b)
@@ -195,7 +197,8 @@ testWithLoopbackAddresses(
 )
 
 test('typing a member’s code invalidates the device’s own code', async () => {
-  const [a, n] = [await house.start('A'), await house.start('N')]
+  const a = await house.start('A')
+  const n = await house.start('N')
   const { code, address } = value(await n.pairing.open())
   const wrong = { ref: null, address, code: code === '000000' ? '000001' : '000000', bring: false }
   for (let tries = 0; tries < 3; tries++) await a.pairing.add(wrong)
@@ -207,8 +210,10 @@ test('typing a member’s code invalidates the device’s own code', async () =>
 })
 
 test('two devices that each show a code to let the other in, and type the other one, do not swap', async () => {
-  const [a, b] = [await house.start('A'), await house.start('B')]
-  const [ofA, ofB] = [await hosted(a), await hosted(b)]
+  const a = await house.start('A')
+  const b = await house.start('B')
+  const ofA = await hosted(a)
+  const ofB = await hosted(b)
   const type = (on: Device, { code, address }: typeof ofA) =>
     on.pairing.add({ ref: null, address, code: code ?? '', bring: true })
   let isOver = false
@@ -230,7 +235,8 @@ test('two devices that each show a code to let the other in, and type the other 
 test('a member’s code used up by wrong tries is reported, and the next code is long, also after a restart', async () => {
   const dir = await house.newDir()
   const a = await house.start('A', dir)
-  const [b, n] = [await house.start('B'), await house.start('N')]
+  const b = await house.start('B')
+  const n = await house.start('N')
   await house.pair(a, b)
   await house.settled([a, b])
   const { code, address } = await hosted(a)

@@ -8,7 +8,8 @@ afterAll(() => house.close())
 
 test('more than `longQueueMin` versions all arrive, across a restart and with an edit on top', async () => {
   const dir = await house.newDir()
-  const [host, lone] = [await house.start('Host'), await house.start('Lone', dir)]
+  const host = await house.start('Host')
+  const lone = await house.start('Lone', dir)
   const { id } = applied(await lone.notes.create({ body: '0' }, wait))
   const last = longQueueMin + 40
   for (let count = 1; count <= last; count++) {

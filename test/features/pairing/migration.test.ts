@@ -31,8 +31,10 @@ const now = { ms: 0 }
 
 /** A and B in one group, each with its directory. */
 async function two() {
-  const [dirOfA, dirOfB] = [await house.newDir(), await house.newDir()]
-  const [a, b] = [await house.start('A', dirOfA), await house.start('B', dirOfB)]
+  const dirOfA = await house.newDir()
+  const dirOfB = await house.newDir()
+  const a = await house.start('A', dirOfA)
+  const b = await house.start('B', dirOfB)
   await house.pair(a, b)
   await house.settled([a, b])
   return { a, b, dirOfA, dirOfB }
@@ -95,7 +97,8 @@ test('a device starts although a full disk does not let its joining go on', asyn
 
 test('a file is kept although the new group once purged the same content', async () => {
   const dir = await house.newDir()
-  const [a, b] = [await house.start('A', dir), await house.start('B')]
+  const a = await house.start('A', dir)
+  const b = await house.start('B')
   value(await a.files.put('scan.txt', [toUtf8('the same')], wait))
   value(await a.files.mark('scan.txt', 'trashed'))
   value(await a.files.mark('scan.txt', 'purged'))
@@ -155,7 +158,8 @@ test.each([1, recentChangesMax + 1])(
     value(await b.notes.putText(id, { baseRev: null, body: 'list\nmilk\n' }, now))
     value(await notesOn(b).trash(id, now))
     const restore = await backedUp(b, dirOfB)
-    ;[a, b] = [await house.start('A', dirOfA), await house.start('B', dirOfB)]
+    a = await house.start('A', dirOfA)
+    b = await house.start('B', dirOfB)
     applied(await notesOn(b).restore(id, wait))
     for (let n = 1; n <= edits; n++) {
       applied(await b.notes.putText(id, { baseRev: null, body: `list ${n}\n` }, wait))
@@ -176,7 +180,8 @@ test.each([1, recentChangesMax + 1])(
 )
 
 test('a backup from before the pairing contributes its new edits and no older text', async () => {
-  const [a, dir] = [await house.start('A'), await house.newDir()]
+  const a = await house.start('A')
+  const dir = await house.newDir()
   let b = await house.start('B', dir)
   const { id } = applied(await b.notes.create({ body: 'draft' }, wait))
   applied(await b.notes.putText(id, { baseRev: null, body: 'Monday\n' }, wait))
@@ -241,7 +246,8 @@ test('a note whose creation was unsent in a backup does not come back to a recov
   await alone(b)
   const { id } = value(await b.notes.create({ body: 'call Bob\n' }, now))
   const restore = await backedUp(b, dirOfB)
-  ;[a, b] = [await house.start('A', dirOfA), await house.start('B', dirOfB)]
+  a = await house.start('A', dirOfA)
+  b = await house.start('B', dirOfB)
   await until('A has it', () => textOf(a, id))
   applied(await a.notes.putText(id, { baseRev: null, body: 'bread\n' }, wait))
   await house.stop(b)
@@ -313,7 +319,8 @@ test('a device whose log lost its end keeps the name of a file that it had not s
 })
 
 test('a file whose last bytes arrive after the move is rejected, not called saved', async () => {
-  const [a, b] = [await house.start('A'), await house.start('B')]
+  const a = await house.start('A')
+  const b = await house.start('B')
   async function* slowly() {
     yield toUtf8('before')
     await house.pair(a, b, true)
@@ -364,7 +371,8 @@ test('a title and a file added offline are carried over, though the group delete
 
 test('a device that types the code of a member while it adds another does one of the two', async () => {
   const [host] = (await house.group('H', 'G')) as [Device]
-  const [a, b] = [await house.start('A'), await house.start('B')]
+  const a = await house.start('A')
+  const b = await house.start('B')
   const codes = [value(await host.pairing.host()), value(await b.pairing.open())]
   const [joined, added] = codes.map(({ code, address }) =>
     a.pairing.add({ ref: null, address, code: code ?? '', bring: true }),

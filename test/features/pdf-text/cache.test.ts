@@ -35,11 +35,16 @@ function setUp(files: Buffer[], disk = new WatchedDisk(), limits = pdfLimits) {
   const clock = new ManualClock()
   const here = new Set(files.map(hashOf))
   /** The hashes whose bytes were read, and what holds a read up. */
-  const [reads, holds] = [[] as string[], new Map<string, Promise<void>>()]
+  const reads = [] as string[]
+  const holds = new Map<string, Promise<void>>()
   const records = () =>
     files.map((bytes, at) => ({
-      ...{ source: '', path: `${at}.pdf`, type: 'application/pdf', state: 'active' },
-      ...{ hash: hashOf(bytes), size: bytes.length },
+      source: '',
+      path: `${at}.pdf`,
+      type: 'application/pdf',
+      state: 'active',
+      hash: hashOf(bytes),
+      size: bytes.length,
     }))
   async function* stream(hash: string) {
     reads.push(hash)
@@ -47,7 +52,12 @@ function setUp(files: Buffer[], disk = new WatchedDisk(), limits = pdfLimits) {
     yield files.find((bytes) => hashOf(bytes) === hash) ?? Buffer.alloc(0)
   }
   const pdfs = new PdfTexts({
-    ...{ disk, clock, limits, isOn: true, log: { warn: () => {} }, changed: () => {} },
+    disk,
+    clock,
+    limits,
+    isOn: true,
+    log: { warn: () => {} },
+    changed: () => {},
     contents: { hashes: async () => here, read: async () => new Uint8Array(0), stream },
     attachments: { records, links: { settle: () => true } },
   } as never)

@@ -28,8 +28,12 @@ test('Hebrew and Arabic are in reading order, from whichever side they are drawn
     pageTextOf(
       linesOf(
         texts.map((str, at) => ({
-          ...{ str, dir: /[ -~]/.test(str) ? 'ltr' : 'rtl', hasEOL: false },
-          ...{ transform: [1, 0, 0, 1, 100 + step * at, 0], width: 5, height: 10 },
+          str,
+          dir: /[ -~]/.test(str) ? 'ltr' : 'rtl',
+          hasEOL: false,
+          transform: [1, 0, 0, 1, 100 + step * at, 0],
+          width: 5,
+          height: 10,
         })),
       ),
     )

@@ -108,7 +108,8 @@ async function store(device: HeadlessDevice, signal: NodeJS.Signals): Promise<St
 
 /** Recover writes a snapshot, so every kind of note is both in a snapshot and in the log after it. */
 async function solo() {
-  const [device, lost] = [await start('Solo'), await start('Tablet')]
+  const device = await start('Solo')
+  const lost = await start('Tablet')
   await join(device, lost)
   await settled(device, lost)
   const { diary } = await writeVaried(device, 'one')
@@ -126,7 +127,8 @@ async function solo() {
 }
 
 async function pair() {
-  const [laptop, desktop] = [await start('Laptop'), await start('Desktop')]
+  const laptop = await start('Laptop')
+  const desktop = await start('Desktop')
   await join(laptop, desktop)
   await settled(laptop, desktop)
   const { diary, trashed, long } = await writeVaried(laptop, 'shared')
@@ -173,7 +175,8 @@ async function mirrorAndBackup(): Promise<Pick<Fixture, 'folders'>> {
   const written = await writeFolders(keeper, folder)
   if (written === null) return {}
   const device = await store(keeper, 'SIGTERM')
-  const [mirror, disk] = [readFolder(written.mirror), readFolder(written.disk)]
+  const mirror = readFolder(written.mirror)
+  const disk = readFolder(written.disk)
   return { folders: { ...written, device, mirror, disk } }
 }
 

@@ -49,7 +49,8 @@ async function writeInFolder(device: HeadlessDevice, mirror: string) {
 
 /** Writes `mirror` and `disk` in `root`. Null for a release that has neither feature. */
 export async function writeFolders(device: HeadlessDevice, root: string) {
-  const [mirror, disk] = [join(root, 'mirror'), join(root, 'disk')]
+  const mirror = join(root, 'mirror')
+  const disk = join(root, 'disk')
   if ((await device.call('PUT', '/v1/mirror', { folder: mirror })).status === 404) return null
   await writeInQuire(device)
   await writeInFolder(device, mirror)

@@ -76,7 +76,14 @@ export async function observeNote(device: HeadlessDevice, id: string) {
   const { title, tags, pinned, notebook, trashed, createdAt, updatedAt } = note
   const { receipts } = await get(device, `/v1/notes/${id}/receipts`)
   return {
-    ...{ id, title, tags, pinned, notebook, trashed, createdAt, updatedAt },
+    id,
+    title,
+    tags,
+    pinned,
+    notebook,
+    trashed,
+    createdAt,
+    updatedAt,
     text: note.draft ?? note.body,
     versions: await versionsOf(device, id),
     receipts: receipts.map(sidesOf).sort((a, b) => a.kind.localeCompare(b.kind)),

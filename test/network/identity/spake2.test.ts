@@ -51,7 +51,8 @@ test('a different password, name or channel gives different keys', () => {
     }),
   ]
   for (const a of others) {
-    const [left, right] = [a.finish(b.share), b.finish(a.share)]
+    const left = a.finish(b.share)
+    const right = b.finish(a.share)
     expect(hex(left?.a)).not.toBe(hex(right?.a))
     expect(hex(left?.b)).not.toBe(hex(right?.b))
   }

@@ -13,7 +13,8 @@ import { ManualClock } from './manual-clock.ts'
 const service = '_quire._tcp.local'
 
 function recordsOf(instance: string, of = service) {
-  const [name, target] = [`${instance}.${of}`, `${instance}.local`]
+  const name = `${instance}.${of}`
+  const target = `${instance}.local`
   return [
     { type: 'PTR', name: of, data: name },
     { type: 'SRV', name, data: { port: 4711, target } },

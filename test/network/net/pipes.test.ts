@@ -13,7 +13,8 @@ afterEach(closeAll)
 
 async function pair(): Promise<{ a: Device; b: Device }> {
   const clock = new ManualClock()
-  const [a, b] = [await device('1', { clock }), await device('2', { clock })]
+  const a = await device('1', { clock })
+  const b = await device('2', { clock })
   await start(a, b)
   return { a, b }
 }

@@ -105,7 +105,8 @@ test('responses are matched to their calls in any order', async () => {
 })
 
 test('a call before the first connection waits for it, and fails if that does', async () => {
-  const [world, other] = [new World(), new World()]
+  const world = new World()
+  const other = new World()
   const [early, lost] = [world, other].map((each) =>
     socketBridge('a-token', each).call('notes/list', null),
   )

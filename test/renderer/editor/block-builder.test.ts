@@ -74,10 +74,8 @@ test('drawing only the changed blocks equals drawing everything', () => {
             .state,
         )
         state = state.update({ selection: { anchor: cursor % (state.doc.length + 1) } }).state
-        const [incremental, all] = [
-          blocksOf(state),
-          blocksOf(state.update({ effects: redraw.of(null) }).state),
-        ]
+        const incremental = blocksOf(state)
+        const all = blocksOf(state.update({ effects: redraw.of(null) }).state)
         expect(incremental.map(({ from, to }) => [from, to])).toEqual(
           all.map(({ from, to }) => [from, to]),
         )

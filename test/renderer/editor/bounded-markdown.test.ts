@@ -153,7 +153,8 @@ test.each([
   const state = EditorState.create({ doc, extensions: [boundedMarkdown()] })
   const parser = state.facet(language)?.parser
   const parse = parser?.startParse(new DocInput(state.doc))
-  let [at, longest] = [0, 0]
+  let at = 0
+  let longest = 0
   while (parse !== undefined && parse.advance() === null) {
     longest = Math.max(longest, parse.parsedPos - at)
     at = parse.parsedPos
@@ -175,7 +176,7 @@ test('typing at the end of a long line does not rescan the line', () => {
       return super.read(from, to)
     }
   }
-  const [changed] = [{ fromA: doc.length, toA: doc.length, fromB: doc.length, toB: doc.length + 1 }]
+  const changed = { fromA: doc.length, toA: doc.length, fromB: doc.length, toB: doc.length + 1 }
   const fragments = TreeFragment.applyChanges(TreeFragment.addTree(tree), [changed])
   const parse = parser.startParse(
     new Counted(state.update({ changes: { from: doc.length, insert: 'y' } }).newDoc),

@@ -18,7 +18,8 @@ afterAll(() => void vi.useRealTimers())
 
 /** `‸` is the cursor, or both ends of the selection. */
 function stateOf(marked: string): EditorState {
-  const [anchor, last] = [marked.indexOf('‸'), marked.lastIndexOf('‸')]
+  const anchor = marked.indexOf('‸')
+  const last = marked.lastIndexOf('‸')
   return EditorState.create({
     doc: marked.replaceAll('‸', ''),
     selection: { anchor, head: Math.max(anchor, last - 1) },

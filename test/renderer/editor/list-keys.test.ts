@@ -29,7 +29,8 @@ function after(command: StateCommand, marked: string, times = 1): string {
   }
   const { anchor, head } = state.selection.main
   const text = state.doc.toString()
-  const [start, end] = [Math.min(anchor, head), Math.max(anchor, head)]
+  const start = Math.min(anchor, head)
+  const end = Math.max(anchor, head)
   if (start === end) return `${text.slice(0, start)}|${text.slice(start)}`
   return `${text.slice(0, start)}|${text.slice(start, end)}|${text.slice(end)}`
 }

@@ -71,7 +71,8 @@ test('a pattern is stopped at the time limit, and an overtaken one never answers
   }))
   const unused = [...workers]
   const runner = createPatternRunner(() => unused.shift() as unknown as Worker)
-  const [first, second] = [vi.fn(), vi.fn()]
+  const first = vi.fn()
+  const second = vi.fn()
   runner.run(usual, first)
   runner.run(usual, second)
   workers[0]?.onmessage({ data: { kind: 'matches', matches: [] } })

@@ -81,10 +81,12 @@ test('any sequence of operations gives the expected cells, and leaves the text a
     lineEnd: string,
     all: [[TableOperation, Model], number, number][],
   ) => {
-    const [before, after] = [`Before${lineEnd}${lineEnd}`, `${lineEnd}${lineEnd}After`]
+    const before = `Before${lineEnd}${lineEnd}`
+    const after = `${lineEnd}${lineEnd}After`
     let table = tableOf(before + source.replaceAll('\n', lineEnd) + after)
     for (const [[operation, model], down, across] of all) {
-      const [row, column] = [down % table.rowCount, across % table.alignments.length]
+      const row = down % table.rowCount
+      const column = across % table.alignments.length
       const done = operation(table, { row, column })
       if (done === null) continue
       const text = done.changes.apply(table.doc).toString()

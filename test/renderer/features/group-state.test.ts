@@ -65,7 +65,8 @@ test('the sentence waits, unless a device joins, has joined, or is back in a gro
     const members = status.members.map((each) => (each.isSelf ? each : { ...each, ...change }))
     return { ...status, members, cluster: { ...status.cluster, leaderId } }
   }
-  const [here, offline] = [presence({}), presence({ online: false })]
+  const here = presence({})
+  const offline = presence({ online: false })
   const joining = presence({ online: false, isJoining: true })
   const isUrgent = (shown: Status, now: Status) =>
     isContradicted(presenceOf(shown), presenceOf(now))

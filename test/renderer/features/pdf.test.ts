@@ -54,7 +54,8 @@ function setUp() {
 
 test('views of one content share a document, which closes when it has been idle', () => {
   const { use, log } = setUp()
-  const [first, second] = [use('a'), use('a')]
+  const first = use('a')
+  const second = use('a')
   first.close()
   vi.advanceTimersByTime(idleMs)
   second.close()

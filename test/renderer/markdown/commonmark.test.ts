@@ -63,7 +63,8 @@ function htmlOf(markdown: string): string {
 test('the examples of CommonMark come out as specified, except the listed differences', () => {
   const listed = new Set(Object.values(differences).flat())
   const surprises = examples.flatMap(({ number, markdown, html }) => {
-    const [actual, expected] = [outlineOf(htmlOf(markdown)), outlineOf(html)]
+    const actual = outlineOf(htmlOf(markdown))
+    const expected = outlineOf(html)
     return (actual === expected) === listed.has(number)
       ? JSON.stringify([number, markdown, actual, expected])
       : []

@@ -128,7 +128,11 @@ test('an archived note is listed and counted only in Archive and Conflicts, and 
   expect(ids(rowsOf(all, { kind: 'review' }, '', []))).toEqual(['done'])
   expect(ids(rowsOf(all, { kind: 'trash' }, '', []))).toEqual(['gone'])
   expect(sidebarCountsOf(all)).toEqual({
-    ...{ all: 1, pinned: 1, archive: 1, trash: 1, review: 1 },
+    all: 1,
+    pinned: 1,
+    archive: 1,
+    trash: 1,
+    review: 1,
     notebooks: [{ name: 'Work', notes: 1 }],
     tags: [{ tag: 'tax', notes: 1 }],
   })

@@ -53,7 +53,8 @@ test('rows and counts that follow changes equal those made from all notes', () =
 
 test('an edit keeps the other rows and the counts', () => {
   const before = new NoteMap().with(['a', 'b'].map((id) => [id, note(id)]))
-  const [rows, counts] = [rowsOf(before, { kind: 'all' }, '', []), sidebarCountsOf(before)]
+  const rows = rowsOf(before, { kind: 'all' }, '', [])
+  const counts = sidebarCountsOf(before)
   const after = before.with([['b', note('b', { updatedAt: '2026-02-01T00:00:00.000Z' })]])
   expect(rowsOf(after, { kind: 'all' }, '', [])[1]).toBe(rows[0])
   expect(sidebarCountsOf(after)).toBe(counts)

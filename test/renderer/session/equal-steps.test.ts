@@ -74,7 +74,8 @@ test('any two changes lead to one text, with all that only one of them inserted'
   fc.assert(
     fc.property(changesWith('A'), changesWith('B'), (local, remote) => {
       const mapped = mapOnce(local, remote)
-      const [here, there] = [local.apply(text), remote.apply(text)]
+      const here = local.apply(text)
+      const there = remote.apply(text)
       const merged = mapped.remote.apply(here)
       expect(mapped.local.apply(there).toString()).toBe(merged.toString())
       expect([times(merged, 'A'), times(merged, 'B')]).toEqual([

@@ -2,7 +2,8 @@ import { expect, onTestFinished, test, vi } from 'vitest'
 import { shortenParseSlices, sliceMs } from '../../../src-renderer/session/parse-slices.ts'
 
 test('the parser is stopped by input, or after `sliceMs` in one turn', async () => {
-  let [now, hasInput] = [0, false]
+  let now = 0
+  let hasInput = false
   const scheduling = { isInputPending: () => hasInput }
   vi.stubGlobal('navigator', { scheduling })
   const clock = vi.spyOn(performance, 'now').mockImplementation(() => now)

@@ -40,7 +40,8 @@ test('a text shown during startup catches up and then accepts edits', async () =
 test('an early text that arrives after the real one is ignored', async () => {
   const authority = new Authority('milk')
   const session = authority.session('window-1')
-  const [early, resumed] = [session.openEarly(), session.resume()]
+  const early = session.openEarly()
+  const resumed = session.resume()
   authority.waiting.pop()?.()
   await resumed
   new View(session).type(4, '!')
@@ -527,7 +528,8 @@ test.each([
 test.each([0, pushStepsMax])(
   'stored with %i steps in flight, none arrived: edits survive although another device made the same deletion',
   async (sent) => {
-    const [deleted, typed] = ['-'.repeat(pushStepsMax - 8), 'PIN 4711 and what was typed after it']
+    const deleted = '-'.repeat(pushStepsMax - 8)
+    const typed = 'PIN 4711 and what was typed after it'
     const authority = new Authority(`Title\n${deleted}`)
     const view = await openView(authority)
     authority.isCut = true

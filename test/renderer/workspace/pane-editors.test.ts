@@ -29,7 +29,8 @@ function scene(sessions = silentSessions()) {
 }
 
 test('a tab keeps its session while many notes are read in another, and loses it once closed', () => {
-  const [show, tab] = [scene(), tabOf('mine')]
+  const show = scene()
+  const tab = tabOf('mine')
   const [session] = show([tab])
   for (const id of many) show([tabOf(id), tab])
   expect(show([tab])[0]).toBe(session)
@@ -39,7 +40,8 @@ test('a tab keeps its session while many notes are read in another, and loses it
 
 test('an edit for the session of a closed pane goes to the session that is left, once that is open', async () => {
   const sessions = silentSessions()
-  const [show, left] = [scene(sessions), tabOf('mine')]
+  const show = scene(sessions)
+  const left = tabOf('mine')
   const [first, second] = show([left], [tabOf('mine')])
   const [toFirst, toSecond] = [first, second].map((each) =>
     vi.spyOn(each!, 'change').mockReturnValue(),
@@ -54,14 +56,17 @@ test('an edit for the session of a closed pane goes to the session that is left,
 })
 
 test('more tabs than the cache holds all keep their sessions', () => {
-  const [show, tabs] = [scene(), many.map(tabOf)]
+  const show = scene()
+  const tabs = many.map(tabOf)
   const visit = (tab: Tab) => show([tab, ...tabs.filter((each) => each !== tab)])[0]
   const sessions = tabs.map(visit)
   expect(tabs.filter((tab, at) => visit(tab) !== sessions[at])).toEqual([])
 })
 
 test('tabs of one note in two panes each keep their own session', () => {
-  const [show, left, right] = [scene(), tabOf('mine'), tabOf('mine')]
+  const show = scene()
+  const left = tabOf('mine')
+  const right = tabOf('mine')
   const [first] = show([left])
   const [, second] = show([tabOf('a'), left], [right])
   show([tabOf('a'), left], [tabOf('b'), right])

@@ -7,7 +7,8 @@ test('upper and lower case of a letter fold to the same value', () => {
   for (let code = 0; code < 0x1f000; code++) {
     if (code >= 0xd800 && code < 0xe000) continue
     const letter = String.fromCodePoint(code)
-    const [upper, lower] = [letter.toUpperCase(), letter.toLowerCase()]
+    const upper = letter.toUpperCase()
+    const lower = letter.toLowerCase()
     if ([...upper].length > 1 || [...lower].length > 1) continue
     const isOne = folded(upper) === folded(letter) && folded(lower) === folded(letter)
     if (!isOne) odd.push(code.toString(16))

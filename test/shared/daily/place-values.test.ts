@@ -58,8 +58,13 @@ test('any title stays that value in every style of property, and in its cell', (
     const filled = fill(template, title)
     const on = `on ${title}`
     expect(parse(filled.slice(4, filled.indexOf('\n---\n')))).toEqual({
-      ...{ a: title, b: on, c: title, d: ['x', title] },
-      ...{ e: [title], f: { g: on }, h: title },
+      a: title,
+      b: on,
+      c: title,
+      d: ['x', title],
+      e: [title],
+      f: { g: on },
+      h: title,
     })
     expect(`${parseMarkdown(filled)}`.match(/TableCell/g)).toHaveLength(4)
   }

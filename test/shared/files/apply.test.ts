@@ -25,7 +25,8 @@ import { encodeState } from '../../support/encode-state.ts'
 
 const at = '2026-05-01T10:00:00.000Z'
 const later = '2026-05-01T10:00:01.000Z'
-const [one, other] = ['a'.repeat(64), 'b'.repeat(64)]
+const one = 'a'.repeat(64)
+const other = 'b'.repeat(64)
 
 function named(path: string, hash = one, source = ''): NamedFile {
   return { source, path, hash, size: 3, type: 'image/png' }

@@ -20,9 +20,15 @@ test('only links that would reach another file are rewritten', () => {
 
 test('every link keeps its file, and the words stay', () => {
   const part = fc.constantFrom(
-    ...['![a](assets/my%20view.png)', '![](<../Oslo/assets/my view.png>)', '![[my view.png|200]]'],
-    ...['[map](map.pdf#page=2)', '<img src="assets/my view.png">', '[[A note]]', '![](gone.png)'],
-    ...['Plain words.', '\n\n'],
+    '![a](assets/my%20view.png)',
+    '![](<../Oslo/assets/my view.png>)',
+    '![[my view.png|200]]',
+    '[map](map.pdf#page=2)',
+    '<img src="assets/my view.png">',
+    '[[A note]]',
+    '![](gone.png)',
+    'Plain words.',
+    '\n\n',
   )
   const property = fc.property(fc.array(part), (parts) => {
     const text = parts.join(' ')

@@ -88,7 +88,9 @@ test.each([
   ['spoils the end of maths', `a\n$$\n${filler}$$`, 'x', '\n'],
   ['puts a quote above a callout', filler, '> a\n', `> [!tip] b\n\n${filler}`],
 ])('after typing that %s, the incremental parse equals a whole one', (_what, head, typed, tail) => {
-  const [before, after, at] = [head + tail, head + typed + tail, head.length]
+  const before = head + tail
+  const after = head + typed + tail
+  const at = head.length
   const change = { fromA: at, toA: at, fromB: at, toB: at + typed.length }
   const old = editorParser.parse(before)
   const fragments = TreeFragment.applyChanges(TreeFragment.addTree(old), [change])

@@ -140,7 +140,8 @@ test('parts with matching headers and mismatched content are not applied', () =>
 })
 
 test('a half-sent command is included in the state digest', () => {
-  const [one_, two_] = [new Entries(), new Entries()]
+  const one_ = new Entries()
+  const two_ = new Entries()
   one_.apply(entriesOf(long())[0] as Uint8Array)
   two_.apply(null)
   expect(digestHex(one_.state.digest)).not.toBe(digestHex(two_.state.digest))

@@ -170,7 +170,8 @@ test('damaged bytes are rejected, and a newer version is reported as newer', () 
 
 test('a part beyond its series, and a text longer than declared, are rejected', () => {
   const [first = new Uint8Array()] = entriesOf(create({ body: 'x'.repeat(entryBytesMax) }))
-  const [header, rest] = [first.subarray(0, 200), first.subarray(200)]
+  const header = first.subarray(0, 200)
+  const rest = first.subarray(200)
   const beyond = Buffer.from(header).toString('latin1').replace(',1,2]', ',3,2]')
   expect(decodeEntry(first).ok).toBe(true)
   expect(decodeEntry(Buffer.concat([Buffer.from(beyond, 'latin1'), rest])).ok).toBe(false)

@@ -2,7 +2,8 @@ import { expect, test } from 'vitest'
 import { at, command, create, Log, one } from './commands.ts'
 import { Desk } from './desk.ts'
 
-const [then, later] = ['2019-01-01T00:00:00.000Z', '2020-02-02T00:00:00.000Z']
+const then = '2019-01-01T00:00:00.000Z'
+const later = '2020-02-02T00:00:00.000Z'
 
 test('a note’s dates can be set separately, and a later edit sets the edit time to now', () => {
   const log = new Log()

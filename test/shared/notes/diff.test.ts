@@ -50,7 +50,8 @@ test('a line too long to compare keeps its common prefix and suffix', () => {
   expect(diff('begin end', `begin ${long} end`)).toEqual([6, [0, `${long} `], 3])
   expect(diff(`begin ${long} end`, 'begin end')).toEqual([6, [long.length + 1], 3])
   expect(diff(`begin ${long} end`, `begin ${long} END`)).toEqual([long.length + 7, [3, 'END']])
-  const [one, other] = ['y'.repeat(long.length + 1), 'z'.repeat(long.length + 1)]
+  const one = 'y'.repeat(long.length + 1)
+  const other = 'z'.repeat(long.length + 1)
   expect(diff(`a${one}b\n`, `a${other}b\n`)).toEqual([1, [one.length, other], 2])
 })
 
@@ -78,7 +79,8 @@ test('a diff of texts with long lines leads exactly from one to the other and ne
   const long = '😀x'.repeat(refineLengthMax / 3)
   fc.assert(
     fc.property(fc.array(text(6)), fc.array(text(6)), (one, other) => {
-      const [before, after] = [one.join(long), other.join(long)]
+      const before = one.join(long)
+      const after = other.join(long)
       const changes = diff(before, after)
       expect(splice(before, changes)).toBe(after)
       expect(misfit(changes, before)).toBe(null)
@@ -146,8 +148,11 @@ function rewritten(): fc.Arbitrary<{ readonly before: string; readonly after: st
   const fate = fc.constantFrom('stays', 'stays', 'grows', 'shrinks', 'becomes another')
   const word = fc.record({ length: fc.integer({ min: 1, max: 4 }), fate, at: fc.nat(4) })
   return fc.array(word, { minLength: 1, maxLength: 12 }).map((words) => {
-    let [letter, sign, fresh] = [0x100, 0x4e00, 0x1000]
-    let [before, after] = ['', '']
+    let letter = 0x100
+    let sign = 0x4e00
+    let fresh = 0x1000
+    let before = ''
+    let after = ''
     for (const { length, fate: what, at } of words) {
       const old = String.fromCharCode(...Array.from({ length }, () => letter++))
       const added = String.fromCharCode(fresh++)
@@ -188,7 +193,8 @@ test('a diff with more sections than a change allows is replaced by lines, or as
   const text = (lines: number, word: string) =>
     Array.from({ length: lines }, (_, n) => `${n}\n${word} b ${word} d ${word}\n`).join('')
   for (const lines of [sectionsMax / 6, sectionsMax / 2].map(Math.ceil)) {
-    const [before, after] = [text(lines, 'a'), text(lines, 'e')]
+    const before = text(lines, 'a')
+    const after = text(lines, 'e')
     const changes = diff(before, after)
     expect(parseChanges(changes)).not.toBe(null)
     expect(splice(before, changes)).toBe(after)

@@ -55,11 +55,10 @@ test('the order in which devices wrote is in neither the digest nor the record',
   log.apply(create())
   const last = log.note.seqs[one]
   if (last === undefined) throw new Error('it is counted')
-  const [a, b] = ['9007199254740990', '9007199254740991'] // too large for JavaScript to sort them itself
-  const [first, second] = [
-    { ...log.note, seqs: { [a]: last, [b]: last } },
-    { ...log.note, seqs: { [b]: last, [a]: last } },
-  ]
+  const a = '9007199254740990'
+  const b = '9007199254740991' // too large for JavaScript to sort them itself
+  const first = { ...log.note, seqs: { [a]: last, [b]: last } }
+  const second = { ...log.note, seqs: { [b]: last, [a]: last } }
   expect(noteFingerprint(first)).toEqual(noteFingerprint(second))
   expect(encodeNote(first)).toEqual(encodeNote(second))
 })

@@ -119,7 +119,8 @@ test('a record with an impossible retention point is rejected', () => {
 test('an edit that was made at a version which is forgotten meanwhile is merged, word for word', () => {
   const log = new Log()
   log.apply(create({ client: '1', body: 'start' }))
-  const [left, right] = [Desk.open(log, one), Desk.open(log, two)]
+  const left = Desk.open(log, one)
+  const right = Desk.open(log, two)
   right.type('start', ' mine')
   for (const word of [' a', ' b', ' c']) left.type('start', word).settle()
   left.editMetadata({ kind: 'forget', before: 4, text: textHash(log.note.body) }).settle()

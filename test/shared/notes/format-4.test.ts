@@ -23,7 +23,8 @@ import { encodeState } from '../../support/encode-state.ts'
 
 const noteId = '1'.repeat(32)
 const at = '2026-01-01T00:00:00.000Z'
-const [author, purger] = ['9007199254740001', '8007199254740002']
+const author = '9007199254740001'
+const purger = '8007199254740002'
 const entryOf = (command) => encodeCommand({ noteId, at, ...command }).value[0]
 const trash = entryOf({ kind: 'note.trash', client: purger, seq: 1 })
 const purge = entryOf({ kind: 'note.purge', client: purger, seq: 2 })

@@ -103,7 +103,8 @@ test('[D5] a command that may have been sent keeps its text, whatever others cha
 test('a command sent in a form that a crash lost is applied once', () => {
   const { log, mine, theirs } = begun('milk\n')
   mine.type('milk', '\noats').send()
-  const [note, saved] = [log.note, mine.pending]
+  const note = log.note
+  const saved = mine.pending
   theirs.type('milk\n', 'tea\n').settle()
   const [forgotten] = sync(mine).send()
   if (forgotten === undefined) throw new Error('nothing was sent')

@@ -52,8 +52,15 @@ test('tags added one after another are all kept', () => {
 test('an unsent creation absorbs later metadata edits', () => {
   const desk = Desk.create(new Log(), one, 'x')
   expect(draftOfDocument(desk.document)).toEqual({
-    ...{ title: null, text: 'x', tags: [], fields: {} },
-    ...{ origin: null, trashed: false, purged: false, createdAt: at, updatedAt: at },
+    title: null,
+    text: 'x',
+    tags: [],
+    fields: {},
+    origin: null,
+    trashed: false,
+    purged: false,
+    createdAt: at,
+    updatedAt: at,
   })
   desk.editMetadata({ kind: 'title', title: 'T' })
   expect(desk.pending.commands.map(({ kind }) => kind)).toEqual(['note.create', 'note.title'])
@@ -147,7 +154,9 @@ test('mapped changes fit their text, split no letter, and lead to one text', () 
     return compose(changes, [lengthAfter(changes)]) // joins neighbouring replacements
   }
   const property = fc.property(letters, fates, fates, (parts, one, other) => {
-    const [text, local, foreign] = [parts.join(''), changesOf(parts, one), changesOf(parts, other)]
+    const text = parts.join('')
+    const local = changesOf(parts, one)
+    const foreign = changesOf(parts, other)
     const mapped = mapBoth(text, local, foreign)
     expect(misfit(mapped.local, splice(text, foreign))).toBeNull()
     expect(misfit(mapped.foreign, splice(text, local))).toBeNull()
@@ -168,7 +177,8 @@ test.each([
 })
 
 test('a rewritten line gets no second line end if the other side only joins it to the next', () => {
-  const [text, rewritten] = ['old\nb\n', normalise([[3, 'new'], 3])]
+  const text = 'old\nb\n'
+  const rewritten = normalise([[3, 'new'], 3])
   expect(inBothOrders(text, rewritten, [3, [1], 2])).toEqual(['newb\n', 'newb\n'])
 })
 

@@ -293,14 +293,16 @@ test('merging a rewrite gives what rewriting the merged text gives', () => {
           write(() => part.text + end)(desk)
         }
       }
-      const [renamer, person] = [own.map(inBody), other.map(inBody)]
+      const renamer = own.map(inBody)
+      const person = other.map(inBody)
       const run = (start: string, a: readonly Step[], b: readonly Step[]) => {
         const { text, conflicts } = isRenamerFirst ? merged(start, a, b) : merged(start, b, a)
         return { text, conflicts }
       }
       const after = (steps: readonly Step[]) =>
         merged(base + end, [...steps, ...automatic], []).text
-      const [a, b] = [after(renamer), after(person)]
+      const a = after(renamer)
+      const b = after(person)
       // The same edits, had everybody used the new names from the start.
       const expected = run(after([]), [write(() => a)], [write(() => b)])
       expect(run(base + end, [...renamer, ...automatic], person)).toEqual(expected)

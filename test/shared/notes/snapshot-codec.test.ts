@@ -240,8 +240,15 @@ test('a single record gives its note back, and a cut one gives none', () => {
 test('ten thousand files are few records, and a later snapshot has only those in which one changed', () => {
   const state = fullState()
   const file = (n: number, changedAt: number): FileRecord => ({
-    ...{ source: '', path: `Größe ${n}.png`, hash: 'a'.repeat(64), size: n, type: 'image/png' },
-    ...{ state: 'active', client: one, at: '2026-01-01T00:00:00.000Z', changedAt },
+    source: '',
+    path: `Größe ${n}.png`,
+    hash: 'a'.repeat(64),
+    size: n,
+    type: 'image/png',
+    state: 'active',
+    client: one,
+    at: '2026-01-01T00:00:00.000Z',
+    changedAt,
   })
   for (let n = 0; n < 10_000; n++) putFile(state, file(n, 5))
   const before = freeze(state)

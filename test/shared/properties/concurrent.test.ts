@@ -32,7 +32,8 @@ function after(text: string, ...requests: readonly Request[]): string {
 function live(base: string, first: string, second: string, mark = neverMapped) {
   const log = new Log()
   Desk.create(log, '1009', base).settle()
-  const [mine, theirs] = [Desk.open(log, one), Desk.open(log, two)]
+  const mine = Desk.open(log, one)
+  const theirs = Desk.open(log, two)
   mine.document = mark(mine.edit(diff(base, second)).document)
   mine.send()
   theirs.edit(diff(base, first)).settle()

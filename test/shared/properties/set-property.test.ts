@@ -124,7 +124,8 @@ test('any change gives the requested value and keeps every byte around it', () =
     ' |-\n  x',
   )
   const property = fc.property(old, change, fc.constantFrom('\n', '\r\n'), (value, change, end) => {
-    const [head, tail] = ['---\n# top\nfirst:  1 # stays\nkey:', "\nlast: 'z'\n---\nText\n"]
+    const head = '---\n# top\nfirst:  1 # stays\nkey:'
+    const tail = "\nlast: 'z'\n---\nText\n"
     const { text } = changed((head + value + tail).replaceAll('\n', end), 'key', change)
     expect(text.startsWith(head.replaceAll('\n', end))).toBe(true)
     expect(text.endsWith(tail.replaceAll('\n', end))).toBe(true)

@@ -13,7 +13,11 @@ export function environmentOf(texts: Record<string, string>, self?: string) {
     const file = {
       kind: 'file',
       target: isNote ? { kind: 'note', id: path } : { kind: 'file', path, hash: '', type: text },
-      ...{ path, name, nameKey: naturalKey(name), ext: path.split('.').at(-1), size: text.length },
+      path,
+      name,
+      nameKey: naturalKey(name),
+      ext: path.split('.').at(-1),
+      size: text.length,
       folder: path.split('/').slice(0, -1).join('/'),
       vaultFolder: null,
       createdAt: '2024-01-01T12:00:00.000Z',

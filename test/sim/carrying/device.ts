@@ -79,7 +79,11 @@ export class Device {
     const online = () => (this.isStopped ? [] : world.online(id))
     this.peers = new Peers({ online, request: world.request(id) })
     this.proposer = new Proposer({
-      ...{ outbox, clock, isRemoved, failed, offload: noOffload },
+      outbox,
+      clock,
+      isRemoved,
+      failed,
+      offload: noOffload,
       propose: (entry) => ok(void (this.isLed && !this.isCut && world.propose(entry))),
       gate: new ProposalGate({ state, catchUp: async () => true, isRenaming: () => false }),
       waitFor: (carried) => waitOf(id, online(), carried),
@@ -89,7 +93,13 @@ export class Device {
     const { proposer, contact, peers } = this
     this.documents = new Documents(
       {
-        ...{ client: id, state, proposer, contact, clock, failed, offload: thread },
+        client: id,
+        state,
+        proposer,
+        contact,
+        clock,
+        failed,
+        offload: thread,
         random: seededRandom(1),
         longMerges: longMerges(thread),
         load: () => null,
@@ -119,7 +129,11 @@ export class Device {
     this.carrier = isOld
       ? null
       : new Carrier({
-          ...{ clock, peers, isRemoved, failed, notes: documents.carried },
+          clock,
+          peers,
+          isRemoved,
+          failed,
+          notes: documents.carried,
           pending: () => proposer.pending,
           isCutOff: () => contact.isCutOff,
           mayWrite: () => !isRemoved(id),

@@ -60,9 +60,17 @@ export class CarryingWorld {
     if (this.#old.size > 0) this.log.reads = 2
     // In percent of the steps or messages; `power` in percent of the disk's calls.
     this.#climate = {
-      ...{ loss: upTo(25), late: upTo(30), crash: upTo(4), power: upTo(3), snapshot: upTo(40) },
-      ...{ destroy: upTo(3), restore: dice.chance(15) ? 2 : 0, move: 2 + dice.below(8) },
-      ...{ hasRivals: dice.chance(40), purge: upTo(4), paste: dice.chance(3) ? 3 : 0 },
+      loss: upTo(25),
+      late: upTo(30),
+      crash: upTo(4),
+      power: upTo(3),
+      snapshot: upTo(40),
+      destroy: upTo(3),
+      restore: dice.chance(15) ? 2 : 0,
+      move: 2 + dice.below(8),
+      hasRivals: dice.chance(40),
+      purge: upTo(4),
+      paste: dice.chance(3) ? 3 : 0,
       steps: 60 + dice.below(140),
       people: upTo(100),
     }
@@ -96,7 +104,8 @@ export class CarryingWorld {
   }
 
   async #troubledStep(): Promise<void> {
-    const [dice, climate] = [this.#dice, this.#climate]
+    const dice = this.#dice
+    const climate = this.#climate
     const device = dice.pick([...this.#devices.values()])
     const { id } = device
     if (dice.chance(climate.move * 3)) this.#move(id, dice.pick([0, 1, 1, 2, 2, 3]))
@@ -112,7 +121,8 @@ export class CarryingWorld {
 
   /** Time passes for all. */
   async #pass(ms: number): Promise<void> {
-    const [dice, climate] = [this.#dice, this.#climate]
+    const dice = this.#dice
+    const climate = this.#climate
     this.#step++
     for (const device of this.#devices.values()) device.tick(ms)
     await turn()
@@ -191,7 +201,8 @@ export class CarryingWorld {
   }
 
   #propose(entry: Uint8Array): void {
-    const [dice, { loss, late }] = [this.#dice, this.#climate]
+    const dice = this.#dice
+    const { loss, late } = this.#climate
     if (!this.#isCalm && dice.chance(loss)) return
     this.#mail.push({ entry, due: this.#step + (dice.chance(late) ? dice.below(60) : 0) })
   }

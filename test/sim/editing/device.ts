@@ -215,7 +215,9 @@ export class Device {
 
   /** Shows the merges that the document has on their way, as they were made. */
   #merged({ offlineMerges, pending }: Document): void {
-    let [base, theirs, written] = ['', '', '']
+    let base = ''
+    let theirs = ''
+    let written = ''
     let committed: string | null = null
     let last = 0
     for (const { before, after: mine, result } of offlineMerges) {
@@ -234,7 +236,10 @@ export class Device {
       // Commands of one spell are merged with what the others had before the first of them. A choice in a review ends it.
       const between = pending.commands.slice(last, at)
       const isNew = between.some((each) => each.kind === 'note.change' && each.resolves)
-      if (base === '' || isNew || before !== written) [base, theirs] = [before, text]
+      if (base === '' || isNew || before !== written) {
+        base = before
+        theirs = text
+      }
       last = at
       written = mine
       this.#merges.made({ base, mine, theirs, merged: splice(text, result) })

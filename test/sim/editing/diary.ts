@@ -28,7 +28,9 @@ export interface DiaryOutcome {
 
 export function runDiary(seed: number): DiaryOutcome {
   const dice = new Dice(seed)
-  const [title, body, isNewestFirst] = [dice.pick(titles), dice.pick(bodies), dice.chance(30)]
+  const title = dice.pick(titles)
+  const body = dice.pick(bodies)
+  const isNewestFirst = dice.chance(30)
   const merges = new Merges(new Tokens())
   const devices = Array.from(
     { length: 2 + dice.below(2) },

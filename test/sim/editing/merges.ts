@@ -55,7 +55,9 @@ export class Merges {
  * but for those that the other changed or took out and the one left as and where they were. What nobody touched is there once.
  */
 function versionsOf({ base, mine, theirs }: Omit<Merge, 'merged'>): readonly string[] {
-  const [before, ours, others] = [linesIn(base), linesIn(mine), linesIn(theirs)]
+  const before = linesIn(base)
+  const ours = linesIn(mine)
+  const others = linesIn(theirs)
   const untouched = without(before, without(before, ours))
   const common = without(untouched, without(untouched, others))
   const moved = [...movedIn(before, ours, others), ...movedIn(before, others, ours)]
@@ -74,7 +76,8 @@ function labelsOf(
   other: readonly string[],
 ): readonly string[] {
   return before.filter((line, at) => {
-    const [above = '', below = ''] = [before[at - 1], before[at + 1]]
+    const above = before[at - 1] ?? ''
+    const below = before[at + 1] ?? ''
     if (isItem(line) || !isItem(above) || !isItem(below)) return false
     if (!one.includes(line) || other.includes(line) || one.includes(below)) return false
     const next = before.slice(at + 1).find((each) => other.includes(each))
@@ -92,7 +95,8 @@ function relistedIn(
     lines.slice(0, lines.indexOf(item)).findLast((line) => !isItem(line)) ?? ''
   return before.filter((line) => {
     if (!isItem(line) || !one.includes(line) || other.includes(line)) return false
-    const [was, is] = [leadIn(before, line), leadIn(one, line)]
+    const was = leadIn(before, line)
+    const is = leadIn(one, line)
     return was !== is && one.includes(was) && before.includes(is)
   })
 }
@@ -148,7 +152,8 @@ function movedIn(
   one: readonly string[],
   other: readonly string[],
 ): readonly string[] {
-  const [old, now] = [without(before, without(before, one)), without(one, without(one, before))]
+  const old = without(before, without(before, one))
+  const now = without(one, without(one, before))
   const isElsewhere = (line: string, at: number) => line !== old[at]
   const last = now.findLastIndex(isElsewhere)
   const isThere = (line: string) => {

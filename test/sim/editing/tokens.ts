@@ -52,7 +52,8 @@ export class Tokens {
     for (const token of texts.flatMap((text) => this.in(text))) {
       seen.set(token, (seen.get(token) ?? 0) + 1)
     }
-    let [lost, duplicated] = [0, 0]
+    let lost = 0
+    let duplicated = 0
     for (const token of this.#tokens) {
       const times = seen.get(token) ?? 0
       if (times > token.timesMax) duplicated++

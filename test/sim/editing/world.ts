@@ -99,7 +99,8 @@ export class World {
 
   #time(): string {
     this.#now++
-    const [minutes, seconds] = [Math.floor(this.#now / 60_000), Math.floor(this.#now / 1000) % 60]
+    const minutes = Math.floor(this.#now / 60_000)
+    const seconds = Math.floor(this.#now / 1000) % 60
     const two = (value: number) => String(value).padStart(2, '0')
     return `00:${two(minutes)}:${two(seconds)}.${String(this.#now % 1000).padStart(3, '0')}`
   }
@@ -127,7 +128,8 @@ export class World {
   }
 
   #step(device: Device): void {
-    const { climate, dice } = { climate: this.#climate, dice: this.#dice }
+    const climate = this.#climate
+    const dice = this.#dice
     if (dice.chance(climate.offline)) device.isOnline = !device.isOnline
     if (dice.chance(climate.crash)) this.#crash(device)
     if (dice.chance(climate.compaction)) this.#compact(device)
@@ -238,7 +240,8 @@ export class World {
 
   /** Proposals leave, some are lost, some come twice, all in any order; then the device hears some of the log. */
   #exchange(device: Device): void {
-    const { climate, dice } = { climate: this.#climate, dice: this.#dice }
+    const climate = this.#climate
+    const dice = this.#dice
     for (const entries of device.propose()) {
       if (dice.chance(climate.loss)) continue
       this.#mail.push(entries)
@@ -249,7 +252,8 @@ export class World {
   }
 
   #append(): void {
-    const { climate, dice } = { climate: this.#climate, dice: this.#dice }
+    const climate = this.#climate
+    const dice = this.#dice
     if (this.#mail.length === 0) return
     const at = dice.chance(70) ? 0 : dice.below(this.#mail.length)
     const [entries = []] = this.#mail.splice(at, 1)

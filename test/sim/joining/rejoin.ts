@@ -60,7 +60,8 @@ export async function rejoin(world: JoiningWorld): Promise<void> {
     await world.run(pollMs)
   }
   for (let round = 0; ; round++) {
-    const [usable, stuck]: [Machine[], Machine[]] = [[], []]
+    const usable: Machine[] = []
+    const stuck: Machine[] = []
     for (const machine of world.remaining) {
       ;((await isUsable(world, machine)) ? usable : stuck).push(machine)
     }

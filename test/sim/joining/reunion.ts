@@ -33,7 +33,8 @@ function lists({ members }: Status, { device }: Status): boolean {
 }
 
 async function areTogether(world: JoiningWorld, one: Machine, other: Machine): Promise<boolean> {
-  const [a, b] = [await statusOf(world, one.device), await statusOf(world, other.device)]
+  const a = await statusOf(world, one.device)
+  const b = await statusOf(world, other.device)
   // A copy has the id of its original.
   if (a === null || b === null || a.device.id === b.device.id) return false
   return a.cluster.id === b.cluster.id && lists(a, b) && lists(b, a)

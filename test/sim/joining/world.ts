@@ -243,7 +243,8 @@ export class JoiningWorld {
 
   /** Its directory is copied. Later the copy is started beside it, on another machine, or in its place, as from a backup. */
   async copy(machine: Machine): Promise<void> {
-    const [image, at] = [machine.disk.copy(), this.schedule.now]
+    const image = machine.disk.copy()
+    const at = this.schedule.now
     this.log(`the directory of ${machine.name} is copied`)
     await this.run(this.dice.below(20_000))
     this.isMaimed = true
@@ -355,7 +356,8 @@ export class JoiningWorld {
 
   /** Lets time pass until there is an answer; null: there was none in time, or it threw. */
   async ask<T>(pending: Promise<T> | undefined, ms: number): Promise<T | null> {
-    let [response, isOver] = [null as T | null, pending === undefined]
+    let response = null as T | null
+    let isOver = pending === undefined
     pending
       ?.then((given) => {
         response = given

@@ -28,7 +28,8 @@ export async function trySeeds(
   seeds: number,
   world: WorldName = 'group',
 ): Promise<Verdict> {
-  let [begun, violation] = [0, null as string | null]
+  let begun = 0
+  let violation = null as string | null
   const which = [world, '--first', '--seed', '1', '--seeds', String(seeds)]
   const args = ['--import', 'tsx', 'test/sim/main.ts', ...which]
   const limits = { directory, silenceMsMax: seedMsMax }
@@ -80,7 +81,8 @@ function watched(
       cwd: directory,
       stdio: ['ignore', 'pipe', 'pipe'],
     })
-    let [errors, isSilent] = ['', false]
+    let errors = ''
+    let isSilent = false
     const silence = setTimeout(() => {
       isSilent = true
       child.kill('SIGKILL')

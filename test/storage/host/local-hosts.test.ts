@@ -94,7 +94,12 @@ test('VPNs and virtual adapters of Windows, and the AirDrop links of macOS, are 
     'Ethernet 5': [at('192.168.1.7', false, '3c:52:82:aa:bb:cc')],
   }
   expect(localNetworks(adapters).map(({ kind }) => kind)).toEqual([
-    ...['tunnel', 'tunnel', 'inner', 'tunnel', 'tunnel', 'lan'],
+    'tunnel',
+    'tunnel',
+    'inner',
+    'tunnel',
+    'tunnel',
+    'lan',
   ])
   expect(localInterfaces(adapters).map(({ name }) => name)).toEqual(['Ethernet 5', 'Ethernet 4'])
 })

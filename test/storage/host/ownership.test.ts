@@ -14,7 +14,9 @@ import { Share } from '../../sim/joining/share.ts'
 
 /** A share with an owner whose clock stands still until it is moved. */
 async function scene() {
-  const [share, ownersClock, clock] = [new Share(), new ManualClock(), new ManualClock()]
+  const share = new Share()
+  const ownersClock = new ManualClock()
+  const clock = new ManualClock()
   const did: string[] = []
   const pass = async (ms: number, of = clock): Promise<void> => {
     for (let passed = 0; passed < ms; passed += 250) {

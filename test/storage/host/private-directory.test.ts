@@ -33,7 +33,9 @@ test('an open directory is closed when it is empty or ours, and left alone when 
     if (holding !== undefined) mkdirSync(join(path, holding))
     return path
   }
-  const [empty, ours, home] = [open('empty'), open('ours', 'wal'), open('home', 'letters')]
+  const empty = open('empty')
+  const ours = open('ours', 'wal')
+  const home = open('home', 'letters')
   for (const path of [empty, ours, home]) await privateDirectory(path)
   expect([empty, ours, home].map(modeOf)).toEqual([0o700, 0o700, 0o755])
 })

@@ -5,7 +5,8 @@ import { sleep } from '../../../src-shared/base/time-slices.ts'
 
 test.each([0, pauseMsMax])('loops that pause for %i ms let a file be read', async (ms) => {
   const slicesMax = 100
-  let [slices, isRead] = [0, false]
+  let slices = 0
+  let isRead = false
   let reading: Promise<unknown> | undefined
   const loop = async (): Promise<void> => {
     while (!isRead && slices++ < slicesMax) {

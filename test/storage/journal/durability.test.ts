@@ -106,7 +106,8 @@ test('[J5] a save in flight is not acknowledged when another disk operation fail
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
   await journal.save(hardState(1, 9), entries(1, 9))
-  const [snapshotSync, logSync] = [gate(), gate()]
+  const snapshotSync = gate()
+  const logSync = gate()
   disk.fault = async ({ verb, name }) => {
     if (verb !== 'sync') return null
     const isSnapshot = name.startsWith('snap/')

@@ -98,7 +98,8 @@ test.each([
       setImmediate(() => stations.get(message.to)?.replica.receive(message)) // the third hears nothing
     }
     for (const id of [1n, 2n]) stations.set(id, await stationOf(id, send))
-    const [leader, follower] = [stations.get(1n), stations.get(2n)]
+    const leader = stations.get(1n)
+    const follower = stations.get(2n)
     if (leader === undefined || follower === undefined) throw new Error('both are there')
     leader.replica.campaign()
     let largest = 0

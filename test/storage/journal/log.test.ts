@@ -373,7 +373,8 @@ test.each([
 })
 
 test('a file of another directory is recognised', async () => {
-  const [one, other] = [new LyingDisk(), new LyingDisk()]
+  const one = new LyingDisk()
+  const other = new LyingDisk()
   for (const [seed, disk] of [one, other].entries()) {
     const { journal } = await opened(disk, { seed })
     await journal.save(null, entries(1, 3))

@@ -21,7 +21,8 @@ test('each reader keeps its snapshot while newer ones come and go', async () => 
   const { journal } = await opened(disk)
   await journal.save(hardState(1, 9), entries(1, 9))
   await journal.saveSnapshot(metadata(1), state({ a: 'old'.repeat(1000) }), 0)
-  const [reader, second] = [await journal.openSnapshot(), await journal.openSnapshot()]
+  const reader = await journal.openSnapshot()
+  const second = await journal.openSnapshot()
   for (const n of [2, 3, 4]) {
     const records = state({ a: `${n}`.repeat(4000 * n) })
     await journal.saveSnapshot(metadata(n), records, 0)
@@ -130,10 +131,8 @@ test('a received snapshot with any byte changed, cut or added is rejected and ch
 })
 
 test('a received snapshot spliced from two similar ones is rejected at the seam', async () => {
-  const [one, other] = [
-    await donated(9, { a: 'one', b: 'x' }),
-    await donated(9, { a: 'ONE', b: 'x' }),
-  ]
+  const one = await donated(9, { a: 'one', b: 'x' })
+  const other = await donated(9, { a: 'ONE', b: 'x' })
   const seam = one.indexOf('bx') - 20
   const { journal } = await opened(new LyingDisk())
   const receiver = await journal.receiveSnapshot(metadata(9))
@@ -167,7 +166,8 @@ test('a snapshot with only its newest part, or with the parts of another, is rej
     if (reader === null || older === null) throw new Error('there is a snapshot')
     return { bytes: await bytesOf(reader, 4096), baseAt: reader.size - older.size }
   }
-  const [one, other] = [await donate('x'), await donate('y')]
+  const one = await donate('x')
+  const other = await donate('y')
   const { journal } = await opened(new LyingDisk())
   const arrived = async (bytes: Buffer): Promise<unknown> => {
     const receiver = await journal.receiveSnapshot(metadata(9))

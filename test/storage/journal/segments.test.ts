@@ -124,7 +124,8 @@ test('a log that contradicts itself is rejected: committed beyond its end, or of
 })
 
 test('a segment from another directory or from a diverged copy is detected', async () => {
-  const [local, foreign] = [new LyingDisk(), new LyingDisk()]
+  const local = new LyingDisk()
+  const foreign = new LyingDisk()
   await (await inSegments(local, 3)).close()
   await (await inSegments(foreign, 3, 1, 2)).close()
   const mixed = local.copy()
@@ -132,7 +133,8 @@ test('a segment from another directory or from a diverged copy is detected', asy
   expect(await openError(mixed)).toMatchObject({ kind: 'damaged' })
   const begun = new LyingDisk()
   await (await opened(begun, single)).journal.close()
-  const [one, other] = [begun.copy(), begun.copy()]
+  const one = begun.copy()
+  const other = begun.copy()
   await (await inSegments(one, 3, 1)).close()
   await (await inSegments(other, 3, 2)).close() // as many records, and as long
   one.tamper(segmentOf(2), other.files().get(segmentOf(2)) ?? null)
@@ -151,7 +153,8 @@ test('a log spliced from two diverged logs is rejected at the seam', async () =>
     await journal.save(null, entries(2, 2, 3))
     return { log: disk.files().get(name) ?? Buffer.alloc(0), seam, disk: disk.crash(() => false) }
   }
-  const [one, other] = [await write(1), await write(2)]
+  const one = await write(1)
+  const other = await write(2)
   expect(one.seam).toBe(other.seam)
   const { seam, disk } = one
   disk.tamper(name, Buffer.concat([one.log.subarray(0, seam), other.log.subarray(seam)]))

@@ -75,7 +75,9 @@ test('a chain of several files reads as the whole, none of them left out', async
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
   await journal.save(hardState(1, 9), entries(1, 9))
-  const [a, b, c] = ['a'.repeat(9000), 'b'.repeat(2500), 'c'.repeat(500)]
+  const a = 'a'.repeat(9000)
+  const b = 'b'.repeat(2500)
+  const c = 'c'.repeat(500)
   const requests: number[] = []
   const changed = (changes: Record<string, string | null>) => ({
     records(since: number) {
@@ -284,7 +286,8 @@ test('a valid snapshot of the same index is not mistaken for the one that the lo
     await journal.close()
     return disk
   }
-  const [disk, other] = [await write('thirty'), await write('another')]
+  const disk = await write('thirty')
+  const other = await write('another')
   disk.tamper(name, other.files().get(name) ?? null)
   const { journal, recovered, notices } = await opened(disk)
   expect({ snapshot: recovered.snapshot, first: recovered.entries[0]?.index }).toEqual({

@@ -37,7 +37,9 @@ test('a command dropped from the outbox is known to be committed before the log 
   const { id: other } = value(await again.writes.create(note('other'), now))
   const third = await restarted(again, log)
   expect([third.machine.index, visibleText(third, id), visibleText(third, other)]).toEqual([
-    ...[2, 'one two', 'other'],
+    2,
+    'one two',
+    'other',
   ])
 })
 
@@ -53,7 +55,9 @@ test('the next edit of the note keeps the recorded commit position', async () =>
   const document = (await restarted(desk, log)).documents.get(id)
   expect(document?.pending.commands).toMatchObject([{ kind: 'note.change', seq: 2 }])
   expect(document && draftOfDocument(document)).toMatchObject({
-    ...{ title: 'Title', tags: ['tag'], text: 'one two' },
+    title: 'Title',
+    tags: ['tag'],
+    text: 'one two',
   })
 })
 

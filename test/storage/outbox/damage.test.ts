@@ -29,7 +29,9 @@ beforeAll(async () => {
     history.get(id)?.push(null)
     await outbox.put(nothingOf(id))
   }
-  const [a, b, c] = [noteId(1), noteId(2), noteId(3)]
+  const a = noteId(1)
+  const b = noteId(2)
+  const c = noteId(3)
   await put(pendingNote(a, { baseText: text, commands: [typed(a, 1, 1, [[0, 'x'], 2340])] }))
   await put(pendingNote(b, { base: 0, commands: [created(b, text)] }))
   for (let rev = 2; rev < 6; rev++) {

@@ -14,7 +14,9 @@ import {
   typed,
 } from './examples.ts'
 
-const [a, b, c] = [noteId(1), noteId(2), noteId(3)]
+const a = noteId(1)
+const b = noteId(2)
+const c = noteId(3)
 
 test('an empty directory has nothing pending, and opening it writes nothing', async () => {
   const disk = new WatchedDisk()

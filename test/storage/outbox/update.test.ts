@@ -57,7 +57,8 @@ function stored(
 test('any sequence of puts is reproduced by reading the updates back', () => {
   fc.assert(
     fc.property(pendings, (states) => {
-      let [before, read] = [noneOf(id), noneOf(id)]
+      let before = noneOf(id)
+      let read = noneOf(id)
       for (const pending of states) {
         read = updated(read, [stored(before, pending)])
         expect(read).toEqual(pending)

@@ -9,7 +9,8 @@ import { dir, noteId, opened, pendingNote, reopened, typed } from './examples.ts
 
 const file = `${dir}/0000000001.log`
 const committed = { index: 9, term: 2, reporterTerm: 3 }
-const [a, b] = [noteId(1), noteId(2)]
+const a = noteId(1)
+const b = noteId(2)
 const header = { client: '7', seq: 2, at: '2026-01-01T00:00:00.000Z' }
 const purge = { kind: 'note.purge', noteId: a, ...header } as const
 const move = { kind: 'note.tags', noteId: b, ...header, add: ['new'], remove: ['old'] } as const
@@ -58,7 +59,8 @@ test.each([2, 3, 4, 5])(
   async (version) => {
     const disk = await diskWith(fixture(version))
     expect(decodeHeader(disk.get(file))?.version).toBe(version)
-    const [purged, moved] = [states(version)[0], states(version).at(-1)]
+    const purged = states(version)[0]
+    const moved = states(version).at(-1)
     const first = await opened(disk)
     expect([first.pending, first.committed, first.notices]).toEqual([
       [purged, moved],

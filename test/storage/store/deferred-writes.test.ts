@@ -9,7 +9,8 @@ const keyMs = 100
 
 /** When the disk is first asked for anything while somebody types for so long, in ms, and how many timers that took. */
 async function firstWrite(typingMs: number) {
-  const [clock, disk] = [new ManualClock(), new LyingDisk()]
+  const clock = new ManualClock()
+  const disk = new LyingDisk()
   const timers = vi.spyOn(clock, 'after')
   const fault = vi.fn(() => null)
   disk.fault = fault

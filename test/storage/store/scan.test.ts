@@ -2,7 +2,8 @@ import { expect, test } from 'vitest'
 import { inParallel } from '../../../src-main/storage/store/scan.ts'
 
 test('concurrency stays within the limit', async () => {
-  let [busy, busiest] = [0, 0]
+  let busy = 0
+  let busiest = 0
   const done: number[] = []
   await inParallel([1, 2, 3, 4, 5, 6, 7], 3, async (item) => {
     busy += 1

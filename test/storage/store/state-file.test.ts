@@ -161,7 +161,8 @@ test('after a flipped byte or a cut at any place, a start has the right state', 
   await type(bench, 2, ' more')
   await bench.machine.db.write()
   await bench.restart()
-  const [disk, bytes] = [bench.disk.copy(), stored(bench)]
+  const disk = bench.disk.copy()
+  const bytes = stored(bench)
   const starts = new Set()
   for (let offset = 0; offset < bytes.length; offset += 7) {
     const flipped = Buffer.from(bytes)
@@ -253,8 +254,17 @@ test.each([undefined, null, [5, [0, '!']]])('a row keeps every field (changes: %
   const { imported, ...origin } = originAt('a/b.md', true)
   const later = '2031-01-01T00:00:00.000Z'
   const note = asEvicted({
-    ...{ id: noteId(1), rev: 3, index: 9, chain: 'c'.repeat(64), title: 'Title', trashed: true },
-    ...{ tags: ['a'], fields: { pinned: true }, createdAt: at, updatedAt: later, recent: [] },
+    id: noteId(1),
+    rev: 3,
+    index: 9,
+    chain: 'c'.repeat(64),
+    title: 'Title',
+    trashed: true,
+    tags: ['a'],
+    fields: { pinned: true },
+    createdAt: at,
+    updatedAt: later,
+    recent: [],
     body: '---\ntags: [b]\n---\n![](pic.png) [web](https://example.com)',
     origin: { ...origin, imported: changes === undefined ? imported : { ...imported, changes } },
     seqs: { 7: { seq: 1, at, rev: 1, index: 2 }, 8: { seq: 2, at: later, rev: 3, index: 9 } },

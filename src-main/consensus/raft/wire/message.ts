@@ -99,8 +99,14 @@ function writeNested<T>(
 /** Fields may come in any order. For a repeated scalar the last value wins; repeated snapshots are merged. */
 export function readMessage(reader: Reader): AnyMessage {
   let type: AnyMessageType = 'MsgHup'
-  let [to, from, vote] = [nobody, nobody, nobody]
-  let [term, logTerm, index, commit, rejectHint] = [0, 0, 0, 0, 0]
+  let to = nobody
+  let from = nobody
+  let vote = nobody
+  let term = 0
+  let logTerm = 0
+  let index = 0
+  let commit = 0
+  let rejectHint = 0
   let reject = false
   let context: Uint8Array | null = null
   let snapshot: SnapshotParts | null = null

@@ -128,7 +128,8 @@ export class ProgressReports {
   }
 
   #infoOf(id: DeviceId): Pick<StatusRow, 'hours' | 'silence' | 'isJoining'> {
-    const [hours, silence] = [this.#ports.hours.of(id), this.#ports.hours.silence(id)]
+    const hours = this.#ports.hours.of(id)
+    const silence = this.#ports.hours.silence(id)
     return {
       ...(hours === null ? {} : { hours }),
       ...(silence === null ? {} : { silence }),

@@ -109,7 +109,8 @@ export class ParcelSender {
   /** Takes notes from the end of `waiting`, as many as one offer holds. */
   #nextOffer(waiting: OpenNote[]): readonly Offered[] {
     const offered: Offered[] = []
-    let [count, length] = [0, 0]
+    let count = 0
+    let length = 0
     while (count < offerKeysMax && length < offerLengthMax) {
       const open = waiting.pop()
       if (open === undefined) break
@@ -140,7 +141,8 @@ export class ParcelSender {
     if (answers === null) return null
     const held = offered.filter((_, at) => answers[at]?.length === 0)
     const sent = offered.flatMap((each, at) => {
-      const [{ carried }, wanted] = [each.document.pending, new Set(answers[at])]
+      const { carried } = each.document.pending
+      const wanted = new Set(answers[at])
       if (carried === undefined || wanted.size === 0) return []
       return [{ each, shipment: toShipment(each.document, carried, wanted) }]
     })

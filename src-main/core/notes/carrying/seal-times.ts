@@ -24,7 +24,8 @@ export class SealTimes {
   watch(notes: Iterable<OpenNote>, now: number): void {
     for (const open of notes) {
       const unsealed = unsealedOf(open.document.pending)
-      const [seq = 0, last] = [unsealed[0]?.seq, unsealed.at(-1)]
+      const seq = unsealed[0]?.seq ?? 0
+      const last = unsealed.at(-1)
       const known = this.#typing.get(open)
       if (last === undefined) this.#typing.delete(open)
       else if (known?.last !== last) {

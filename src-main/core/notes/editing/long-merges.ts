@@ -40,7 +40,8 @@ export function sharing(copy: Document, before: Document, note: Note | null): Do
   const shared = (parcel: Parcel): Parcel => {
     const known = held.get(keyOf(parcel.command))
     if (known === undefined || known.isDisplaced !== parcel.isDisplaced) return parcel
-    const [from, knownFrom] = [parcel.from, known.from]
+    const from = parcel.from
+    const knownFrom = known.from
     return (from && knownFrom ? areEqual(from, knownFrom) : from === knownFrom) ? known : parcel
   }
   const { next, checkpoints } = copy.replay

@@ -59,7 +59,8 @@ export interface Made {
  */
 export function renumberWaiters({ document, waiters }: OpenNote, before: PendingNote): void {
   const { commands } = document.pending
-  const [first, last] = [commands[0], commands.at(-1)]
+  const first = commands[0]
+  const last = commands.at(-1)
   const was = before.commands.findLast(({ at, kind }) => at === last?.at && kind === last.kind)
   if (first === undefined || last === undefined || was === undefined) return
   const shift = last.seq - was.seq

@@ -148,8 +148,16 @@ export class Renames {
     const id = 'id' in change ? change.id : newEpoch(random)
     if (from === to) return ok({ id, notes: [] })
     const job: RenameJob = {
-      ...{ id, what, from, to, at: clock.wall(), seen: state().renames.at(-1)?.index ?? 0 },
-      ...{ stage: 'moving', checked: applied(), visibleAt: null, knownSince: {} },
+      id,
+      what,
+      from,
+      to,
+      at: clock.wall(),
+      seen: state().renames.at(-1)?.index ?? 0,
+      stage: 'moving',
+      checked: applied(),
+      visibleAt: null,
+      knownSince: {},
     }
     this.lateTexts.made(id, job.checked)
     // The oldest are dropped, and those are being watched: `#renameBlocker` limits the others.

@@ -61,7 +61,8 @@ export function droppedTags(before: Document, after: Document): readonly string[
   const end = frontMatterOf(before.text)?.end ?? 0
   if (after.text.startsWith(before.text.slice(0, end)) || frontMatterOf(after.text) === null)
     return []
-  const [was, is] = [propertyTagsOf(before.text), propertyTagsOf(after.text)]
+  const was = propertyTagsOf(before.text)
+  const is = propertyTagsOf(after.text)
   const own = draftOfDocument(after)?.tags ?? []
   return own.filter((tag) => hasName(was, tag) && !hasName(is, tag))
 }

@@ -55,7 +55,8 @@ export function chosenText(
 /** Leaves out the sentences and lines that were added at the edges of a single passage. */
 function narrowed(excerpt: Excerpt, original: string): Excerpt {
   if (excerpt.text === original) return excerpt
-  const [before, after] = [splitText(original).passages, splitText(excerpt.text).passages]
+  const before = splitText(original).passages
+  const after = splitText(excerpt.text).passages
   const [best] = before.length === 1 ? pairedByWords(before, after).values() : []
   if (best === undefined) return excerpt
   return { from: excerpt.from + best.from, to: excerpt.from + best.to, text: best.text }
@@ -64,10 +65,12 @@ function narrowed(excerpt: Excerpt, original: string): Excerpt {
 /** A passage that is removed takes the smaller of the gaps beside it along. */
 function edited(text: string, edits: readonly Replacement[]): string {
   const breaksIn = (gap: string): number => gap.split('\n').length
-  let [result, rest] = [text, text.length]
+  let result = text
+  let rest = text.length
   for (const { from, to, insert } of edits.toSorted((a, b) => b.from - a.from)) {
     if (from > rest || (from === to && insert === '')) continue
-    let [left, right] = [result.slice(0, from), result.slice(Math.min(to, rest))]
+    let left = result.slice(0, from)
+    let right = result.slice(Math.min(to, rest))
     if (insert === '') {
       const before = left.slice(left.trimEnd().length)
       const after = /^(?:\s*\n|\s*)/.exec(right)?.[0] ?? ''

@@ -46,7 +46,8 @@ export function passagesIn({ text, passages }: SplitText, range: Span): readonly
       firstWhere(passages, ({ from }) => from >= range.to),
     )
     .map((each) => {
-      const [from, to] = [Math.max(each.from, range.from), Math.min(each.to, range.to)]
+      const from = Math.max(each.from, range.from)
+      const to = Math.min(each.to, range.to)
       return { ...each, from, to, text: text.slice(from, to) }
     })
 }
@@ -90,7 +91,8 @@ function rewordingsOf(base: SplitText, side: SplitText): ReadonlyMap<number, Pas
     one.passages.filter(({ key }) => !other.counts.has(key))
   const found = new Map<number, Passage>()
   for (const [original, version] of pairedByWords(onlyIn(base, side), onlyIn(side, base))) {
-    const [old, words] = [wordsOf(original), new Set(wordsOf(version))]
+    const old = wordsOf(original)
+    const words = new Set(wordsOf(version))
     if (old.filter((word) => words.has(word)).length * 2 > old.length)
       found.set(original.from, version)
   }

@@ -97,7 +97,8 @@ function byPassage(
   for (const [version, place] of pairedByWords(unplaced, combined)) places.set(version, place)
   const swaps: Swap[] = []
   for (const [version, rival] of pairs) {
-    const [kept, dropped] = [places.get(version), places.get(rival)]
+    const kept = places.get(version)
+    const dropped = places.get(rival)
     const only = kept ?? dropped
     if (frame.test(version.text)) continue
     if (only === undefined) return null
@@ -140,7 +141,8 @@ function inPlaceOf(place: Passage, version: Passage): string {
 
 /** The chosen side's text, with what the other side added, moved here or edited without dispute. */
 function completedSide({ base, own, other, chosen, rejected, merged }: Dispute): string {
-  const [passages, standing] = [passagesOf(chosen), passagesOf(merged)]
+  const passages = passagesOf(chosen)
+  const standing = passagesOf(merged)
   const [here, inRange] = [passages, standing].map((all) => countsOf(all.map(({ key }) => key)))
   const isElsewhere = ({ key }: Passage): boolean =>
     !inRange?.has(key) && (merged.whole.counts.get(key) ?? 0) >= (chosen.whole.counts.get(key) ?? 0)

@@ -97,7 +97,8 @@ async function find(
   id: NoteId,
   words: string,
 ) {
-  const [read, document] = [await historyView.whole(id), await historyView.document(id)]
+  const read = await historyView.whole(id)
+  const document = await historyView.document(id)
   if (read === null || !document?.note) return fail(noSuchNote)
   const history = historyWith(read, document.note)
   const query = readDeletedQuery(words)

@@ -33,7 +33,8 @@ export function reinsertion(
   const after = splice(old, made)
   const since = composed(after, later)
   const today = splice(after, since)
-  const [first, second] = [replacementsOf(old, made), replacementsOf(after, since)]
+  const first = replacementsOf(old, made)
+  const second = replacementsOf(after, since)
   const place = (at: number): number => mapped(mapped(at, first), second)
   const hits = first.filter(({ from, to }) => from < match.to && match.from < to)
   const gone = {
@@ -49,7 +50,8 @@ export function reinsertion(
   if (hit?.insert === '' && hits.length === 1) {
     // A plain deletion is taken back exactly, if what stood on both sides of it still does.
     const at = place(hit.from)
-    const [left, right] = [Math.max(1, hit.from - gone.from), Math.max(1, gone.to - hit.to)]
+    const left = Math.max(1, hit.from - gone.from)
+    const right = Math.max(1, gone.to - hit.to)
     const around = (text: string, from: number, to: number): string =>
       `${text.slice(Math.max(0, from - left), from)}\0${text.slice(to, to + right)}`
     if (around(old, hit.from, hit.to) === around(today, at, at)) {

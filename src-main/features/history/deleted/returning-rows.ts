@@ -53,7 +53,8 @@ export function returningRows(
   at: number,
 ): { readonly at: number; readonly insert: string } | null {
   if (!old.slice(gone.from, gone.to).includes('|')) return null
-  const [before, now] = [tableAt(old, gone.from), tableAt(today, at)]
+  const before = tableAt(old, gone.from)
+  const now = tableAt(today, at)
   if (before === null || now === null) return null
   if (gone.from < before.delimiter.to || gone.to > (before.rows.at(-1)?.to ?? 0)) return null
   const columns = columnsOf(before.names, now.names)

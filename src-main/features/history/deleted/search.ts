@@ -92,14 +92,16 @@ export class DeletedSearch {
   }
 
   #isKept({ noteId, rev }: DeletedMatch): boolean {
-    const [note, document] = [this.#ports.notes().get(noteId), this.#ports.documents.get(noteId)]
+    const note = this.#ports.notes().get(noteId)
+    const document = this.#ports.documents.get(noteId)
     if (note === undefined || (document !== undefined && isPurging(document))) return false
     return rev >= oldestShownRev(note, document)
   }
 
   async #searchNote(noteId: NoteId, query: DeletedQuery): Promise<void> {
     const read = await this.#read(noteId)
-    const [note, open] = [this.#ports.notes().get(noteId), this.#ports.documents.get(noteId)]
+    const note = this.#ports.notes().get(noteId)
+    const open = this.#ports.documents.get(noteId)
     if (note === undefined) return
     this.#isComplete &&= read?.isComplete === true
     if (read === null) return

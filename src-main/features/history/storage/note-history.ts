@@ -65,7 +65,8 @@ export function historyOf(
   const texts = new Map<number, string>([[note.rev, note.body]])
   const renames = new Map<number, Rename[]>()
   const authors = new Authors(authorOf)
-  let [rev, isImported] = [0, false]
+  let rev = 0
+  let isImported = false
   for (const frame of frames) {
     if (frame.kind === 'gap' || frame.kind === 'start') rev = frame.rev
     else if (frame.kind === 'text') texts.set(frame.rev, frame.body)

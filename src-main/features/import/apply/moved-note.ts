@@ -32,7 +32,8 @@ export function followingMove(
   const title = splitNoteEnding(nameOf(note.path)).stem
   const fields = notebook === null ? names : { ...names, notebook }
   const named = (at: typeof origin) => namesOf({ id, origin: at, fields, title, createdAt })
-  const [before, after] = [named(origin), named(origin && { ...origin, path })]
+  const before = named(origin)
+  const after = named(origin && { ...origin, path })
   if (target === notebook && before.name === after.name) return { settings: [], undo: [] }
   const paths = [before, { folder: target ?? '', name: after.name, since: now }]
   return {

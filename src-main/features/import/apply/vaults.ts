@@ -38,7 +38,8 @@ export class Vaults {
   }
 
   #find(source: string, path: string): Vault | null {
-    const [own, top] = [this.#source, this.#top]
+    const own = this.#source
+    const top = this.#top
     const vault = { source, inFile: '', inOrigin: '', isNamed: false }
     if (`${source}/` === top) return { ...vault, inFile: top, isNamed: true }
     if (source === own) return { ...vault, isNamed: own !== '' }

@@ -192,7 +192,8 @@ export class Unpacking {
   }
 
   #checkSizes(entries: readonly SourceEntry[]): void {
-    let [texts, files] = [0, 0]
+    let texts = 0
+    let files = 0
     for (const { path, size } of entries) {
       if (!isNoteFile(path)) files += size
       else if (size <= mergedBodyBytesMax + 3) texts += size // a longer one is rejected unread

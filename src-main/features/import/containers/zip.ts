@@ -167,7 +167,8 @@ async function* streamed(packed: Packed): AsyncGenerator<Uint8Array> {
     const data = chunksOf(await dataOf(packed))
     const inflate = () => createInflateRaw({ chunkSize: 128 * 1024 })
     const source = () => Readable.from(data, { objectMode: false })
-    let [size, sum] = [0, 0]
+    let size = 0
+    let sum = 0
     for await (const chunk of packed.isStored ? data : pipeline(source(), inflate(), () => {})) {
       size += chunk.length
       if (size > packed.size) throw new TextError(wrongSize)

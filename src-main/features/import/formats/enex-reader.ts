@@ -217,7 +217,8 @@ class Base64File {
   /** The hash is "" if there were no bytes. */
   end(): Pick<EnexResource, 'hash' | 'bytes'> {
     const unpadded = Buffer.from(this.#rest, 'base64')
-    const [held, spilled] = [this.#held, this.#scratch.since(this.#start)]
+    const held = this.#held
+    const spilled = this.#scratch.since(this.#start)
     const isEmpty = this.heldBytes + spilled.size + unpadded.length === 0
     async function* bytes(): AsyncGenerator<Uint8Array> {
       yield* held

@@ -86,7 +86,8 @@ async function titlesIn(entries: readonly SourceEntry[]): Promise<Titles> {
   for (const entry of entries) {
     try {
       for await (const note of readEnex(entry, null)) {
-        const [path, key] = [paths.add(notebookOf(entry), titleOf(note)), titleKey(titleOf(note))]
+        const path = paths.add(notebookOf(entry), titleOf(note))
+        const key = titleKey(titleOf(note))
         titles.set(key, titles.has(key) ? null : path)
       }
     } catch (cause) {

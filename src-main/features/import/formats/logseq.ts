@@ -143,7 +143,8 @@ const task = /^(\s*- )(#{1,6} )?(TOD[O]|LATER|NOW|DOING|WAIT|WAITING|IN-PROGRESS
 function convertBlocks(body: string): { text: string; ids: { id: string; text: string }[] } {
   const lines: string[] = []
   const ids: { id: string; text: string }[] = []
-  let [first, isCode] = [0, false]
+  let first = 0
+  let isCode = false
   for (const line of body.split('\n')) {
     const isFence = /^\s*(- )?```[^`]*$/.test(line)
     const id = isCode ? undefined : /^\s*id:: ([0-9a-f-]{36})\s*$/.exec(line)?.[1]

@@ -32,7 +32,8 @@ export function prepareNotionPage(root: HtmlElement, properties: PageProperties)
   ])
     remove(element)
   for (const box of withClass(root, 'div', 'checkbox')) {
-    const [item, isOn] = [closest(box, /^(LI|TD)$/), hasClass(box, 'checkbox-on')]
+    const item = closest(box, /^(LI|TD)$/)
+    const isOn = hasClass(box, 'checkbox-on')
     if (item?.nodeName !== 'LI') replaceByMarkdown(box, isOn ? '☑' : '☐')
     else {
       item.setAttribute(checkedAttribute, String(isOn))

@@ -3,7 +3,8 @@ import { outsideCode } from '../text/rewriting.ts'
 
 /** Converts a page in Org mode to the Markdown that Logseq would have written for it. */
 export function orgToOutline(org: string): string {
-  let [indent, isCode] = ['', false]
+  let indent = ''
+  let isCode = false
   const lines = org.split('\n').flatMap((line) => {
     const fence = /^\s*#\+(begin|end)_(?:src|example)\s*(\S*)/i.exec(line)
     if (fence !== null) isCode = fence[1]?.toLowerCase() === 'begin'

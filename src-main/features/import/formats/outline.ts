@@ -61,7 +61,8 @@ export function convertOutline(
   }
   const macro = (name: string, argument: string) =>
     String.raw`\{\{\{?\s*(?:\[\[)?(?:${name})(?:\]\])?:?\s*${argument}\s*\}\}\}?`
-  const [block, page] = [String.raw`\(\((${idPattern})\)\)`, String.raw`\[\[([^\[\]\n]{1,300})\]\]`]
+  const block = String.raw`\(\((${idPattern})\)\)`
+  const page = String.raw`\[\[([^\[\]\n]{1,300})\]\]`
   const label = String.raw`\[([^\[\]\n]{1,300})\]`
   const rules: readonly (readonly [string, (...groups: string[]) => string])[] = [
     [macro('embed(?:-path|-children)?', block), (id) => blockLink(id, null, true)],

@@ -85,7 +85,8 @@ async function copiesIn(
     const contents = [...asObjects(activeNotes), ...asObjects(trashedNotes)].map(({ content }) =>
       asText(content),
     )
-    const [texts, titles] = [new Set(contents.map(bare)), new Set(contents.map(firstLine))]
+    const texts = new Set(contents.map(bare))
+    const titles = new Set(contents.map(firstLine))
     for (const entry of source.entries) {
       const isBeside = [root, joinPath(root, 'trash')].includes(folderOf(entry.path))
       const text =

@@ -164,7 +164,8 @@ function* convert(id: string, path: string, { items, notes, tags }: Backup): Gen
       .filter((other) => notes.has(other)),
   )
   const references: References = (kind, other) => {
-    const [target, content] = [notes.get(other), contentOf(items.get(other))]
+    const target = notes.get(other)
+    const content = contentOf(items.get(other))
     const name = asText(content.title ?? content.name) || other
     unmentioned.delete(other)
     if (target !== undefined)

@@ -190,7 +190,8 @@ function* convert(
   }
   const dates = datesOf(times, bundle.text)
   const tags = [...metadata.tags, ...converted.tags]
-  const [pinned, trashed] = [Boolean(bear?.pinned), Boolean(bear?.trashed)]
+  const pinned = Boolean(bear?.pinned)
+  const trashed = Boolean(bear?.trashed)
   yield* missing.itemsOf(
     { path, key, title, text, tags, ...dates, pinned, archived: Boolean(bear?.archived), trashed },
     metadata.warnings,

@@ -18,7 +18,8 @@ export function wideEncodingOf(bytes: Uint8Array): string | null {
   const head = bytes.subarray(0, 512)
   if (head.length < 4 || !head.includes(0)) return null
   const zeros = (side: number) => head.filter((byte, at) => byte === 0 && at % 2 === side).length
-  const [even, odd] = [zeros(0), zeros(1)]
+  const even = zeros(0)
+  const odd = zeros(1)
   if (Math.max(even, odd) < Math.max(2, head.length / 8) || Math.min(even, odd) > 0) return null
   return odd > even ? 'UTF-16LE' : 'UTF-16BE'
 }

@@ -5,7 +5,8 @@
  */
 import type { HtmlElement } from '../../../../src-shared/html/dom.ts'
 
-const [elementType, textType] = [1, 3]
+const elementType = 1
+const textType = 3
 const selectors = new Map<string, readonly string[]>()
 
 class LightDocument {
@@ -195,7 +196,8 @@ export function parseWellFormed(markup: string): HtmlElement | null {
   const html = markup.includes('\r') ? markup.replace(/\r\n?/g, '\n') : markup
   const document = new LightDocument()
   const root = document.createElement('html')
-  let [open, isUnderstood] = [root, true]
+  let open = root
+  let isUnderstood = true
   const decoded = (text: string): string =>
     !text.includes('&')
       ? text

@@ -144,7 +144,9 @@ export async function* readJson(
 
 function untilLastRecord(text: string, depth: number): string {
   const closers: string[] = []
-  let [end, closing, isInString] = [0, '', false]
+  let end = 0
+  let closing = ''
+  let isInString = false
   for (let at = 0; at < text.length; at++) {
     const letter = text[at]
     if (letter === '"') isInString = !isInString
@@ -152,7 +154,10 @@ function untilLastRecord(text: string, depth: number): string {
     else if (letter === '{' || letter === '[') closers.push(letter === '{' ? '}' : ']')
     else if (letter === '}' || letter === ']') {
       closers.pop()
-      if (closers.length <= depth) [end, closing] = [at + 1, closers.toReversed().join('')]
+      if (closers.length <= depth) {
+        end = at + 1
+        closing = closers.toReversed().join('')
+      }
     }
   }
   return text.slice(0, end) + closing

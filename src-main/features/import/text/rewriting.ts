@@ -22,7 +22,8 @@ export function relink(text: string, change: (link: MarkdownLink) => string | nu
 /** Applies `change` to the parts of the text that are not code or maths. */
 export function outsideCode(text: string, change: (part: string) => string): string {
   if (!/[`$]|~~~|^(?: {4}|\t)/m.test(text)) return change(text)
-  let [changed, end] = ['', 0]
+  let changed = ''
+  let end = 0
   parseMarkdown(text).iterate({
     enter: ({ name, from, to }) => {
       if (!/^(InlineCode|FencedCode|CodeBlock|InlineMath|DisplayMath|MathBlock)$/.test(name))

@@ -67,7 +67,8 @@ export function itemsOf({ items, text }: Draft): readonly string[] {
 export function numberError(text: string): string {
   if (!isAmbiguousNumber(text))
     return t('Enter a number such as 1200 or {fraction}.', { fraction: editedNumber(3.5) })
-  const [whole, fraction] = [text.replace('.', ''), editedNumber(Number(text))]
+  const whole = text.replace('.', '')
+  const fraction = editedNumber(Number(text))
   return t('“{text}” can mean {whole} or {fraction}. Enter one of these.', {
     text,
     whole,
@@ -126,7 +127,8 @@ export function changeOf(
     const [old, typed] = [before?.text, draft.text].map((text) => text?.replace(/\r\n?/g, '\n'))
     return old?.trim() === typed?.trim() ? ok(null) : scalarChange(cell, column, draft, isInsisted)
   }
-  const [old, items] = [before?.items ?? [], itemsOf(draft)]
+  const old = before?.items ?? []
+  const items = itemsOf(draft)
   const add = [...new Set(items)].filter((item) => !old.includes(item))
   const remove = [...new Set(old)].filter((item) => !items.includes(item))
   const merged = [...new Set([...old.filter((item) => items.includes(item)), ...add])]

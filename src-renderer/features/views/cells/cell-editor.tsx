@@ -76,12 +76,14 @@ export function CellEditor({ editing }: { readonly editing: Editing }) {
 
   const timeField = () => box.current?.querySelector<HTMLInputElement>('[type="time"]')
   const draft = (): Draft => {
-    const [text, time] = [field.current?.value ?? '', timeField()?.value]
+    const text = field.current?.value ?? ''
+    const time = timeField()?.value
     return { type: editing.draft.type, text: text && time ? `${text}T${time}` : text, items }
   }
   /** A date or a time that is half typed has no value, and must not clear the old one. */
   const incomplete = (): Refusal | null => {
-    const [date, time] = [field.current, timeField()]
+    const date = field.current
+    const time = timeField()
     if (date?.validity.badInput || (time?.value && !date?.value))
       return { reason: t('The date is incomplete.'), insist: null, draft: null }
     if (!time?.validity.badInput) return null

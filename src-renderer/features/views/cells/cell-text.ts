@@ -43,7 +43,8 @@ function durationText(ms: number): string {
   const first = units.findIndex(([unit, size]) => length >= (unit === 'month' ? 2 : 1) * size)
   const words = (count: number, unit: string): string =>
     count.toLocaleString(currentLocale(), { style: 'unit', unit, unitDisplay: 'long' })
-  const [large, small] = [units[first], units[first + 1]]
+  const large = units[first]
+  const small = units[first + 1]
   if (large === undefined) return words(ms / 1000, 'second')
   const whole = words(Math.trunc(ms / large[1]), large[0])
   const rest = small === undefined ? 0 : Math.floor((length % large[1]) / small[1])

@@ -25,7 +25,9 @@ export function ConflictNotices({ path, draft }: ConflictProps) {
 
 /** `path` is the copy's, and `draft` the file's. */
 function ConflictNotice({ path, draft }: ConflictProps) {
-  const [bridge, notices, router] = [useBridge(), useNotices(), useRouter()]
+  const bridge = useBridge()
+  const notices = useNotices()
+  const router = useRouter()
   const [isBusy, setBusy] = useState(false)
   const name = nameOf({ path })
   const mark = async (as: 'kept' | 'trashed'): Promise<boolean> =>

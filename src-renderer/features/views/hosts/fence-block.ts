@@ -57,7 +57,8 @@ function guardMove(transaction: Transaction): Filtered {
   const { startState: state, newSelection } = transaction
   const event = transaction.annotation(Transaction.userEvent)
   if (event !== 'select' && event !== 'select.pointer') return transaction
-  const [was, { anchor, head, empty }] = [state.selection.main, newSelection.main]
+  const was = state.selection.main
+  const { anchor, head, empty } = newSelection.main
   const fence = newSelection.ranges.length > 1 ? null : fenceAt(state, head)
   if (fence === null) return transaction
   const to = (selection: TransactionSpec['selection']) => [transaction, { selection }]
@@ -101,7 +102,8 @@ function guardEdit(transaction: Transaction): Filtered {
       if (view !== null) touched.set(view.from, view)
   })
   if (touched.size === 0) return transaction
-  const [edits, { main, ranges }] = [editsOf(changes), state.selection]
+  const edits = editsOf(changes)
+  const { main, ranges } = state.selection
   const [edit] = edits
   const selected = main.empty ? null : viewAtCursor(state)
   if (selected && edits.length === 1 && edit?.insert && isSelected(selected, edit)) {

@@ -68,10 +68,12 @@ export function createFileDraft(ports: DraftPorts): FileDraft {
   /** Its `hash` is that of the content it started from. */
   let draft: Text | null = null
   let steps: { readonly before: string; readonly after: string }[] = []
-  let [holds, reads] = [0, 0]
+  let holds = 0
+  let reads = 0
   let timer: ReturnType<typeof setTimeout> | undefined
   let saving = Promise.resolve()
-  let [isSaving, isBehind] = [false, false]
+  let isSaving = false
+  let isBehind = false
 
   const shown = (): Text | null => draft ?? (stored?.kind === 'text' ? stored : null)
   const emit = (error = store.get().error): void =>
@@ -136,7 +138,8 @@ export function createFileDraft(ports: DraftPorts): FileDraft {
       show(text, hash)
     },
     undo: () => {
-      const [now, step] = [shown(), store.get().canUndo ? steps.pop() : undefined]
+      const now = shown()
+      const step = store.get().canUndo ? steps.pop() : undefined
       if (now !== null && step !== undefined) show(step.before, now.hash)
     },
     hold: () => {

@@ -47,7 +47,9 @@ export function FileView({ path, children, ...frame }: FileViewProps) {
       </div>
     )
   const showSource = (line = 1): void =>
-    openSource.set(<SourceDialog {...{ name, draft, line }} onClose={() => openSource.set(null)} />)
+    openSource.set(
+      <SourceDialog name={name} draft={draft} line={line} onClose={() => openSource.set(null)} />,
+    )
   return (
     <ViewFrame
       {...frame}

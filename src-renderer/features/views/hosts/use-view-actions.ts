@@ -33,7 +33,9 @@ export interface FrameActions extends ViewActions {
 
 /** The same object on every render. `index`: the position of the view that is changed. */
 export function useViewActions(view: View, index: number, writer: BaseWriter | null): FrameActions {
-  const [bridge, notices, workspace] = [useBridge(), useNotices(), useWorkspace()]
+  const bridge = useBridge()
+  const notices = useNotices()
+  const workspace = useWorkspace()
   const latest = useRef({ view, index, writer })
   latest.current = { view, index, writer }
   return useMemo(() => {

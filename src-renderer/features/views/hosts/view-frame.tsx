@@ -95,7 +95,9 @@ export function ViewFrame(props: ViewFrameProps) {
     >
       <Toolbar
         {...props}
-        {...{ result, index, search }}
+        result={result}
+        index={index}
+        search={search}
         actions={writer === null ? null : actions}
         onSearch={setSearch}
         onChoose={choose}

@@ -27,7 +27,8 @@ export function heightOf(key: string): number {
 }
 
 export function rememberHeight(key: string, height: number): void {
-  const [known, hash] = [all(), hashOf(key)]
+  const known = all()
+  const hash = hashOf(key)
   known.delete(hash)
   known.set(hash, height)
   if (known.size > heightsMax) known.delete(known.keys().next().value ?? hash)

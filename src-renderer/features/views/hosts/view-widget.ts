@@ -24,7 +24,8 @@ export class ViewWidget extends WidgetType {
   }
 
   override eq(other: ViewWidget): boolean {
-    const [mine, theirs] = [this.#placement, other.#placement]
+    const mine = this.#placement
+    const theirs = other.#placement
     return (
       this.#isSelected === other.#isSelected &&
       mine.note === theirs.note &&
@@ -87,9 +88,11 @@ export const baseFences: Extension = [
     },
     block: (node, draw) => {
       if (!isBaseFence(node, draw.text)) return
-      const [source, fence] = [codeOf(draw.text, node), fenceIdAt(draw.state, node.from)]
+      const source = codeOf(draw.text, node)
+      const fence = fenceIdAt(draw.state, node.from)
       const origin = { kind: 'fence', source, fence, isLocked: isLocked(draw.state) } as const
-      const [span, ranges] = [spanOf(draw.state.doc, node), revealingRanges(draw.state)]
+      const span = spanOf(draw.state.doc, node)
+      const ranges = revealingRanges(draw.state)
       const isChosen = ranges.some((range) => isSelected(span, range))
       const widget = new ViewWidget({ origin, note: noteOf(draw.state) }, isChosen)
       if (!showsYaml(span, ranges)) return draw.replace(node, widget)

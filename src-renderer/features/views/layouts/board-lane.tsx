@@ -86,7 +86,14 @@ export function BoardLane(props: BoardLaneProps) {
                     onMenu(event.currentTarget, place, event)
                   }}
                 >
-                  {row && <CardContent {...{ row, columns, options }} without={groupBy?.id} />}
+                  {row && (
+                    <CardContent
+                      row={row}
+                      columns={columns}
+                      options={options}
+                      without={groupBy?.id}
+                    />
+                  )}
                   <IconButton
                     className="card-menu"
                     label={t('Actions for “{name}”', { name: row?.name ?? '' })}

@@ -162,7 +162,9 @@ export function Board(props: LayoutProps) {
           <BoardLane
             key={key}
             {...props}
-            {...{ board, at, helpId }}
+            board={board}
+            at={at}
+            helpId={helpId}
             onPress={press}
             onMenu={showMenu}
           />

@@ -17,7 +17,9 @@ export function dragFrom(press: ReactPointerEvent, begin: () => Drag): void {
   const { clientX: startX, clientY: startY } = press
   const listening = new AbortController()
   const options = { signal: listening.signal, capture: true }
-  let [x, y, frame] = [startX, startY, 0]
+  let x = startX
+  let y = startY
+  let frame = 0
   let drag: Drag | null = null
   let isOver = false
   const everyFrame = (): void => {
@@ -32,7 +34,8 @@ export function dragFrom(press: ReactPointerEvent, begin: () => Drag): void {
     drag?.end(isDropped)
   }
   const moved = (event: PointerEvent): void => {
-    ;[x, y] = [event.clientX, event.clientY]
+    x = event.clientX
+    y = event.clientY
     if (isOver || drag !== null || Math.hypot(x - startX, y - startY) < dragDistanceMin) return
     drag = begin()
     everyFrame()

@@ -47,7 +47,7 @@ export function Cards(props: LayoutProps) {
   }, [grid.element])
   return (
     <ItemGrid {...props} grid={grid} perLine={perLine} className="card">
-      {(row) => <CardContent {...{ row, columns, options }} />}
+      {(row) => <CardContent row={row} columns={columns} options={options} />}
     </ItemGrid>
   )
 }
@@ -61,7 +61,9 @@ export function List(props: LayoutProps) {
     index + 1 - (groups.findLast(({ offset }) => offset <= index)?.offset ?? 0)
   return (
     <ItemGrid {...props} grid={grid} perLine={1} className="list-entry">
-      {(row, index) => <ListItemContent {...{ row, columns, options }} number={numberOf(index)} />}
+      {(row, index) => (
+        <ListItemContent row={row} columns={columns} options={options} number={numberOf(index)} />
+      )}
     </ItemGrid>
   )
 }
@@ -139,7 +141,7 @@ function ItemGrid({ view, result, actions, grid, perLine, className, children }:
           line.kind === 'rows' ? (
             itemsOf(line, index, height)
           ) : (
-            <GroupCell {...{ grid, result, actions }} at={index} />
+            <GroupCell grid={grid} result={result} actions={actions} at={index} />
           )
         }
       </GridRows>

@@ -23,7 +23,8 @@ export function placesFor(
   const places: (readonly [EditableCell, string])[] = []
   for (const [down, texts] of block.entries()) {
     for (const [right, text] of texts.entries()) {
-      const [line, at] = [below[down], cursor.column + right]
+      const line = below[down]
+      const at = cursor.column + right
       const column = columns[at]
       if (line === undefined || column === undefined) {
         const size = { rows: block.length, columns: texts.length }

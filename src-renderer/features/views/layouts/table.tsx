@@ -32,9 +32,9 @@ export function Table(props: LayoutProps) {
     }
     switch (line.kind) {
       case 'head':
-        return <HeadCells {...{ grid, result, actions }} onPreview={preview} />
+        return <HeadCells grid={grid} result={result} actions={actions} onPreview={preview} />
       case 'group':
-        return <GroupCell {...{ grid, at, result, actions }} />
+        return <GroupCell grid={grid} at={at} result={result} actions={actions} />
       case 'rows':
         return <RowCells {...shared} row={view.rowAt(line.from)} unsaved={editing.unsaved} />
       case 'summary':

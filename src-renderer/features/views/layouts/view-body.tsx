@@ -62,7 +62,7 @@ export function ViewBody({ view, isEmbedded, actions }: ViewBodyProps) {
         <p className="rows-hint">{t('Group this view to show it as a board.')}</p>
       ) : null}
       {isEmpty && (Layout === Cards || Layout === List) ? null : (
-        <Layout key={result.index} {...{ view, actions, writes }} result={shown} />
+        <Layout key={result.index} view={view} actions={actions} writes={writes} result={shown} />
       )}
       {isEmpty ? (
         <p className="rows-empty">

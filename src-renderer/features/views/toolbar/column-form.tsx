@@ -23,7 +23,8 @@ interface ColumnFormProps extends PanelProps {
 
 /** A column's heading, and its expression if it is a formula. Expressions keep using a formula's first name. */
 export function ColumnForm({ id, base, view, subject, actions, onDone }: ColumnFormProps) {
-  const [isNew, isFormula] = [id === '', id === '' || id.startsWith('formula.')]
+  const isNew = id === ''
+  const isFormula = id === '' || id.startsWith('formula.')
   const formulas = fieldsIn(base.formulas)
   const stored = isNew ? '' : (fieldOf(formulas, bareName(id)) ?? '')
   const written = typeof stored === 'string' ? stored : inlineText(stored)

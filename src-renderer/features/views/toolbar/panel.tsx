@@ -64,7 +64,8 @@ const roomMin = 280
 function place(panel: HTMLElement, button: HTMLElement): void {
   const { left, top, bottom } = button.getBoundingClientRect()
   const frame = (button.closest('.base') ?? button).getBoundingClientRect()
-  const [above, below] = [top - 2 * gap, innerHeight - bottom - 2 * gap]
+  const above = top - 2 * gap
+  const below = innerHeight - bottom - 2 * gap
   const isBelow = below >= Math.min(above, roomMin)
   const { style, offsetWidth } = panel
   style.left = `${Math.max(gap, Math.min(left, frame.right - offsetWidth, innerWidth - offsetWidth - gap))}px`
@@ -78,7 +79,8 @@ function Panel({ label, className, button, onClose, children }: PanelProps) {
   const close = useRef(onClose)
   close.current = onClose
   useEffect(() => {
-    const [panel, anchor] = [box.current, button.current]
+    const panel = box.current
+    const anchor = button.current
     if (panel === null || anchor === null) return
     let frame = 0
     // The text around the view may move it at any time, and the editor may take it out of the page and put it back.
@@ -104,7 +106,8 @@ function Panel({ label, className, button, onClose, children }: PanelProps) {
     }
   }, [button])
   useLayoutEffect(() => {
-    const [panel, anchor] = [box.current, button.current]
+    const panel = box.current
+    const anchor = button.current
     return () => {
       if (panel?.contains(document.activeElement)) anchor?.focus({ preventScroll: true })
     }

@@ -132,7 +132,9 @@ export function Toolbar(props: ToolbarProps) {
   }
   const viewsPanel = (
     <ViewsPanel
-      {...{ views, index, editing }}
+      views={views}
+      index={index}
+      editing={editing}
       isFile={props.isFile === true}
       onChoose={props.onChoose}
       onClose={() => show(null)}

@@ -133,7 +133,9 @@ function CardOptions(props: OptionsProps) {
         className="base-slider"
         label={label}
         type="range"
-        {...{ min, max, step }}
+        min={min}
+        max={max}
+        step={step}
         value={String(typeof view[name] === 'number' ? view[name] : options[name])}
         onCommit={(text) => set(name, Number(text))}
       />

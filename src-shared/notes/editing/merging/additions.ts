@@ -112,13 +112,15 @@ export function together(
     match(items, allItems)
   const ours = withoutStrays(all, items, allItems, pairs)
   const found: Fragment[] = []
-  let [at, ourAt] = [0, 0]
+  let at = 0
+  let ourAt = 0
   for (const [next, ourNext] of [...pairs, [committed.length, all.length] as const]) {
     const run = committed.slice(at, next)
     const ourRun = ours.slice(ourAt, ourNext).filter((each) => each !== null)
     const both = areVersions ? beforeVersions(run, ourRun) : inOrder(run, ourRun)
     for (const { fragments } of both) for (const fragment of fragments) found.push(fragment)
-    const [one, other] = [committed[next], all[ourNext]]
+    const one = committed[next]
+    const other = all[ourNext]
     if (one !== undefined && other !== undefined) found.push(...asOne(one, other))
     at = next + 1
     ourAt = ourNext + 1
@@ -131,7 +133,8 @@ export function together(
  * sentences of the paragraph that both sides began or continued. Else null.
  */
 function pairsWithin(some: readonly Addition[], all: readonly Addition[]): readonly Pair[] | null {
-  const [first, last] = [some[0], some.at(-1)]
+  const first = some[0]
+  const last = some.at(-1)
   if (first === undefined || first.isLine || some.length >= all.length) return null
   const isSame = (one: Addition, other: Addition | undefined) =>
     one.fragments.length === other?.fragments.length &&
@@ -161,7 +164,8 @@ function beforeVersions(
     )
     return end < 0 ? 0 : end
   }
-  const [end, ourEnd] = [newOnes(committed), newOnes(ours)]
+  const end = newOnes(committed)
+  const ourEnd = newOnes(ours)
   const before = inOrder(committed.slice(0, end), ours.slice(0, ourEnd))
   return [...before, ...committed.slice(end), ...ours.slice(ourEnd)]
 }
@@ -172,7 +176,8 @@ function beforeVersions(
  */
 function itemsFor(names: Map<string, number>, additions: readonly Addition[]): readonly Item[] {
   const headings: { readonly closes: number; readonly name: number }[] = []
-  let [lead, head] = [-1, -1]
+  let lead = -1
+  let head = -1
   return additions.map((addition) => {
     const { closes, introduces, isInside, isLine } = addition
     const keys =
@@ -296,7 +301,8 @@ function beginsEntry(addition: Addition, next: Addition | undefined): boolean {
 function inOrder(committed: readonly Addition[], ours: readonly Addition[]): readonly Addition[] {
   const longer = extending(committed, ours) ?? extending(ours, committed)
   if (longer !== null) return longer
-  const [end, ourEnd] = [startOfLeadIn(committed, ours), startOfLeadIn(ours, committed)]
+  const end = startOfLeadIn(committed, ours)
+  const ourEnd = startOfLeadIn(ours, committed)
   const before = continuationsFirst(committed.slice(0, end), ours.slice(0, ourEnd))
   // A lead-in without a break inside stands next to what it leads into.
   const isWhole = (all: readonly Addition[]) => Number(!all.some(({ isLast }) => isLast))
@@ -318,8 +324,10 @@ function continuationsFirst(
   ours: readonly Addition[],
 ): readonly Addition[] {
   const found: Addition[] = []
-  const [parts, ourParts] = [partsOf(committed), partsOf(ours)]
-  let [at, ourAt] = [0, 0]
+  const parts = partsOf(committed)
+  const ourParts = partsOf(ours)
+  let at = 0
+  let ourAt = 0
   while (at < parts.length || ourAt < ourParts.length) {
     const isNext = (parts[at]?.closes ?? Infinity) <= (ourParts[ourAt]?.closes ?? Infinity)
     for (const each of (isNext ? parts[at++] : ourParts[ourAt++])?.additions ?? []) found.push(each)

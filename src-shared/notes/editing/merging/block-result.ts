@@ -47,10 +47,8 @@ export function resultOf(versions: TextVersions, block: Block, isRetained: boole
     return stands(textOfRange(versions[committed === null ? 'ours' : 'committed'], left))
   }
   const before = textOfRange(versions.base, block)
-  const [text, ourText] = [
-    textOfRange(versions.committed, committed),
-    textOfRange(versions.ours, ours),
-  ]
+  const text = textOfRange(versions.committed, committed)
+  const ourText = textOfRange(versions.ours, ours)
   if (text === ourText || ourText === before) return stands(text)
   if (text === before) return stands(ourText)
   const conflict = {
@@ -89,7 +87,8 @@ export function versionsIn(
   if (other === null) return made
   const textsIn = ({ segments }: TextVersion, range: Range) =>
     new Set(segments.slice(range.from, range.to).map(({ text }) => text))
-  const [before, others] = [textsIn(versions.base, block), textsIn(versions[rival], other)]
+  const before = textsIn(versions.base, block)
+  const others = textsIn(versions[rival], other)
   return made.filter(({ fragments }) => {
     const text = fragments[0]?.text ?? ''
     return !before.has(text) || others.has(text)

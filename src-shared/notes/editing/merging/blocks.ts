@@ -25,14 +25,13 @@ export interface Block extends Range {
 }
 
 export function blocksOf(versions: TextVersions): readonly Block[] {
-  const [base, committed, ours] = [
-    versions.base.segments,
-    versions.committed.segments,
-    versions.ours.segments,
-  ]
+  const base = versions.base.segments
+  const committed = versions.committed.segments
+  const ours = versions.ours.segments
   const linksTo = (side: TextVersion, rival: readonly Segment[]) =>
     linksByEntry(versions.base, side, (old, other) => linksBetween(old, other, rival))
-  const [all, allOurLinks] = [linksTo(versions.committed, ours), linksTo(versions.ours, committed)]
+  const all = linksTo(versions.committed, ours)
+  const allOurLinks = linksTo(versions.ours, committed)
   const links = withoutMovesBetween(base, all, ours, allOurLinks)
   const ourLinks = withoutMovesBetween(base, allOurLinks, committed, all)
   const ranges = joined(base.length, [...links, ...ourLinks])
@@ -102,7 +101,8 @@ function goesOn(versions: TextVersions, last: Block, next: Block): boolean {
 
 function together(last: Block, next: Block): Block {
   const over = (side: 'committed' | 'ours') => {
-    const [one, other] = [last[side], next[side]]
+    const one = last[side]
+    const other = next[side]
     return one === null || other === null ? null : { ...one, to: other.to }
   }
   return { from: last.from, to: next.to, committed: over('committed'), ours: over('ours') }
@@ -216,7 +216,8 @@ export const movedPairsMax = 10_000
 /** Whether `longer` has all words of `key` in order, and at most one more for every three of them. */
 function isWrittenInto(key: string, longer: string): boolean {
   if (longer.length <= key.length) return false
-  const [words, others] = [key.split(' '), longer.split(' ')]
+  const words = key.split(' ')
+  const others = longer.split(' ')
   const matched = others.reduce((count, word) => count + Number(word === words[count]), 0)
   return matched === words.length && 3 * others.length <= 4 * words.length
 }

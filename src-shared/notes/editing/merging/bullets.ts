@@ -28,7 +28,8 @@ function withBullets(
   if (changed.size === 0) return versions[side]
   const found = [...segments]
   segments.forEach((segment, at) => {
-    const [bullet, above] = [bulletOf(segment.text), changed.get(at - 1)]
+    const bullet = bulletOf(segment.text)
+    const above = changed.get(at - 1)
     if (isKnown[at] === 1 || above === undefined || bullet === '') return
     if (bullet !== bulletOf(segments[at - 1]?.text)) return
     found[at] = { ...segment, text: segment.text.replace(bullet, above) }

@@ -25,8 +25,10 @@ export function linksBetween(
         : itemFor(names, text, text.length)
     })
   const links: (readonly SegmentLink[])[] = []
-  let [at, otherAt] = [0, 0]
-  const [all, others] = [items(old), items(other)]
+  let at = 0
+  let otherAt = 0
+  const all = items(old)
+  const others = items(other)
   const same = match(all, others)
   const moved = movedAmong(
     all,
@@ -76,7 +78,8 @@ function reworded(
   )
   const shared = new Map<string, SharedWords>()
   for (const [at, otherAt] of pairEqualWords(words, otherWords)) {
-    const [word, otherWord] = [words[at] as Word, otherWords[otherAt] as Word]
+    const word = words[at] as Word
+    const otherWord = otherWords[otherAt] as Word
     const key = `${word.segment} ${otherWord.segment}`
     const both = shared.get(key) ?? {
       segment: word.segment,
@@ -88,7 +91,8 @@ function reworded(
     both.words.push(word.text.toLowerCase())
     shared.set(key, both)
   }
-  const [letters, otherLetters] = [lettersIn(words), lettersIn(otherWords)]
+  const letters = lettersIn(words)
+  const otherLetters = lettersIn(otherWords)
   const isEnough = (shared: number, all: number, both: SharedWords) =>
     shared >= all * shareOf(old[both.segment] as Segment, other[both.other] as Segment)
   const unsplit = withoutStrays([...shared.values()], 'segment', other)
@@ -143,7 +147,8 @@ function withOneRowEach(
 ): readonly SharedWords[] {
   const isRows = (both: SharedWords) =>
     old[both.segment]?.form === 'row' && other[both.other]?.form === 'row'
-  const [used, otherUsed] = [new Set<number>(), new Set<number>()]
+  const used = new Set<number>()
+  const otherUsed = new Set<number>()
   const chosen = new Set<SharedWords>()
   for (const both of pairs.filter(isRows).sort((a, b) => b.letters - a.letters)) {
     if (used.has(both.segment) || otherUsed.has(both.other)) continue
@@ -229,14 +234,16 @@ function pairEqualWords(
     })
   const equal = match(items(words), items(others))
   const positions: (readonly [number, number])[] = []
-  let [at, otherAt] = [0, 0]
+  let at = 0
+  let otherAt = 0
   for (const [next, otherNext] of [...equal, [words.length, others.length] as const]) {
     // If the gaps differ in length, compare them only up to the end of the current segment.
     const isWhole = next - at === otherNext - otherAt
     const end = isWhole ? next : endOfSegment(words, at, next)
     const otherEnd = isWhole ? otherNext : endOfSegment(others, otherAt, otherNext)
     for (; end - at === otherEnd - otherAt && at < end; at++, otherAt++) {
-      const [one, other] = [words[at] as Word, others[otherAt] as Word]
+      const one = words[at] as Word
+      const other = others[otherAt] as Word
       const isLabelled = positions.at(-1)?.[0] === at - 1 && words[at - 1]?.segment === one.segment
       const isRelinked = isLabelled && one.isAddress && other.isAddress
       const isRecounted = isNumber(one.text) && isNumber(other.text)
@@ -266,7 +273,8 @@ export function isCorrection(one: string, other: string): boolean {
   const [short, long] = one.length < other.length ? [one, other] : [other, one]
   if (long.startsWith(short) || long.endsWith(short)) return true
   // Compare code points: most emoji share their high surrogate.
-  const [letters, others] = [[...one], [...other]]
+  const letters = [...one]
+  const others = [...other]
   const shorter = Math.min(letters.length, others.length)
   let start = 0
   while (start < shorter && letters[start] === others[start]) start++

@@ -23,7 +23,8 @@ export function linksByEntry(
 ): readonly SegmentLink[] {
   const counts = [old, other].map(({ segments }) => countsOf(segments.map(({ text }) => text)))
   const isUnique = ({ text }: Segment) => counts.every((each) => (each.get(text) ?? 0) <= 1)
-  const [before, after] = [entriesOf(old, isUnique), entriesOf(other, isUnique)]
+  const before = entriesOf(old, isUnique)
+  const after = entriesOf(other, isUnique)
   const added = confined(link(old.segments, other.segments), before, after, link)
   const backwards: Linker = (one, another) => link(another, one).map(reversed)
   return confined(added.map(reversed), after, before, backwards).map(reversed)
@@ -79,7 +80,8 @@ function confined(
   const newStarts = other.starts.filter((at) => isLinked[at] === 0)
   if (newStarts.length === 0) return links
   const found: (readonly SegmentLink[])[] = []
-  let [next, nextNew] = [0, 0]
+  let next = 0
+  let nextNew = 0
   const consumeBefore = (end: number) => {
     const first = next
     while ((links[next]?.from ?? end) < end) next++
@@ -87,7 +89,8 @@ function confined(
   }
   const linksOfEntry = (from: number, to: number): readonly SegmentLink[] => {
     const entryLinks = consumeBefore(to)
-    const [first, last] = [entryLinks[0], entryLinks.at(-1)]
+    const first = entryLinks[0]
+    const last = entryLinks.at(-1)
     if (first?.from !== from || last === undefined || last.to > to) return entryLinks
     const { otherFrom } = first
     while ((newStarts[nextNew] ?? Infinity) < otherFrom) nextNew++

@@ -36,11 +36,13 @@ export function spaceBetween(
 ): string {
   const last = before.at(-1) as Fragment
   const direct = (side: keyof TextVersions) => {
-    const [one, other] = [last[side], next[side]]
+    const one = last[side]
+    const other = next[side]
     const isDirect = one !== null && other !== null && one.to === other.from
     return isDirect ? spaceBefore(versions[side], other.from) : null
   }
-  const [committed, ours] = [direct('committed'), direct('ours')]
+  const committed = direct('committed')
+  const ours = direct('ours')
   if (committed !== null && ours !== null) {
     return fitting(versions, last, next, committed === direct('base') ? ours : committed)
   }
@@ -71,7 +73,8 @@ export function spaceBefore({ text, segments }: TextVersion, at: number): string
 
 /** Whether a blank line, a heading, or the edge of a list, table or code block parts a segment from the one before it. */
 export function isBreakBefore(version: TextVersion, at: number): boolean {
-  const [last, next] = [version.segments[at - 1], version.segments[at]]
+  const last = version.segments[at - 1]
+  const next = version.segments[at]
   if (last === undefined || next === undefined) return true
   if (next.head >= 0 || next.indent >= 2) return false // inside an item or a code block
   if (last.form === 'heading' || next.form === 'heading') return true
@@ -111,8 +114,10 @@ function inOneList(
   before: readonly Fragment[],
   next: Fragment,
 ): string | null {
-  const [one, other] = [sourceRange(before.at(-1) as Fragment), sourceRange(next)]
-  const [above, below] = [versions[one.side], versions[other.side]]
+  const one = sourceRange(before.at(-1) as Fragment)
+  const other = sourceRange(next)
+  const above = versions[one.side]
+  const below = versions[other.side]
   const isItem = ({ segments }: TextVersion, at: number) => {
     const segment = segments[at]
     return segment !== undefined && isListed(segment)
@@ -153,8 +158,10 @@ function widthOf(space: string): number {
 /** Only sentences may share a line. Two newly adjacent sentences do so if either shared a line before. */
 function fitting(versions: TextVersions, last: Fragment, next: Fragment, space: string): string {
   if (space.includes('\n')) return space
-  const [one, other] = [sourceRange(last), sourceRange(next)]
-  const [end, start] = [one.to - 1, other.from]
+  const one = sourceRange(last)
+  const other = sourceRange(next)
+  const end = one.to - 1
+  const start = other.from
   const segments = [versions[one.side].segments[end], versions[other.side].segments[start]]
   const lineEnd =
     isBeforeOldEnd(versions[one.side], end) || isBeforeOldEnd(versions[other.side], start)

@@ -29,7 +29,8 @@ export function followersOf(
   const mover = side === 'ours' ? 'committed' : 'ours'
   if (!blocks.some((block) => block[mover]?.isMoved)) return followers
   const blockOf = blocksBySide(versions[side], side, blocks)
-  let [last, isSectionMoved] = [-1, false]
+  let last = -1
+  let isSectionMoved = false
   blockOf.forEach((index, at) => {
     const block = blocks[index]
     if (block !== undefined) {

@@ -55,9 +55,11 @@ function heaviest(one: readonly Item[], other: readonly Item[]): readonly Pair[]
     }
   }
   const pairs: Pair[] = []
-  let [at, otherAt] = [0, 0]
+  let at = 0
+  let otherAt = 0
   while (at < one.length && otherAt < other.length) {
-    const [item, otherItem] = [one[at] as Item, other[otherAt] as Item]
+    const item = one[at] as Item
+    const otherItem = other[otherAt] as Item
     const cell = at * width + otherAt
     if (best[cell] === (best[cell + width + 1] as number) + gain(item, otherItem)) {
       if (item.name === otherItem.name) pairs.push([at, otherAt])
@@ -76,7 +78,8 @@ function gain(one: Item, other: Item): number {
 function longest(one: readonly Item[], other: readonly Item[]): readonly Pair[] {
   const names = (items: readonly Item[]) => items.map(({ name }) => name)
   const pairs: Pair[] = []
-  let [at, otherAt] = [0, 0]
+  let at = 0
+  let otherAt = 0
   const keepUpTo = (to: number) => {
     while (at < to) pairs.push([at++, otherAt++])
   }

@@ -55,7 +55,8 @@ function settle(given: TextVersions): readonly Stretch[] {
   const ours = additionsOf(versions, 'ours', { blocks, results, followers })
   const outdated = outdatedFields(committed.flat(), ours.flat())
   // Blocks that are unchanged or merged into one text go to `standing`, each between two points.
-  const [points, standing]: [Point[], Stretch[]] = [[], []]
+  const points: Point[] = []
+  const standing: Stretch[] = []
   const restored = new Map<number, Block>()
   let point = newPoint()
   const endPoint = (next: Point, between: Stretch = { fragments: [], conflict: null }) => {
@@ -68,7 +69,8 @@ function settle(given: TextVersions): readonly Stretch[] {
     point.isShortened ||= current.length < (committed[at]?.length ?? 0)
     for (const addition of current) point.committed.push({ ...addition, position: 2 * at })
     for (const addition of ours[at] ?? []) point.ours.push({ ...addition, position: 2 * at })
-    const [block, result] = [blocks[at], results[at]]
+    const block = blocks[at]
+    const result = results[at]
     // New paragraphs and sections stand before or after both versions of a conflict, never between them.
     const hasNew = current.length + (ours[at]?.length ?? 0) > 0
     if (point.areVersions && hasNew && !isContested(block, result)) {

@@ -77,7 +77,8 @@ function editsOf(
 ): readonly Edit[] {
   const positions = (tokens: readonly Token[]) =>
     tokens.flatMap((token, at) => (isWord(token) || token.text === '|' ? [at] : []))
-  const [words, otherWords] = [positions(old), positions(other)]
+  const words = positions(old)
+  const otherWords = positions(other)
   const names = new Map<string, number>()
   const itemsAt = (tokens: readonly Token[], all: readonly number[]) =>
     all.map((at): Item => {
@@ -85,7 +86,8 @@ function editsOf(
       return itemFor(names, token.text.toLowerCase(), lettersOf(token))
     })
   const edits: Edit[] = []
-  let [at, otherAt] = [0, 0]
+  let at = 0
+  let otherAt = 0
   const equal = match(itemsAt(old, words), itemsAt(other, otherWords))
   for (const [word, otherWord] of [...equal, null].map((pair) =>
     pair === null
@@ -126,7 +128,8 @@ function editsIn(old: readonly Token[], whole: Stretch, isCommitted: boolean): r
     )
   }
   const edits: Edit[] = []
-  let [at, newAt] = [0, 0]
+  let at = 0
+  let newAt = 0
   for (const [index, word] of [...words, before.length].entries()) {
     const newWord = newWords[index] ?? put.length
     const between = { from: from + at, to: from + word, put: put.slice(newAt, newWord) }
@@ -164,7 +167,8 @@ function wordPositions(tokens: readonly Token[]): readonly number[] {
 }
 
 function trimmed(old: readonly Token[], { from, to, put }: Stretch): Stretch {
-  let [start, end] = [0, 0]
+  let start = 0
+  let end = 0
   const shorter = Math.min(to - from, put.length)
   // Trim the suffix first, so that a name deleted from a list takes the comma before it.
   while (end < shorter && old[to - 1 - end]?.text === put.at(-1 - end)?.text) end++
@@ -220,7 +224,8 @@ const month = /^(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)/i
 /** A number and its noun or month belong together: "6 eggs" and "2 apples" must not merge into "6 apples". */
 function areOneThing(old: readonly Token[], first: Edit, second: Edit): boolean {
   const isOther = ({ from, to, put }: Edit) => {
-    const [word, other] = [old[from], put[0]]
+    const word = old[from]
+    const other = put[0]
     if (to - from !== 1 || put.length !== 1 || word === undefined || other === undefined)
       return false
     return (
@@ -248,7 +253,8 @@ function touchesWords(old: readonly Token[], { from, to, put }: Edit): boolean {
 
 /** Whether `first` corrects a word and `second` adds words after it, or `first` replaces a list element and `second` adds one. */
 function isCorrectedBefore(old: readonly Token[], first: Edit, second: Edit): boolean {
-  const [word, corrected] = [old[first.from], first.put[0]]
+  const word = old[first.from]
+  const corrected = first.put[0]
   if (first.to - first.from !== 1 || first.put.length !== 1) return false
   if (word === undefined || corrected === undefined || !isInsertion(second)) return false
   const isInList = partsOf(old.slice(Math.max(0, first.from - 2), first.from)) !== null
@@ -333,7 +339,8 @@ function listOfBoth(
   ours: readonly Token[],
 ): readonly Token[] | null {
   if (!edits.every(isInsertion)) return null
-  const [parts, ourParts] = [partsOf(committed), partsOf(ours)]
+  const parts = partsOf(committed)
+  const ourParts = partsOf(ours)
   if (parts === null || ourParts === null) return null
   const keys = new Set(parts.map(comparisonKey))
   return [...parts, ...ourParts.filter((part) => !keys.has(comparisonKey(part)))].flat()

@@ -13,7 +13,8 @@ export function movedAmong(
   same: readonly Pair[],
   isRepeatedItem: (at: number) => boolean,
 ): Moved {
-  const [known, otherKnown] = [new Set(same.map(([at]) => at)), new Set(same.map(([, at]) => at))]
+  const known = new Set(same.map(([at]) => at))
+  const otherKnown = new Set(same.map(([, at]) => at))
   const positions = new Map<number, number[]>()
   other.forEach(({ name }, at) => {
     if (!otherKnown.has(at)) positions.set(name, [...(positions.get(name) ?? []), at])

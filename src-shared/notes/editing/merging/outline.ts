@@ -31,10 +31,15 @@ const fencedNames = new Set(['FencedCode', 'MathBlock', 'PercentCommentBlock'])
 const baseFence = /^(?:`+|~+)[ \t]*base\s/i
 
 export function outlineOf(text: string): Outline {
-  const [blocks, fenced, unclosed]: [Span[], Span[], Span[]] = [[], [], []]
-  const [tables, lists, bases]: [Structure[], Structure[], Structure[]] = [[], [], []]
+  const blocks: Span[] = []
+  const fenced: Span[] = []
+  const unclosed: Span[] = []
+  const tables: Structure[] = []
+  const lists: Structure[] = []
+  const bases: Structure[] = []
   let starts: { from: number; depth: number }[] = []
-  let [depth, listDepth] = [0, 0]
+  let depth = 0
+  let listDepth = 0
   const isList = (name: string) => name === 'BulletList' || name === 'OrderedList'
   parseBlocks(text).iterate({
     enter: (node) => {
@@ -87,7 +92,8 @@ function structureOf(
   const from = node.from + Math.max(0, text.slice(node.from, to).search(/\S/))
   const prefix = prefixAt(text, from)
   const spans: Span[] = []
-  let [start, isRegular] = [from, true]
+  let start = from
+  let isRegular = true
   for (const whole of text.slice(from, to).split('\n')) {
     const line = whole.endsWith('\r') ? whole.slice(0, -1) : whole
     const isBlank = line.trimEnd() === prefix.trimEnd()

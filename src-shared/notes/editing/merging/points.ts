@@ -31,7 +31,8 @@ export function cutOffNew(point: Point, position: number, isUnderHeading: boolea
     const at = first < 0 ? all.length : first
     return { kept: all.slice(0, at), cut: all.slice(at) }
   }
-  const [committed, ours] = [split(point.committed), split(point.ours)]
+  const committed = split(point.committed)
+  const ours = split(point.ours)
   const writers = Number(committed.cut.length > 0) + Number(ours.cut.length > 0)
   if (writers === 0 || (writers === 2 && isUnderHeading)) return null
   if (shareSegment(committed.cut, ours.kept) || shareSegment(ours.cut, committed.kept)) return null
@@ -48,7 +49,8 @@ function shareSegment(some: readonly Addition[], others: readonly Addition[]): b
 
 /** Whether a list, table, section or prose begins at a segment. A conflict block ends there: its rows would leave their table. */
 export function beginsStructure({ segments }: TextVersion, at: number): boolean {
-  const [last, next] = [segments[at - 1], segments[at] as Segment]
+  const last = segments[at - 1]
+  const next = segments[at] as Segment
   return last !== undefined && last.form !== 'heading' && structureOf(last) !== structureOf(next)
 }
 
@@ -98,7 +100,8 @@ function conflictAt(
 }
 
 function rangeOver(ranges: readonly Range[]): Range {
-  const [first, last] = [ranges[0], ranges.at(-1)]
+  const first = ranges[0]
+  const last = ranges.at(-1)
   if (first === undefined || last === undefined) return { from: 0, to: 0 }
   return { from: first.from, to: Math.max(first.from, last.to) }
 }

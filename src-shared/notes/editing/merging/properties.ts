@@ -134,7 +134,8 @@ function sideOf(base: readonly Entry[], side: readonly Entry[], rival: readonly 
     const keys = new Set(others.map(({ key }) => key))
     return all.filter((entry) => !keys.has(entry.key) && sourceOf(entry) !== '')
   }
-  const [gone, added] = [without(base, side), without(side, base)]
+  const gone = without(base, side)
+  const added = without(side, base)
   const candidates = gone.length * added.length > renamedPairsMax ? [] : added
   const pairs = gone.flatMap((old) =>
     candidates.map((now) => ({ old, now, overlap: overlapOf(old, now) })),

@@ -36,7 +36,8 @@ export function rewordedBy(
 ): readonly Placed[] {
   const rival = side === 'ours' ? 'committed' : 'ours'
   return blocks.flatMap((block, at) => {
-    const [changed, left] = [block[side], block[rival]]
+    const changed = block[side]
+    const left = block[rival]
     if (changed === null || left === null || isMoved(block)) return []
     const before = textOfRange(versions.base, block)
     if (textOfRange(versions[rival], left) !== before) return []
@@ -60,7 +61,8 @@ export function listsOf(versions: TextVersions, blocks: readonly Block[]): reado
   })
   let stretch = 0
   return Array.from({ length: blocks.length + 1 }, (_, at) => {
-    const [before, after] = [blocks[at - 1], blocks[at]]
+    const before = blocks[at - 1]
+    const after = blocks[at]
     if (before !== undefined && isLeft(versions, before)) stretch = at
     const list = listAt[(before?.to ?? 0) - 1] ?? -1
     return { list: list >= 0 ? list : (listAt[after?.from ?? -1] ?? -1), stretch }

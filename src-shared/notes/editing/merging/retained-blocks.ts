@@ -88,10 +88,8 @@ function retainedFor(
   for (const block of blocks) {
     const edited = block[editor]
     if (block[deleter] !== null || edited === null) continue
-    const [before, after] = [
-      textOfRange(versions.base, block),
-      textOfRange(versions[editor], edited),
-    ]
+    const before = textOfRange(versions.base, block)
+    const after = textOfRange(versions[editor], edited)
     const isChanged =
       before !== after && comparisonKey(tokensOf(before)) !== comparisonKey(tokensOf(after))
     if (isElsewhere(block, edited)) {
@@ -142,7 +140,8 @@ function movesOf(
   side: Side,
   blocks: readonly Block[],
 ): (block: Block, became: Became) => boolean {
-  const [base, segments] = [versions.base.segments, versions[side].segments]
+  const base = versions.base.segments
+  const segments = versions[side].segments
   const isStill = new Uint8Array(base.length)
   const baseOf = new Int32Array(segments.length).fill(-2)
   for (const { from, to, [side]: became } of blocks) {
@@ -154,9 +153,11 @@ function movesOf(
       isStill[old] = 1
     }
   }
-  const [above, aboveNow] = [leadsOf(base), leadsOf(segments)]
+  const above = leadsOf(base)
+  const aboveNow = leadsOf(segments)
   return ({ from }, became) => {
-    const [before, lead] = [above[from] as number, aboveNow[became.from] as number]
+    const before = above[from] as number
+    const lead = aboveNow[became.from] as number
     const now = lead < 0 ? lead : (baseOf[lead] as number)
     if (now === before) return false
     return became.isMoved || (now !== -2 && (before < 0 || isStill[before] === 1))
@@ -247,7 +248,8 @@ function additionsOf(
   const additions: Addition[] = []
   let position = { above: -1, newLevel: Infinity }
   segments.forEach((segment, at) => {
-    const [known, level] = [baseOf[at] as number, levelOf(segment)]
+    const known = baseOf[at] as number
+    const level = levelOf(segment)
     if (known >= 0) position = { above: known, newLevel: Infinity }
     else if (level > 0) position = { ...position, newLevel: Math.min(position.newLevel, level) }
     else {

@@ -170,7 +170,8 @@ const shortWord = /^(?:be|by|do|go|in|is|it|me|of|on|so|to|up|us)$/
 
 /** Whether the segment is a table's header: a row followed by a delimiter row. */
 export function isHeadOfTable(segments: readonly Segment[], at: number): boolean {
-  const [segment, below] = [segments[at], segments[at + 1]]
+  const segment = segments[at]
+  const below = segments[at + 1]
   return segment?.form === 'row' && below?.head === at && underHead.test(below.text)
 }
 

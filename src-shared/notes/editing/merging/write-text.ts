@@ -53,10 +53,8 @@ function isSameLine(
   if (last.text !== next.text || ours.committed !== null || committed.ours !== null) return false
   const side = next === ours ? 'ours' : 'committed'
   if (!mayBegin && isBreakBefore(versions[side], next[side]?.from ?? 0)) return false
-  const [line, other] = [
-    lineAt(versions.ours, ours.ours),
-    lineAt(versions.committed, committed.committed),
-  ]
+  const line = lineAt(versions.ours, ours.ours)
+  const other = lineAt(versions.committed, committed.committed)
   return line !== null && line.indent === other?.indent
 }
 

@@ -231,7 +231,8 @@ function stackOf({
 
 /** A command passes one that stays home, unless both concern the note's notebook or tags. */
 function partition(commands: readonly NoteCommand[]) {
-  const [sealable, home]: [NoteCommand[], NoteCommand[]] = [[], []]
+  const sealable: NoteCommand[] = []
+  const home: NoteCommand[] = []
   const isNaming = (command: NoteCommand) =>
     command.kind === 'note.set' ? command.field === 'notebook' : usesNames(command)
   let isMoving = false

@@ -31,7 +31,10 @@ export function textAfterParcels({ start, parcels }: ParcelList, count = parcels
   let text = start
   let changes: Changes[] = []
   for (const { command, from } of parcels.slice(0, count)) {
-    if (command.kind === 'note.create') [text, changes] = [command.body, []]
+    if (command.kind === 'note.create') {
+      text = command.body
+      changes = []
+    }
     if (command.kind !== 'note.change') continue
     if (from !== undefined) changes.push(from)
     changes.push(command.changes)
@@ -86,7 +89,8 @@ export function combined(list: ParcelList, arriving: ParcelList): ParcelList {
 }
 
 function* inOrder(one: Iterator<Unpacked>, other: Iterator<Unpacked>): Generator<Unpacked> {
-  let [left, right] = [one.next(), other.next()]
+  let left = one.next()
+  let right = other.next()
   while (!left.done || !right.done) {
     if (!left.done && (right.done || byOrder(left.value.parcel, right.value.parcel) < 0)) {
       yield left.value

@@ -39,7 +39,8 @@ export function keyOf({ client, seq, at }: Stamp): string {
 }
 
 export function byOrder(one: Parcel, other: Parcel): number {
-  const [first, second] = [one.command, other.command]
+  const first = one.command
+  const second = other.command
   return (
     one.clock - other.clock ||
     Number(first.client) - Number(second.client) ||

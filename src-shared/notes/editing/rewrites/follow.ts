@@ -70,8 +70,10 @@ function rewritten(
 }
 
 function sideOf(base: Version, side: Version, graph: RewriteGraph): Side {
-  const [origins, bySite] = [new Map<Site, Site>(), new Map<Site, string>()]
-  const [byKey, unchanged] = [new Map<string, string>(), new Set<string>()]
+  const origins = new Map<Site, Site>()
+  const bySite = new Map<Site, string>()
+  const byKey = new Map<string, string>()
+  const unchanged = new Set<string>()
   const grown = grownFamilies(base, side)
   for (const [site, now] of counterparts(base, side)) {
     // A label follows only together with its path.
@@ -82,7 +84,8 @@ function sideOf(base: Version, side: Version, graph: RewriteGraph): Side {
     origins.set(now, site)
     bySite.set(site, now.source)
   }
-  const [before, after] = [propertyTagsOf(base.text), propertyTagsOf(side.text)]
+  const before = propertyTagsOf(base.text)
+  const after = propertyTagsOf(side.text)
   const added = after.filter((tag) => !before.includes(tag))
   for (const tag of before) {
     const successor = added.find((each) => graph.leads(`#${tag}`, `#${each}`))

@@ -35,7 +35,8 @@ export function tagKey(tag: string): string {
 
 export function versionOf(text: string, graph: RewriteGraph): Version {
   const sites: Site[] = []
-  let [masked, end] = ['', 0]
+  let masked = ''
+  let end = 0
   for (const place of placesIn(text).sort((a, b) => a.from - b.from)) {
     const source = text.slice(place.from, place.to)
     const family = graph.familyOf(source)
@@ -72,7 +73,9 @@ export function counterparts(base: Version, side: Version): ReadonlyMap<Site, Si
   const pair = (site: Site, other: Site | undefined) => {
     if (other?.family === site.family && unpaired.delete(other.maskedAt)) pairs.set(site, other)
   }
-  let [before, after, next] = [0, 0, 0]
+  let before = 0
+  let after = 0
+  let next = 0
   for (const section of diff(base.masked, side.masked)) {
     const isKept = typeof section === 'number'
     const end = before + (isKept ? section : section[0])

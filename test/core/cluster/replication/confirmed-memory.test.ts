@@ -34,14 +34,27 @@ async function run(disk: LyingDisk, more: Partial<ConfirmedMemoryPorts> = {}) {
   const file = await ConfirmedFile.open({ disk, clock, log })
   const replication = new ReplicationStatus('1')
   const holders = new Holders({
-    ...{ selfId: '1', clock, applied: () => 10, memberIds: () => ['1', '2', '3'] },
-    ...{ records: () => [], here: () => new Set<string>(), changed() {} },
+    selfId: '1',
+    clock,
+    applied: () => 10,
+    memberIds: () => ['1', '2', '3'],
+    records: () => [],
+    here: () => new Set<string>(),
+    changed() {},
     peers: new Peers({ online: () => [], request: async () => fail({ kind: 'lost' }) }),
   })
   const memory = new ConfirmedMemory({
-    ...{ selfId: '1', file, replication, holders, others: () => ['2', '3'] },
-    ...{ applied: () => 10, lastIndex: () => 10, isFenced: () => false },
-    ...{ isConnected: () => false, lastSeen: () => null, ...more },
+    selfId: '1',
+    file,
+    replication,
+    holders,
+    others: () => ['2', '3'],
+    applied: () => 10,
+    lastIndex: () => 10,
+    isFenced: () => false,
+    isConnected: () => false,
+    lastSeen: () => null,
+    ...more,
   })
   memory.start()
   const report = (id: string, match: number, online = true) =>

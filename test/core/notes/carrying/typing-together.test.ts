@@ -18,7 +18,8 @@ const sentences = [
 ]
 
 function typist(device, start: number, sentence: string) {
-  let [cursor, { version }] = [start, device.open(id)]
+  let cursor = start
+  let { version } = device.open(id)
   let typed = 0
   return {
     isDone: () => typed === sentence.length,
@@ -40,7 +41,8 @@ const seeds = Array.from({ length: Number(process.env.RUNS ?? 24) }, (_, at) => 
 
 test.each(seeds)('seed %i', async (seed) => {
   const dice = new Dice(seed)
-  const [start, typed] = [starts[seed % 3], sentences[seed % 3]]
+  const start = starts[seed % 3]
+  const typed = sentences[seed % 3]
   const { stage, a, b, home } = await Stage.withNote(start.replace('|', ''))
   if (dice.chance(50)) await stage.write(home, (text) => text.replace('# ', '# Our '))
   await stage.pass(8)

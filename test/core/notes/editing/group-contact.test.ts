@@ -13,7 +13,9 @@ const now = { ms: 0 }
 
 /** Two devices of one log, both in touch for long, with a note of one line. */
 async function two(): Promise<{ mine: Desk; theirs: Desk; log: FakeLog; id: string }> {
-  const [mine, theirs, log] = [await Desk.open('1'), await Desk.open('2'), new FakeLog()]
+  const mine = await Desk.open('1')
+  const theirs = await Desk.open('2')
+  const log = new FakeLog()
   const note = { title: null, body: 'milk', tags: [], fields: {}, origin: null }
   const { id } = value(await mine.writes.create(note, now))
   await turns()

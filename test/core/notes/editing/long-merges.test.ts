@@ -11,7 +11,9 @@ const page = 'One more line of a long note.\n'.repeat(1_000)
 
 /** Two devices with one long note; `desk` merges when it is told to. */
 async function offlinePair() {
-  const [desk, other, log] = [await Desk.open('1'), await Desk.open('2'), new FakeLog()]
+  const desk = await Desk.open('1')
+  const other = await Desk.open('2')
+  const log = new FakeLog()
   const made = {
     title: null,
     body: `Call Ann\n${page}milk\n`,

@@ -106,7 +106,8 @@ class Scene {
 
   async #create(): Promise<void> {
     if (this.#written.size > 2 || this.#desk.disk.capacity === 0) return
-    const [body, title] = [this.#word(), this.#word()]
+    const body = this.#word()
+    const title = this.#word()
     const note = { title, body: `${body}\n`, tags: [], fields: {}, origin: null }
     const { id } = value(await this.#desk.writes.create(note, now))
     this.#written.set(id, { local: [body], unsaved: new Set(), others: [], title })

@@ -7,7 +7,9 @@ import { LyingDisk } from '../../../support/lying-disk.ts'
 
 test('with an outbox ahead of the applied state, the note keeps its title and merges both devices’ edits', async () => {
   const now = { ms: 0 }
-  const [desk, log, other] = [await Desk.open('1'), new FakeLog(), await Desk.open('2')]
+  const desk = await Desk.open('1')
+  const log = new FakeLog()
+  const other = await Desk.open('2')
   const made = { title: 'Title', body: 'one', tags: ['tag'], fields: {}, origin: null }
   const { id } = value(await desk.writes.create(made, now))
   await turns()
@@ -44,7 +46,9 @@ test('with an outbox ahead of the applied state, the note keeps its title and me
 })
 
 test('outbox edits for a purged note become a new note at startup, and a pending purge is dropped', async () => {
-  const [desk, log, other] = [await Desk.open('1'), new FakeLog(), await Desk.open('2')]
+  const desk = await Desk.open('1')
+  const log = new FakeLog()
+  const other = await Desk.open('2')
   const made = { title: null, body: 'one', tags: [], fields: {}, origin: null }
   const { id: ours } = value(await desk.writes.create(made, { ms: 0 }))
   const { id: theirs } = value(await desk.writes.create(made, { ms: 0 }))
@@ -68,7 +72,8 @@ test('outbox edits for a purged note become a new note at startup, and a pending
 })
 
 test('a write that reuses a sequence number of an earlier incarnation resolves only when it is applied itself', async () => {
-  const [earlier, log] = [await Desk.open('1'), new FakeLog()]
+  const earlier = await Desk.open('1')
+  const log = new FakeLog()
   const made = { title: null, body: 'one', tags: [], fields: {}, origin: null }
   const { id } = value(await earlier.writes.create(made, { ms: 0 }))
   await turns()

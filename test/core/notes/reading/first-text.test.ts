@@ -24,7 +24,8 @@ test('a note’s text is served during startup, from snapshot, log and outbox', 
   const dataDir = await house.newDir()
   await fillDirectory(dataDir, { notes: 20, entries: 12_000, charsPerNote: 20 })
   await withDisk(dataDir, async (disk) => expect(await disk.names('snap')).not.toEqual([]))
-  const [laptop, desktop] = [await house.start('Laptop', dataDir), await house.start('Desktop')]
+  const laptop = await house.start('Laptop', dataDir)
+  const desktop = await house.start('Desktop')
   await house.pair(laptop, desktop)
   await house.settled([laptop, desktop])
   const ids = (await laptop.notes.all()).map((note) => note.id)
@@ -47,7 +48,9 @@ test('the early text has every acknowledged edit, and trashed, purged or unknown
   const dataDir = await house.newDir()
   const device = await house.start('Laptop', dataDir)
   const create = async () => applied(await device.notes.create({ body: 'first' }, wait)).id
-  const [edited, trashed, purged] = [await create(), await create(), await create()]
+  const edited = await create()
+  const trashed = await create()
+  const purged = await create()
   applied(await device.notes.putText(edited, { body: 'second', baseRev: null }, wait))
   applied(await notesOn(device).trash(trashed, wait))
   applied(await notesOn(device).purge(purged, wait))

@@ -14,8 +14,12 @@ async function starter(name: string) {
 }
 
 test('a name that is used again after an offline rename keeps its notes, though another device carries edits home first', async () => {
-  const [startA, startB, startC] = [await starter('A'), await starter('B'), await starter('C')]
-  let [a, b, c] = [await startA(), await startB(), await startC()]
+  const startA = await starter('A')
+  const startB = await starter('B')
+  const startC = await starter('C')
+  let a = await startA()
+  let b = await startB()
+  let c = await startC()
   await house.pair(a, b)
   await house.settled([a, b])
   await house.pair(a, c)

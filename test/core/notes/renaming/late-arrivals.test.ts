@@ -21,7 +21,10 @@ function watching({ isLinked = true, aheadMs = 0 } = {}) {
   const moved = []
   const late = new LateArrivals(
     {
-      ...{ selfId: '1', clock, state: () => state, applied: () => 10 },
+      selfId: '1',
+      clock,
+      state: () => state,
+      applied: () => 10,
       documents: { withPending: () => [] },
       writes: { change: async (id) => moved.push(id) },
       progress: {

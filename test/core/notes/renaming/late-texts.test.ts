@@ -40,12 +40,15 @@ test.each([
   const ports = [await unassignedPort(), await unassignedPort(), await unassignedPort()]
   const start = (at: number) =>
     house.start(`Device ${at}`, dirs[at], { listen: { host: '127.0.0.1', port: ports[at] } })
-  let [online, third, away] = [await start(0), await start(1), await start(2)]
+  let online = await start(0)
+  let third = await start(1)
+  let away = await start(2)
   for (const joiner of [third, away]) await house.pair(online, joiner)
   await house.settled([online, third, away])
   const create = async (device, body: string, tags: string[] = []) =>
     value(await device.notes.create({ title: 'Note', body, tags }, saved)).id
-  const [untagged, tagged] = [await create(online, note('a')), await create(online, note('home'))]
+  const untagged = await create(online, note('a'))
+  const tagged = await create(online, note('home'))
   await soon(() => textOf(away, tagged)).toBe(note('home'))
   await soon(() => textOf(away, untagged)).toBe(note('a'))
 

@@ -8,7 +8,8 @@ afterEach(async () => {
 })
 
 test('a notebook is replicated, can be queried by name, and is carried into another group', async () => {
-  const [laptop, desktop] = [await house.start('Laptop'), await house.start('Desktop')]
+  const laptop = await house.start('Laptop')
+  const desktop = await house.start('Desktop')
   const { id } = applied(await desktop.notes.create({ body: 'brought along' }, wait))
   applied(await desktop.notes.edit(id, { notebook: 'Letters/Old', tags: ['Food'] }, wait))
   await house.pair(laptop, desktop, true)

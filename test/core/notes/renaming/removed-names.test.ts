@@ -7,7 +7,8 @@ afterAll(() => house.close())
 
 test('what an offline device filed in a removed notebook or tag stays there, and the rest stays out', async () => {
   const dirs = [await house.newDir(), await house.newDir()]
-  let [one, two] = [await house.start('One', dirs[0]), await house.start('Two', dirs[1])]
+  let one = await house.start('One', dirs[0])
+  let two = await house.start('Two', dirs[1])
   await house.pair(one, two)
   await house.settled([one, two])
   const filed = { notebook: 'Work', tags: ['roof'] }

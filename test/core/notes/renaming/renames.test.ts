@@ -40,14 +40,16 @@ test('a start completes a rename that was stored and had moved no note yet', asy
   applied(await before.notes.create({ body: 'One', notebook: 'Work/Roof' }, wait))
   await house.stop(before)
   const job = {
-    ...{
-      id: '0123456789abcdef',
-      what: 'notebook',
-      from: 'Work',
-      to: 'Job',
-      at: '2026-01-01T00:00:00.000Z',
-    },
-    ...{ seen: 0, stage: 'moving', checked: 0, visibleAt: null, knownSince: {} },
+    id: '0123456789abcdef',
+    what: 'notebook',
+    from: 'Work',
+    to: 'Job',
+    at: '2026-01-01T00:00:00.000Z',
+    seen: 0,
+    stage: 'moving',
+    checked: 0,
+    visibleAt: null,
+    knownSince: {},
   }
   await mkdir(join(dir, 'names'), { recursive: true })
   await writeFile(join(dir, 'names/renames.json'), JSON.stringify({ version: 1, items: [job] }))
@@ -58,7 +60,8 @@ test('a start completes a rename that was stored and had moved no note yet', asy
 
 test('renames made offline apply in order, up to their limit, and history follows them', async () => {
   const dir = await house.newDir()
-  const [a, offline] = [await house.start('A'), await house.start('B', dir)]
+  const a = await house.start('A')
+  const offline = await house.start('B', dir)
   await house.pair(a, offline)
   await house.settled([a, offline])
   const { id } = applied(

@@ -38,10 +38,12 @@ test('a merge lists its conflict with both sides, also after many changes; a cle
 
 test('conflicts with unsynced edits are listed once they sync, also without a known base', async () => {
   const dirs = [await house.newDir(), await house.newDir()]
-  let [one, two] = [await house.start('One', dirs[0]), await house.start('Two', dirs[1])]
+  const one = await house.start('One', dirs[0])
+  let two = await house.start('Two', dirs[1])
   await house.pair(one, two)
   await house.settled([one, two])
-  const [known, unknown] = [await create(one), await create(one)]
+  const known = await create(one)
+  const unknown = await create(one)
   const port = Number(two.peerAddress.split(':').at(-1))
   await house.stop(two)
   const put = (id, day) => one.notes.putText(id, { body: trip(day), baseRev: null }, { ms: 0 })

@@ -97,7 +97,8 @@ test.each([
   ['is still pending, rescues the deleted file', 0, true],
 ])('after a snapshot, a carried link that %s', async (_, lastSeq, isRescued) => {
   const { world, a, b, name } = await carried()
-  const [text, at] = [`![](${name})`, world.clock.wall()]
+  const text = `![](${name})`
+  const at = world.clock.wall()
   const header = { noteId: 'note', client: '1', seq: 1, at }
   const command = { kind: 'note.change', ...header, changes: [[0, text]] }
   const seqs = { 1: { seq: lastSeq, at } }
@@ -224,7 +225,8 @@ test('[P6] whoever meets whom, a file that a remaining device holds is added exa
     const world = await World.of(4)
     const present = new Set(world.devices)
     for (const [number, { kind, ...each }] of all.entries()) {
-      const [who, other] = [world.devices[each.who], world.devices[each.other]]
+      const who = world.devices[each.who]
+      const other = world.devices[each.other]
       const pair = [...new Set([who, other])].filter((one) => present.has(one))
       const name = `${each.name}.png`
       // A snapshot does not show who had a name before it was deleted and given again.

@@ -162,7 +162,12 @@ export class Holder {
     }
     this.peers = new Peers({ online: () => met().map(({ id }) => id), request })
     this.attachments = new Attachments({
-      ...{ disk, clock, selfId: this.id, log: quiet, peers: this.peers, isBeside: false },
+      disk,
+      clock,
+      selfId: this.id,
+      log: quiet,
+      peers: this.peers,
+      isBeside: false,
       contents: new Contents({ disk, warn: () => undefined }),
       conditions: new ConditionWaiter(clock),
       pipes: { pipeFrom: async () => null, pipeTo: () => null },

@@ -47,7 +47,9 @@ test('content is read by hash, whole or by range, also after a restart', async (
 test('an empty file is a file, and the same content twice is there once', async () => {
   const disk = new LyingDisk()
   const { contents } = open(disk)
-  const [empty] = [await added(contents), await added(contents, 'a'), await added(contents, 'a')]
+  const empty = await added(contents)
+  await added(contents, 'a')
+  await added(contents, 'a')
   expect(await all(contents, empty)).toBe('')
   expect((await contents.hashes()).size).toBe(2)
 })
@@ -166,7 +168,8 @@ test('a resumed fetch rewrites its bytes once per run, and frees their space on 
   const disk = new LyingDisk()
   const hash = hashOf('hello world')
   await (await open(disk).contents.arriving(hash, 11))?.append(chunks('hello ')[0] as Uint8Array)
-  const [later, full] = [disk.copy(), disk.copy()]
+  const later = disk.copy()
+  const full = disk.copy()
   let writes = 0
   later.fault = ({ verb }) => {
     if (verb === 'write') writes++

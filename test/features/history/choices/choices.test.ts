@@ -15,7 +15,8 @@ type Texts = readonly [base: string, mine: string, theirs: string]
 async function outcomes([base, own, other]: Texts, later = (text: string) => text) {
   const log = new Log()
   Desk.create(log, '1009', base).settle()
-  const [desk, theirs] = [Desk.open(log, one), Desk.open(log, two)]
+  const desk = Desk.open(log, one)
+  const theirs = Desk.open(log, two)
   theirs.edit(diff(base, other)).settle()
   desk.edit(diff(base, own))
   desk.document = advance(desk.document, log.note, [], Number.POSITIVE_INFINITY)
@@ -141,7 +142,9 @@ test('no undisputed or later word is lost or doubled, and the rejected word goes
       for (let left = below(3); left > 0; left--) lines.splice(below(lines.length + 1), 0, line())
       return lines
     }
-    const [own, other, mover] = [word(), word(), below(3)]
+    const own = word()
+    const other = word()
+    const mover = below(3)
     const shape = shapes[seed % shapes.length] as (typeof shapes)[number]
     const texts = [base, side(own, mover === 1), side(other, mover === 2)].map(shape)
     const typed = (text: string): string =>

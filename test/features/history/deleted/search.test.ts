@@ -69,7 +69,8 @@ test('a search gives what a scan of all versions gives', async () => {
           parts.splice(at % (parts.length + 1), removed, ...added)
           return parts.join('')
         })
-        const [oldest, rev] = [Math.min(texts.length, 1 + forgotten), texts.findLastIndex(has) + 1]
+        const oldest = Math.min(texts.length, 1 + forgotten)
+        const rev = texts.findLastIndex(has) + 1
         if (rev >= oldest && rev < texts.length) expected[`n${n}`] = rev
         return historyOfTexts(texts, oldest, `n${n}`)
       })

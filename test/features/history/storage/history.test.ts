@@ -499,7 +499,8 @@ test('pending versions of a purged note do not count against the limit', async (
 test('a file of a newer version stays as it is, and does not end the writing of history', async () => {
   const disk = new LyingDisk()
   const author = new Author().begin('one')
-  const [name, newer] = [completeName('history', noteId), encodeHeader().with(headerBytes - 1, 2)]
+  const name = completeName('history', noteId)
+  const newer = encodeHeader().with(headerBytes - 1, 2)
   await disk.makeDir('history')
   await disk.write(name, 0, newer)
   const { history, failures } = openHistory(disk, [author.note])

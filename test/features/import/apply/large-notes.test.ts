@@ -13,7 +13,8 @@ afterEach(async () => {
 const large = `${'grown by many merges\n'.repeat(Math.ceil((bodyBytesMax * 1.1) / 21))}end`
 
 test('a note above the size limit of one edit is imported, migrated into a group, edited, and exported again', async () => {
-  const [host, joiner] = [await house.start('Laptop'), await house.start('NAS')]
+  const host = await house.start('Laptop')
+  const joiner = await house.start('NAS')
   const file = { path: 'large.md', bytes: Buffer.from(large) }
   const report = value(
     await (await joiner.transfer.importing()).files({ run: '1', source: '' }, [file]),

@@ -93,7 +93,8 @@ test('a vault is imported once, whether as a folder, a zip of the folder or a zi
 
 test('NFC and NFD spellings of a name identify the same file', async () => {
   const bench = await ImportBench.open()
-  const [composed, decomposed] = ['caf\u00e9/th\u00e9.md', 'cafe\u0301/the\u0301.md']
+  const composed = 'caf\u00e9/th\u00e9.md'
+  const decomposed = 'cafe\u0301/the\u0301.md'
   await bench.import({ [composed]: 'green tea' }, 'vault')
   expect(await bench.import({ [decomposed]: 'green tea' }, 'vault')).toMatchObject({ unchanged: 1 })
   expect((await bench.import({ [decomposed]: 'green tea, hot' }, 'vault')).files.changed).toEqual([
@@ -139,7 +140,8 @@ test('folders become notebooks, and front matter gives tags and dates, key by ke
 
 test('dates come from front matter, or else from the file', async () => {
   const bench = await ImportBench.open()
-  const [old, older] = ['2019-03-01T08:30:15.000Z', '2015-01-01T00:00:00.000Z']
+  const old = '2019-03-01T08:30:15.000Z'
+  const older = '2015-01-01T00:00:00.000Z'
   const begun = '---\ncreated: 2018-01-01T00:00:00Z\n---\n'
   const importNote = (path: string, text: string, modifiedAt: string) =>
     bench.importFiles([{ path, bytes: bytesOf(text), modifiedAt }])

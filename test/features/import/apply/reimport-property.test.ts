@@ -51,7 +51,8 @@ test('[I3] after random moves, edits, copies and new files, each file has one no
       const expected: { id: string; paths: string[]; mine: string }[] = []
       for (const [n, path] of paths.entries()) {
         const { movedTo, copiedTo, isEdited, isEditedInQuire } = changes[n] as (typeof changes)[0]
-        const [id = '', text = ''] = [ids.get(path), files.get(path)]
+        const id = ids.get(path) ?? ''
+        const text = files.get(path) ?? ''
         const mine = isEditedInQuire ? `\nWritten in Quire ${n}\n` : ''
         await bench.write(id, text + mine)
         const now = movedTo === null || files.has(movedTo) ? path : movedTo

@@ -171,13 +171,11 @@ export class MemoryFiles {
     const { ino, bytes, mtimeMs } = this.#existing(path)
     const isRespelled = this.kind === 'exfat' && this.#entries.get(this.#key(path))?.path !== path
     return {
-      ...{
-        ino: isRespelled ? ino + 1e6 : ino,
-        birthtimeMs: 1,
-        dev: 1,
-        size: bytes?.length ?? 0,
-        mtimeMs,
-      },
+      ino: isRespelled ? ino + 1e6 : ino,
+      birthtimeMs: 1,
+      dev: 1,
+      size: bytes?.length ?? 0,
+      mtimeMs,
       isFile: () => bytes !== null,
       isDirectory: () => bytes === null,
     }

@@ -99,7 +99,8 @@ export class MirroredDesk {
     return this.desk.machine.state.notes.get(id).conflicts.flatMap((record) => {
       if (record.kind !== 'text') return []
       if (record.changes === null) return ['']
-      const [before, after] = [history[record.over[1]], history[record.rev]]
+      const before = history[record.over[1]]
+      const after = history[record.rev]
       const places = isRemoval(record)
         ? removedPassages(before, after)
         : remerged(history[record.base], before, record.changes, after, []).conflicts
@@ -170,7 +171,11 @@ export class MirroredDesk {
     this.#crashed = null
     this.#subscriber = null
     this.mirror = new MirrorApi({
-      ...{ clock: desk.clock, disk, dataDir: '/data', install: 'one', changed: () => undefined },
+      clock: desk.clock,
+      disk,
+      dataDir: '/data',
+      install: 'one',
+      changed: () => undefined,
       files: this.files.port(() => this.desk !== desk || this.#crashed !== null),
       group: async () => ({ id: 'home', deviceName: 'Laptop', formerIds: [] }),
       parts: async () => this.#parts(desk),

@@ -193,7 +193,8 @@ export class Model {
     return () => {
       const path = buffer?.path ?? files.paths(root).find((each) => idIn(this.#text(each)) === id)
       if (path === undefined) return
-      const [at, text] = [`${root}/${path}`, buffer?.text ?? this.#text(path)]
+      const at = `${root}/${path}`
+      const text = buffer?.text ?? this.#text(path)
       const now = { path, text, mtimeMs: files.inode(at)?.mtimeMs ?? 0 }
       switch (op) {
         case 'open':
@@ -273,10 +274,8 @@ export class Model {
   /** Empties the file or writes a part of it, and writes the rest some steps later. */
   #writeSlowly(path: string, id: string, text: string, cut: number): void {
     const { files } = this.#device
-    const [from, part] = [
-      this.#text(path),
-      text.slice(0, cut % 2 === 0 ? 0 : (cut * 5) % text.length),
-    ]
+    const from = this.#text(path)
+    const part = text.slice(0, cut % 2 === 0 ? 0 : (cut * 5) % text.length)
     this.trace.push(`  ${path} begins: ${JSON.stringify(part)} of ${JSON.stringify(text)}`)
     this.#overwrite(path, text)
     this.#holdOpen(id, files.save(`${root}/${path}`, part), (inode) => {

@@ -17,10 +17,8 @@ const since: RetainedHistory = { from: 4, at: '2026-03-03T12:00:00.000Z', policy
 
 function versionGroupAt(rev: number): VersionGroup {
   const metadata = { index: rev, term: 1, deviceId: '1', at: '2026-11-20T11:55:00.000Z', shrank: 0 }
-  const [newest, oldest] = [
-    { rev: rev + 2, ...metadata },
-    { rev, ...metadata },
-  ]
+  const newest = { rev: rev + 2, ...metadata }
+  const oldest = { rev, ...metadata }
   return {
     newest,
     oldest,

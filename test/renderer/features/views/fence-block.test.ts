@@ -130,10 +130,8 @@ test('no keys break a view or show its YAML, and only a selected view is deleted
       }
     }
   }
-  const [parts, keys] = [
-    fc.array(part, { maxLength: 4 }),
-    fc.array(key, { maxLength: 25, size: 'max' }),
-  ]
+  const parts = fc.array(part, { maxLength: 4 })
+  const keys = fc.array(key, { maxLength: 25, size: 'max' })
   fc.assert(fc.property(parts, fc.constantFrom('\n', '\r\n'), fc.boolean(), keys, run), {
     seed: 51,
     numRuns: 100,

@@ -232,7 +232,8 @@ test('each of two fences merges with its own versions, also after a move', () =>
 })
 
 test('two new fences in one place stay whole', () => {
-  const [one, other] = [fence(view('\norder: [a]')), fence(view('\norder: [b]'))]
+  const one = fence(view('\norder: [a]'))
+  const other = fence(view('\norder: [b]'))
   const { text } = merge('Text\n', `Text\n\n${one}\n`, `Text\n\n${other}\n`)
   expect(text.replaceAll('\n\n', '\n')).toBe(`Text\n${one}\n${other}\n`)
 })

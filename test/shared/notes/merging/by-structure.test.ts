@@ -3,7 +3,8 @@ import { merge } from '../../../../src-shared/notes/editing/merging/merge.ts'
 import { comparedRowsMax } from '../../../../src-shared/notes/editing/merging/structures/table-readings.ts'
 
 const matter = (keys: string) => `---\n${keys}\n---\nText\n`
-const [ann, bob] = ['- Ann\n  - [ ] pay\n', '- Bob\n  - [ ] pay\n']
+const ann = '- Ann\n  - [ ] pay\n'
+const bob = '- Bob\n  - [ ] pay\n'
 const paid = (block: string) => block.replace('[ ]', '[x]')
 const prices = '| Item | Qty | Price |\n|-|-|-|\n| Pear | 2 | 30 |\n'
 
@@ -101,7 +102,8 @@ test.each([comparedRowsMax + 1, 600])(
       const rows = all.map((name, at) => `| ${at} | ${name} | ${name === edited ? 9 : 2} | kg |\n`)
       return `| Rank | Item | Qty | Unit |\n|-|-|-|-|\n${rows.join('')}`
     }
-    const [base, edited] = [tableOf(names), tableOf(names, 'fruit7')]
+    const base = tableOf(names)
+    const edited = tableOf(names, 'fruit7')
     const reversed = names.toReversed()
     expect(merge(base, tableOf(reversed), edited).text).toBe(tableOf(reversed, 'fruit7'))
   },

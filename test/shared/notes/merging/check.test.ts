@@ -9,7 +9,8 @@ const table = (head: string, ...rows: readonly string[]) =>
     .map((row) => `| ${row.replaceAll(' ', ' | ')} |\n`)
     .join('')
 const matter = (keys: string) => `---\n${keys}\n---\nText\n`
-const [ann, bob] = ['- Ann\n  - [ ] pay\n', '- Bob\n  - [ ] pay\n']
+const ann = '- Ann\n  - [ ] pay\n'
+const bob = '- Bob\n  - [ ] pay\n'
 const paid = (block: string) => block.replace('[ ]', '[x]')
 const prices = table('Item Qty Price', 'Pear 2 30')
 const code = (...lines: readonly string[]) => `\`\`\`\n${lines.join('\n')}\n\`\`\`\n`
@@ -87,7 +88,8 @@ test('a block that fails the check stands in both versions, and the text around 
 })
 
 test('two items that each side put under the other stand in both versions', () => {
-  const [one, other] = ['- Ann\n  - Bob', '- Bob\n  - Ann']
+  const one = '- Ann\n  - Bob'
+  const other = '- Bob\n  - Ann'
   const both = `${one}\n\n${other}`
   expect(conflictsOf(['- Ann\n- Bob', one, other])).toEqual({
     text: both,
@@ -133,20 +135,23 @@ const isListed = (base: string, one: string, other: string) =>
 
 test('a row is listed if it stands between two that the other side replaced by one', () => {
   const rows = (...all: readonly string[]) => table('Item Qty', 'Tea 9', ...all)
-  const [base, replaced] = [rows('Fig 1', 'Plum 2'), rows('Kiwi 7')]
+  const base = rows('Fig 1', 'Plum 2')
+  const replaced = rows('Kiwi 7')
   expect(isListed(base, replaced, rows('Fig 1', 'Pear 3', 'Plum 2'))).toEqual([true, true])
   expect(isListed(base, replaced, rows('Fig 1', 'Plum 2', 'Pear 3'))).toEqual([false, false])
 })
 
 test('an item is listed if it stands between two that the other side replaced by one', () => {
   const items = (...all: readonly string[]) => ['- Ann', ...all].join('\n  - ')
-  const [base, replaced] = [items('pay', 'sign'), items('call')]
+  const base = items('pay', 'sign')
+  const replaced = items('call')
   expect(isListed(base, replaced, items('pay', 'wait', 'sign'))).toEqual([true, true])
   expect(isListed(base, replaced, items('pay', 'sign', 'wait'))).toEqual([false, false])
 })
 
 test('a new item is listed if two ticks look like a swap of its parent with an equal one', () => {
-  const [base, swapped] = [ann + paid(ann), paid(ann) + ann]
+  const base = ann + paid(ann)
+  const swapped = paid(ann) + ann
   expect(isListed(base, swapped, `${base}  - call\n`)).toEqual([true, true])
   expect(isListed(base, swapped, base + bob)).toEqual([false, false])
 })
@@ -175,7 +180,8 @@ describe.each(['```', '~~~', '$$', '%%'])('between %s fences', (fence) => {
   })
 
   test('a new line follows its neighbours when the other side adds or removes the fences', () => {
-    const [plain, longer] = ['a = 1\nb = 2', 'a = 1\nc = 3\nb = 2']
+    const plain = 'a = 1\nb = 2'
+    const longer = 'a = 1\nc = 3\nb = 2'
     expect(merge(plain, joined, longer)).toEqual({ text: fenced(longer), conflicts: [] })
     expect(merge(joined, plain, fenced(longer))).toEqual({ text: longer, conflicts: [] })
   })

@@ -28,7 +28,8 @@ const edits: Readonly<Record<string, Edit>> = {
 }
 
 function diaryOf(random: Random, edit: Edit) {
-  const [form, isNewestFirst] = [pick(random, ['Day N', '## N May']), random.below(2) === 0]
+  const form = pick(random, ['Day N', '## N May'])
+  const isNewestFirst = random.below(2) === 0
   let count = 0
   const newDay = (): Day => ({
     title: form.replace('N', String(++count)),
@@ -40,7 +41,8 @@ function diaryOf(random: Random, edit: Edit) {
     edits: [...several(random, 0, 2, () => placed(tick)), placed(last)],
     days: several(random, 0, 2, newDay),
   })
-  const [one, other] = [sideWith(tick), sideWith(edit)]
+  const one = sideWith(tick)
+  const other = sideWith(edit)
   const write = (...sides: readonly (typeof one)[]) => {
     const olds = structuredClone(base)
     // Ticks come first, so that they find the same task whichever side is applied first.

@@ -15,10 +15,8 @@ function listOf(first: readonly Item[], length: number, from: number): readonly 
 }
 
 const heavy = { name: 1, weight: 100 }
-const [light, other] = [
-  { name: 2, weight: 1 },
-  { name: 3, weight: 1 },
-]
+const light = { name: 2, weight: 1 }
+const other = { name: 3, weight: 1 }
 
 test('the heaviest match wins up to a limit of word pairs, and a bounded search is used beyond it', () => {
   const side = Math.sqrt(cellsMax)

@@ -21,7 +21,9 @@ test.each([...everyday, ...entries, ...markup, ...lists, ...splits, ...tables])(
 )
 
 test('a heading that both renamed: the committed name comes first, whatever the levels are', () => {
-  const [base, one, other] = ['# Plan\ntext\n', '# Trip\ntext\n', '## Journey\ntext\n']
+  const base = '# Plan\ntext\n'
+  const one = '# Trip\ntext\n'
+  const other = '## Journey\ntext\n'
   expect(merge(base, one, other).text).toBe('# Trip\n## Journey\ntext\n')
   expect(merge(base, other, one).text).toBe('## Journey\n# Trip\ntext\n')
 })
@@ -46,7 +48,8 @@ test('different edits are all kept, and identical edits appear once', () => {
     fc.property(editedOffline, ({ base, one, other }) => {
       const merged = merge(base, one, other).text
       const before = wordsOf(base)
-      const [words, otherWords] = [new Set(wordsOf(one)), new Set(wordsOf(other))]
+      const words = new Set(wordsOf(one))
+      const otherWords = new Set(wordsOf(other))
       const all = new Set(wordsOf(merged))
       for (const word of all) expect(words.has(word) || otherWords.has(word), word).toBe(true)
       for (const word of [...words, ...otherWords]) {
@@ -63,7 +66,8 @@ test('different edits are all kept, and identical edits appear once', () => {
 test('the merged words do not depend on which side came first', () => {
   fc.assert(
     fc.property(editedOffline, ({ base, one, other }) => {
-      const [there, here] = [merge(base, one, other), merge(base, other, one)]
+      const there = merge(base, one, other)
+      const here = merge(base, other, one)
       expect(new Set(wordsOf(there.text))).toEqual(new Set(wordsOf(here.text)))
     }),
     { numRuns: 500 },
@@ -71,8 +75,11 @@ test('the merged words do not depend on which side came first', () => {
 })
 
 test('a fault of one order of the sides is avoided in both, and the conflict names the right sides', () => {
-  const [base, one, other] = ['```\n- to rain lamp\n', '``` north\n', 'south\n- to rain lamp\n']
-  const [there, here] = [merge(base, one, other), merge(base, other, one)]
+  const base = '```\n- to rain lamp\n'
+  const one = '``` north\n'
+  const other = 'south\n- to rain lamp\n'
+  const there = merge(base, one, other)
+  const here = merge(base, other, one)
   expect(there.text).toBe(here.text)
   const sides = ({ conflicts }, committed, ours) =>
     conflicts.map((each) => [

@@ -8,8 +8,23 @@ import { segmentsOf } from '../../../../src-shared/notes/editing/merging/segment
 
 test('an unchanged text keeps its numbers, whatever its lists are like', () => {
   const line = fc.constantFrom(
-    ...['1. a', '2. b', '3. c', '1) d', '7. e', '01. f', '  1. g', '   2. h', '- i', '# j', '```'],
-    ...['So we went. 2. It rained.', ' Hm. 1. So.', '', '| 1. k |', '\t1. l', '---'],
+    '1. a',
+    '2. b',
+    '3. c',
+    '1) d',
+    '7. e',
+    '01. f',
+    '  1. g',
+    '   2. h',
+    '- i',
+    '# j',
+    '```',
+    'So we went. 2. It rained.',
+    ' Hm. 1. So.',
+    '',
+    '| 1. k |',
+    '\t1. l',
+    '---',
   )
   fc.assert(
     fc.property(fc.array(line, { maxLength: 12 }), (lines) => {

@@ -68,7 +68,8 @@ test.each([
           let count = 0
           return all.reduce((table, step) => step(table, () => `${name}${count++}`), base as Table)
         }
-        const [there, here] = [edited(one, 'north'), edited(other, 'south')]
+        const there = edited(one, 'north')
+        const here = edited(other, 'south')
         const { text } = merge(textOf(base), textOf(there), textOf(here))
         const rows = text.trim().split('\n')
         const widths = new Set(rows.map((row) => row.split('|').length))

@@ -34,7 +34,8 @@ test('[Y3] a fence in any container holds the new YAML, and nothing else changes
     old: string[],
     now: string[],
   ) => {
-    const [open, close] = [`${lead}\`\`\`base${end}`, `${prefix}\`\`\``]
+    const open = `${lead}\`\`\`base${end}`
+    const close = `${prefix}\`\`\``
     const text = open + old.map((line) => prefix + line + end).join('') + close
     const after = ['filters: a', ...now, 'limit: 1'].join('\n')
     const edited = applyEdits(

@@ -34,7 +34,8 @@ function inGroup(part: Part, group: string): Part {
   if (marker === null) return part
   const [first = '', ...rest] = part.lines
   const indent = ' '.repeat(indentOf(first))
-  const [dash, value] = [`${indent}    -`, first.slice(marker.length)]
+  const dash = `${indent}    -`
+  const value = first.slice(marker.length)
   const item =
     value.trim() === ''
       ? writeBlock(dash, '', shifted(rest, dash.length + 1 - indentOf(rest[0])))

@@ -31,7 +31,8 @@ function itemIds(
   side: readonly Part[],
   parent: string | null,
 ): readonly Id[] {
-  const [olds, news] = [base.map(describe), side.map(describe)]
+  const olds = base.map(describe)
+  const news = side.map(describe)
   const score = (old: number, now: number): number => {
     const [one, other] = [olds[old], news[now]] as [Item, Item]
     if (one.name === other.name) return 2
@@ -43,7 +44,8 @@ function itemIds(
       (2 * sharedCount(one.values, other.values)) / (one.values.length + other.values.length || 1)
     return (share >= 0.5 && parent !== 'sort' ? share : 0) + nearness
   }
-  const [names, newNames] = [olds.map(({ name }) => name), news.map(({ name }) => name)]
+  const names = olds.map(({ name }) => name)
+  const newNames = news.map(({ name }) => name)
   return idsOf(side.length, pairsOf(names, newNames, score), (at) => newNames[at] as string)
 }
 

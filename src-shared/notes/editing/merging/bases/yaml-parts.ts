@@ -98,7 +98,8 @@ export function readBlock(lines: readonly string[], start: number): Collection |
     const own = lines.slice(from, end)
     return { key, lead, lines: own, start: start + from, data: childOf(data, key ?? at) }
   })
-  const [head, tail] = [lines.slice(0, starts[0]), lines.slice(end)]
+  const head = lines.slice(0, starts[0])
+  const tail = lines.slice(end)
   return { kind: isMap(node) ? 'map' : 'list', indent, head, tail, parts }
 }
 

@@ -32,7 +32,8 @@ export function withBothVersions(
       !isFaulty.slice((anchors[at - 1] as Anchor).at + 1, anchors[at]?.at).includes(true)
     )
       continue
-    let [from, to] = [at - 1, at]
+    let from = at - 1
+    let to = at
     const isWhole = () => from === 0 && to === anchors.length - 1
     for (
       let step = 1;
@@ -88,7 +89,8 @@ function blocksBetween(
   last: Anchor,
 ): Three<readonly Span[]> {
   return mapThree(versions, ({ blocks }, side) => {
-    const [from, to] = [first.positions[side], last.positions[side]]
+    const from = first.positions[side]
+    const to = last.positions[side]
     return from === undefined || to === undefined ? [] : blocks.slice(from + 1, to)
   })
 }
@@ -107,7 +109,8 @@ function losesText(
   )
   const linesOf = (texts: readonly string[]) =>
     new Set(texts.flatMap((text) => text.split('\n').map((line) => line.trim())))
-  const [kept, all] = [linesOf(sides), linesOf([versions[1].text, versions[2].text])]
+  const kept = linesOf(sides)
+  const all = linesOf([versions[1].text, versions[2].text])
   const words = new Set(sides.flatMap(wordsOf))
   const stretch = slice(merged.text, spanOf(merged.blocks.slice(first.at + 1, last.at)))
   return [...linesOf([stretch])].some(
@@ -131,7 +134,8 @@ function replaced(
   const isSame = (at: number) =>
     slice(committed, there.at(at) as Span) === slice(ours, here.at(at) as Span)
   const shorter = Math.min(there.length, here.length)
-  let [start, end] = [0, 0]
+  let start = 0
+  let end = 0
   while (start < shorter && isSame(start)) start++
   while (start + end < shorter && isSame(-1 - end)) end++
   const [one, other] = [there, here].map((blocks) =>

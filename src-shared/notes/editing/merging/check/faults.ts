@@ -50,7 +50,8 @@ function strayLines(merged: Outline, sides: readonly Outline[]): readonly Span[]
   const lines = sides.flatMap(linesOf)
   const textsOf = (isRow: boolean) =>
     new Set(lines.flatMap((line) => (line.isRow === isRow ? line.text : [])))
-  const [rows, others] = [textsOf(true), textsOf(false)]
+  const rows = textsOf(true)
+  const others = textsOf(false)
   const haveTables = sides.every(({ tables }) => tables.length > 0)
   return linesOf(merged).filter(({ text, isRow }) =>
     isRow

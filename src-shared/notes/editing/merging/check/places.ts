@@ -63,10 +63,8 @@ export function misplacedCells(merged: Outline, versions: Three<Outline>): reado
     ).flatMap((each) => {
       const [base, committed, ours] = mapThree(each, ({ lines }) => tableOf(lines))
       if ([base, committed, ours].some(({ head }) => head.cells.length > columnsMax)) return []
-      const [one, other] = [
-        tableReadings(base, committed)[0].columns,
-        tableReadings(base, ours)[0].columns,
-      ]
+      const one = tableReadings(base, committed)[0].columns
+      const other = tableReadings(base, ours)[0].columns
       const [there, here] = acrossSides(one, other)
       return [
         ...cellsOf(each[1], (at) => ours.head.values[there.get(at) ?? -1]),

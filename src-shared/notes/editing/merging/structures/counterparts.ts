@@ -22,9 +22,11 @@ export function counterpartsOf(
       return { structure, content: structure.lines.join('\n'), label }
     }),
   )
-  const [there, here] = [paired(base, committed), paired(base, ours)]
+  const there = paired(base, committed)
+  const here = paired(base, ours)
   return base.flatMap((old, at) => {
-    const [one, other] = [committed[there.get(at) ?? -1], ours[here.get(at) ?? -1]]
+    const one = committed[there.get(at) ?? -1]
+    const other = ours[here.get(at) ?? -1]
     if (one === undefined || other === undefined) return []
     if (one.content === old.content && other.content === old.content) return []
     return [[old.structure, one.structure, other.structure] as const]
@@ -45,15 +47,18 @@ function paired(olds: readonly Known[], news: readonly Known[]): ReadonlyMap<num
   const pairs = uniquePairs(keysOf(olds), keysOf(news), () => 1)
   const left = (all: readonly Known[], known: ReadonlySet<number>) =>
     all.flatMap((each, at) => (known.has(at) ? [] : { ...each, at }))
-  const [gone, fresh] = [left(olds, new Set(pairs.keys())), left(news, new Set(pairs.values()))]
-  const [first, otherFirst] = [gone[0], fresh[0]]
+  const gone = left(olds, new Set(pairs.keys()))
+  const fresh = left(news, new Set(pairs.values()))
+  const first = gone[0]
+  const otherFirst = fresh[0]
   if (first === undefined || otherFirst === undefined) return pairs
   // The usual case, one changed table in its place, needs no words.
   if (gone.length + fresh.length === 2 && isTable(first) && first.label === otherFirst.label)
     return pairs.set(first.at, otherFirst.at)
   const withWords = (all: typeof gone) =>
     all.map((each) => ({ ...each, words: wordsOf(each.content) }))
-  const [one, other] = [withWords(gone), withWords(fresh)]
+  const one = withWords(gone)
+  const other = withWords(fresh)
   const wordCount = one.reduce((sum, { words }) => sum + words.length, 0)
   if (wordCount * other.length > 8 * cellsMax) return pairs
   const scores = one.map((old) =>

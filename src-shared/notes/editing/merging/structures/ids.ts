@@ -24,7 +24,9 @@ export function idsOf(
 
 /** The parts that a side deleted where it added others. Each may be the same part, rewritten. */
 export function replacedIn(base: readonly Id[], side: readonly Id[]): ReadonlySet<Id> {
-  const [isOld, isLeft, moved] = [new Set(base), new Set(side), movedIn(base, side)]
+  const isOld = new Set(base)
+  const isLeft = new Set(side)
+  const moved = movedIn(base, side)
   const withGaps = (ids: readonly Id[]) => {
     let gap: Id = -1
     return ids.map((id) => {

@@ -44,13 +44,15 @@ function knownOf(list: List): readonly Known[] {
 }
 
 export function listReadings(base: List, side: List): readonly [ListReading, ...ListReading[]] {
-  const [olds, news] = [knownOf(base), knownOf(side)]
+  const olds = knownOf(base)
+  const news = knownOf(side)
   const counts = [olds, news].map((all) => countsOf(all.map(({ name }) => name)))
   const read = (banned: ReadonlySet<string>): ListReading => {
     const pairs = paired(olds, news, banned)
     const cost = costOf(base, side, pairs)
     const doubts = [...pairs].flatMap(([old, now]) => {
-      const [one, other] = [olds[old] as Known, news[now] as Known]
+      const one = olds[old] as Known
+      const other = news[now] as Known
       const isUnique = one.name === other.name && counts.every((each) => each.get(one.name) === 1)
       const isChanged = one.key !== other.key || pairs.get(one.item.parent) !== other.item.parent
       return old === 0 || isUnique ? [] : { name: `${old} ${now}`, isChanged }
@@ -147,7 +149,8 @@ function costOf(base: List, side: List, pairs: Pairs): number {
     cost += items.length - places.length
   }
   for (const [old, now] of pairs) {
-    const [one, other] = [base[old] as Item, side[now] as Item]
+    const one = base[old] as Item
+    const other = side[now] as Item
     const changes = [boxOf(one) !== boxOf(other), nameOf(one) !== nameOf(other), !staying.has(now)]
     cost += Math.min(2, changes.filter(Boolean).length)
   }

@@ -35,7 +35,8 @@ function versionOf(list: List, { pairs }: Pick<ListReading, 'pairs'>): Version {
     }
   }
   const ids = idsOf(list.length, pairs, (at, known) => {
-    const [item, entry] = [list[at] as Item, known[entries.get(at) ?? -1]]
+    const item = list[at] as Item
+    const entry = known[entries.get(at) ?? -1]
     const owner = typeof entry === 'string' ? `${entry}+` : known[item.parent]
     return `${owner}\n${nameOf(item).toLowerCase()}`
   })

@@ -42,10 +42,13 @@ function withDeleted<Id>(base: readonly Id[], side: readonly Id[], moved: Readon
 
 /** The ids of all versions, each once. Both sides' moves apply; at one place, and for one id, the committed side comes first. */
 export function orderOf<Id>([base, committed, ours]: Three<readonly Id[]>): readonly Id[] {
-  const [movedThere, movedHere] = [movedIn(base, committed), movedIn(base, ours)]
+  const movedThere = movedIn(base, committed)
+  const movedHere = movedIn(base, ours)
   const stays = (id: Id) => movedThere.has(id) || !movedHere.has(id)
   const fixed = withDeleted(base, committed, movedThere).filter(stays)
-  const [isFixed, isOld, isOurs] = [new Set(fixed), new Set(base), new Set(ours)]
+  const isFixed = new Set(fixed)
+  const isOld = new Set(base)
+  const isOurs = new Set(ours)
   let run: Id[] = []
   let waiting = run
   const followers = new Map<Id, Id[]>()

@@ -14,7 +14,8 @@ export type Score = (old: number, now: number) => number
 /** Pairs parts with equal unique keys, then the others in their order, then those that moved. */
 export function pairsOf(keys: readonly string[], others: readonly string[], score: Score): Pairs {
   const pairs = uniquePairs(keys, others, score)
-  const [anchors, taken] = [ascending([...pairs.values()]), new Set(pairs.values())]
+  const anchors = ascending([...pairs.values()])
+  const taken = new Set(pairs.values())
   const unpaired = (from: number, to: number, known: { has(at: number): boolean }) =>
     Array.from({ length: to - from }, (_, at) => from + at).filter((at) => !known.has(at))
   const add = (old: number, now: number) => {
@@ -24,17 +25,20 @@ export function pairsOf(keys: readonly string[], others: readonly string[], scor
   }
   const isSame = (old?: number, now?: number) =>
     old !== undefined && now !== undefined && keys[old] === others[now] && score(old, now) > 0
-  let [from, otherFrom] = [0, 0]
+  let from = 0
+  let otherFrom = 0
   const ends = [...pairs].filter(([, now]) => anchors.has(now))
   for (const [to, otherTo] of [...ends, [keys.length, others.length] as const]) {
-    const [olds, news] = [unpaired(from, to, pairs), unpaired(otherFrom, otherTo, taken)]
+    const olds = unpaired(from, to, pairs)
+    const news = unpaired(otherFrom, otherTo, taken)
     while (isSame(olds[0], news[0])) add(olds.shift() as number, news.shift() as number)
     while (isSame(olds.at(-1), news.at(-1))) add(olds.pop() as number, news.pop() as number)
     for (const [old, now] of aligned(olds, news, score)) add(old, now)
     from = to + 1
     otherFrom = otherTo + 1
   }
-  const [olds, news] = [unpaired(0, keys.length, pairs), unpaired(0, others.length, taken)]
+  const olds = unpaired(0, keys.length, pairs)
+  const news = unpaired(0, others.length, taken)
   for (const [old, now] of bestFirst(olds, news, score)) add(old, now)
   return pairs
 }
@@ -44,7 +48,8 @@ export function uniquePairs(
   others: readonly string[],
   score: Score,
 ): Pairs {
-  const [counts, otherCounts] = [countsOf(keys), countsOf(others)]
+  const counts = countsOf(keys)
+  const otherCounts = countsOf(others)
   const positions = new Map(others.map((key, at) => [key, at]))
   const pairs: Pairs = new Map()
   keys.forEach((key, old) => {

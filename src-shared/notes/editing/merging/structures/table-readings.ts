@@ -114,7 +114,8 @@ function costOfPlaces(pairs: Pairs, count: number, otherCount: number): number {
  * each other in a circle, so all such pairs are doubted at once, as `headers`.
  */
 function isAgainstHeaders({ head }: Table, side: Table, old: number, now: number): boolean {
-  const [name, other] = [head.values[old] as string, side.head.values[now] as string]
+  const name = head.values[old] as string
+  const other = side.head.values[now] as string
   return name !== other && (side.head.values.includes(name) || head.values.includes(other))
 }
 
@@ -125,13 +126,15 @@ function pairedColumns(base: Table, side: Table, banned: ReadonlySet<string>, al
       name,
       cells: rows.map(({ values }) => values[at] ?? '').filter((cell) => cell !== ''),
     }))
-  const [olds, news] = [columnsOf(base), columnsOf(side)]
+  const olds = columnsOf(base)
+  const news = columnsOf(side)
   const keysOf = (all: readonly Column[]) =>
     all.map(({ name, cells }) => [name, ...cells].join('|'))
   return pairsOf(keysOf(olds), keysOf(news), (old, now) => {
     if (banned.has(`column ${old} ${now}`)) return 0
     if (banned.has('headers') && isAgainstHeaders(base, side, old, now)) return 0
-    const [one, other] = [olds[old] as Column, news[now] as Column]
+    const one = olds[old] as Column
+    const other = news[now] as Column
     const isEmpty = one.cells.length === 0 || other.cells.length === 0
     return (
       sharedCount(one.cells, other.cells) + 1.5 * alike(one.name, other.name) + (isEmpty ? 0.1 : 0)
@@ -162,7 +165,8 @@ function namesOf(olds: Cells, news: Cells): readonly (readonly (string | undefin
 
 /** A row is known by half of its cells, or by its first. */
 function pairedRows(olds: Cells, news: Cells, banned: ReadonlySet<string>, alike: Alike) {
-  const [keys, otherKeys] = [olds.map((row) => row.join('|')), news.map((row) => row.join('|'))]
+  const keys = olds.map((row) => row.join('|'))
+  const otherKeys = news.map((row) => row.join('|'))
   const names = namesOf(olds, news)
   const named = (all: readonly string[], side: 0 | 1) =>
     all.map((key, at) => names[side]?.[at] ?? key)
@@ -170,7 +174,8 @@ function pairedRows(olds: Cells, news: Cells, banned: ReadonlySet<string>, alike
     if (banned.size > 0 && banned.has(`row ${old} ${now}`)) return 0
     if (olds[old]?.length === 0) return 0
     if (keys[old] === otherKeys[now]) return 1.25
-    const [one, other] = [olds[old] as string[], news[now] as string[]]
+    const one = olds[old] as string[]
+    const other = news[now] as string[]
     const shares = one.map((cell, at) => alike(cell, other[at] as string))
     const share = shares.reduce((sum, each) => sum + each, 0) / one.length
     const isNamed = one[0] !== '' && (shares[0] as number) > 0.5
@@ -178,9 +183,11 @@ function pairedRows(olds: Cells, news: Cells, banned: ReadonlySet<string>, alike
   })
   const counts = [countsOf(keys), countsOf(otherKeys)]
   let cost = costOfPlaces(pairs, olds.length, news.length)
-  const [edited, repeated]: [string[], string[]] = [[], []]
+  const edited: string[] = []
+  const repeated: string[] = []
   for (const [old, now] of pairs) {
-    const [one, other] = [olds[old] as string[], news[now] as string[]]
+    const one = olds[old] as string[]
+    const other = news[now] as string[]
     const changes = one.filter((cell, at) => cell !== other[at]).length
     // Changing every cell is no dearer than deleting the row and adding another.
     cost += Math.min(changes, one[0] === other[0] ? 1.75 : 2)

@@ -27,7 +27,8 @@ export function caseOf(seed: number, kind: (typeof kinds)[number]): Case {
     partOf(random, tables, countFor('table')),
     partOf(random, lists, countFor('list')),
   ] as const
-  const [start, end] = [random.below(4) === 0, random.below(4) === 0]
+  const start = random.below(4) === 0
+  const end = random.below(4) === 0
   const noteOf = (side: 0 | 1 | 2) => {
     const [matter, table, list] = parts.map(({ texts }) => texts[side])
     const first = side === 1 && start ? 'What we need now.' : 'What we need.'

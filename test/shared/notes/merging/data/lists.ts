@@ -52,7 +52,8 @@ function draw(random: Random, root: List): Operation<List> | null {
   if (operation === null) return null
   const after = structuredClone(root)
   operation.apply(after)
-  const [olds, news] = [treeOf(root), treeOf(after)]
+  const olds = treeOf(root)
+  const news = treeOf(after)
   const stateOf = ({ id, box, text, items }: Item) =>
     `${id} ${box}${text} ${living(items).map((each) => each.id)}`
   const differing = (all: Item[], others: Item[]) =>
@@ -97,7 +98,8 @@ function drawOperation(random: Random, root: List): Operation<List> | null {
   }
   if (kind === 'reword') {
     const text = `${item.text} ${pick(random, ['today', 'soon', 'again'])}`
-    const [removes, puts] = [[item.text], [text]]
+    const removes = [item.text]
+    const puts = [text]
     return { name, apply: change({ text }), writes: [`text ${id}`], reads, removes, puts }
   }
   if (kind === 'delete') {
@@ -113,7 +115,8 @@ function drawOperation(random: Random, root: List): Operation<List> | null {
       : { name, apply: change({ isDeleted: true }), writes, removes, order: 'deletes' }
   }
   const parent = kind === 'reorder' ? parentOf(root, id) : pick(random, treeOf(root))
-  const [after, path] = [drawPlace(random, parent.items), pathTo(root, parent)]
+  const after = drawPlace(random, parent.items)
+  const path = pathTo(root, parent)
   const itemsIn = (list: List) => byId(treeOf(list), parent.id).items
   if (kind === 'add') {
     const added = newItem(random, path.length - 1)

@@ -62,8 +62,10 @@ function draw(random: Random, data: Property[]): Operation<Property[]> | null {
     }
     case 2: {
       const apply = (all: Property[]) => Object.assign(byId(all, id), { key })
-      const [name, writes] = [`rename ${property.key} to ${key}`, [key, property.key, `key ${id}`]]
-      const [removes, puts] = [[property.key], [key]]
+      const name = `rename ${property.key} to ${key}`
+      const writes = [key, property.key, `key ${id}`]
+      const removes = [property.key]
+      const puts = [key]
       return isFree ? { name, apply, writes, reads: [`${id}`], removes, puts } : null
     }
     case 3: {
@@ -77,13 +79,15 @@ function draw(random: Random, data: Property[]): Operation<Property[]> | null {
 
 function drawForValue(random: Random, property: Property): Operation<Property[]> | null {
   const { id, key, value } = property
-  const [text, reads] = [pick(random, values), [`${id}`]]
+  const text = pick(random, values)
+  const reads = [`${id}`]
   if (typeof value === 'string') {
     const apply = (all: Property[]) => Object.assign(byId(all, id), { value: text })
     return { name: `set ${key} to ${text}`, apply, writes: [`value ${id}`], reads }
   }
   const itemsIn = (all: Property[]) => byId(all, id).value as Item[]
-  const [item, after] = [pick(random, living(value)), drawPlace(random, value)]
+  const item = pick(random, living(value))
+  const after = drawPlace(random, value)
   // Of two equal items, the text does not show which one went.
   const hasTwin = living(value).some((each) => each !== item && each.text === item.text)
   const kind = pick(random, ['add', 'add', 'delete', 'delete', 'move', 'restyle'])
@@ -105,7 +109,8 @@ function drawForValue(random: Random, property: Property): Operation<Property[]>
     }
   }
   if (item === undefined || after === item.id) return null
-  const [name, writes] = [`${kind} ${item.text} in ${key}`, [`${id} ${item.text}`]]
+  const name = `${kind} ${item.text} in ${key}`
+  const writes = [`${id} ${item.text}`]
   if (kind === 'move') {
     const apply = (all: Property[]) => move(itemsIn(all), item.id, itemsIn(all), after)
     return { name, apply, writes, reads, order: 'moves' }
@@ -115,7 +120,8 @@ function drawForValue(random: Random, property: Property): Operation<Property[]>
 }
 
 function lineOf(property: Property): string {
-  const [{ key, value, isFlow }, texts] = [property, textsOf(property).map(quoted)]
+  const { key, value, isFlow } = property
+  const texts = textsOf(property).map(quoted)
   if (typeof value === 'string') return `${key}: ${texts[0]}\n`
   if (isFlow) return `${key}: [${texts.join(', ')}]\n`
   return `${key}:\n${texts.map((text) => `  - ${text}\n`).join('')}`

@@ -47,27 +47,34 @@ function drawCells(random: Random, rows: readonly Part[], columns: readonly Part
 }
 
 function draw(random: Random, data: Table): Operation<Table> | null {
-  const [rows, columns] = [living(data.rows), living(data.columns)]
-  const [row, column] = [pick(random, rows), pick(random, columns)]
+  const rows = living(data.rows)
+  const columns = living(data.columns)
+  const row = pick(random, rows)
+  const column = pick(random, columns)
   const name = pick(random, names)
   const isFree = data.columns.every((each) => each.name !== name)
   const kind = pick(random, ['set', 'set', 'rename', 'add', 'add', 'delete', 'delete', 'move'])
   if (kind === 'set') {
-    const [key, text] = [`${row.id} ${column.id}`, pick(random, values)]
+    const key = `${row.id} ${column.id}`
+    const text = pick(random, values)
     const apply = (table: Table) => Object.assign(table.cells, { [key]: text })
     const title = `set ${column.name} of row ${rows.indexOf(row)} to ${text}`
-    const [old, reads] = [cellOf(data, row, column), [`${row.id}`, `${column.id}`]]
+    const old = cellOf(data, row, column)
+    const reads = [`${row.id}`, `${column.id}`]
     const inBoth = (value: string) => [` ${column.id} ${value}`, `${row.id}  ${value}`]
     return { name: title, apply, writes: [key], reads, removes: inBoth(old), puts: inBoth(text) }
   }
   if (kind === 'rename') {
     const apply = (table: Table) => Object.assign(byId(table.columns, column.id), { name })
-    const [title, writes] = [`rename ${column.name} to ${name}`, [name, column.name]]
-    const [removes, puts] = [[column.name], [name]]
+    const title = `rename ${column.name} to ${name}`
+    const writes = [name, column.name]
+    const removes = [column.name]
+    const puts = [name]
     return isFree ? { name: title, apply, writes, reads: [`${column.id}`], removes, puts } : null
   }
   const axis = pick(random, ['rows', 'columns'] as const)
-  const [{ id }, after] = [axis === 'rows' ? row : column, drawPlace(random, data[axis])]
+  const { id } = axis === 'rows' ? row : column
+  const after = drawPlace(random, data[axis])
   const title = `${kind} ${axis === 'rows' ? `row ${rows.indexOf(row)}` : column.name}`
   const valuesOf = (cells: Table['cells'], part: number) =>
     Object.entries(cells).flatMap(([key, text]) =>
@@ -129,7 +136,8 @@ export const tables: Model<Table> = {
     const head = new Set(['Item', 'Qty', ...several(random, 0, 3, () => pick(random, names))])
     const columns = [...head].map((name) => ({ id: newId(random), name }))
     const rows = several(random, 2, 5, () => ({ id: newId(random) }))
-    const [cells, place] = [drawCells(random, rows, columns), pick(random, places)]
+    const cells = drawCells(random, rows, columns)
+    const place = pick(random, places)
     return { columns, rows, cells, place, isPadded: random.below(3) === 0 }
   },
   draw,
