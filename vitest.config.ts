@@ -8,8 +8,8 @@ const own = 'test/{entry/launch,entry/shell,lan,processes,sim,torture}/**/*.test
 /** `npm run test:unit`: logic that needs no build, no device and no browser. */
 const unit = [
   'test/{documents,tidy}.test.ts',
-  'test/{consensus,entry/serve,renderer,shared,storage/disk,storage/store}/**/*.test.ts',
-  'test/features/attachments/storage/*.test.ts',
+  'test/{consensus,entry/serve,logic,renderer,shared}/**/*.test.ts',
+  'test/storage/{contents,disk,store}/**/*.test.ts',
 ]
 
 /** Each project leaves out the files of the other suite. */

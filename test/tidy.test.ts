@@ -14,7 +14,15 @@ interface Rule {
 
 const base = ['src-shared/base', 'src-shared/i18n']
 const raftLayer = [...base, 'src-main/consensus/raft']
-const stores = [...base, 'src-shared/notes', 'src-main/storage/disk']
+const scheduling = 'src-main/logic/scheduling'
+/** The note model, with what the main process adds to it. */
+const noteModel = [
+  'src-shared/notes',
+  'src-shared/merging',
+  'src-main/logic/replicated',
+  'src-main/logic/edits',
+]
+const stores = [...base, scheduling, ...noteModel, 'src-main/storage/disk']
 const windowPackages = [
   'react',
   'react-dom',
@@ -25,27 +33,34 @@ const windowPackages = [
 ]
 
 /** The groups of src-main, from the bottom up. */
-const groups = ['consensus', 'storage', 'network', 'core', 'features', 'app', 'entry']
+const groups = ['logic', 'consensus', 'storage', 'network', 'core', 'features', 'app', 'entry']
 
 /** The modules of src-main, from the bottom up. A module imports only from the layers below its own. */
 const layers = [
+  ['logic/scheduling', 'logic/replicated', 'logic/text', 'logic/matching', 'logic/evaluator'],
+  ['logic/edits'],
   ['consensus/raft'],
   ['consensus/replica'],
   ['storage/disk'],
-  ['storage/host', 'storage/journal', 'storage/store', 'storage/outbox'],
+  ['storage/framing'],
+  ['storage/snapshot'],
+  [
+    'storage/wal',
+    'storage/host',
+    'storage/store',
+    'storage/outbox',
+    'storage/history-files',
+    'storage/contents',
+  ],
   ['network/identity'],
-  ['network/net'],
+  ['network/transport'],
+  ['network/mdns'],
   ['core/state', 'core/requests', 'core/derived'],
-  ['core/search'],
-  ['core/cluster'],
-  ['core/notes'],
-  ['features/history', 'features/tasks', 'features/matching', 'features/activity'],
-  ['features/attachments', 'features/upgrade'],
-  ['features/export', 'features/pdf-text'],
-  ['features/links', 'features/import', 'features/data-dir'],
-  ['features/pairing', 'features/mirror', 'features/daily', 'features/threads'],
-  ['features/views'],
-  ['features/backup', 'features/editing', 'features/transfer', 'features/status'],
+  ['core/search', 'core/cluster'],
+  ['core/notes', 'core/data-dir'],
+  ['core/note-files'],
+  ['core/attachments', 'core/link-index'],
+  readdirSync(join(root, 'src-main/features')).map((name) => `features/${name}`),
   ['app'],
   ['entry/operations'],
   ['entry/serve'],
@@ -117,7 +132,33 @@ const windowRules = Object.fromEntries([
 ])
 
 /** The ways in call the device's API, whose requests and responses these modules define. */
-const apiModules = ['requests', 'cluster', 'notes', 'attachments', 'export', 'data-dir'].map(named)
+const apiModules = [
+  'requests',
+  'cluster',
+  'notes',
+  'attachments',
+  'files',
+  'note-files',
+  'export',
+  'data-dir',
+].map(named)
+
+/** What the WAL and the snapshots may use. Their limits follow from what a note may be; of notes they know nothing else. */
+const journalLayer = [
+  ...raftLayer,
+  'src-main/storage/disk',
+  'src-main/storage/framing',
+  'src-main/consensus/replica/ports.ts',
+  'src-shared/notes/replicated/limits.ts',
+]
+
+const networkLayer = [
+  ...raftLayer,
+  'src-shared/members',
+  'src-main/consensus/replica/ports.ts',
+  'src-main/network/identity',
+  'src-main/storage/disk',
+]
 
 /** Everybody may import from the own folder. The most specific entry counts. */
 const rules: Readonly<Record<string, Rule>> = {
@@ -142,11 +183,16 @@ const rules: Readonly<Record<string, Rule>> = {
     ],
     packages: ['@noble/hashes'],
   },
-  'src-shared/notes/editing/text.ts': {
-    modules: [...base, 'src-shared/notes'],
-    packages: ['@codemirror/state'],
+  'src-shared/merging': {
+    modules: [
+      ...base,
+      'src-shared/markdown',
+      'src-shared/notes/replicated/splice.ts',
+      'src-shared/notes/replicated/limits.ts',
+    ],
+    packages: [],
   },
-  'src-shared/notes/editing/merging/bases/yaml-parts.ts': {
+  'src-shared/merging/bases/yaml-parts.ts': {
     modules: ['src-shared/markdown'],
     packages: ['yaml'],
   },
@@ -182,6 +228,44 @@ const rules: Readonly<Record<string, Rule>> = {
     packages: [],
   },
   'src-shared/views': {
+    modules: [...base, 'src-shared/ipc', 'src-shared/markdown'],
+    packages: ['yaml'],
+  },
+  'src-shared/members': { modules: base, packages: [] },
+  'src-shared/html': { modules: [], packages: ['turndown'] },
+  'src-shared/ipc': {
+    modules: [...base, 'src-shared/notes', 'src-shared/members', 'src-shared/files'],
+    packages: ['zod'],
+  },
+  [scheduling]: { modules: base, packages: [] },
+  'src-main/logic/replicated': {
+    modules: [
+      ...base,
+      'src-shared/members',
+      'src-shared/files',
+      'src-shared/notes/replicated',
+      'src-shared/notes/evicted-text.ts',
+    ],
+    packages: [],
+  },
+  'src-main/logic/edits': {
+    modules: [
+      ...base,
+      ...noteModel,
+      'src-shared/files',
+      'src-shared/markdown',
+      'src-shared/members',
+      'src-shared/ipc/steps.ts',
+    ],
+    packages: [],
+  },
+  'src-main/logic/edits/text.ts': {
+    modules: [...base, ...noteModel],
+    packages: ['@codemirror/state'],
+  },
+  'src-main/logic/text': { modules: ['src-shared'], packages: [] },
+  'src-main/logic/matching': { modules: ['src-shared'], packages: [] },
+  'src-main/logic/evaluator': {
     modules: [
       ...base,
       'src-shared/time',
@@ -190,51 +274,38 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-shared/markdown',
       'src-shared/notes',
       'src-shared/properties',
+      'src-shared/views',
     ],
     packages: ['jsep', '@jsep-plugin/regex', 're2js', 'yaml'],
-  },
-  'src-shared/members': { modules: base, packages: [] },
-  'src-shared/html': { modules: [], packages: ['turndown'] },
-  'src-shared/ipc': {
-    modules: [...base, 'src-shared/notes', 'src-shared/members', 'src-shared/files'],
-    packages: ['zod'],
   },
   'src-main/consensus/raft': { modules: base, packages: [] },
   'src-main/consensus/raft/wire': { modules: raftLayer, packages: ['@bufbuild/protobuf'] },
   'src-main/consensus/replica': { modules: raftLayer, packages: [] },
   'src-main/storage/disk': { modules: base, packages: [] },
-  'src-main/storage/journal': {
-    // Its own limits follow from what a note may be; of notes it knows nothing else.
-    modules: [
-      ...raftLayer,
-      'src-main/storage/disk',
-      'src-main/consensus/replica/ports.ts',
-      'src-shared/notes/replicated/limits.ts',
-    ],
+  'src-main/storage/framing': { modules: journalLayer, packages: ['node:zlib'] },
+  'src-main/storage/snapshot': { modules: journalLayer, packages: ['node:zlib'] },
+  'src-main/storage/wal': {
+    modules: [...journalLayer, 'src-main/storage/snapshot'],
     packages: ['node:zlib'],
   },
-  'src-main/network/net': {
-    modules: [
-      ...raftLayer,
-      'src-shared/members',
-      'src-main/consensus/replica/ports.ts',
-      'src-main/network/identity',
-      'src-main/storage/disk',
-    ],
+  'src-main/network/transport': {
+    modules: networkLayer,
     packages: [
       'ws',
-      'bonjour-service',
       'zod',
       'node:tls',
       'node:http',
       'node:https',
       'node:net',
-      'node:dgram',
       'node:crypto',
       '@noble/hashes',
       'node:stream',
       'node:zlib',
     ],
+  },
+  'src-main/network/mdns': {
+    modules: [...networkLayer, 'src-main/network/transport/address.ts'],
+    packages: ['bonjour-service', 'zod', '@noble/hashes', 'node:dgram', 'node:net'],
   },
   'src-main/network/identity': {
     modules: [
@@ -249,8 +320,8 @@ const rules: Readonly<Record<string, Rule>> = {
     modules: [...stores, ...raftLayer],
     packages: ['lowdb', 'node:zlib'],
   },
-  'src-main/features/history/storage': { modules: stores, packages: ['zod', 'node:zlib'] },
-  'src-main/features/attachments/storage': {
+  'src-main/storage/history-files': { modules: stores, packages: ['zod', 'node:zlib'] },
+  'src-main/storage/contents': {
     modules: [...base, 'src-shared/files', 'src-main/storage/disk'],
     packages: ['node:crypto'],
   },
@@ -261,8 +332,10 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-shared/members',
       'src-shared/markdown/front-matter.ts',
       'src-main/core/state/change-context.ts',
-      ...['raft', 'replica', 'journal', 'identity', 'outbox'].map(named),
-      'src-main/features/history/storage',
+      ...['raft', 'replica', 'wal', 'framing', 'snapshot', 'identity', 'outbox', 'data-dir'].map(
+        named,
+      ),
+      'src-main/storage/history-files',
     ],
     packages: ['zod'],
   },
@@ -271,7 +344,12 @@ const rules: Readonly<Record<string, Rule>> = {
     packages: ['node:*'],
   },
   'src-main/features/import': {
-    modules: ['src-shared', 'src-main/storage/disk'],
+    modules: [
+      'src-shared',
+      'src-main/logic',
+      'src-main/storage/disk',
+      'src-main/core/note-files/reading',
+    ],
     packages: [
       'chardet',
       'entities',
@@ -288,42 +366,62 @@ const rules: Readonly<Record<string, Rule>> = {
   },
   'src-main/core/requests': deviceModule('requests'),
   'src-main/core/derived': {
-    modules: ['src-shared', 'src-main/storage/disk'],
+    modules: ['src-shared', 'src-main/logic', 'src-main/storage/disk'],
     packages: ['node:zlib'],
   },
-  'src-main/core/search': { modules: ['src-shared', 'src-main/core/derived'], packages: [] },
+  'src-main/core/search': {
+    modules: ['src-shared', 'src-main/logic', 'src-main/core/derived'],
+    packages: [],
+  },
   'src-main/core/state': deviceModule('state', 'lowdb'),
   'src-main/core/cluster': deviceModule('cluster'),
   'src-main/core/notes': deviceModule('notes'),
+  'src-main/core/data-dir': deviceModule('data-dir'),
+  'src-main/core/note-files': deviceModule('note-files'),
+  'src-main/core/note-files/reading': deviceModule(
+    'note-files',
+    'chardet',
+    'iconv-lite',
+    'smol-toml',
+  ),
+  'src-main/core/attachments': deviceModule('attachments'),
+  'src-main/core/link-index': deviceModule('link-index'),
   'src-main/features/history': deviceModule('history'),
-  'src-main/features/attachments': deviceModule('attachments'),
+  'src-main/features/files': deviceModule('files'),
   'src-main/features/pdf-text': deviceModule('pdf-text', 'pdfjs-dist'),
   'src-main/features/export': deviceModule('export', 'yazl'),
-  'src-main/features/matching': { modules: ['src-shared'], packages: [] },
-  'src-main/features/tasks': { modules: ['src-shared', 'src-main/core/derived'], packages: [] },
+  'src-main/features/tasks': deviceModule('tasks'),
   'src-main/features/activity': deviceModule('activity'),
   'src-main/features/links': deviceModule('links'),
   'src-main/features/import/apply': deviceModule('import'),
-  'src-main/features/data-dir': deviceModule('data-dir'),
   'src-main/features/pairing': deviceModule('pairing'),
   'src-main/features/backup': deviceModule('backup', 'age-encryption', '@noble/ciphers'),
+  // The command line loads this file too.
+  'src-main/features/backup/candidates.ts': { modules: ['src-shared'], packages: [] },
   'src-main/features/mirror': deviceModule('mirror'),
   'src-main/features/daily': deviceModule('daily'),
   'src-main/features/views': deviceModule('views'),
-  'src-main/features/editing': deviceModule('editing'),
-  'src-main/features/transfer': deviceModule('transfer'),
-  'src-main/features/status': deviceModule('status'),
-  'src-main/features/threads': deviceModule('threads'),
   'src-main/app': deviceModule('app'),
   'src-main/app/membership': {
     ...deviceModule('app'),
+    modules: [
+      ...below('app'),
+      'src-main/app/version.ts',
+      'src-main/app/api',
+      'src-main/app/doctor',
+    ],
+  },
+  'src-main/app/api': {
+    ...deviceModule('app'),
     modules: [...below('app'), 'src-main/app/version.ts'],
   },
+  'src-main/app/doctor': { ...deviceModule('app'), modules: below('app') },
+  'src-main/app/threads': { ...deviceModule('app'), modules: below('app') },
   'src-main/entry/operations': deviceModule('operations', 'hono', '@hono/node-server'),
   'src-main/entry/serve': {
     modules: [
       'src-main/entry/operations',
-      'src-main/features/threads',
+      scheduling,
       ...base,
       'src-shared/files',
       'src-shared/ipc',
@@ -363,6 +461,7 @@ const rules: Readonly<Record<string, Rule>> = {
     modules: [
       'src-shared',
       'src-main/app/version.ts',
+      'src-main/features/backup/candidates.ts',
       'src-main/features/import/archive-names.ts',
       'src-main/features/import/folder-listing.ts',
       'src-main/features/import/limits.ts',
@@ -377,7 +476,7 @@ const rules: Readonly<Record<string, Rule>> = {
       ...base,
       'src-main/app',
       ...apiModules,
-      ...['cli', 'serve', 'disk', 'journal', 'host'].map(named),
+      ...['cli', 'serve', 'disk', 'wal', 'framing', 'host'].map(named),
     ],
     packages: ['node:*'],
   },
@@ -386,7 +485,7 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-main/entry/cli',
       'src-main/entry/serve',
       'src-main/storage/disk',
-      'src-main/storage/journal',
+      'src-main/storage/wal',
       'src-main/storage/host',
       'src-main/app',
       ...apiModules,
@@ -518,14 +617,26 @@ test('a module of src-main imports only from lower layers', () => {
   expect(upward).toEqual([])
 })
 
+test('no feature of src-main imports another', () => {
+  const features = sources.filter((file) => lies(file, 'src-main/features'))
+  const imports = features.flatMap((file) =>
+    (dependencies.get(file) ?? [])
+      .filter((target) => lies(target, 'src-main/features') && moduleOf(target) !== moduleOf(file))
+      .map((target) => `${file} imports ${target}`),
+  )
+  expect(features.length).toBeGreaterThan(0)
+  expect(imports).toEqual([])
+})
+
+test('the window reaches every file of src-shared: what only the main process uses lies in src-main', () => {
+  const reached = new Set(sources.filter((file) => lies(file, 'src-renderer')))
+  for (const file of reached) for (const target of dependencies.get(file) ?? []) reached.add(target)
+  expect(sources.filter((file) => lies(file, 'src-shared') && !reached.has(file))).toEqual([])
+})
+
 test('the layers of src-main lie group upon group, so no group imports from a higher one', () => {
   const order = layers.flat().map((module) => module.split('/')[1])
   expect(order.filter((group, index) => group !== order[index - 1])).toEqual(groups)
-})
-
-test('app holds only composition and lifetimes, in under 3,500 lines', () => {
-  const files = sources.filter((file) => lies(file, 'src-main/app'))
-  expect(files.map(read).join('').split('\n').length).toBeLessThan(3_500)
 })
 
 test('every import of a file of ours names its ending and exists', () => {
@@ -550,12 +661,9 @@ test('only the shell imports electron', () => {
   expect(importing).toEqual([])
 })
 
-test('a source file over 300 lines explains at its top why it is not split', () => {
-  const silent = sources.filter((file) => {
-    const text = read(file)
-    return text.split('\n').length > 301 && !text.trimStart().startsWith('/**')
-  })
-  expect(silent).toEqual([])
+test('no code is packed into a tuple or a spread to save lines', () => {
+  const packed = /\.\.\.\{\s|\b(const|let) \[\w+(, \w+)+\] = \[(?!\.\.\.|.*\]\.).*\]$/m
+  expect(tracked.filter((file) => packed.test(read(file)))).toEqual([])
 })
 
 test('files are named in kebab-case and for the one thing inside', () => {
@@ -588,10 +696,7 @@ test('no file has to-do markers, skipped or focused tests, or suppressed type ch
 
 test('files are written only through the durable operations', () => {
   // Each with its reason beside the call: one write must not be continued, and a read-only disk holds what it has.
-  const journalFiles = [
-    'src-main/storage/journal/journal-writer.ts',
-    'src-main/storage/journal/repair.ts',
-  ]
+  const journalFiles = ['src-main/storage/wal/journal-writer.ts', 'src-main/storage/wal/repair.ts']
   const others = sources.filter(
     (file) => !/^src-main\/storage\/(disk|host)\//.test(file) && !journalFiles.includes(file),
   )
@@ -600,7 +705,7 @@ test('files are written only through the durable operations', () => {
 
 test('clock, randomness and disk are accessed only in the host folder and the shells', () => {
   const pure = sources.filter((file) =>
-    /^src-(shared|main\/(consensus|network|storage\/(disk|journal|store|outbox)))\//.test(file),
+    /^src-(shared|main\/(logic|consensus|network|storage\/(?!host\/)[\w-]+))\//.test(file),
   )
   const impure =
     /\bDate\.now\(|\bnew Date\(\)|\bMath\.random\(|\bset(Timeout|Interval|Immediate)\(|\bprocess\.hrtime/

@@ -21,7 +21,7 @@ import { withoutOpeningLines } from '../../src-shared/markdown/fragments.ts'
 import { inputOf } from '../../src-shared/markdown/syntax/internals.ts'
 import { isGrowingTable } from '../../src-shared/markdown/syntax/tables.ts'
 import { parseWhole } from '../../src-shared/markdown/syntax/whole-text.ts'
-import { colourCode } from './code-colours.ts'
+import { colourCode } from './code-colors.ts'
 
 /** All lengths are in UTF-16 units. A longer line is plain text. */
 export const lineLengthMax = 4_096

@@ -7,7 +7,7 @@ import { Picker, type PickerItem } from '../ui/picker.tsx'
 import { useStore } from '../ui/store.ts'
 import { notebookRows, sidebarCountsOf } from './browse.ts'
 import { useNoteStore } from './notes-store.ts'
-import { useOrganise } from './organise.ts'
+import { useOrganise } from './organize.ts'
 
 /** Moves the notes to an existing notebook, a new one, or none. */
 export function NotebookPicker({

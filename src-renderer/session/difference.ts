@@ -1,5 +1,5 @@
 import { ChangeSet, Text } from '@codemirror/state'
-import { diff } from '../../src-shared/notes/editing/diff.ts'
+import { diff } from '../../src-shared/merging/diff.ts'
 import type { Changes } from '../../src-shared/notes/replicated/splice.ts'
 
 /** A fine-grained diff, so that concurrent edits between the changed ranges keep their positions. */

@@ -5,7 +5,7 @@ import type { Changes } from '../../src-shared/notes/replicated/splice.ts'
 import { createStore } from '../ui/store.ts'
 import { confirmSteps, getSyncedVersion, receiveUpdates, sendableUpdates } from './collab.ts'
 import { fromOldEnds, toOldEnds } from './difference.ts'
-import { pushStepsMax, resynchronise } from './resynchronise.ts'
+import { pushStepsMax, resynchronise } from './resynchronize.ts'
 import type { ViewLike } from './session-ports.ts'
 import { decodeSteps, encodeSteps } from './step-codec.ts'
 

@@ -11,8 +11,8 @@ import {
   type TransactionSpec,
 } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
-import { merge } from '../../src-shared/notes/editing/merging/merge.ts'
-import { difference, textOf } from '../session/difference.ts'
+import { merge } from '../../src-shared/merging/merge.ts'
+import { difference, textOf } from './difference.ts'
 import { historyOwner, takeOver } from './shared-history.ts'
 
 /**

@@ -95,3 +95,6 @@ function validateName(name: string): string | null {
     ? null
     : `a name in the path is longer than ${fileNameBytesMax} bytes`
 }
+
+/** Keyed by `fileKey`. */
+export type FileTable = ReadonlyMap<string, FileRecord>

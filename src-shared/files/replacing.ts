@@ -1,8 +1,8 @@
 /** Turns the wish to replace a file into a command for the table as it is now. Not part of the replicated format. */
 import type { DeviceId } from '../base/ids.ts'
-import type { FileTable } from './apply.ts'
 import { labeled, numbered } from './choosing.ts'
 import type { ReplaceFile } from './command.ts'
+import type { FileTable } from './file.ts'
 import { fileKey, type NamedFile, validatePath } from './file.ts'
 
 export interface Replacement {

@@ -2,14 +2,13 @@
 
 import type { z } from 'zod'
 import type { DeviceId, NoteId } from '../base/ids.ts'
-import type { Cursor } from '../notes/editing/cursors.ts'
-import type { TextStep } from '../notes/editing/document.ts'
 import type { PairingState } from './devices.ts'
 import type { FileHit } from './files.ts'
 import type { LinksChanged } from './links.ts'
 import type { newNote, noteEdit, summaryFields } from './note-schemas.ts'
 import type { Public } from './public-schema.ts'
 import type { Status } from './status.ts'
+import type { Cursor, TextStep } from './steps.ts'
 
 export interface NoteSummary extends Public<z.ZodObject<ReturnType<typeof summaryFields>>> {
   /** The first words after the title line, or else the properties; one line, at most 160 characters. */

@@ -1,4 +1,4 @@
-/** The types of the window's calls about views. A *base* is YAML with one or more views; see src-shared/views/README.md. */
+/** The types of the window's calls about views. A *base* is YAML with one or more views; see src-main/logic/evaluator/README.md. */
 
 import type { NoteId } from '../base/ids.ts'
 import type { Translatable } from '../i18n/fields.ts'

@@ -5,7 +5,7 @@ import {
   listGapMs,
   notesPerEventMax,
 } from '../../src-main/app/device/device-events.ts'
-import { ManualClock } from '../network/net/manual-clock.ts'
+import { ManualClock } from '../network/transport/manual-clock.ts'
 
 function events() {
   const clock = new ManualClock()

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { connect } from 'node:tls'
 import { Worker } from 'node:worker_threads'
-import { credentialFor } from '../network/net/examples.ts'
+import { credentialFor } from '../network/transport/examples.ts'
 import { type HeadlessDevice, startGroup, until } from '../support/headless-device.ts'
 
 const fileBytes = 1024 * 1024 * 1024

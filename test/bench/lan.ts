@@ -10,10 +10,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { WebSocket, WebSocketServer } from 'ws'
 import { ZipFile } from 'yazl'
-import { byteReader, pattern, snapshotMessage } from '../network/net/byte-snapshot.ts'
-import { credentialFor } from '../network/net/examples.ts'
-import { ManualClock } from '../network/net/manual-clock.ts'
-import { closeAll, device as networkDevice, start } from '../network/net/network-scene.ts'
+import { byteReader, pattern, snapshotMessage } from '../network/transport/byte-snapshot.ts'
+import { credentialFor } from '../network/transport/examples.ts'
+import { ManualClock } from '../network/transport/manual-clock.ts'
+import { closeAll, device as networkDevice, start } from '../network/transport/network-scene.ts'
 import {
   type Group,
   HeadlessDevice,

@@ -8,8 +8,10 @@ test.describe.configure({ mode: 'serial', timeout: 180_000 })
 
 const devices = new Devices()
 let context: BrowserContext
-let [laptop, desktop] = [] as unknown as [Device, Device]
-let [here, there] = [] as unknown as [Page, Page]
+let laptop: Device
+let desktop: Device
+let here: Page
+let there: Page
 const complaints: string[] = []
 
 const text = (page: Page) => page.locator('.cm-content')

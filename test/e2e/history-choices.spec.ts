@@ -1,6 +1,6 @@
 /** Conflicts in which only one version fits, and history steps that rename a note. */
 import { expect } from '@playwright/test'
-import { liveMs } from '../../src-main/core/notes/editing/group-contact.ts'
+import { liveMs } from '../../src-main/core/notes/documents/group-contact.ts'
 import { applied, wait } from '../app/support/devices.ts'
 import { test } from './support/device-fixture.ts'
 import { addHistory } from './support/sample-history.ts'

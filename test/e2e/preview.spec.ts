@@ -1,7 +1,7 @@
 /** Each construct of the dialect: with the cursor outside, with the cursor inside, and under a click. */
 import AxeBuilder from '@axe-core/playwright'
 import { expect } from '@playwright/test'
-import { formulaLengthMax } from '../../src-renderer/editor/preview/render-maths.ts'
+import { formulaLengthMax } from '../../src-renderer/editor/preview/render-math.ts'
 import { svgPicture, test } from './support/editor-page.ts'
 import { everyConstruct } from './support/sample-notes.ts'
 

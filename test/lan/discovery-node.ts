@@ -3,8 +3,8 @@
  * line of JSON whenever that changes. Its clock runs ten times as fast as ours, so that what takes minutes takes seconds.
  */
 
-import { bonjourMulticast } from '../../src-main/network/net/bonjour.ts'
-import { Discovery } from '../../src-main/network/net/discovery.ts'
+import { bonjourMulticast } from '../../src-main/network/mdns/bonjour.ts'
+import { Discovery } from '../../src-main/network/mdns/discovery.ts'
 import { localInterfaces } from '../../src-main/storage/host/local-hosts.ts'
 import { systemClock } from '../../src-main/storage/host/system-clock.ts'
 import { systemRandom } from '../../src-main/storage/host/system-random.ts'

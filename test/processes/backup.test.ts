@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { fileOf } from '../../src-main/features/attachments/storage/content-file.ts'
+import { fileOf } from '../../src-main/storage/contents/content-file.ts'
 import { passphrase, soup, unpackFixture } from '../features/backup/support.ts'
 import { HeadlessDevice, pair, until } from '../support/headless-device.ts'
 

@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { sleptMs } from '../../src-main/core/notes/editing/group-contact.ts'
+import { sleptMs } from '../../src-main/core/notes/documents/group-contact.ts'
 import {
   type Group,
   type HeadlessDevice,

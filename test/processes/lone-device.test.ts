@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { Household, until, value } from '../app/support/devices.ts'
 
 const multicast = vi.hoisted(() => ({ sessions: 0, advertised: [] }))
-vi.mock('../../src-main/network/net/bonjour.ts', () => ({
+vi.mock('../../src-main/network/mdns/bonjour.ts', () => ({
   bonjourMulticast: () => ({
     open: () => {
       multicast.sessions += 1

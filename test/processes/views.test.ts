@@ -10,7 +10,7 @@ import { HeadlessDevice } from '../support/headless-device.ts'
 const folder = mkdtempSync(join(tmpdir(), 'quire-views-'))
 const device = new HeadlessDevice('Laptop', join(folder, 'data'))
 const { files, cases } = JSON.parse(
-  readFileSync(join(import.meta.dirname, '../shared/views/cases.json'), 'utf8'),
+  readFileSync(join(import.meta.dirname, '../logic/evaluator/cases.json'), 'utf8'),
 )
 let ids = {}
 

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { fileOf } from '../../src-main/features/attachments/storage/content-file.ts'
+import { fileOf } from '../../src-main/storage/contents/content-file.ts'
 import { DiskFailed } from '../../src-main/storage/disk/disk.ts'
 import { ok } from '../../src-shared/base/outcome.ts'
 import { type FileRecord, fileKey } from '../../src-shared/files/file.ts'

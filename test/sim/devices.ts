@@ -1,9 +1,9 @@
 /** Who the devices of a world are: keys that follow from a number, and what the log would say of them. */
 
+import { encodeMemberContext } from '../../src-main/logic/replicated/members/context.ts'
 import { type Credential, credentialOf } from '../../src-main/network/identity/credential.ts'
 import type { Identity } from '../../src-main/network/identity/identity.ts'
 import type { ClusterId } from '../../src-shared/base/ids.ts'
-import { encodeMemberContext } from '../../src-shared/members/context.ts'
 import type { MemberRecord } from '../../src-shared/members/member.ts'
 
 export const clusterId: ClusterId = 'c'.repeat(32)

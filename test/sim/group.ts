@@ -3,7 +3,7 @@
  * time, unless `--seed` says where to begin. Of one seed `--trace` tells the story, `--minimise` takes away what its fault does not need, and `--profile JSON` runs it with no other troubles.
  */
 import { availableParallelism } from 'node:os'
-import { minimiseSeed } from './minimise.ts'
+import { minimiseSeed } from './minimize.ts'
 import { type Profile, quietProfile } from './profile.ts'
 import type { Report } from './run.ts'
 import { runShards, type Seeds } from './shards.ts'

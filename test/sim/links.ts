@@ -7,15 +7,22 @@ import {
   encodeFrame,
   type PeerFrame,
   type PeerResponse,
-} from '../../src-main/network/net/frame.ts'
-import type { Bye, Hello } from '../../src-main/network/net/hello.ts'
-import { judgeHello, judgeMessage, removedBye } from '../../src-main/network/net/hello-verdict.ts'
-import { redialMsMin, suspectMs } from '../../src-main/network/net/limits.ts'
-import type { StatusTable } from '../../src-main/network/net/member-messages.ts'
-import type { PeerNetworkOptions, RequestFailure } from '../../src-main/network/net/network.ts'
-import { PendingRequests } from '../../src-main/network/net/pending-requests.ts'
-import type { Probed } from '../../src-main/network/net/probe.ts'
-import { SnapshotTraffic } from '../../src-main/network/net/snapshot-traffic.ts'
+} from '../../src-main/network/transport/frame.ts'
+import type { Bye, Hello } from '../../src-main/network/transport/hello.ts'
+import {
+  judgeHello,
+  judgeMessage,
+  removedBye,
+} from '../../src-main/network/transport/hello-verdict.ts'
+import { redialMsMin, suspectMs } from '../../src-main/network/transport/limits.ts'
+import type { StatusTable } from '../../src-main/network/transport/member-messages.ts'
+import type {
+  PeerNetworkOptions,
+  RequestFailure,
+} from '../../src-main/network/transport/network.ts'
+import { PendingRequests } from '../../src-main/network/transport/pending-requests.ts'
+import type { Probed } from '../../src-main/network/transport/probe.ts'
+import { SnapshotTraffic } from '../../src-main/network/transport/snapshot-traffic.ts'
 import type { DeviceId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { Incarnation } from './agenda.ts'

@@ -1,7 +1,7 @@
 import type { StateRecord } from '../../src-main/consensus/replica/ports.ts'
 import { targetVoterCount } from '../../src-main/core/cluster/roles.ts'
+import { voterLimitOf } from '../../src-main/logic/replicated/members/table.ts'
 import type { NoteStore } from '../../src-main/storage/store/note-store.ts'
-import { voterLimitOf } from '../../src-shared/members/table.ts'
 import { asLoaded } from '../../src-shared/notes/evicted-text.ts'
 import { examineAdded } from './added-files.ts'
 import { boundsBroken, type Held } from './checkers/bounds.ts'

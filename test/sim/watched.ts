@@ -2,8 +2,8 @@ import type { WholeMembership } from '../../src-main/app/membership/membership.t
 import type { RawNode } from '../../src-main/consensus/raft/raw-node.ts'
 import type { Committed, Taking } from '../../src-main/consensus/raft/take-committed.ts'
 import type { StateMachine } from '../../src-main/core/state/machine.ts'
+import { digestHex } from '../../src-main/logic/replicated/digest.ts'
 import { assert } from '../../src-shared/base/assert.ts'
-import { digestHex } from '../../src-shared/notes/replicated/digest.ts'
 import type { Member } from './member.ts'
 
 /** Every Ready passes by the member on its way to the replica. */

@@ -4,8 +4,8 @@
  */
 
 import type { Message } from '../../src-main/consensus/raft/message.ts'
-import type { Contents } from '../../src-main/features/attachments/storage/contents.ts'
-import type { ByeReason } from '../../src-main/network/net/hello.ts'
+import type { ByeReason } from '../../src-main/network/transport/hello.ts'
+import type { Contents } from '../../src-main/storage/contents/contents.ts'
 import { DiskFailed } from '../../src-main/storage/disk/disk.ts'
 import { InvariantBroken } from '../../src-shared/base/assert.ts'
 import { fail } from '../../src-shared/base/outcome.ts'

@@ -1,5 +1,5 @@
-import { addToDigest, digestHex, newDigest } from '../../src-shared/notes/replicated/digest.ts'
-import type { FrozenNotesState } from '../../src-shared/notes/replicated/state.ts'
+import { addToDigest, digestHex, newDigest } from '../../src-main/logic/replicated/digest.ts'
+import type { FrozenNotesState } from '../../src-main/logic/replicated/state.ts'
 import { encodeState } from './encode-state.ts'
 
 /** A hash over everything, texts included; costs as much as writing a snapshot. */

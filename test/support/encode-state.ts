@@ -1,12 +1,12 @@
-import { asLoaded } from '../../src-shared/notes/evicted-text.ts'
 import {
   encodeFiles,
   encodeHead,
   encodeNote,
   encodeSeries,
   type KeyedRecord,
-} from '../../src-shared/notes/replicated/snapshot-codec.ts'
-import type { FrozenNotesState } from '../../src-shared/notes/replicated/state.ts'
+} from '../../src-main/logic/replicated/snapshot-codec.ts'
+import type { FrozenNotesState } from '../../src-main/logic/replicated/state.ts'
+import { asLoaded } from '../../src-shared/notes/evicted-text.ts'
 
 /** Yields the records of a state whose texts are all loaded, lazily. Later applies do not affect the frozen state. */
 export function* encodeState(state: FrozenNotesState): Generator<KeyedRecord> {

@@ -1,6 +1,6 @@
-import { packed, unpacked } from '../../src-main/features/threads/parcel.ts'
+import { packed, unpacked } from '../../src-main/app/threads/packing.ts'
+import type { Offload } from '../../src-main/logic/scheduling/offload.ts'
 import type { Clock } from '../../src-shared/base/clock.ts'
-import type { Offload } from '../../src-shared/base/offload.ts'
 
 /** A thread as the app sees it: it copies both ways, and takes long enough for much to happen. A simulated paste goes there. */
 export function slowOffload(clock: Pick<Clock, 'after'>): Offload {

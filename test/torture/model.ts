@@ -1,6 +1,6 @@
 import type { Entry, HardState } from '../../src-main/consensus/raft/entry.ts'
 import type { Journal, Recovered } from '../../src-main/consensus/replica/ports.ts'
-import { contentOf } from '../storage/journal/support/opening.ts'
+import { contentOf } from '../storage/wal/support/opening.ts'
 
 /** What a member must find again. Content follows from index and term, so terms say it all. */
 export interface Model {

@@ -1,7 +1,7 @@
 import type { Entry, HardState } from '../../src-main/consensus/raft/entry.ts'
 import type { Disk } from '../../src-main/storage/disk/disk.ts'
-import { examineJournal } from '../../src-main/storage/journal/examine.ts'
-import { FrozenClock } from '../storage/journal/support/frozen-clock.ts'
+import { examineJournal } from '../../src-main/storage/wal/examine.ts'
+import { FrozenClock } from '../storage/wal/support/frozen-clock.ts'
 import {
   contentOf,
   entry,
@@ -9,7 +9,7 @@ import {
   metadata,
   open,
   opened,
-} from '../storage/journal/support/opening.ts'
+} from '../storage/wal/support/opening.ts'
 import { LyingDisk } from '../support/lying-disk.ts'
 
 /** A directory that nobody uses, and all that it must still say. */

@@ -1,5 +1,4 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
-import { Coalesced } from '../../../src-shared/base/coalesce.ts'
 import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
 import type {
   EventName,
@@ -10,6 +9,7 @@ import type {
 } from '../../../src-shared/ipc/contract.ts'
 import { eventNames } from '../../../src-shared/ipc/contract.ts'
 import type { MemberStatus, Status } from '../../../src-shared/ipc/status.ts'
+import { Coalesced } from '../../logic/scheduling/coalesce.ts'
 
 type Broadcast = Exclude<EventName, 'note'>
 

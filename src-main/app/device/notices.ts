@@ -1,6 +1,6 @@
 import { listOf, quoted, sentences, type Text } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
-import type { StatusInput } from '../../features/status/status.ts'
+import type { StatusInput } from '../api/status/status.ts'
 import type { CurrentMembership } from '../membership/current-membership.ts'
 import type { StoredSettings } from './stored-settings.ts'
 

@@ -2,23 +2,22 @@ import { hostname } from 'node:os'
 import { join } from 'node:path'
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import { newEpoch } from '../../../src-shared/base/ids.ts'
-import { noOffload, type Offload } from '../../../src-shared/base/offload.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { Random } from '../../../src-shared/base/random.ts'
 import { type Text, userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
-import { backupsMeantBy, type RestoreOptions, restoreInto } from '../../features/backup/restore.ts'
-import { convertDirectory } from '../../features/data-dir/convert.ts'
 import {
   type DeviceSettings,
   readSettings,
   writeSettings,
-} from '../../features/data-dir/device-settings.ts'
-import { archiveMembership, settleLayout } from '../../features/data-dir/layout.ts'
-import { newerFile } from '../../features/data-dir/recover.ts'
-import { removeStaleFiles } from '../../features/data-dir/stale-files.ts'
-import { threads } from '../../features/threads/threads.ts'
+} from '../../core/data-dir/device-settings.ts'
+import { archiveMembership, settleLayout } from '../../core/data-dir/layout.ts'
+import { newerFile } from '../../core/data-dir/recover.ts'
+import { removeStaleFiles } from '../../core/data-dir/stale-files.ts'
+import { backupsMeantBy, type RestoreOptions, restoreInto } from '../../features/backup/restore.ts'
+import { convertDirectory } from '../../features/upgrade/convert.ts'
+import { noOffload, type Offload } from '../../logic/scheduling/offload.ts'
 import {
   createIdentity,
   type Identity,
@@ -32,9 +31,9 @@ import {
 } from '../../network/identity/identity.ts'
 import { cleanName } from '../../network/identity/name.ts'
 import { fileVault, type Vault } from '../../network/identity/vault.ts'
-import type { ChannelOf } from '../../network/net/channel.ts'
-import { offlineChannel } from '../../network/net/offline-channel.ts'
-import { tlsChannel } from '../../network/net/tls-channel.ts'
+import type { ChannelOf } from '../../network/transport/channel.ts'
+import { offlineChannel } from '../../network/transport/offline-channel.ts'
+import { tlsChannel } from '../../network/transport/tls-channel.ts'
 import { DiskFailed, type HostDisk } from '../../storage/disk/disk.ts'
 import { lockDirectory } from '../../storage/host/directory-lock.ts'
 import { openFileLog } from '../../storage/host/file-log.ts'
@@ -42,7 +41,8 @@ import { NodeDisk, slowSyncMs } from '../../storage/host/node-disk.ts'
 import type { DirectoryLock } from '../../storage/host/ownership.ts'
 import { systemClock } from '../../storage/host/system-clock.ts'
 import { systemRandom } from '../../storage/host/system-random.ts'
-import { withRoom } from '../../storage/journal/reserve.ts'
+import { withRoom } from '../../storage/wal/reserve.ts'
+import { threads } from '../threads/threads.ts'
 import { Device } from './device.ts'
 import {
   type DeviceOpenError,

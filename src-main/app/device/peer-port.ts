@@ -1,8 +1,8 @@
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import type { SecureChannel } from '../../network/net/channel.ts'
-import { type ListenerOptions, PeerListener } from '../../network/net/listener.ts'
+import type { SecureChannel } from '../../network/transport/channel.ts'
+import { type ListenerOptions, PeerListener } from '../../network/transport/listener.ts'
 import { isLocalAddress, localHosts, localInterfaces } from '../../storage/host/local-hosts.ts'
 import type { DeviceOpenError } from './open-errors.ts'
 

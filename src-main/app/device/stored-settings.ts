@@ -1,5 +1,5 @@
 import type { Log } from '../../consensus/replica/ports.ts'
-import { type DeviceSettings, writeSettings } from '../../features/data-dir/device-settings.ts'
+import { type DeviceSettings, writeSettings } from '../../core/data-dir/device-settings.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import { RewrittenFile } from '../../storage/disk/rewritten-file.ts'
 

@@ -2,9 +2,9 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { asLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
-import { loadedNote } from '../../../src-shared/notes/replicated/state.ts'
 import { allOf, type NoteObserver } from '../../core/notes/note-observer.ts'
 import type { StateMachine } from '../../core/state/machine.ts'
+import { loadedNote } from '../../logic/replicated/state.ts'
 import type { FeatureParts } from './feature-parts.ts'
 
 export function derivedViews(member: FeatureParts): NoteObserver {

@@ -1,22 +1,22 @@
 import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
 import type { WindowId } from '../../../src-shared/ipc/contract.ts'
-import { currentMembers, isTombstoned } from '../../../src-shared/members/table.ts'
 import { isDifference } from '../../core/cluster/failure.ts'
+import type { NoteSource } from '../../core/note-files/note-outlines.ts'
 import { Carrier } from '../../core/notes/carrying/carrier.ts'
 import { waitOf } from '../../core/notes/carrying/holders.ts'
-import { Documents } from '../../core/notes/editing/documents.ts'
-import { KeptNotes } from '../../core/notes/editing/kept-notes.ts'
-import { longMerges } from '../../core/notes/editing/long-merges.ts'
-import type { DocumentsPorts } from '../../core/notes/editing/open-notes.ts'
-import { PresenceExchange } from '../../core/notes/editing/presence.ts'
-import { ProposalGate } from '../../core/notes/editing/proposal-gate.ts'
-import { Proposer } from '../../core/notes/editing/proposer.ts'
+import { Documents } from '../../core/notes/documents/documents.ts'
+import { KeptNotes } from '../../core/notes/documents/kept-notes.ts'
+import { longMerges } from '../../core/notes/documents/long-merges.ts'
+import type { DocumentsPorts } from '../../core/notes/documents/open-notes.ts'
+import { PresenceExchange } from '../../core/notes/documents/presence.ts'
+import { ProposalGate } from '../../core/notes/documents/proposal-gate.ts'
+import { Proposer } from '../../core/notes/documents/proposer.ts'
+import { BulkRenames } from '../../core/notes/renaming/bulk-renames.ts'
 import { memberProgress } from '../../core/notes/renaming/member-progress.ts'
-import { Renames } from '../../core/notes/renaming/renames.ts'
 import { Writes, type WritesPorts } from '../../core/notes/writes/writes.ts'
 import { StateSaver } from '../../core/state/state-saver.ts'
 import { TextEviction } from '../../core/state/text-eviction.ts'
-import type { NoteSource } from '../../features/export/note-outlines.ts'
+import { currentMembers, isTombstoned } from '../../logic/replicated/members/table.ts'
 import type { ReplicationParts } from './replication-parts.ts'
 
 /** The parts that hold this device's edits, and propose them to the group. */
@@ -139,7 +139,7 @@ export function createEditingParts(
       isAlone: () => currentMembers(state().members).length < 2,
       load: (id) => texts.load(id),
     })
-  const renames: Renames = new Renames({
+  const renames: BulkRenames = new BulkRenames({
     disk,
     log,
     clock,

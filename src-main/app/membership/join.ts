@@ -3,9 +3,8 @@
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { causeOf, type Text } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import { hasSpoken } from '../../../src-shared/members/table.ts'
-import { forgetJoining, joiningDir } from '../../features/data-dir/layout.ts'
-import { readParent, writeParent } from '../../features/data-dir/parent-file.ts'
+import { forgetJoining, joiningDir } from '../../core/data-dir/layout.ts'
+import { readParent, writeParent } from '../../core/data-dir/parent-file.ts'
 import {
   readInvitation,
   type StoredInvitation,
@@ -15,6 +14,7 @@ import { noResponseMessage, revokedMessage } from '../../features/pairing/join-m
 import { joinProgressOf, reportJoinProgress } from '../../features/pairing/join-progress.ts'
 import { migrateNotes } from '../../features/pairing/migration/migrate-notes.ts'
 import type { Joining } from '../../features/pairing/pairing-member.ts'
+import { hasSpoken } from '../../logic/replicated/members/table.ts'
 import { createIdentity, openIdentity } from '../../network/identity/identity.ts'
 import { diskUnder } from '../../storage/disk/disk-under.ts'
 import { isTransient } from '../../storage/disk/durable.ts'

@@ -10,8 +10,8 @@ import {
   provesLocalLoss,
 } from '../../core/cluster/forked-log.ts'
 import { outdatedRequest } from '../../core/cluster/outdated-members.ts'
-import type { StatusTable } from '../../network/net/member-messages.ts'
-import type { NetworkEvents } from '../../network/net/network.ts'
+import type { StatusTable } from '../../network/transport/member-messages.ts'
+import type { NetworkEvents } from '../../network/transport/network.ts'
 import { isTransient } from '../../storage/disk/durable.ts'
 import type { FeatureParts } from './feature-parts.ts'
 import type { GroupParts } from './group-parts.ts'

@@ -1,9 +1,9 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { fail } from '../../../src-shared/base/outcome.ts'
-import { suspectMs } from '../../network/net/limits.ts'
-import type { RequestResult } from '../../network/net/network.ts'
-import type { PeersPorts } from '../../network/net/peer-requests.ts'
+import { suspectMs } from '../../network/transport/limits.ts'
+import type { RequestResult } from '../../network/transport/network.ts'
+import type { PeersPorts } from '../../network/transport/peer-requests.ts'
 import { aliveRequest } from './outdated-members.ts'
 
 /** A peer that answered this recently is not probed again, so that a run of small fetches costs no extra round trips. */

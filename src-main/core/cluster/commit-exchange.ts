@@ -3,8 +3,8 @@ import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { ok } from '../../../src-shared/base/outcome.ts'
 import type { CommittedEntryId } from '../../consensus/replica/options.ts'
 import type { Replica } from '../../consensus/replica/replica.ts'
-import { logIndexMax, termLeapMax } from '../../network/net/limits.ts'
-import type { Peers } from '../../network/net/peer-requests.ts'
+import { logIndexMax, termLeapMax } from '../../network/transport/limits.ts'
+import type { Peers } from '../../network/transport/peer-requests.ts'
 
 /** Request by which a member sends its commit index and term to a peer. */
 export const commitRequest = 'group/agreed'

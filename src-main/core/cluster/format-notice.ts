@@ -1,10 +1,7 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import type { MemberEntry } from '../../../src-shared/members/member.ts'
-import {
-  commandVersion,
-  encodeCommand,
-} from '../../../src-shared/notes/replicated/command-codec.ts'
+import { commandVersion, encodeCommand } from '../../logic/replicated/command-codec.ts'
 
 export const formatRetryMs = 5_000
 

@@ -1,24 +1,24 @@
 /** The leader's side of all membership changes. Over 300 lines, to keep each change together with its preconditions. */
 
 import { z } from 'zod'
-import type { ConditionWaiter } from '../../../src-shared/base/condition-waiter.ts'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
-import {
-  encodeMemberContext,
-  isDeviceName,
-  type MemberContext,
-} from '../../../src-shared/members/context.ts'
 import {
   addressesMax,
   addressLengthMax,
   type MemberEntry,
 } from '../../../src-shared/members/member.ts'
 import type { ConfChangeSingle, ConfChangeType, ConfChangeV2 } from '../../consensus/raft/entry.ts'
+import {
+  encodeMemberContext,
+  isDeviceName,
+  type MemberContext,
+} from '../../logic/replicated/members/context.ts'
+import type { ConditionWaiter } from '../../logic/scheduling/condition-waiter.ts'
 import { deviceIdSchema } from '../../network/identity/schemas.ts'
-import type { PeerError } from '../../network/net/member-messages.ts'
-import type { PeerReply, Peers } from '../../network/net/peer-requests.ts'
+import type { PeerError } from '../../network/transport/member-messages.ts'
+import type { PeerReply, Peers } from '../../network/transport/peer-requests.ts'
 import { failWith } from '../requests/errors.ts'
 import { AwaitedMembers } from './awaited-members.ts'
 import { removalBlocker } from './removal.ts'

@@ -2,8 +2,8 @@ import { z } from 'zod'
 import { ok } from '../../../src-shared/base/outcome.ts'
 import { type MemberRecord, serializeMember } from '../../../src-shared/members/member.ts'
 import { membersSchema } from '../../network/identity/schemas.ts'
-import { introduced } from '../../network/net/hello.ts'
-import type { Peers } from '../../network/net/peer-requests.ts'
+import { introduced } from '../../network/transport/hello.ts'
+import type { Peers } from '../../network/transport/peer-requests.ts'
 import { commitRepeatTicks, commitRequestTimeoutMs } from './commit-exchange.ts'
 
 /** Request for a peer's member table, as its hello would give it now. Earlier releases refuse it. */

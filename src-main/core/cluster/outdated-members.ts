@@ -1,8 +1,8 @@
 import { z } from 'zod'
-import type { ConditionWaiter } from '../../../src-shared/base/condition-waiter.ts'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import type { Peers } from '../../network/net/peer-requests.ts'
+import type { ConditionWaiter } from '../../logic/scheduling/condition-waiter.ts'
+import type { Peers } from '../../network/transport/peer-requests.ts'
 
 /** Retry interval for a removal that failed. */
 export const removalRetryMs = 10_000

@@ -4,18 +4,18 @@ import {
   type MemberRecord,
   type MemberTable,
 } from '../../../src-shared/members/member.ts'
+import type { ConfState, NodeId } from '../../consensus/raft/entry.ts'
+import type { RaftStatus } from '../../consensus/raft/raw-node.ts'
+import { successor } from '../../consensus/replica/successor.ts'
 import {
   currentMembers,
   hasSpoken,
   mergeTables,
   sortedMembers,
   voterLimitOf,
-} from '../../../src-shared/members/table.ts'
-import type { ConfState, NodeId } from '../../consensus/raft/entry.ts'
-import type { RaftStatus } from '../../consensus/raft/raw-node.ts'
-import { successor } from '../../consensus/replica/successor.ts'
-import type { Hello } from '../../network/net/hello.ts'
-import type { HoursOn, StatusRow } from '../../network/net/member-messages.ts'
+} from '../../logic/replicated/members/table.ts'
+import type { Hello } from '../../network/transport/hello.ts'
+import type { HoursOn, StatusRow } from '../../network/transport/member-messages.ts'
 import type { GroupRoles, RoleView } from './roles.ts'
 import type { MemberView } from './status-sentence.ts'
 import type { Uptime } from './uptime.ts'

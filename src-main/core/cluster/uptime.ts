@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { parseJson, writeJson } from '../../../src-shared/base/json.ts'
-import type { HoursOn } from '../../network/net/member-messages.ts'
+import type { HoursOn } from '../../network/transport/member-messages.ts'
 import { readSmallFile, replaceFile } from '../../storage/disk/durable.ts'
 import { RewrittenFile } from '../../storage/disk/rewritten-file.ts'
 import type { FilePorts } from './file-ports.ts'

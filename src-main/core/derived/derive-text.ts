@@ -11,8 +11,8 @@ import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
 import { linksOf } from '../../../src-shared/markdown/links.ts'
 import { parseOnce } from '../../../src-shared/markdown/parse.ts'
 import { fileLinksIn } from '../../../src-shared/notes/evicted-text.ts'
-import { signatureOf } from '../../../src-shared/notes/signature.ts'
 import { TextMemo } from '../../../src-shared/notes/text-memo.ts'
+import { signatureOf } from '../../logic/text/signature.ts'
 import { openTasksOf, type TextTask } from './note-tasks.ts'
 
 /**

@@ -1,6 +1,6 @@
 /** What is derived from up to `segmentNotesMax` notes, each in a slot. It never changes, and is as compact in memory as on disk. */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { signatureOf } from '../../../src-shared/notes/signature.ts'
+import { signatureOf } from '../../logic/text/signature.ts'
 import type { DerivedText, TextFacts } from './derive-text.ts'
 import { VarintReader, VarintWriter } from './varints.ts'
 import { type WordTable, WordTableBuilder } from './word-table.ts'

@@ -1,4 +1,4 @@
-import type { SoughtWord } from '../../../src-shared/notes/signature.ts'
+import type { SoughtWord } from '../../logic/text/signature.ts'
 
 /** Letters in a run. Nearly every three letters are in some word of each stretch. */
 const runLength = 4

@@ -1,5 +1,5 @@
 /** The signatures of one segment's notes, inverted: each distinct word with the slots of the notes that have it. */
-import { isAscii, type SoughtWord } from '../../../src-shared/notes/signature.ts'
+import { isAscii, type SoughtWord } from '../../logic/text/signature.ts'
 import { VarintReader, VarintWriter, varintLength } from './varints.ts'
 import { WordFilter } from './word-filter.ts'
 

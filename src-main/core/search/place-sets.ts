@@ -1,11 +1,7 @@
 /** Which notes the signatures let through. A set of notes is a bit for each place (see `SegmentSet`). */
 import type { Slice } from '../../../src-shared/base/time-slices.ts'
 import type { Condition } from '../../../src-shared/notes/query.ts'
-import {
-  isDecidedBySignature,
-  SoughtWord,
-  wordsOfTerm,
-} from '../../../src-shared/notes/signature.ts'
+import { isDecidedBySignature, SoughtWord, wordsOfTerm } from '../../logic/text/signature.ts'
 import { markOf, marks, type Segment, segmentNotesMax, type TableName } from '../derived/segment.ts'
 
 export type PlaceSet = Int32Array

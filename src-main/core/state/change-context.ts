@@ -1,10 +1,10 @@
 import { unreachable } from '../../../src-shared/base/assert.ts'
 import { type DeviceId, isDeviceId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import { decodeMemberContext, type MemberContext } from '../../../src-shared/members/context.ts'
 import type { MemberTable } from '../../../src-shared/members/member.ts'
-import type { MemberChange } from '../../../src-shared/members/table.ts'
 import type { ConfChangeV2 } from '../../consensus/raft/entry.ts'
+import { decodeMemberContext, type MemberContext } from '../../logic/replicated/members/context.ts'
+import type { MemberChange } from '../../logic/replicated/members/table.ts'
 
 export const noContext: MemberContext = { id: '0', name: null, addresses: null, pin: null, by: '0' }
 

@@ -1,16 +1,16 @@
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import { noOffload, type Offload } from '../../../src-shared/base/offload.ts'
 import { asLoaded, type EvictedNote, isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
-import { touchedAt } from '../../../src-shared/notes/replicated/purging.ts'
+import type { FrozenState as Records, StateRecord } from '../../consensus/replica/ports.ts'
+import { touchedAt } from '../../logic/replicated/purging.ts'
 import {
   encodeFiles,
   encodeHead,
   encodeNote,
   encodeSeries,
-} from '../../../src-shared/notes/replicated/snapshot-codec.ts'
-import type { FrozenNotesState } from '../../../src-shared/notes/replicated/state.ts'
-import type { FrozenState as Records, StateRecord } from '../../consensus/replica/ports.ts'
+} from '../../logic/replicated/snapshot-codec.ts'
+import type { FrozenNotesState } from '../../logic/replicated/state.ts'
+import { noOffload, type Offload } from '../../logic/scheduling/offload.ts'
 
 export interface Freezing {
   /** The clients that had a half-sent command at any time since this state was loaded. */

@@ -1,34 +1,9 @@
 import { type Adapter, Low, Memory } from 'lowdb'
 import { assert } from '../../../src-shared/base/assert.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { noOffload, type Offload, turnLengthMax } from '../../../src-shared/base/offload.ts'
 import { fail } from '../../../src-shared/base/outcome.ts'
-import type { MemberChange } from '../../../src-shared/members/table.ts'
 import type { EvictedNote, HeldNote } from '../../../src-shared/notes/evicted-text.ts'
-import {
-  type Applied,
-  type Assembled,
-  applyEntry,
-  applyMembers,
-  assemble,
-  assemblyAt,
-} from '../../../src-shared/notes/replicated/apply-entry.ts'
-import type { MovedNote } from '../../../src-shared/notes/replicated/apply-rename.ts'
-import type { LogPosition } from '../../../src-shared/notes/replicated/chain.ts'
-import { digestHex } from '../../../src-shared/notes/replicated/digest.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
-import {
-  finishReading,
-  readRecord,
-  type SnapshotError,
-  snapshotReader,
-} from '../../../src-shared/notes/replicated/snapshot-codec.ts'
-import {
-  exchangeNote,
-  freeze,
-  newState,
-  recount,
-} from '../../../src-shared/notes/replicated/state.ts'
 import type {
   ConfChangeV2,
   ConfState,
@@ -36,6 +11,26 @@ import type {
   SnapshotMetadata,
 } from '../../consensus/raft/entry.ts'
 import type { FrozenState, Machine, StateRecord } from '../../consensus/replica/ports.ts'
+import {
+  type Applied,
+  type Assembled,
+  applyEntry,
+  applyMembers,
+  assemble,
+  assemblyAt,
+} from '../../logic/replicated/apply-entry.ts'
+import type { MovedNote } from '../../logic/replicated/apply-rename.ts'
+import type { LogPosition } from '../../logic/replicated/chain.ts'
+import { digestHex } from '../../logic/replicated/digest.ts'
+import type { MemberChange } from '../../logic/replicated/members/table.ts'
+import {
+  finishReading,
+  readRecord,
+  type SnapshotError,
+  snapshotReader,
+} from '../../logic/replicated/snapshot-codec.ts'
+import { exchangeNote, freeze, newState, recount } from '../../logic/replicated/state.ts'
+import { noOffload, type Offload, turnLengthMax } from '../../logic/scheduling/offload.ts'
 import { type AppliedState, appliedState } from '../../storage/store/applied-state.ts'
 import { contextOf, memberChangeOf } from './change-context.ts'
 import { allLoaded, frozenRecords } from './frozen-records.ts'

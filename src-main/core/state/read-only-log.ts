@@ -1,9 +1,9 @@
-import { currentMembers } from '../../../src-shared/members/table.ts'
 import { emptyConfState } from '../../consensus/raft/log/memory-storage.ts'
 import { decodedConfChange } from '../../consensus/replica/conf-change.ts'
 import type { Journal } from '../../consensus/replica/ports.ts'
+import { currentMembers } from '../../logic/replicated/members/table.ts'
 import { type Disk, DiskFailed } from '../../storage/disk/disk.ts'
-import { salvage } from '../../storage/journal/salvage.ts'
+import { salvage } from '../../storage/wal/salvage.ts'
 import type { StateMachine } from './machine.ts'
 
 /**

@@ -1,7 +1,7 @@
 import { type EvictedNote, loadedFrom } from '../../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
-import { noteIn, noteKey } from '../../../src-shared/notes/replicated/snapshot-codec.ts'
 import type { Journal, Log, SnapshotReader } from '../../consensus/replica/ports.ts'
+import { noteIn, noteKey } from '../../logic/replicated/snapshot-codec.ts'
 
 export interface SnapshotTextsPorts {
   readonly journal: Pick<Journal, 'openSnapshot'>

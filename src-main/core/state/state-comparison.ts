@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { ok } from '../../../src-shared/base/outcome.ts'
-import type { Peers } from '../../network/net/peer-requests.ts'
+import type { Peers } from '../../network/transport/peer-requests.ts'
 import {
   type HashesOf,
   type HashesVerdict,

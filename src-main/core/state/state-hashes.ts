@@ -1,5 +1,5 @@
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import { type Digest, digestHex } from '../../../src-shared/notes/replicated/digest.ts'
+import { type Digest, digestHex } from '../../logic/replicated/digest.ts'
 
 /** The state hash is kept at the last `hashesRetained` multiples of this index. */
 export const hashEvery = 128

@@ -1,10 +1,10 @@
 import { z } from 'zod'
-import type { ConditionWaiter } from '../../../src-shared/base/condition-waiter.ts'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
-import type { PeerError } from '../../network/net/member-messages.ts'
-import type { PeerReply, Peers } from '../../network/net/peer-requests.ts'
+import type { ConditionWaiter } from '../../logic/scheduling/condition-waiter.ts'
+import type { PeerError } from '../../network/transport/member-messages.ts'
+import type { PeerReply, Peers } from '../../network/transport/peer-requests.ts'
 
 export const sendRequest = 'state/send'
 /** Request timeout: the leader must first commit an entry and take a snapshot. */

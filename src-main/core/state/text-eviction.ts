@@ -9,9 +9,9 @@ import {
   loadedFrom,
 } from '../../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
-import { touchedAt } from '../../../src-shared/notes/replicated/purging.ts'
-import { loadedNote } from '../../../src-shared/notes/replicated/state.ts'
 import type { Journal, Log } from '../../consensus/replica/ports.ts'
+import { touchedAt } from '../../logic/replicated/purging.ts'
+import { loadedNote } from '../../logic/replicated/state.ts'
 import { DiskFailed } from '../../storage/disk/disk.ts'
 import type { NoteStore } from '../../storage/store/note-store.ts'
 import type { StateMachine, TextLoader } from './machine.ts'

@@ -142,7 +142,7 @@ async function build(into: string): Promise<void> {
   await cached('headless', {
     main: join(root, 'src-main/entry/cli/engine/entry.ts'),
     // As an entry of its own, a thread loads only the code that it shares with the main program.
-    worker: join(root, 'src-main/features/threads/worker.ts'),
+    worker: join(root, 'src-main/app/threads/worker.ts'),
     'pdf-worker': join(root, 'src-main/features/pdf-text/worker.ts'),
   })
   await cached('cli', { main: join(root, 'src-main/entry/cli/process-main.ts') })

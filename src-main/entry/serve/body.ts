@@ -3,7 +3,7 @@ import { setImmediate as endOfTurn, setTimeout as pause } from 'node:timers/prom
 import type { z } from 'zod'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { bodyBytesMax, describeIssues } from '../../../src-shared/ipc/schemas.ts'
-import { offloadLengthMin } from '../../features/threads/threads.ts'
+import { offloadLengthMin } from '../../app/threads/threads.ts'
 import { ProblemError } from '../operations/problem.ts'
 import { jsonLimitError } from './json-limits.ts'
 

@@ -1,5 +1,5 @@
 import { mediaKindOf, unknownType } from '../../../src-shared/files/media.ts'
-import type { FileApi, OpenedFile } from '../../features/attachments/file-api.ts'
+import type { FileApi, OpenedFile } from '../../features/files/file-api.ts'
 import { problemResponse } from '../operations/problem.ts'
 import { streamed } from './responses.ts'
 

@@ -13,7 +13,7 @@ import { mayBeOpened } from '../../../src-shared/files/media.ts'
 import { type CallError, errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { outsideFileSchema } from '../../../src-shared/ipc/schemas.ts'
-import type { FileApi, OpenedFile } from '../../features/attachments/file-api.ts'
+import type { FileApi, OpenedFile } from '../../features/files/file-api.ts'
 import { retryWhileBusy } from '../../storage/host/busy-retry.ts'
 import { askWhereToSave, type DialogOwner, type Proposal } from './file-dialogs.ts'
 

@@ -3,7 +3,7 @@ import { buffer } from 'node:stream/consumers'
 import { app } from 'electron'
 import { fail } from '../../../src-shared/base/outcome.ts'
 import { isHash } from '../../../src-shared/files/file.ts'
-import type { FileApi } from '../../features/attachments/file-api.ts'
+import type { FileApi } from '../../features/files/file-api.ts'
 import type { DialogOwner } from './file-dialogs.ts'
 import { type Saved, saveAs } from './files-out.ts'
 

@@ -10,6 +10,7 @@ import {
   activityNotesMax,
   activityReasons,
 } from '../../../src-shared/ipc/activity.ts'
+import { activityDir } from '../../core/data-dir/layout.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import {
   removeForGood,
@@ -20,7 +21,6 @@ import {
 } from '../../storage/disk/durable.ts'
 import type { StoredEvent } from './event-list.ts'
 
-export const activityDir = 'activity'
 const fileName = 'events.log'
 export const activityFile = `${activityDir}/${fileName}`
 /** In every line, so that no damage can hide it. */

@@ -1,5 +1,6 @@
 /** The identities that this device encrypts its backups to. The vault protects them like the device's key. */
 import { z } from 'zod'
+import { backupKeysDir } from '../../core/data-dir/layout.ts'
 import { fileVault, type Vault } from '../../network/identity/vault.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import {
@@ -8,7 +9,6 @@ import {
   removeForGood,
   replaceFile,
 } from '../../storage/disk/durable.ts'
-import { backupKeysDir } from '../data-dir/layout.ts'
 import type { Cipher } from './age.ts'
 import { decodeChecked, encodeChecked } from './checked-json.ts'
 

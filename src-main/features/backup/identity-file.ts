@@ -1,9 +1,9 @@
 /** `identity.age`: the identities under the passphrase. It lies in each encrypted backup, and once more beside them. */
 import { readdir, readFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
+import { sha256 } from '../../storage/contents/content-file.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import { readSmallFile, replaceFile } from '../../storage/disk/durable.ts'
-import { sha256 } from '../attachments/storage/content-file.ts'
 import type { Cipher } from './age.ts'
 import { encodeChecked } from './checked-json.ts'
 import { type BackupKeys, loadAge } from './device-keys.ts'

@@ -2,16 +2,16 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { NamedFile } from '../../../src-shared/files/file.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
 import { asEvicted } from '../../../src-shared/notes/evicted-text.ts'
+import type { PendingNote } from '../../logic/edits/pending.ts'
 import {
   finishReading,
   noteIn,
   readRecord,
   type SnapshotError,
   snapshotReader,
-} from '../../../src-shared/notes/replicated/snapshot-codec.ts'
-import { exchangeNote, type NotesState } from '../../../src-shared/notes/replicated/state.ts'
+} from '../../logic/replicated/snapshot-codec.ts'
+import { exchangeNote, type NotesState } from '../../logic/replicated/state.ts'
 import { BackupError, newerBackup } from './errors.ts'
 import type { PlacedRecord } from './records.ts'
 

@@ -1,8 +1,8 @@
 /** The index of a backup: a second copy of its manifest, and the place and hash of each record, so that damage costs only what it hits. */
 import { join } from 'node:path'
 import { z } from 'zod'
-import type { NoteDraft } from '../../../src-shared/notes/editing/draft.ts'
-import { sha256 } from '../attachments/storage/content-file.ts'
+import type { NoteDraft } from '../../logic/edits/draft.ts'
+import { sha256 } from '../../storage/contents/content-file.ts'
 import type { Cipher } from './age.ts'
 import { count, hash, manifestSchema, readChecked } from './manifest.ts'
 import { recordKinds } from './records.ts'

@@ -1,7 +1,7 @@
 /** The data of a backup: records of one kind byte, a length (4 bytes, big-endian) and that many bytes. */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { NamedFile } from '../../../src-shared/files/file.ts'
-import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
+import type { PendingNote } from '../../logic/edits/pending.ts'
 import { damaged } from './errors.ts'
 import { fromStoredPending, toStoredPending } from './stored-pending.ts'
 

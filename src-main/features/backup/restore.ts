@@ -5,12 +5,15 @@ import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { addressOf, fileKey } from '../../../src-shared/files/file.ts'
 import { causeOf, sentences, type Text } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
-import { candidates } from '../../../src-shared/ipc/backup-candidates.ts'
 import type { BackupInfo, MissingPart } from '../../../src-shared/ipc/backups.ts'
-import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
-import { putFile, putSeries } from '../../../src-shared/notes/replicated/state.ts'
+import { type FounderPorts, foundFrom } from '../../core/data-dir/founding.ts'
+import { forgetJoining, joiningDir, takeOver } from '../../core/data-dir/layout.ts'
+import { pendingUnder, writeOutbox } from '../../core/data-dir/pending-edits.ts'
 import { allLoaded } from '../../core/state/frozen-records.ts'
+import type { PendingNote } from '../../logic/edits/pending.ts'
+import { putFile, putSeries } from '../../logic/replicated/state.ts'
 import { createIdentity, soloIdentity } from '../../network/identity/identity.ts'
+import { contentsDir, fileOf } from '../../storage/contents/content-file.ts'
 import type { Disk, HostDisk } from '../../storage/disk/disk.ts'
 import { diskUnder } from '../../storage/disk/disk-under.ts'
 import {
@@ -21,13 +24,9 @@ import {
   temporarySuffix,
   writeAll,
 } from '../../storage/disk/durable.ts'
-import { contentsDir, fileOf } from '../attachments/storage/content-file.ts'
-import { type ConvertPorts, writeOutbox } from '../data-dir/convert.ts'
-import { foundFrom } from '../data-dir/founding.ts'
-import { forgetJoining, joiningDir, takeOver } from '../data-dir/layout.ts'
-import { completeName, partName } from '../history/storage/history-file.ts'
-import { pendingUnder } from '../upgrade/pending-edits.ts'
+import { completeName, partName } from '../../storage/history-files/history-file.ts'
 import { refusalOf, withAdvice } from './advice.ts'
+import { candidates } from './candidates.ts'
 import { writeChunksAtomically } from './chunks.ts'
 import { DeviceKeys } from './device-keys.ts'
 import { BackupError, DamagedAttachment } from './errors.ts'
@@ -36,7 +35,7 @@ import { isEncrypted } from './identity-file.ts'
 import { incompleteBackup } from './manifest.ts'
 import { type OpenedBackup, refuseDamage, withBackup } from './read.ts'
 
-export type RestorePorts = ConvertPorts
+export type RestorePorts = FounderPorts
 
 export interface RestoreOptions {
   /** Called only if the backup is encrypted. */

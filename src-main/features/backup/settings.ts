@@ -1,9 +1,9 @@
 /** `backups.json` in the data directory: the schedule, and what this device remembers of its backups. */
 import { z } from 'zod'
 import { message } from '../../../src-shared/i18n/message.ts'
+import { backupSettingsFile as file } from '../../core/data-dir/layout.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import { readSmallFile, replaceFile } from '../../storage/disk/durable.ts'
-import { backupSettingsFile as file } from '../data-dir/layout.ts'
 
 /** Version 2 is written only while backups are encrypted: a release that would write plain ones cannot read it. */
 const encryptedVersion = 2

@@ -1,13 +1,13 @@
 /** A note's pending edits in a backup: JSON, with each command as its tuple. */
 import { message } from '../../../src-shared/i18n/message.ts'
-import type { Carried, Parcel } from '../../../src-shared/notes/editing/parcels/parcel.ts'
-import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
+import type { Carried, Parcel } from '../../logic/edits/parcels/parcel.ts'
+import type { PendingNote } from '../../logic/edits/pending.ts'
 import {
   commandFromTuple,
   commandToTuple,
   isNoteCommand,
-} from '../../../src-shared/notes/replicated/command-tuple.ts'
+} from '../../logic/replicated/command-tuple.ts'
 import { damaged } from './errors.ts'
 
 interface StoredParcel extends Omit<Parcel, 'command'> {

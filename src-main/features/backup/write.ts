@@ -2,27 +2,23 @@
 import { createHash } from 'node:crypto'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { NamedFile } from '../../../src-shared/files/file.ts'
-import { draftOf } from '../../../src-shared/notes/editing/draft.ts'
-import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
 import { type EvictedNote, isLoaded } from '../../../src-shared/notes/evicted-text.ts'
+import type { Note } from '../../../src-shared/notes/replicated/note.ts'
+import { headOf } from '../../../src-shared/notes/title.ts'
+import { draftOf } from '../../logic/edits/draft.ts'
+import type { PendingNote } from '../../logic/edits/pending.ts'
 import {
   noteFingerprint,
   seriesFingerprint,
   subtractFromDigest,
-} from '../../../src-shared/notes/replicated/digest.ts'
-import type { Note } from '../../../src-shared/notes/replicated/note.ts'
-import {
-  encodeFiles,
-  encodeHead,
-  encodeNote,
-} from '../../../src-shared/notes/replicated/snapshot-codec.ts'
-import type { FrozenNotesState } from '../../../src-shared/notes/replicated/state.ts'
-import { headOf } from '../../../src-shared/notes/title.ts'
+} from '../../logic/replicated/digest.ts'
+import { encodeFiles, encodeHead, encodeNote } from '../../logic/replicated/snapshot-codec.ts'
+import type { FrozenNotesState } from '../../logic/replicated/state.ts'
+import { sha256 } from '../../storage/contents/content-file.ts'
 import { type Disk, DiskFailed } from '../../storage/disk/disk.ts'
 import { makeDurableDir, replaceFile, syncDirOrFail } from '../../storage/disk/durable.ts'
-import { sha256 } from '../attachments/storage/content-file.ts'
-import type { HistoryFrame } from '../history/storage/frames.ts'
-import { encodeFile } from '../history/storage/history-file.ts'
+import type { HistoryFrame } from '../../storage/history-files/frames.ts'
+import { encodeFile } from '../../storage/history-files/history-file.ts'
 import type { Cipher } from './age.ts'
 import { encodeChecked } from './checked-json.ts'
 import { writeChunksAtomically } from './chunks.ts'

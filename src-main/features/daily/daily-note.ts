@@ -1,29 +1,30 @@
 /** Finds or creates the note of a day. */
+
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { fillTemplate, isDailyTemplate, isTemplate } from '../../../src-shared/daily/templates.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import type { DailyNote } from '../../../src-shared/ipc/daily.ts'
-import { templateMark } from '../../../src-shared/notes/editing/template-creation.ts'
 import { tagsMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { sha256Hex } from '../../../src-shared/notes/replicated/sha256.ts'
 import { isInNotebook } from '../../../src-shared/notes/scope.ts'
 import { type LocalTime, localTimeOf } from '../../../src-shared/time/local-time.ts'
-import type { Documents } from '../../core/notes/editing/documents.ts'
+import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
+import type { Documents } from '../../core/notes/documents/documents.ts'
 import type { NotesView } from '../../core/notes/reading/notes-view.ts'
 import type { Written } from '../../core/notes/writes/write-requests.ts'
 import type { Writes } from '../../core/notes/writes/writes.ts'
 import type { ApiError } from '../../core/requests/errors.ts'
 import type { Wait } from '../../core/requests/wait.ts'
-import type { Links } from '../links/links.ts'
+import { templateMark } from '../../logic/edits/template-creation.ts'
 
-/** What daily notes and tasks need of the current membership. */
+/** What daily notes need of the current membership. */
 export interface DailyPorts {
   readonly clock: Clock
   readonly view: Pick<NotesView, 'all' | 'summary'>
   readonly documents: Pick<Documents, 'isGiven'>
-  readonly links: Pick<Links, 'index' | 'notes' | 'slices'>
+  readonly links: Pick<IndexedNotes, 'notes'>
   writes(): Writes
 }
 

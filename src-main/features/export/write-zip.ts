@@ -3,12 +3,16 @@ import { ZipFile } from 'yazl'
 import { fieldsIn } from '../../../src-shared/notes/fields.ts'
 import { manifestName } from '../../../src-shared/notes/file-names.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
-import type { FilesOut } from '../attachments/exported-files.ts'
-import { exportFiles } from './export-files.ts'
-import { ExportLinks } from './export-links.ts'
-import { type ExportedNote, exportPaths } from './export-paths.ts'
-import { type ManifestEntry, type ManifestFile, manifestOf } from './manifest.ts'
-import { encodedMarkdown } from './markdown-file.ts'
+import type { FilesOut } from '../../core/attachments/exported-files.ts'
+import { exportFiles } from '../../core/note-files/export-files.ts'
+import { ExportLinks } from '../../core/note-files/export-links.ts'
+import { type ExportedNote, exportPaths } from '../../core/note-files/export-paths.ts'
+import {
+  type ManifestEntry,
+  type ManifestFile,
+  manifestOf,
+} from '../../core/note-files/manifest.ts'
+import { encodedMarkdown } from '../../core/note-files/markdown-file.ts'
 
 /** The earliest time that the zip format can store. */
 const earliestTime = '1980-01-01T00:00:00.000Z'

@@ -1,17 +1,15 @@
 /** The places of conflicts that wait for a majority. */
-import { type Offload, offloadFor } from '../../../src-shared/base/offload.ts'
+
 import type { ConflictExcerpt, Review } from '../../../src-shared/ipc/history.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
-import {
-  replayConflicts,
-  sealedMerges,
-} from '../../../src-shared/notes/editing/carried-conflicts.ts'
-import { type Document, rewritesOf } from '../../../src-shared/notes/editing/document.ts'
 import type { MergedFrom } from '../../../src-shared/notes/replicated/command.ts'
 import { misfit } from '../../../src-shared/notes/replicated/splice.ts'
+import { replayConflicts, sealedMerges } from '../../logic/edits/carried-conflicts.ts'
+import { type Document, rewritesOf } from '../../logic/edits/document.ts'
+import { type Offload, offloadFor } from '../../logic/scheduling/offload.ts'
+import { type NoteHistory, textAt } from '../../storage/history-files/note-history.ts'
 import { type ReviewedHistory, remerged } from './remerge.ts'
 import { excerptOf, reviewsOf } from './reviews.ts'
-import { type NoteHistory, textAt } from './storage/note-history.ts'
 
 /** In the order of the text. A place that a committed conflict has is left to that one. `history`: null for an uncommitted note. */
 export async function carriedConflictsOf(

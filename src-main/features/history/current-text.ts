@@ -1,8 +1,12 @@
 /** Connects a note's committed versions with the text on the screen. */
-import { diff } from '../../../src-shared/notes/editing/diff.ts'
-import type { Document } from '../../../src-shared/notes/editing/document.ts'
+import { diff } from '../../../src-shared/merging/diff.ts'
 import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'
-import { changesBetween, historyWith, type NoteHistory } from './storage/note-history.ts'
+import type { Document } from '../../logic/edits/document.ts'
+import {
+  changesBetween,
+  historyWith,
+  type NoteHistory,
+} from '../../storage/history-files/note-history.ts'
 
 /** The changes from the text of the document's note to the text on the screen. */
 export function pendingChanges({ note, pending }: Document): readonly Changes[] {

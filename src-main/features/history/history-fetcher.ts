@@ -4,8 +4,8 @@ import { type DeviceId, isNoteId, type NoteId } from '../../../src-shared/base/i
 import { ok } from '../../../src-shared/base/outcome.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import { AnsweringPeers } from '../../core/cluster/answering-peers.ts'
-import type { PeerReply, Peers } from '../../network/net/peer-requests.ts'
-import { fetchedBytesMax, type History } from './storage/history.ts'
+import type { PeerReply, Peers } from '../../network/transport/peer-requests.ts'
+import { fetchedBytesMax, type History } from '../../storage/history-files/history.ts'
 
 export interface HistoryFetcherPorts {
   readonly history: History

@@ -1,5 +1,4 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import type { Offload } from '../../../src-shared/base/offload.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
@@ -11,9 +10,6 @@ import type {
   Review,
   VersionWithText,
 } from '../../../src-shared/ipc/history.ts'
-import { hasCarriedConflicts } from '../../../src-shared/notes/editing/carried-conflicts.ts'
-import type { Document } from '../../../src-shared/notes/editing/document.ts'
-import type { MetadataEdit } from '../../../src-shared/notes/editing/metadata-edits.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import {
   isNeededByReview,
@@ -22,14 +18,13 @@ import {
 } from '../../../src-shared/notes/replicated/forgetting.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'
-import type { Documents } from '../../core/notes/editing/documents.ts'
+import type { Documents } from '../../core/notes/documents/documents.ts'
 import { type ApiError, noSuchNote } from '../../core/requests/errors.ts'
-import { carriedConflictsOf } from './carried-conflicts.ts'
-import type { HistoryFetcher } from './history-fetcher.ts'
-import { type ReviewedHistory, withMerges } from './remerge.ts'
-import { extentOf } from './replacements.ts'
-import { reviewsOf } from './reviews.ts'
-import type { History } from './storage/history.ts'
+import { hasCarriedConflicts } from '../../logic/edits/carried-conflicts.ts'
+import type { Document } from '../../logic/edits/document.ts'
+import type { MetadataEdit } from '../../logic/edits/metadata-edits.ts'
+import type { Offload } from '../../logic/scheduling/offload.ts'
+import type { History } from '../../storage/history-files/history.ts'
 import {
   changesBetween,
   hasTextAt,
@@ -37,7 +32,12 @@ import {
   revisionOf,
   textAt,
   versionsOf,
-} from './storage/note-history.ts'
+} from '../../storage/history-files/note-history.ts'
+import { carriedConflictsOf } from './carried-conflicts.ts'
+import type { HistoryFetcher } from './history-fetcher.ts'
+import { type ReviewedHistory, withMerges } from './remerge.ts'
+import { extentOf } from './replacements.ts'
+import { reviewsOf } from './reviews.ts'
 
 export interface ListVersions {
   /** 1 to `listLimitMax`. */

@@ -1,6 +1,6 @@
 /** Renumbers an ordered list after an item has left it or come back. */
 import type { Span } from '../../../src-shared/markdown/span.ts'
-import { indentOf } from '../../../src-shared/notes/editing/merging/segments.ts'
+import { indentOf } from '../../../src-shared/merging/segments.ts'
 import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'
 import { changesOf, type Replacement } from './replacements.ts'
 

@@ -1,5 +1,5 @@
 /** Walks through a note's texts, from the one on the screen back to the oldest that is kept. */
-import type { Document } from '../../../src-shared/notes/editing/document.ts'
+
 import { oldestRetainedRev } from '../../../src-shared/notes/replicated/forgetting.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import {
@@ -8,9 +8,10 @@ import {
   removedBy,
   splice,
 } from '../../../src-shared/notes/replicated/splice.ts'
+import type { Document } from '../../logic/edits/document.ts'
+import type { NoteHistory } from '../../storage/history-files/note-history.ts'
 import { pendingChanges } from './current-text.ts'
 import { composed } from './replacements.ts'
-import type { NoteHistory } from './storage/note-history.ts'
 
 /** Other work gets a turn this often during a walk, in ms. */
 export const walkSliceMs = 8

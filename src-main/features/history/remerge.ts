@@ -1,17 +1,18 @@
 /** A conflict record holds what went into a merge, not its conflicts. They are found by merging again. */
-import { type Offload, offloadFor } from '../../../src-shared/base/offload.ts'
+
 import type { Span } from '../../../src-shared/markdown/span.ts'
-import { diff } from '../../../src-shared/notes/editing/diff.ts'
-import { mapRange } from '../../../src-shared/notes/editing/map-range.ts'
-import { merge } from '../../../src-shared/notes/editing/merging/merge.ts'
-import { isRemoval, removedPassages } from '../../../src-shared/notes/editing/removal.ts'
-import { followingRewrites } from '../../../src-shared/notes/editing/rewrites/follow.ts'
-import { type Rewrite, rewritesIn } from '../../../src-shared/notes/editing/rewrites/records.ts'
+import { diff } from '../../../src-shared/merging/diff.ts'
+import { merge } from '../../../src-shared/merging/merge.ts'
 import type { TextConflictRecord } from '../../../src-shared/notes/replicated/note.ts'
 import { type Changes, misfit, splice } from '../../../src-shared/notes/replicated/splice.ts'
+import { mapRange } from '../../logic/edits/map-range.ts'
+import { isRemoval, removedPassages } from '../../logic/edits/removal.ts'
+import { followingRewrites } from '../../logic/edits/rewrites/follow.ts'
+import { type Rewrite, rewritesIn } from '../../logic/edits/rewrites/records.ts'
+import { type Offload, offloadFor } from '../../logic/scheduling/offload.ts'
+import { type NoteHistory, textAt } from '../../storage/history-files/note-history.ts'
 import { splitText } from './choices/passages.ts'
 import { type Swap, swapsFor } from './choices/swaps.ts'
-import { type NoteHistory, textAt } from './storage/note-history.ts'
 
 /** A conflict's range, and what each side wrote there. */
 export interface Conflict extends Span {

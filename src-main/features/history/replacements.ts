@@ -1,13 +1,13 @@
 /** Recorded changes as a list of what they replaced. */
 import type { EditExtent } from '../../../src-shared/ipc/history.ts'
-import { diff } from '../../../src-shared/notes/editing/diff.ts'
-import { composeAll } from '../../../src-shared/notes/editing/text.ts'
+import { diff } from '../../../src-shared/merging/diff.ts'
 import {
   type Changes,
   insertedBy,
   normalise,
   type Section,
 } from '../../../src-shared/notes/replicated/splice.ts'
+import { composeAll } from '../../logic/edits/text.ts'
 
 export interface Replacement {
   readonly from: number

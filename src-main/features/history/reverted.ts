@@ -1,6 +1,6 @@
 /** Takes an old change out of today's text [H6] [H7]. */
-import { diff } from '../../../src-shared/notes/editing/diff.ts'
-import { merge } from '../../../src-shared/notes/editing/merging/merge.ts'
+import { diff } from '../../../src-shared/merging/diff.ts'
+import { merge } from '../../../src-shared/merging/merge.ts'
 import {
   type Changes,
   invert,

@@ -10,10 +10,6 @@ import type {
   ReviewConflict,
 } from '../../../src-shared/ipc/history.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
-import type { Document } from '../../../src-shared/notes/editing/document.ts'
-import { mapRange } from '../../../src-shared/notes/editing/map-range.ts'
-import { isRemoval } from '../../../src-shared/notes/editing/removal.ts'
-import { resolve } from '../../../src-shared/notes/editing/resolving.ts'
 import type { ReviewChoice } from '../../../src-shared/notes/replicated/command.ts'
 import type {
   ConflictRecord,
@@ -24,12 +20,16 @@ import { reviewedElsewhere, type Written } from '../../core/notes/writes/write-r
 import type { Writes } from '../../core/notes/writes/writes.ts'
 import type { ApiError } from '../../core/requests/errors.ts'
 import type { Wait } from '../../core/requests/wait.ts'
+import type { Document } from '../../logic/edits/document.ts'
+import { mapRange } from '../../logic/edits/map-range.ts'
+import { isRemoval } from '../../logic/edits/removal.ts'
+import { resolve } from '../../logic/edits/resolving.ts'
+import type { NoteHistory } from '../../storage/history-files/note-history.ts'
 import { chosenText } from './choices/chosen-text.ts'
 import { changesSince } from './current-text.ts'
 import { firstNumberAt, type NumberedList, numberingFrom } from './list-numbers.ts'
 import type { Conflict, ReviewedHistory } from './remerge.ts'
 import { changesOf, composed, type Replacement } from './replacements.ts'
-import type { NoteHistory } from './storage/note-history.ts'
 
 export interface ResolveReview {
   /** `Review.id`. */

@@ -7,11 +7,11 @@ import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { NoteVersion, TextOrigin } from '../../../src-shared/ipc/history.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
-import type { Document } from '../../../src-shared/notes/editing/document.ts'
 import { type ApiError, noSuchNote } from '../../core/requests/errors.ts'
+import type { Document } from '../../logic/edits/document.ts'
+import { historyWith, type NoteHistory } from '../../storage/history-files/note-history.ts'
 import type { HistoryView } from './history-view.ts'
 import { oldestShownRev, pastTexts, walkSliceMs } from './past-texts.ts'
-import { historyWith, type NoteHistory } from './storage/note-history.ts'
 import { type Part, TextTrace } from './text-trace.ts'
 
 /** One device's edits with at most this pause between them are one origin. */

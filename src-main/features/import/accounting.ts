@@ -1,9 +1,9 @@
 /** Enforces invariant I1: each file that an importer has claimed becomes something, or is named in the report. */
 import { createHash } from 'node:crypto'
 import { message } from '../../../src-shared/i18n/message.ts'
+import { rejectedFile } from '../../core/note-files/reading/report-lines.ts'
 import { type ImportItem, type SourceEntry, Unreadable } from './importer.ts'
 import type { Detected } from './importers.ts'
-import { rejectedFile } from './rejected-file.ts'
 
 /** An importer's items, followed by a line for each of its files that no item was made from. */
 export async function* accountedItems({ importer, source }: Detected): AsyncGenerator<ImportItem> {

@@ -1,13 +1,14 @@
 import { causeOf, TextError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import { DiskFailed } from '../../storage/disk/disk.ts'
-import type { Scratch } from './containers/scratch.ts'
+import type { ImportedNote } from '../../core/note-files/reading/imported-note.ts'
 import {
   type ImportWarning,
   type Reason,
   type RejectedFile,
   rejectedFile,
-} from './rejected-file.ts'
+} from '../../core/note-files/reading/report-lines.ts'
+import { DiskFailed } from '../../storage/disk/disk.ts'
+import type { Scratch } from './containers/scratch.ts'
 
 /** A file of an export: a member of an archive, a file of a folder, or the upload itself. */
 export interface SourceEntry {
@@ -36,24 +37,6 @@ export interface ImportSource {
   /** The user's language as a BCP 47 tag, to guess encodings. */
   readonly language: string
   readonly scratch: Scratch
-}
-
-/** A note of another app, converted to Markdown. */
-export interface ImportedNote {
-  /** Unique in the export. Links are relative to it, and its last part is the name that wiki links use. */
-  readonly path: string
-  /** The note's id in its app. A repeated import finds the note by it, and otherwise by source and path. */
-  readonly key?: string | undefined
-  /** Null: derived from the text and the path. */
-  readonly title: string | null
-  readonly text: string
-  readonly tags?: readonly string[] | undefined
-  /** ISO 8601 UTC. */
-  readonly createdAt?: string | undefined
-  readonly updatedAt?: string | undefined
-  readonly pinned?: boolean
-  readonly archived?: boolean
-  readonly trashed?: boolean
 }
 
 export interface SourceFile {

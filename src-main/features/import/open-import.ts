@@ -5,6 +5,7 @@ import { causeOf, sentences, type UserError, userError } from '../../../src-shar
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { CodePageGuess, ImportFormat } from '../../../src-shared/ipc/imports.ts'
 import { exportName, nameOf } from '../../../src-shared/notes/file-path.ts'
+import { warning } from '../../core/note-files/reading/report-lines.ts'
 import { accountedItems } from './accounting.ts'
 import type { Listing } from './apply/vaults.ts'
 import { isArchiveName } from './archive-names.ts'
@@ -22,7 +23,6 @@ import {
 import type { ImportItem, ImportSource, SourceEntry } from './importer.ts'
 import { type Detected, detect } from './importers.ts'
 import { uploadBytesMax, uploadTooLarge } from './limits.ts'
-import { warning } from './rejected-file.ts'
 import { unreadableApps } from './unreadable-apps.ts'
 
 /** What the user has handed over. It is in the scratch file. */

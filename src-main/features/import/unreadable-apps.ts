@@ -1,7 +1,7 @@
 /** Recognizes the notes of apps that have no importer, so that the report can say what became of them. */
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
+import { listed, warning } from '../../core/note-files/reading/report-lines.ts'
 import type { ImportItem, SourceEntry } from './importer.ts'
-import { listed, warning } from './rejected-file.ts'
 import { headOf } from './text/reading.ts'
 
 interface UnreadableApp {

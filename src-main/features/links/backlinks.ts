@@ -1,29 +1,27 @@
 /** The notes that link to a note or mention it, with their sentences. The index finds the notes; their texts give the rest. */
+
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { type Offload, offloadFor } from '../../../src-shared/base/offload.ts'
 import type { LinkingNote, LinkingNotes } from '../../../src-shared/ipc/links.ts'
 import { labelSource, wikiLinkTo } from '../../../src-shared/links/link-spelling.ts'
-import { isInTable, mentionPattern, mentionsIn } from '../../../src-shared/links/mentions.ts'
 import { linkNameOf } from '../../../src-shared/links/note-links.ts'
 import type { NoteNames } from '../../../src-shared/links/note-names.ts'
-import { contextOf } from '../../../src-shared/links/sentences.ts'
 import type { Edit as TextEdit } from '../../../src-shared/markdown/edits.ts'
 import { linksOf, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { plainLine } from '../../../src-shared/notes/title.ts'
+import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
+import type { LinkIndex } from '../../core/link-index/link-index.ts'
+import { baseOf, linkingNotes } from '../../core/link-index/link-queries.ts'
 import type { SearchIndex } from '../../core/search/search-index.ts'
-import type { LinkIndex } from './link-index.ts'
-import { baseOf, linkingNotes, type Slices } from './link-queries.ts'
-import type { NoteReader } from './note-reader.ts'
+import { type Offload, offloadFor } from '../../logic/scheduling/offload.ts'
+import { isInTable, mentionPattern, mentionsIn } from '../../logic/text/mentions.ts'
+import { contextOf } from '../../logic/text/sentences.ts'
 
 /** Sentences shown for each note. */
 export const contextsMax = 5
 
-export interface BacklinkPorts {
-  readonly index: LinkIndex
-  readonly notes: NoteReader
+export interface BacklinkPorts extends IndexedNotes {
   readonly offload: Offload
-  readonly slices: Slices
 }
 
 export interface Backlink {

@@ -1,8 +1,8 @@
 /** The `#tags` in texts, for lists and searches. */
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { tagUnion } from '../../../src-shared/notes/scope.ts'
-import type { LinkIndex } from './link-index.ts'
-import type { NoteReader } from './note-reader.ts'
+import type { LinkIndex } from '../../core/link-index/link-index.ts'
+import type { NoteReader } from '../../core/link-index/note-reader.ts'
 
 interface Ports {
   readonly index: LinkIndex

@@ -1,37 +1,37 @@
 /** Puts the link index and the renames together, on one membership's notes. */
 
 import type { Clock } from '../../../src-shared/base/clock.ts'
-import type { ConditionWaiter } from '../../../src-shared/base/condition-waiter.ts'
 import { type NoteId, newNoteId } from '../../../src-shared/base/ids.ts'
-import type { Offload } from '../../../src-shared/base/offload.ts'
 import type { Random } from '../../../src-shared/base/random.ts'
 import { timeSlices } from '../../../src-shared/base/time-slices.ts'
 import type { LinksChanged } from '../../../src-shared/ipc/links.ts'
 import { splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
+import type { Attachments } from '../../core/attachments/attachments.ts'
 import type { LocalMember } from '../../core/cluster/local-member.ts'
 import type { NotesByIndex } from '../../core/cluster/replication/notes-by-index.ts'
 import type { DerivedCache } from '../../core/derived/derived-cache.ts'
-import type { Documents } from '../../core/notes/editing/documents.ts'
+import { LinkIndex } from '../../core/link-index/link-index.ts'
+import { createNoteReader } from '../../core/link-index/note-reader.ts'
+import { sliceMs } from '../../core/link-index/work-queue.ts'
+import type { Documents } from '../../core/notes/documents/documents.ts'
 import { homeOfNote } from '../../core/notes/note-home.ts'
-import type { Renames as NameRenames } from '../../core/notes/renaming/renames.ts'
+import type { BulkRenames } from '../../core/notes/renaming/bulk-renames.ts'
 import type { Created, Writes } from '../../core/notes/writes/writes.ts'
 import type { StateMachine } from '../../core/state/machine.ts'
+import type { ConditionWaiter } from '../../logic/scheduling/condition-waiter.ts'
+import type { Offload } from '../../logic/scheduling/offload.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
-import type { Attachments } from '../attachments/attachments.ts'
 import type { BacklinkPorts } from './backlinks.ts'
-import { LinkIndex } from './link-index.ts'
-import { createNoteReader } from './note-reader.ts'
-import { RenameJournal } from './rename-journal.ts'
-import { RenameRunner, type RenamesPorts } from './rename-runner.ts'
-import { Renames } from './renames.ts'
-import { watchCreation } from './reused-names.ts'
-import { TagRenames } from './tag-renames.ts'
-import { TypedTitles } from './typed-titles.ts'
-import { sliceMs } from './work-queue.ts'
+import { NoteRenames } from './renaming/note-renames.ts'
+import { RenameJournal } from './renaming/rename-journal.ts'
+import { RenameRunner, type RenamesPorts } from './renaming/rename-runner.ts'
+import { watchCreation } from './renaming/reused-names.ts'
+import { TagRenames } from './renaming/tag-renames.ts'
+import { TypedTitles } from './renaming/typed-titles.ts'
 
 export interface Links extends BacklinkPorts, Pick<RenamesPorts, 'write' | 'isFile'> {
-  readonly renames: Renames
+  readonly renames: NoteRenames
   readonly titles: TypedTitles
   readonly tags: TagRenames
   /** For `Writes`, which every local creation goes through: a new note may take a former name that links still use. */
@@ -54,7 +54,7 @@ export interface LinksPorts extends Pick<RenamesPorts, 'renamed'> {
   readonly derived: DerivedCache
   readonly byIndex: Pick<NotesByIndex, 'indexOf'>
   readonly attachments: Pick<Attachments, 'names'>
-  readonly renames: Pick<NameRenames, 'rename' | 'requests'>
+  readonly renames: Pick<BulkRenames, 'rename' | 'requests'>
   readonly conditions: ConditionWaiter
   writes(): Writes
   /** The inline tags of a note have changed. */
@@ -105,7 +105,7 @@ export function createLinks(member: LinksPorts): Links {
     },
   }
   const runner = new RenameRunner(ports)
-  const renames = new Renames(ports, runner)
+  const renames = new NoteRenames(ports, runner)
   const { slices, write, isFile } = ports
   return {
     index,

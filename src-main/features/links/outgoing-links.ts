@@ -2,7 +2,6 @@
 
 import { z } from 'zod'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { offloadFor } from '../../../src-shared/base/offload.ts'
 import {
   boolean,
   object,
@@ -11,11 +10,12 @@ import {
   stringOrNull,
 } from '../../../src-shared/ipc/public-schema.ts'
 import { anchorOf, detached, linkNameOf } from '../../../src-shared/links/note-links.ts'
-import { sentenceAround } from '../../../src-shared/links/sentences.ts'
 import { linksOf, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
+import { baseOf } from '../../core/link-index/link-queries.ts'
+import { offloadFor } from '../../logic/scheduling/offload.ts'
+import { sentenceAround } from '../../logic/text/sentences.ts'
 import { type BacklinkPorts, findBacklinks } from './backlinks.ts'
-import { baseOf } from './link-queries.ts'
 
 type ListedLink = Public<typeof listedLink>
 const listedLink = object(() => ({

@@ -1,8 +1,8 @@
 /** The names and values of properties that the notes use, the most frequent first. */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { frontMatterOf, valuesUnder } from '../../../src-shared/markdown/front-matter.ts'
-import type { LinkIndex } from './link-index.ts'
-import type { NoteReader } from './note-reader.ts'
+import type { LinkIndex } from '../../core/link-index/link-index.ts'
+import type { NoteReader } from '../../core/link-index/note-reader.ts'
 
 /** Values are taken from this many notes, the newest first: reading YAML is slow. */
 export const valueNotesMax = 200

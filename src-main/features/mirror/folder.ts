@@ -3,8 +3,8 @@ import { join, posix } from 'node:path'
 import { type Text, TextError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { isLeftOut, isSystemFolder, manifestName } from '../../../src-shared/notes/file-names.ts'
+import { hashOf, sha256 } from '../../storage/contents/content-file.ts'
 import { retryWhileBusy } from '../../storage/host/busy-retry.ts'
-import { hashOf, sha256 } from '../attachments/storage/content-file.ts'
 import {
   type Bytes,
   type FileStats,

@@ -1,7 +1,13 @@
 /** [I7] Which of a note's recent texts another program saw before it saved. */
 import { countsOf } from '../../../src-shared/base/collections.ts'
-import { differsBy } from '../matching/resemblance.ts'
-import { countWords, distance, surplus, type WordCounts, wordsOf } from '../matching/words.ts'
+import { differsBy } from '../../logic/matching/resemblance.ts'
+import {
+  countWords,
+  distance,
+  surplus,
+  type WordCounts,
+  wordsOf,
+} from '../../logic/matching/words.ts'
 
 export interface SeenText {
   readonly text: string

@@ -1,4 +1,5 @@
 /** The notes, as the mirror reads and writes them. Loaded on first use, because it needs the importers' text handling. */
+
 import { posix } from 'node:path'
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
@@ -9,24 +10,31 @@ import { toStoredFields } from '../../../src-shared/notes/fields.ts'
 import { notebookOfPath } from '../../../src-shared/notes/file-names.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import type { Origin } from '../../../src-shared/notes/replicated/note.ts'
-import type { Documents } from '../../core/notes/editing/documents.ts'
+import type { Attachments } from '../../core/attachments/attachments.ts'
+import type { FilesOut } from '../../core/attachments/exported-files.ts'
+import type { NameRequest } from '../../core/link-index/name-changes.ts'
+import type { ExportedNote } from '../../core/note-files/export-paths.ts'
+import { decodedMarkdown, type MarkdownText } from '../../core/note-files/markdown-file.ts'
+import { capture, type NoteSource } from '../../core/note-files/note-outlines.ts'
+import {
+  decodeText,
+  systemLanguage,
+  wideEncodingOf,
+} from '../../core/note-files/reading/encoding.ts'
+import {
+  datesOf,
+  frontMatterMetadataOf,
+} from '../../core/note-files/reading/front-matter-metadata.ts'
+import type { NoteVersions } from '../../core/note-files/reading/known-note.ts'
+import { importedText, type NoteTexts } from '../../core/note-files/reading/known-note.ts'
+import { rootOf } from '../../core/note-files/reading/moved-note.ts'
+import { validMetadata } from '../../core/note-files/reading/note-metadata.ts'
+import type { Documents } from '../../core/notes/documents/documents.ts'
 import type { NotesView } from '../../core/notes/reading/notes-view.ts'
 import type { Writes } from '../../core/notes/writes/writes.ts'
 import type { ApiError } from '../../core/requests/errors.ts'
-import type { Attachments } from '../attachments/attachments.ts'
-import type { FilesOut } from '../attachments/exported-files.ts'
-import type { ExportedNote } from '../export/export-paths.ts'
-import { decodedMarkdown, type MarkdownText } from '../export/markdown-file.ts'
-import { capture, type NoteSource } from '../export/note-outlines.ts'
-import type { HistoryView } from '../history/history-view.ts'
-import { rootOf } from '../import/apply/moved-note.ts'
-import { validMetadata } from '../import/apply/note-metadata.ts'
-import { importedText, type NoteTexts } from '../import/apply/same-note.ts'
-import { decodeText, systemLanguage, wideEncodingOf } from '../import/text/encoding.ts'
-import { datesOf, frontMatterMetadataOf } from '../import/text/front-matter-metadata.ts'
-import type { Links } from '../links/links.ts'
-import { derivedId } from '../matching/derived-id.ts'
-import { mirrorSource } from '../matching/mirror-twins.ts'
+import { derivedId } from '../../logic/matching/derived-id.ts'
+import { mirrorSource } from '../../logic/matching/mirror-twins.ts'
 import { MirrorError } from './folder.ts'
 
 const saved = { ms: 0 }
@@ -43,8 +51,12 @@ export interface MirrorParts {
   readonly attachments: Pick<Attachments, 'out' | 'put' | 'replace' | 'pendingReplacement'>
   readonly view: Pick<NotesView, 'metadata'>
   readonly documents: Pick<Documents, 'isGiven'>
-  readonly historyView: Pick<HistoryView, 'version' | 'revisionOf'>
-  readonly links: Pick<Links, 'renames'>
+  readonly historyView: NoteVersions
+  readonly links: {
+    readonly renames: {
+      change(requests: readonly NameRequest[]): Promise<Outcome<unknown, ApiError>>
+    }
+  }
   writes(): Writes
 }
 

@@ -15,7 +15,7 @@ import {
   foldersOf,
   type NamedNote,
   preferredPath,
-} from '../export/export-paths.ts'
+} from '../../core/note-files/export-paths.ts'
 
 /** A path that a note has or recently had. */
 export interface OwnedPath {

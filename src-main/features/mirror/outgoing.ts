@@ -1,8 +1,8 @@
 /** Brings the mirror's files up to date with the notes. */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import { sha256 } from '../attachments/storage/content-file.ts'
-import { encodedMarkdown } from '../export/markdown-file.ts'
+import { encodedMarkdown } from '../../core/note-files/markdown-file.ts'
+import { sha256 } from '../../storage/contents/content-file.ts'
 import { nullIfMissing } from './file-system.ts'
 import { MirrorError } from './folder.ts'
 import type { NewEntry } from './records.ts'

@@ -2,9 +2,9 @@
 import { z } from 'zod'
 import { isNoteId, type NoteId } from '../../../src-shared/base/ids.ts'
 import { parseJson, writeJson } from '../../../src-shared/base/json.ts'
-import { commonEnd, commonStart } from '../../../src-shared/notes/editing/common-ends.ts'
-import { sha256 } from '../attachments/storage/content-file.ts'
-import type { ChangedLink } from '../export/export-links.ts'
+import { commonEnd, commonStart } from '../../../src-shared/merging/common-ends.ts'
+import type { ChangedLink } from '../../core/note-files/export-links.ts'
+import { sha256 } from '../../storage/contents/content-file.ts'
 
 export const recordVersion = 2
 

@@ -3,6 +3,8 @@ import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { copyString } from '../../../src-shared/notes/evicted-text.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
+import { mirrorDir } from '../../core/data-dir/layout.ts'
+import { sha256 } from '../../storage/contents/content-file.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import {
   makeDurableDir,
@@ -11,8 +13,6 @@ import {
   replaceFile,
   syncDirOrFail,
 } from '../../storage/disk/durable.ts'
-import { sha256 } from '../attachments/storage/content-file.ts'
-import { mirrorDir } from '../data-dir/layout.ts'
 import {
   type Content,
   decodeRecord,

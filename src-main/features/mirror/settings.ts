@@ -1,9 +1,9 @@
 /** `mirror/settings.json`: the folder that the records belong to. */
 import { z } from 'zod'
 import { readJson, writeJson } from '../../../src-shared/base/json.ts'
+import { mirrorDir } from '../../core/data-dir/layout.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import { makeDurableDir, readSmallFile, replaceFile } from '../../storage/disk/durable.ts'
-import { mirrorDir } from '../data-dir/layout.ts'
 
 export const settingsFile = `${mirrorDir}/settings.json`
 const settingsVersion = 2

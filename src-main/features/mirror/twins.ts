@@ -1,8 +1,8 @@
 /** Another tool may bring a note's file into this folder before the note itself arrives. The file is then a second note. */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { sha256 } from '../attachments/storage/content-file.ts'
-import { type ExportedNote, preferredPath } from '../export/export-paths.ts'
-import { mirrorSource } from '../matching/mirror-twins.ts'
+import { type ExportedNote, preferredPath } from '../../core/note-files/export-paths.ts'
+import { mirrorSource } from '../../logic/matching/mirror-twins.ts'
+import { sha256 } from '../../storage/contents/content-file.ts'
 import { timeStepMs } from './folder.ts'
 import type { Session } from './session.ts'
 

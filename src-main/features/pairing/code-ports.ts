@@ -5,7 +5,7 @@ import type { Random } from '../../../src-shared/base/random.ts'
 import { type Text, textField } from '../../../src-shared/i18n/fields.ts'
 import type { PairingState } from '../../../src-shared/ipc/devices.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
-import type { PeerListener } from '../../network/net/listener.ts'
+import type { PeerListener } from '../../network/transport/listener.ts'
 import type { PairingMember } from './pairing-member.ts'
 
 export interface CodePorts {

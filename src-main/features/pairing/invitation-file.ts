@@ -1,10 +1,10 @@
 import { z } from 'zod'
 import { parseJson, writeJson } from '../../../src-shared/base/json.ts'
 import type { MemberRecord } from '../../../src-shared/members/member.ts'
+import { invitationFile } from '../../core/data-dir/layout.ts'
 import { deviceNameSchema, membersSchema } from '../../network/identity/schemas.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import { readSmallFile, replaceFile } from '../../storage/disk/durable.ts'
-import { invitationFile } from '../data-dir/layout.ts'
 
 /**
  * What a device that is joining needs to go on after a restart, beside the identity and the log of the new membership.

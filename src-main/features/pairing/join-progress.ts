@@ -2,7 +2,7 @@ import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { JoiningProgress } from '../../../src-shared/ipc/devices.ts'
 import type { ReplicationStatus } from '../../core/cluster/replication/replication-status.ts'
 import type { StateMachine } from '../../core/state/machine.ts'
-import type { PeerNetwork } from '../../network/net/peer-network.ts'
+import type { PeerNetwork } from '../../network/transport/peer-network.ts'
 
 /** What shows how far a new membership has caught up. */
 export interface JoiningMember {

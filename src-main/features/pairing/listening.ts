@@ -1,5 +1,5 @@
 import type { Credential } from '../../network/identity/credential.ts'
-import type { ChannelOf } from '../../network/net/channel.ts'
+import type { ChannelOf } from '../../network/transport/channel.ts'
 import type { CodePorts } from './code-ports.ts'
 
 export interface ListeningPorts extends Pick<CodePorts, 'clock' | 'log' | 'listener'> {

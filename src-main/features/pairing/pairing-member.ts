@@ -1,4 +1,3 @@
-import type { ConditionWaiter } from '../../../src-shared/base/condition-waiter.ts'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import type { Text } from '../../../src-shared/i18n/fields.ts'
@@ -9,10 +8,11 @@ import type { LocalMember } from '../../core/cluster/local-member.ts'
 import type { OutdatedMembers } from '../../core/cluster/outdated-members.ts'
 import type { Roster } from '../../core/cluster/roster.ts'
 import type { StateMachine } from '../../core/state/machine.ts'
+import type { ConditionWaiter } from '../../logic/scheduling/condition-waiter.ts'
 import type { Credential } from '../../network/identity/credential.ts'
 import type { Identity } from '../../network/identity/identity.ts'
 import type { Invitation } from '../../network/identity/pairing.ts'
-import type { PeerNetwork } from '../../network/net/peer-network.ts'
+import type { PeerNetwork } from '../../network/transport/peer-network.ts'
 
 /** What both sides of pairing need of the current membership. */
 export interface PairingMember {

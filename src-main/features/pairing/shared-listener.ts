@@ -1,4 +1,4 @@
-import type { MemberGate, PeerListener } from '../../network/net/listener.ts'
+import type { MemberGate, PeerListener } from '../../network/transport/listener.ts'
 
 /** The part of the listener through which a membership accepts connections from members. */
 export type MemberListener = Pick<PeerListener, 'addresses' | 'admitMembers' | 'zones'>

@@ -1,7 +1,7 @@
 /** Makes the cache's file for one PDF. */
 import { sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
 import { WordTableBuilder } from '../../core/derived/word-table.ts'
-import type { Contents } from '../attachments/storage/contents.ts'
+import type { Contents } from '../../storage/contents/contents.ts'
 import type { PdfReader, ReaderPorts, Reading } from './reader.ts'
 import type { PdfText } from './text-codec.ts'
 

@@ -1,4 +1,4 @@
-import { ConditionWaiter } from '../../../src-shared/base/condition-waiter.ts'
+import { ConditionWaiter } from '../../logic/scheduling/condition-waiter.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import { removeIfThere, writeAll } from '../../storage/disk/durable.ts'
 import { type Extracted, type ExtractionPorts, extract } from './extraction.ts'

@@ -1,12 +1,9 @@
 /** Looks a query's words up in the PDFs. The index decides a single word; a page is read only for a phrase or an excerpt [P15]. */
-import {
-  isDecidedBySignature,
-  SoughtWord,
-  wordsOfTerm,
-} from '../../../src-shared/notes/signature.ts'
+
 import { SearchTerm } from '../../../src-shared/notes/text-memo.ts'
 import type { FileQuery, FoundPage, SearchedFile } from '../../core/search/file-matches.ts'
 import { countOf, hasPlace, type PlaceSet } from '../../core/search/place-sets.ts'
+import { isDecidedBySignature, SoughtWord, wordsOfTerm } from '../../logic/text/signature.ts'
 import { readingsOf, withPlainLetters } from './page-text.ts'
 import type { StoredText } from './stored-text.ts'
 import type { PageIndex, Span } from './text-codec.ts'

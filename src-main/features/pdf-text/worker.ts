@@ -2,7 +2,7 @@
 import { isMainThread, parentPort, workerData } from 'node:worker_threads'
 import type { PDFDocumentProxy, PDFPageProxy } from 'pdfjs-dist'
 import type { UnreadReason } from '../../../src-shared/ipc/files.ts'
-import { signatureOf } from '../../../src-shared/notes/signature.ts'
+import { signatureOf } from '../../logic/text/signature.ts'
 import { guardBuffers } from './buffer-guard.ts'
 import { type LibraryFiles, loadLibrary, type OpenPdf } from './library.ts'
 import type { PdfLimits } from './limits.ts'

@@ -4,20 +4,20 @@ import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { readJson, writeJson } from '../../../src-shared/base/json.ts'
 import { validateNotebook } from '../../../src-shared/notes/fields.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
+import type { FieldMap } from '../../../src-shared/notes/replicated/field-map.ts'
+import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
+import type { Origin, Series } from '../../../src-shared/notes/replicated/note.ts'
 import {
   type CommandPart,
   decodeEntry,
   decodeLongForm,
   seriesOf,
-} from '../../../src-shared/notes/replicated/command-codec.ts'
+} from '../../logic/replicated/command-codec.ts'
 import {
   type Command,
   commandFromTuple,
   isNoteCommand,
-} from '../../../src-shared/notes/replicated/command-tuple.ts'
-import type { FieldMap } from '../../../src-shared/notes/replicated/field-map.ts'
-import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
-import type { Origin, Series } from '../../../src-shared/notes/replicated/note.ts'
+} from '../../logic/replicated/command-tuple.ts'
 
 /** The title of a note before the command. Early title commands did not name the title that they replaced. */
 export type TitleOf = (noteId: string) => string | null

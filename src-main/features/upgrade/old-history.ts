@@ -9,9 +9,9 @@ import {
   readFrame,
   type StepFrame,
   versionIn,
-} from '../history/storage/frames.ts'
-import { chunkBytes, completeName, partName } from '../history/storage/history-file.ts'
-import { after, beginning, type Walk } from '../history/storage/walk.ts'
+} from '../../storage/history-files/frames.ts'
+import { chunkBytes, completeName, partName } from '../../storage/history-files/history-file.ts'
+import { after, beginning, type Walk } from '../../storage/history-files/walk.ts'
 import { commandFromOldTuple } from './old-commands.ts'
 
 export interface ConvertedHistory {

@@ -1,7 +1,6 @@
 /** Reads the pending edits of release 7101224. Its outbox has today's frames, with other updates in them. */
 
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
 import type {
   ChangeNote,
   CreateNote,
@@ -9,6 +8,7 @@ import type {
   SetTitle,
 } from '../../../src-shared/notes/replicated/command.ts'
 import type { Origin } from '../../../src-shared/notes/replicated/note.ts'
+import type { PendingNote } from '../../logic/edits/pending.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import { listLogs } from '../../storage/outbox/outbox-files.ts'
 import { framesIn } from '../../storage/outbox/outbox-reader.ts'

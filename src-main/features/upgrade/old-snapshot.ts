@@ -4,15 +4,15 @@ import { z } from 'zod'
 import { parseJson } from '../../../src-shared/base/json.ts'
 import { fromUtf8 } from '../../../src-shared/base/utf8.ts'
 import type { MemberEntry } from '../../../src-shared/members/member.ts'
-import { originToTuple } from '../../../src-shared/notes/replicated/command-tuple.ts'
 import type { Note, Purged, Series } from '../../../src-shared/notes/replicated/note.ts'
+import type { StateRecord } from '../../consensus/replica/ports.ts'
+import { originToTuple } from '../../logic/replicated/command-tuple.ts'
 import {
   readMember,
   readNote,
   readPurged,
   readSeries,
-} from '../../../src-shared/notes/replicated/record-fields.ts'
-import type { StateRecord } from '../../consensus/replica/ports.ts'
+} from '../../logic/replicated/record-fields.ts'
 import { fieldsFrom, originFrom } from './old-commands.ts'
 
 export interface OldSnapshot {

@@ -1,13 +1,13 @@
 /** Release 7101224 showed an imported note under its first line. Today it would be shown under its file's name. */
 
 import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
-import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
-import { textOf } from '../../../src-shared/notes/editing/queue.ts'
 import { asLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import { titleLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { isInsidePair } from '../../../src-shared/notes/replicated/splice.ts'
-import { type NotesState, putNote } from '../../../src-shared/notes/replicated/state.ts'
 import { derivedTitle, onOneLine } from '../../../src-shared/notes/title.ts'
+import type { PendingNote } from '../../logic/edits/pending.ts'
+import { textOf } from '../../logic/edits/queue.ts'
+import { type NotesState, putNote } from '../../logic/replicated/state.ts'
 
 /** Makes the title that the user knows explicit. A note with front matter was shown as "---", which is not worth keeping. */
 export function keepTitles(state: NotesState, pendings: readonly PendingNote[]): void {

@@ -2,26 +2,30 @@
  * Keeps the names in bases up to date when this device renames a notebook, a tag or a note. It comes after the rename, which stands
  * if a base cannot be written.
  */
+
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { ok } from '../../../src-shared/base/outcome.ts'
+import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { addressOf } from '../../../src-shared/files/file.ts'
 import { isBase } from '../../../src-shared/files/media.ts'
 import { pathLink, reaches, wikiLinkTo } from '../../../src-shared/links/link-spelling.ts'
 import { type NameChange, renamedName } from '../../../src-shared/notes/replicated/renaming.ts'
 import { isSameName } from '../../../src-shared/notes/scope.ts'
 import { baseFenceEdits } from '../../../src-shared/views/editing/base-texts.ts'
-import type { Named } from '../../../src-shared/views/editing/renamed-names.ts'
+import type { Attachments } from '../../core/attachments/attachments.ts'
+import { readText, replaceText } from '../../core/attachments/text-files.ts'
 import type { LocalMember } from '../../core/cluster/local-member.ts'
+import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
+import type { Renaming } from '../../core/link-index/name-changes.ts'
 import { keepingDate } from '../../core/notes/writes/metadata-edit.ts'
 import type { Edit } from '../../core/notes/writes/planned-edit.ts'
 import { withTextEdits } from '../../core/notes/writes/replacements.ts'
-import type { Attachments } from '../attachments/attachments.ts'
-import { readText, replaceText } from '../attachments/text-files.ts'
-import type { Links } from '../links/links.ts'
-import type { Renaming } from '../links/rename-plan.ts'
+import type { ApiError } from '../../core/requests/errors.ts'
+import type { Named } from '../../logic/evaluator/renamed-names.ts'
 
 export interface BaseRenamesPorts {
-  readonly links: Pick<Links, 'index' | 'notes' | 'slices' | 'write'>
+  readonly links: IndexedNotes & {
+    write(id: NoteId, edit: Edit): Promise<Outcome<unknown, ApiError>>
+  }
   readonly attachments: Attachments
   readonly self: Pick<LocalMember, 'writeBlocker'>
   warn(error: unknown): void
@@ -96,7 +100,7 @@ export class BaseRenames {
   async #rename(bases: Bases, what: Named, renamed: (name: string) => string) {
     const former = new Map<string, string>()
     if (bases.notes.length + bases.files.length === 0) return former
-    const { renamedInBase } = await import('../../../src-shared/views/editing/renamed-names.ts')
+    const { renamedInBase } = await import('../../logic/evaluator/renamed-names.ts')
     await this.#change(bases, (yaml, home) => {
       const after = renamedInBase(yaml, what, renamed)
       if (after !== yaml) former.set(`${home}\n${after}`, yaml)

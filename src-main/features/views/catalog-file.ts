@@ -6,17 +6,17 @@ import { unpackLink } from '../../../src-shared/links/note-links.ts'
 import type { NoteNames } from '../../../src-shared/links/note-names.ts'
 import { fileNameOf } from '../../../src-shared/markdown/paths.ts'
 import { distinctTags } from '../../../src-shared/markdown/tags.ts'
-import { naturalKey } from '../../../src-shared/views/ordering.ts'
-import { readProperties } from '../../../src-shared/views/properties.ts'
+import type { TextFacts } from '../../core/derived/derive-text.ts'
+import type { ReadNote } from '../../core/link-index/note-reader.ts'
+import { naturalKey } from '../../logic/evaluator/ordering.ts'
+import { readProperties } from '../../logic/evaluator/properties.ts'
 import {
   type Link,
   linkNamed,
   type Marked,
   type ObjectValue,
   type VaultFile,
-} from '../../../src-shared/views/values.ts'
-import type { TextFacts } from '../../core/derived/derive-text.ts'
-import type { ReadNote } from '../links/note-reader.ts'
+} from '../../logic/evaluator/values.ts'
 
 const none: readonly never[] = []
 const noProperties: ObjectValue = { kind: 'object', entries: new Map() }

@@ -1,4 +1,5 @@
 /** The notes and attachments outside the trash, as views see them. It is made at the first view, and then follows the changes. */
+
 import { compareCodeUnits } from '../../../src-shared/base/compare.ts'
 import { folded } from '../../../src-shared/base/fold.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
@@ -11,15 +12,15 @@ import {
   linkTo,
 } from '../../../src-shared/files/links.ts'
 import { splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
-import type { Link, Vault, VaultFile } from '../../../src-shared/views/values.ts'
+import type { Attachments } from '../../core/attachments/attachments.ts'
+import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
+import { notePaths } from '../../core/link-index/note-paths.ts'
+import { exportFiles } from '../../core/note-files/export-files.ts'
 import { homeOfNote } from '../../core/notes/note-home.ts'
-import type { Attachments } from '../attachments/attachments.ts'
-import { exportFiles } from '../export/export-files.ts'
-import { notePaths } from '../links/export-locations.ts'
-import type { Links } from '../links/links.ts'
+import type { Link, Vault, VaultFile } from '../../logic/evaluator/values.ts'
 import { CatalogFile, type Place, targetOf } from './catalog-file.ts'
 
-export interface CatalogPorts extends Pick<Links, 'index' | 'notes' | 'slices'> {
+export interface CatalogPorts extends IndexedNotes {
   readonly attachments: Pick<Attachments, 'names' | 'records'>
   /** Of a text that is not in memory, in UTF-16 units. */
   storedLength(id: NoteId): number

@@ -9,16 +9,16 @@ import type {
   ViewResult,
   ViewRow,
 } from '../../../src-shared/ipc/views.ts'
-import { fromEpoch } from '../../../src-shared/views/dates.ts'
-import { draftFor } from '../../../src-shared/views/draft.ts'
 import { shortened } from '../../../src-shared/views/faults.ts'
-import { type PlainView, plainView } from '../../../src-shared/views/plain-result.ts'
-import { describeProblem } from '../../../src-shared/views/problems.ts'
-import { commonType } from '../../../src-shared/views/properties.ts'
-import { type OpenView, openView, pageOf } from '../../../src-shared/views/result.ts'
-import type { Work } from '../../../src-shared/views/run.ts'
-import type { Value } from '../../../src-shared/views/values.ts'
 import { type ApiError, failWith, noSuchNote } from '../../core/requests/errors.ts'
+import { fromEpoch } from '../../logic/evaluator/dates.ts'
+import { draftFor } from '../../logic/evaluator/draft.ts'
+import { type PlainView, plainView } from '../../logic/evaluator/plain-result.ts'
+import { describeProblem } from '../../logic/evaluator/problems.ts'
+import { commonType } from '../../logic/evaluator/properties.ts'
+import { type OpenView, openView, pageOf } from '../../logic/evaluator/result.ts'
+import type { Work } from '../../logic/evaluator/run.ts'
+import type { Value } from '../../logic/evaluator/values.ts'
 import { Catalog, type CatalogPorts } from './catalog.ts'
 
 export interface ViewsPorts extends CatalogPorts {

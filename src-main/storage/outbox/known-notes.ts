@@ -1,6 +1,6 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import type { BaseChange, PendingNote } from '../../../src-shared/notes/editing/pending.ts'
 import { weightOf } from '../../../src-shared/notes/replicated/splice.ts'
+import type { BaseChange, PendingNote } from '../../logic/edits/pending.ts'
 import {
   type CommitPosition,
   noneOf,

@@ -1,6 +1,6 @@
 import { crc32 } from 'node:zlib'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
+import type { PendingNote } from '../../logic/edits/pending.ts'
 import type { Disk } from '../disk/disk.ts'
 import {
   type Before,

@@ -1,6 +1,6 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
+import type { PendingNote } from '../../logic/edits/pending.ts'
 import { type Disk, DiskFailed } from '../disk/disk.ts'
 import { rewrite, syncFound, unlessTransient } from '../disk/durable.ts'
 import { LoggedOutbox, type LogOptions } from './logged-outbox.ts'

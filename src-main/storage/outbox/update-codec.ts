@@ -9,8 +9,8 @@
  *   4  `carried`: the note's parcels.
  *   5  `covers` in a purge. One without it has seen no parcel (covering.ts).
  */
-import type { Parcel } from '../../../src-shared/notes/editing/parcels/parcel.ts'
-import { withLoadedNames, withStoredNames } from '../../../src-shared/notes/stored-names.ts'
+import type { Parcel } from '../../logic/edits/parcels/parcel.ts'
+import { withLoadedNames, withStoredNames } from '../../logic/edits/stored-names.ts'
 import type { OutboxChange } from './update.ts'
 
 type StoredUpdate = Omit<OutboxChange, 'committed' | 'retained'> & {

@@ -1,12 +1,12 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { commonEnd, commonStart } from '../../../src-shared/notes/editing/common-ends.ts'
-import type { Carried, Parcel } from '../../../src-shared/notes/editing/parcels/parcel.ts'
-import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
-import { pendingCount } from '../../../src-shared/notes/editing/queue.ts'
-import { spliceAll } from '../../../src-shared/notes/editing/text.ts'
-import type { LogPosition } from '../../../src-shared/notes/replicated/chain.ts'
+import { commonEnd, commonStart } from '../../../src-shared/merging/common-ends.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { type Changes, weightOf } from '../../../src-shared/notes/replicated/splice.ts'
+import type { Carried, Parcel } from '../../logic/edits/parcels/parcel.ts'
+import type { PendingNote } from '../../logic/edits/pending.ts'
+import { pendingCount } from '../../logic/edits/queue.ts'
+import { spliceAll } from '../../logic/edits/text.ts'
+import type { LogPosition } from '../../logic/replicated/chain.ts'
 
 /** An entry that is known to be committed. */
 export interface CommitPosition extends LogPosition {

@@ -1,7 +1,7 @@
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import type { NotesState } from '../../../src-shared/notes/replicated/state.ts'
 import type { ConfState, SnapshotMetadata } from '../../consensus/raft/entry.ts'
 import { emptyConfState } from '../../consensus/raft/log/memory-storage.ts'
+import type { NotesState } from '../../logic/replicated/state.ts'
 
 /** The data of the device's lowdb: the replicated state, and the log entry that it includes last. */
 export interface AppliedState extends NotesState {

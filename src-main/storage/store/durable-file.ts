@@ -1,4 +1,4 @@
-import { noOffload, type Offload } from '../../../src-shared/base/offload.ts'
+import { noOffload, type Offload } from '../../logic/scheduling/offload.ts'
 import type { Disk } from '../disk/disk.ts'
 import { readWhole, writeAtomicallyInCleanDir } from '../disk/durable.ts'
 import { decodeRecord, encodeRecord, type RecordError, type RecordKind } from './record-file.ts'

@@ -5,13 +5,13 @@
  */
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { noOffload, type Offload } from '../../../src-shared/base/offload.ts'
 import {
   type EvictedNote,
   type HeldNote,
   isLoaded,
 } from '../../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
+import { noOffload, type Offload } from '../../logic/scheduling/offload.ts'
 import { type Disk, DiskFailed } from '../disk/disk.ts'
 import { isTransient } from '../disk/durable.ts'
 import type { StoredNote } from './note-file.ts'

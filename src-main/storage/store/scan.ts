@@ -1,5 +1,5 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { withLoadedNames } from '../../../src-shared/notes/stored-names.ts'
+import { withLoadedNames } from '../../logic/edits/stored-names.ts'
 import { type Disk, DiskFailed } from '../disk/disk.ts'
 import { DurableFile, RecordUnreadable } from './durable-file.ts'
 import {

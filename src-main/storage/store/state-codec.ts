@@ -3,9 +3,13 @@
  * a note, is a record as in a snapshot. Later frames override earlier ones.
  */
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import { type Offload, offloadFor } from '../../../src-shared/base/offload.ts'
 import { asEvicted, asLoaded, isLoaded } from '../../../src-shared/notes/evicted-text.ts'
-import { touchedAt } from '../../../src-shared/notes/replicated/purging.ts'
+import type { SnapshotMetadata } from '../../consensus/raft/entry.ts'
+import {
+  decodeSnapshotMetadata,
+  encodeSnapshotMetadata,
+} from '../../consensus/raft/wire/snapshot.ts'
+import { touchedAt } from '../../logic/replicated/purging.ts'
 import {
   encodeFiles,
   encodeHead,
@@ -16,13 +20,9 @@ import {
   noteKey,
   readRecord,
   snapshotReader,
-} from '../../../src-shared/notes/replicated/snapshot-codec.ts'
-import type { FrozenNotesState } from '../../../src-shared/notes/replicated/state.ts'
-import type { SnapshotMetadata } from '../../consensus/raft/entry.ts'
-import {
-  decodeSnapshotMetadata,
-  encodeSnapshotMetadata,
-} from '../../consensus/raft/wire/snapshot.ts'
+} from '../../logic/replicated/snapshot-codec.ts'
+import type { FrozenNotesState } from '../../logic/replicated/state.ts'
+import { type Offload, offloadFor } from '../../logic/scheduling/offload.ts'
 import { type AppliedState, appliedState } from './applied-state.ts'
 import { type Frame, frameKinds } from './state-frames.ts'
 import { noteOfRow, type Row, rowOf } from './state-rows.ts'

@@ -1,8 +1,8 @@
 import type { Adapter } from 'lowdb'
 import type { Clock } from '../../../src-shared/base/clock.ts'
-import { noOffload, type Offload } from '../../../src-shared/base/offload.ts'
 import { sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
-import { freeze } from '../../../src-shared/notes/replicated/state.ts'
+import { freeze } from '../../logic/replicated/state.ts'
+import { noOffload, type Offload } from '../../logic/scheduling/offload.ts'
 import { type Disk, DiskFailed } from '../disk/disk.ts'
 import {
   makeDurableDir,

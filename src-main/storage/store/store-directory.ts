@@ -1,8 +1,8 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { type Offload, offloadFor } from '../../../src-shared/base/offload.ts'
 import type { HeldNote } from '../../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
-import { withStoredNames } from '../../../src-shared/notes/stored-names.ts'
+import { withStoredNames } from '../../logic/edits/stored-names.ts'
+import { type Offload, offloadFor } from '../../logic/scheduling/offload.ts'
 import type { Disk } from '../disk/disk.ts'
 import {
   ifThere,

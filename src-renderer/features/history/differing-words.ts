@@ -1,6 +1,6 @@
 /** Finds the words to highlight in the versions of a conflict. */
-import { align } from '../../../src-shared/notes/editing/align.ts'
-import { effortMax } from '../../../src-shared/notes/editing/diff.ts'
+import { align } from '../../../src-shared/merging/align.ts'
+import { effortMax } from '../../../src-shared/merging/diff.ts'
 
 /** The parts of a text, joined, are that text. */
 export interface TextPart {

@@ -2,7 +2,7 @@ import { useId } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { notebookRows, sidebarCountsOf } from '../../notes/browse.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
-import { useOrganise } from '../../notes/organise.ts'
+import { useOrganise } from '../../notes/organize.ts'
 import { useStore } from '../../ui/store.ts'
 
 interface DestinationProps {

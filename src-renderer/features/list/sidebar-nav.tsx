@@ -16,7 +16,7 @@ import {
 import { useBrowse } from '../../notes/browse-store.ts'
 import { draggedNotes, isNotes } from '../../notes/drag-out.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
-import { type Place, useOrganise } from '../../notes/organise.ts'
+import { type Place, useOrganise } from '../../notes/organize.ts'
 import { movedPath, type TreeRow, visibleRows } from '../../notes/sidebar-tree.ts'
 import { useNotices } from '../../ui/announce.ts'
 import { classes } from '../../ui/button.tsx'

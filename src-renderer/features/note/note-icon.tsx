@@ -3,7 +3,7 @@ import { useState } from 'react'
 import { t, tIn } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { validateIcon } from '../../../src-shared/notes/fields.ts'
-import { useOrganise } from '../../notes/organise.ts'
+import { useOrganise } from '../../notes/organize.ts'
 import { classes } from '../../ui/button.tsx'
 import { Picker, type PickerItem } from '../../ui/picker.tsx'
 

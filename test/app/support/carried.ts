@@ -1,7 +1,7 @@
 /** Parcels on real devices, with only two of them: they take turns running, so neither has a majority, and the test is the link. */
 import type { Device } from '../../../src-main/app/device/open-device.ts'
 import { type Shipment, toShipment } from '../../../src-main/core/notes/carrying/parcel-codec.ts'
-import { keyOf } from '../../../src-shared/notes/editing/parcels/parcel.ts'
+import { keyOf } from '../../../src-main/logic/edits/parcels/parcel.ts'
 import { unassignedPort } from '../../support/tcp-proxy.ts'
 import { applied, type Household, textOf, until, value, wait } from './devices.ts'
 

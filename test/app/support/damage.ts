@@ -1,11 +1,11 @@
 import { emptyConfState } from '../../../src-main/consensus/raft/log/memory-storage.ts'
 import { decodedConfChange } from '../../../src-main/consensus/replica/conf-change.ts'
+import { recover } from '../../../src-main/core/data-dir/recover.ts'
 import { StateMachine } from '../../../src-main/core/state/machine.ts'
-import { recover } from '../../../src-main/features/data-dir/recover.ts'
+import { loadedNote, putNote } from '../../../src-main/logic/replicated/state.ts'
 import { NodeDisk } from '../../../src-main/storage/host/node-disk.ts'
 import { systemClock } from '../../../src-main/storage/host/system-clock.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
-import { loadedNote, putNote } from '../../../src-shared/notes/replicated/state.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
 
 const log = { debug() {}, info() {}, warn() {}, error() {} }

@@ -1,18 +1,18 @@
 import type { Entry } from '../../../src-main/consensus/raft/entry.ts'
 import { emptyConfState } from '../../../src-main/consensus/raft/log/memory-storage.ts'
+import { type Recovery, recover } from '../../../src-main/core/data-dir/recover.ts'
 import { StateMachine } from '../../../src-main/core/state/machine.ts'
 import {
   pollMs,
   TextEviction,
   type TextLimits,
 } from '../../../src-main/core/state/text-eviction.ts'
-import { type Recovery, recover } from '../../../src-main/features/data-dir/recover.ts'
+import { applyEntry } from '../../../src-main/logic/replicated/apply-entry.ts'
+import { encodeCommand } from '../../../src-main/logic/replicated/command-codec.ts'
+import { type NotesState, newState } from '../../../src-main/logic/replicated/state.ts'
 import { isLoaded } from '../../../src-shared/notes/evicted-text.ts'
-import { applyEntry } from '../../../src-shared/notes/replicated/apply-entry.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
-import { encodeCommand } from '../../../src-shared/notes/replicated/command-codec.ts'
-import { type NotesState, newState } from '../../../src-shared/notes/replicated/state.ts'
-import { ManualClock } from '../../network/net/manual-clock.ts'
+import { ManualClock } from '../../network/transport/manual-clock.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
 

@@ -1,9 +1,9 @@
 import type { Browser, Page } from '@playwright/test'
+import { decodeEntry } from '../../../src-main/logic/replicated/command-codec.ts'
 import { NodeDisk } from '../../../src-main/storage/host/node-disk.ts'
 import { systemClock } from '../../../src-main/storage/host/system-clock.ts'
 import { systemRandom } from '../../../src-main/storage/host/system-random.ts'
-import { openJournal } from '../../../src-main/storage/journal/open.ts'
-import { decodeEntry } from '../../../src-shared/notes/replicated/command-codec.ts'
+import { openJournal } from '../../../src-main/storage/wal/open.ts'
 import {
   type Group,
   type HeadlessDevice,

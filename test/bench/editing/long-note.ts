@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { Worker } from 'node:worker_threads'
-import { liveMs } from '../../../src-main/core/notes/editing/group-contact.ts'
+import { liveMs } from '../../../src-main/core/notes/documents/group-contact.ts'
 import {
   type DeviceHost,
   type HeadlessDevice,

@@ -1,6 +1,6 @@
-import { advance } from '../../../src-shared/notes/editing/advance.ts'
-import { Log } from '../../shared/notes/commands.ts'
-import { Desk } from '../../shared/notes/desk.ts'
+import { advance } from '../../../src-main/logic/edits/advance.ts'
+import { Desk } from '../../logic/edits/desk.ts'
+import { Log } from '../../logic/replicated/commands.ts'
 
 const linesOfNote = 2_000
 /** A device that was away gets what it missed by the hundred and applies it so: raft hands out whole messages. */

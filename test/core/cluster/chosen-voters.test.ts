@@ -6,10 +6,10 @@ import {
   readChosenVoters,
 } from '../../../src-main/core/cluster/chosen-voters.ts'
 import { membersMax } from '../../../src-main/core/cluster/group-changes.ts'
-import { Peers } from '../../../src-main/network/net/peer-requests.ts'
+import { Peers } from '../../../src-main/network/transport/peer-requests.ts'
 import { replaceFile } from '../../../src-main/storage/disk/durable.ts'
 import { ok } from '../../../src-shared/base/outcome.ts'
-import { ManualClock } from '../../network/net/manual-clock.ts'
+import { ManualClock } from '../../network/transport/manual-clock.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 
 async function member() {

@@ -4,8 +4,8 @@ import {
   commitRepeatTicks,
   commitRequest,
 } from '../../../src-main/core/cluster/commit-exchange.ts'
-import { termLeapMax } from '../../../src-main/network/net/limits.ts'
-import { Peers } from '../../../src-main/network/net/peer-requests.ts'
+import { termLeapMax } from '../../../src-main/network/transport/limits.ts'
+import { Peers } from '../../../src-main/network/transport/peer-requests.ts'
 
 function agreement() {
   const reported: string[] = []

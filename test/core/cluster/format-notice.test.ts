@@ -1,12 +1,12 @@
 import { afterEach, expect, test } from 'vitest'
 import { FormatNotice, formatRetryMs } from '../../../src-main/core/cluster/format-notice.ts'
-import { applyMemberChange } from '../../../src-shared/members/table.ts'
-import { applyEntry } from '../../../src-shared/notes/replicated/apply-entry.ts'
-import { commandVersion } from '../../../src-shared/notes/replicated/command-codec.ts'
-import { newState } from '../../../src-shared/notes/replicated/state.ts'
+import { applyEntry } from '../../../src-main/logic/replicated/apply-entry.ts'
+import { commandVersion } from '../../../src-main/logic/replicated/command-codec.ts'
+import { applyMemberChange } from '../../../src-main/logic/replicated/members/table.ts'
+import { newState } from '../../../src-main/logic/replicated/state.ts'
 import { Household, until } from '../../app/support/devices.ts'
-import { ManualClock } from '../../network/net/manual-clock.ts'
-import { at } from '../../shared/notes/commands.ts'
+import { at } from '../../logic/replicated/commands.ts'
+import { ManualClock } from '../../network/transport/manual-clock.ts'
 
 let house = new Household()
 afterEach(async () => {

@@ -9,12 +9,12 @@ import {
 } from '../../../src-main/core/cluster/group-changes.ts'
 import { dayHours, type GroupRoles } from '../../../src-main/core/cluster/roles.ts'
 import type { MemberView } from '../../../src-main/core/cluster/status-sentence.ts'
-import { Peers } from '../../../src-main/network/net/peer-requests.ts'
-import { ConditionWaiter } from '../../../src-shared/base/condition-waiter.ts'
+import { ConditionWaiter } from '../../../src-main/logic/scheduling/condition-waiter.ts'
+import { Peers } from '../../../src-main/network/transport/peer-requests.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import type { MemberEntry } from '../../../src-shared/members/member.ts'
 import { turns } from '../../app/support/desk.ts'
-import { ManualClock } from '../../network/net/manual-clock.ts'
+import { ManualClock } from '../../network/transport/manual-clock.ts'
 
 const member = (id: string, more: Partial<MemberView> = {}): MemberView => ({
   id,

@@ -3,11 +3,11 @@ import {
   OutdatedMembers,
   outdatedRequest,
 } from '../../../src-main/core/cluster/outdated-members.ts'
-import { Peers } from '../../../src-main/network/net/peer-requests.ts'
-import { ConditionWaiter } from '../../../src-shared/base/condition-waiter.ts'
+import { ConditionWaiter } from '../../../src-main/logic/scheduling/condition-waiter.ts'
+import { Peers } from '../../../src-main/network/transport/peer-requests.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import { turns } from '../../app/support/desk.ts'
-import { ManualClock } from '../../network/net/manual-clock.ts'
+import { ManualClock } from '../../network/transport/manual-clock.ts'
 
 /** A copy of member 2 is refused while the link to member 2 is open. Then that link closes. Returns who was removed. */
 async function removedAfterACopy({

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { acknowledgedEveryMs, PeerRecords } from '../../../src-main/core/cluster/peer-records.ts'
 import { turns } from '../../app/support/desk.ts'
-import { ManualClock } from '../../network/net/manual-clock.ts'
+import { ManualClock } from '../../network/transport/manual-clock.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 
 const session = 'a'.repeat(32)

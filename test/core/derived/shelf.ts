@@ -2,7 +2,7 @@
 import { DerivedCache } from '../../../src-main/core/derived/derived-cache.ts'
 import { type SearchRequest, search } from '../../../src-main/core/search/search.ts'
 import { SearchIndex } from '../../../src-main/core/search/search-index.ts'
-import { noOffload } from '../../../src-shared/base/offload.ts'
+import { noOffload } from '../../../src-main/logic/scheduling/offload.ts'
 import { textInfoOf } from '../../../src-shared/links/note-links.ts'
 import {
   asEvicted,
@@ -11,7 +11,7 @@ import {
   isLoaded,
 } from '../../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
-import { ManualClock } from '../../network/net/manual-clock.ts'
+import { ManualClock } from '../../network/transport/manual-clock.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 
 export const dir = 'notes/derived'

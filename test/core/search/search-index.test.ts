@@ -3,14 +3,14 @@ import { afterAll, expect, test } from 'vitest'
 import { signedLengthMax } from '../../../src-main/core/derived/derive-text.ts'
 import { deriveQuietMs, deriveWaitMsMax } from '../../../src-main/core/derived/derived-cache.ts'
 import { warmUpNotesMin } from '../../../src-main/core/search/search-index.ts'
-import { plainTextOf } from '../../../src-shared/markdown/plain-text.ts'
-import { highlightPatterns, queryLengthMax, readQuery } from '../../../src-shared/notes/query.ts'
 import {
   isAscii,
   SoughtWord,
   signatureOf,
   wordsOfTerm,
-} from '../../../src-shared/notes/signature.ts'
+} from '../../../src-main/logic/text/signature.ts'
+import { plainTextOf } from '../../../src-shared/markdown/plain-text.ts'
+import { highlightPatterns, queryLengthMax, readQuery } from '../../../src-shared/notes/query.ts'
 import { applied, Household, wait } from '../../app/support/devices.ts'
 import { notesOn } from '../../app/support/operations.ts'
 import { Shelf } from '../derived/shelf.ts'

@@ -4,7 +4,7 @@ import {
   firstRecountMs,
   recountEveryMs,
 } from '../../../src-main/core/state/digest-recount.ts'
-import { ManualClock } from '../../network/net/manual-clock.ts'
+import { ManualClock } from '../../network/transport/manual-clock.ts'
 
 /** A clock on which every look takes 2 ms. */
 class BusyClock extends ManualClock {

@@ -7,11 +7,11 @@ import {
   SnapshotUnreadable,
   StateMachine,
 } from '../../../src-main/core/state/machine.ts'
-import { encodeMemberContext } from '../../../src-shared/members/context.ts'
+import { encodeCommand } from '../../../src-main/logic/replicated/command-codec.ts'
+import { digestHex } from '../../../src-main/logic/replicated/digest.ts'
+import { encodeMemberContext } from '../../../src-main/logic/replicated/members/context.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
-import { encodeCommand } from '../../../src-shared/notes/replicated/command-codec.ts'
-import { digestHex } from '../../../src-shared/notes/replicated/digest.ts'
-import { setting } from '../../shared/notes/commands.ts'
+import { setting } from '../../logic/replicated/commands.ts'
 
 const at = '2030-01-01T00:00:00.000Z'
 const id = (n: number): string => String(n).padStart(32, '0')

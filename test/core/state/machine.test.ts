@@ -1,11 +1,15 @@
 import { expect, test } from 'vitest'
 import { StateMachine } from '../../../src-main/core/state/machine.ts'
-import { noOffload, type Offload, turnLengthMax } from '../../../src-shared/base/offload.ts'
+import { encodeCommand } from '../../../src-main/logic/replicated/command-codec.ts'
+import {
+  noOffload,
+  type Offload,
+  turnLengthMax,
+} from '../../../src-main/logic/scheduling/offload.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
-import { encodeCommand } from '../../../src-shared/notes/replicated/command-codec.ts'
 import { replacing } from '../../../src-shared/notes/replicated/splice.ts'
 import { value } from '../../app/support/devices.ts'
-import { at, create, noteId, one } from '../../shared/notes/commands.ts'
+import { at, create, noteId, one } from '../../logic/replicated/commands.ts'
 
 const lengthMin = 1_000
 

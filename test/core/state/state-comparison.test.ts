@@ -15,9 +15,9 @@ import {
   type StateHash,
   StateHashes,
 } from '../../../src-main/core/state/state-hashes.ts'
-import { Peers } from '../../../src-main/network/net/peer-requests.ts'
+import { newDigest } from '../../../src-main/logic/replicated/digest.ts'
+import { Peers } from '../../../src-main/network/transport/peer-requests.ts'
 import { fail } from '../../../src-shared/base/outcome.ts'
-import { newDigest } from '../../../src-shared/notes/replicated/digest.ts'
 import { turns } from '../../app/support/desk.ts'
 
 const hash = (letter: string): string => letter.repeat(64)

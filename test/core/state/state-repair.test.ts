@@ -6,11 +6,11 @@ import {
   StateRepair,
   sendRequest,
 } from '../../../src-main/core/state/state-repair.ts'
-import { Peers } from '../../../src-main/network/net/peer-requests.ts'
-import { ConditionWaiter } from '../../../src-shared/base/condition-waiter.ts'
+import { ConditionWaiter } from '../../../src-main/logic/scheduling/condition-waiter.ts'
+import { Peers } from '../../../src-main/network/transport/peer-requests.ts'
 import { ok } from '../../../src-shared/base/outcome.ts'
 import { turns } from '../../app/support/desk.ts'
-import { ManualClock } from '../../network/net/manual-clock.ts'
+import { ManualClock } from '../../network/transport/manual-clock.ts'
 
 /** Device 1 and what it does about its state; the others are whatever the test says. */
 function scene() {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { StateSaver, saveAfterMs } from '../../../src-main/core/state/state-saver.ts'
 import { EvictionBench } from '../../app/support/eviction.ts'
-import { create } from '../../shared/notes/commands.ts'
+import { create } from '../../logic/replicated/commands.ts'
 import { noteId, settled } from '../../storage/store/examples.ts'
 
 async function started() {

@@ -1,17 +1,17 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { idleMs, loadedLengthMax, pollMs } from '../../../src-main/core/state/text-eviction.ts'
-import { DiskFailed } from '../../../src-main/storage/disk/disk.ts'
-import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
-import { digestHex } from '../../../src-shared/notes/replicated/digest.ts'
+import { digestHex } from '../../../src-main/logic/replicated/digest.ts'
 import {
   finishReading,
   readRecord,
   snapshotReader,
-} from '../../../src-shared/notes/replicated/snapshot-codec.ts'
-import { freeze, loadedNote } from '../../../src-shared/notes/replicated/state.ts'
+} from '../../../src-main/logic/replicated/snapshot-codec.ts'
+import { freeze, loadedNote } from '../../../src-main/logic/replicated/state.ts'
+import { DiskFailed } from '../../../src-main/storage/disk/disk.ts'
+import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { at, EvictionBench } from '../../app/support/eviction.ts'
-import { setting } from '../../shared/notes/commands.ts'
+import { setting } from '../../logic/replicated/commands.ts'
 import { noteId } from '../../storage/store/examples.ts'
 import { deepDigest } from '../../support/deep-digest.ts'
 

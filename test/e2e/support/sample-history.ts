@@ -1,6 +1,6 @@
 /** Notes with versions and conflicts, written on the devices of a group. */
 
-import { liveMs } from '../../../src-main/core/notes/editing/group-contact.ts'
+import { liveMs } from '../../../src-main/core/notes/documents/group-contact.ts'
 import { applied, value, wait } from '../../app/support/devices.ts'
 import { versionsOf } from '../../app/support/operations.ts'
 import type { SampleNote, TestDevice } from './test-device.ts'

@@ -16,7 +16,7 @@ import { fileVault } from '../../../src-main/network/identity/vault.ts'
 import { lockDirectory } from '../../../src-main/storage/host/directory-lock.ts'
 import { NodeDisk } from '../../../src-main/storage/host/node-disk.ts'
 import { systemRandom } from '../../../src-main/storage/host/system-random.ts'
-import { entries, hardState, opened } from '../../storage/journal/support/opening.ts'
+import { entries, hardState, opened } from '../../storage/wal/support/opening.ts'
 import { quire } from './support.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'quire-doctor-'))

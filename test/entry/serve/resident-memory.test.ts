@@ -9,7 +9,7 @@ import {
   restingActiveMsMax,
   restingPausesMin,
 } from '../../../src-main/entry/serve/resident-memory.ts'
-import { ManualClock } from '../../network/net/manual-clock.ts'
+import { ManualClock } from '../../network/transport/manual-clock.ts'
 
 test('no collection is forced while somebody types, and one in the first pause', () => {
   const clock = new ManualClock()

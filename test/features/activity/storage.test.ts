@@ -15,7 +15,7 @@ import {
   readActivity,
 } from '../../../src-main/features/activity/activity-file.ts'
 import { activityNotesMax } from '../../../src-shared/ipc/activity.ts'
-import { ManualClock } from '../../network/net/manual-clock.ts'
+import { ManualClock } from '../../network/transport/manual-clock.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import { noteId, noteIds, time } from './support.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { candidates } from '../../../src-shared/ipc/backup-candidates.ts'
+import { candidates } from '../../../src-main/features/backup/candidates.ts'
 
 /** Each backup is SET/NAME:GROUP, newest first. */
 test.each([

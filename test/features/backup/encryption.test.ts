@@ -4,8 +4,8 @@ import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'nod
 import { dirname, join } from 'node:path'
 import { afterEach, expect, test, vi } from 'vitest'
 import type { Device } from '../../../src-main/app/device/open-device.ts'
-import { sha256 } from '../../../src-main/features/attachments/storage/content-file.ts'
 import { fileVault, type Vault } from '../../../src-main/network/identity/vault.ts'
+import { sha256 } from '../../../src-main/storage/contents/content-file.ts'
 import { NodeDisk } from '../../../src-main/storage/host/node-disk.ts'
 import {
   passphraseLengthMax,

@@ -8,11 +8,11 @@ import {
   intervalMs,
   overdueMs,
 } from '../../../src-main/features/backup/backups.ts'
+import { freeze, newState } from '../../../src-main/logic/replicated/state.ts'
 import { fileVault } from '../../../src-main/network/identity/vault.ts'
 import { NodeDisk } from '../../../src-main/storage/host/node-disk.ts'
 import { systemClock } from '../../../src-main/storage/host/system-clock.ts'
 import { systemRandom } from '../../../src-main/storage/host/system-random.ts'
-import { freeze, newState } from '../../../src-shared/notes/replicated/state.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'quire-schedule-'))
 afterAll(() => rmSync(root, { recursive: true, force: true }))

@@ -1,9 +1,9 @@
 import { Readable } from 'node:stream'
 import { expect, test } from 'vitest'
-import { exportPaths } from '../../../src-main/features/export/export-paths.ts'
+import { exportPaths } from '../../../src-main/core/note-files/export-paths.ts'
 import { zipOfNotes } from '../../../src-main/features/export/write-zip.ts'
 import { ImportBench } from '../../app/support/import-bench.ts'
-import { from, exampleNote as note } from './example-notes.ts'
+import { from, exampleNote as note } from '../../core/note-files/example-notes.ts'
 
 test.each([
   ['quire.json', 'quire.json_/Note 1.md'],

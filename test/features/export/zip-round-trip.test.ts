@@ -5,7 +5,7 @@ import { zipOfNotes } from '../../../src-main/features/export/write-zip.ts'
 import type { SourceFile } from '../../../src-main/features/import/importer.ts'
 import { isLeftOut, isNoteFile } from '../../../src-shared/notes/file-names.ts'
 import { ImportBench } from '../../app/support/import-bench.ts'
-import { exampleNote as note } from './example-notes.ts'
+import { exampleNote as note } from '../../core/note-files/example-notes.ts'
 import { rawZip } from './raw-zip.ts'
 
 const root = join(import.meta.dirname, '../../../node_modules')

@@ -9,13 +9,13 @@ import {
   notesPerScan,
   snapshotScanMs,
 } from '../../../src-main/features/history/history-fetcher.ts'
-import type { History } from '../../../src-main/features/history/storage/history.ts'
-import { Peers } from '../../../src-main/network/net/peer-requests.ts'
+import { Peers } from '../../../src-main/network/transport/peer-requests.ts'
+import type { History } from '../../../src-main/storage/history-files/history.ts'
 import { fail } from '../../../src-shared/base/outcome.ts'
 import { turns } from '../../app/support/desk.ts'
 import { until } from '../../app/support/devices.ts'
+import { Author, createAll, noteId, openHistory } from '../../storage/history-files/support.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
-import { Author, createAll, noteId, openHistory } from './storage/support.ts'
 
 const log = { debug() {}, info() {}, warn() {}, error() {} }
 

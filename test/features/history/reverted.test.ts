@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { reverted } from '../../../src-main/features/history/reverted.ts'
-import { diff } from '../../../src-shared/notes/editing/diff.ts'
+import { diff } from '../../../src-shared/merging/diff.ts'
 import { type Changes, replacing, splice } from '../../../src-shared/notes/replicated/splice.ts'
 
 /** Undoes the step from the first text to the second. */

@@ -1,5 +1,5 @@
 /** A note's history made of texts, without a device. */
-import { diff } from '../../../src-shared/notes/editing/diff.ts'
+import { diff } from '../../../src-shared/merging/diff.ts'
 import { removedBy } from '../../../src-shared/notes/replicated/splice.ts'
 
 export interface Written {

@@ -1,10 +1,10 @@
 /** Nothing that goes into an import disappears without a line in the report. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { validMetadata } from '../../../src-main/features/import/apply/note-metadata.ts'
+import { frontMatterMetadataOf } from '../../../src-main/core/note-files/reading/front-matter-metadata.ts'
+import { validMetadata } from '../../../src-main/core/note-files/reading/note-metadata.ts'
+import { notebookPath } from '../../../src-main/core/note-files/reading/notebook-path.ts'
 import { readCsv } from '../../../src-main/features/import/text/csv.ts'
-import { frontMatterMetadataOf } from '../../../src-main/features/import/text/front-matter-metadata.ts'
-import { notebookPath } from '../../../src-main/features/import/text/note-paths.ts'
 import { frontMatterLengthMax } from '../../../src-shared/markdown/front-matter.ts'
 import { enexNote, enexOf, type Files, joplinItem, zipOf } from './exports.ts'
 import { read } from './items.ts'

@@ -1,7 +1,8 @@
 import { Readable } from 'node:stream'
 import { buffer } from 'node:stream/consumers'
+import type { ImportedNote } from '../../../src-main/core/note-files/reading/imported-note.ts'
 import { Scratch } from '../../../src-main/features/import/containers/scratch.ts'
-import type { ImportedNote, ImportItem } from '../../../src-main/features/import/importer.ts'
+import type { ImportItem } from '../../../src-main/features/import/importer.ts'
 import {
   type NotOpened,
   type OpenedImport,

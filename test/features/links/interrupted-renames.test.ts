@@ -2,11 +2,11 @@
 import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { afterEach, expect, test, vi } from 'vitest'
+import { LinkIndex } from '../../../src-main/core/link-index/link-index.ts'
+import { BulkRenames } from '../../../src-main/core/notes/renaming/bulk-renames.ts'
 import { renameJobsMax } from '../../../src-main/core/notes/renaming/rename-job.ts'
 import { RenameRequests } from '../../../src-main/core/notes/renaming/rename-requests.ts'
-import { Renames } from '../../../src-main/core/notes/renaming/renames.ts'
-import { LinkIndex } from '../../../src-main/features/links/link-index.ts'
-import { RenameJournal } from '../../../src-main/features/links/rename-journal.ts'
+import { RenameJournal } from '../../../src-main/features/links/renaming/rename-journal.ts'
 import { BaseRenames } from '../../../src-main/features/views/base-renames.ts'
 import { applied, errorOf, Household, until, value, wait } from '../../app/support/devices.ts'
 import { linksOn, notesOn } from '../../app/support/operations.ts'
@@ -73,7 +73,7 @@ async function finished(device): Promise<void> {
 const steps = [
   ['reading the links', LinkIndex.prototype, 'read'],
   ['storing the plan', RenameJournal.prototype, 'begin'],
-  ['moving the notes', Renames.prototype, 'rename'],
+  ['moving the notes', BulkRenames.prototype, 'rename'],
   ['ending the request', RenameRequests.prototype, 'remove'],
 ] as const
 

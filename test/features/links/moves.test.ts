@@ -2,10 +2,10 @@
 import { posix } from 'node:path'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { exportFiles } from '../../../src-main/core/note-files/export-files.ts'
+import { ExportLinks, withOriginalLinks } from '../../../src-main/core/note-files/export-links.ts'
+import { type ExportedNote, exportPaths } from '../../../src-main/core/note-files/export-paths.ts'
 import { homeOfNote } from '../../../src-main/core/notes/note-home.ts'
-import { exportFiles } from '../../../src-main/features/export/export-files.ts'
-import { ExportLinks, withOriginalLinks } from '../../../src-main/features/export/export-links.ts'
-import { type ExportedNote, exportPaths } from '../../../src-main/features/export/export-paths.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import { FileNames } from '../../../src-shared/files/links.ts'
 import { planRepair } from '../../../src-shared/links/link-repair.ts'
@@ -15,7 +15,7 @@ import { namesOf } from '../../../src-shared/links/note-names.ts'
 import { encodeDestination } from '../../../src-shared/markdown/destination.ts'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
 import { linksOf } from '../../../src-shared/markdown/links.ts'
-import { exampleNote, from } from '../export/example-notes.ts'
+import { exampleNote, from } from '../../core/note-files/example-notes.ts'
 
 const seed = Number(process.env.SEED ?? 44)
 const numRuns = Number(process.env.RUNS ?? 200)

@@ -4,7 +4,7 @@ import { readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, expect, test, vi } from 'vitest'
 import { handlers } from '../../../src-main/entry/operations/window-handlers.ts'
-import { Renames, undosMax } from '../../../src-main/features/links/renames.ts'
+import { NoteRenames, undosMax } from '../../../src-main/features/links/renaming/note-renames.ts'
 import { inlineTagsUndo } from '../../../src-shared/ipc/links.ts'
 import { formerNamesMax } from '../../../src-shared/links/note-names.ts'
 import { DeskWindow } from '../../app/support/desk-window.ts'
@@ -24,12 +24,12 @@ const reached = async (device, id) =>
 const isCommitted = async (device) => (await device.status()).outbox.pending === 0
 
 /** Only the mirror sends whole batches of requests. */
-async function renamesOf(device): Promise<Renames> {
-  const spy = vi.spyOn(Renames.prototype, 'undo')
+async function renamesOf(device): Promise<NoteRenames> {
+  const spy = vi.spyOn(NoteRenames.prototype, 'undo')
   await linksOn(device).undo('unknown')
   const [renames] = spy.mock.contexts
   spy.mockRestore()
-  return renames as Renames
+  return renames as NoteRenames
 }
 
 test.each(['[[Someday]]\nthoughts', '# [[Someday]]\n\nthoughts'])(

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { deriveText } from '../../../src-main/core/derived/derive-text.ts'
-import type { LinkIndex } from '../../../src-main/features/links/link-index.ts'
+import type { LinkIndex } from '../../../src-main/core/link-index/link-index.ts'
 import {
   usedPropertyNames,
   usedPropertyValues,

@@ -1,7 +1,7 @@
 /** Two mirrors that another tool keeps alike: a file, and the note that the other device has made of it, race to this device. */
 import { beforeEach, expect, test } from 'vitest'
-import { derivedId } from '../../../src-main/features/matching/derived-id.ts'
-import { mirrorSource } from '../../../src-main/features/matching/mirror-twins.ts'
+import { derivedId } from '../../../src-main/logic/matching/derived-id.ts'
+import { mirrorSource } from '../../../src-main/logic/matching/mirror-twins.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import { MirroredDesk, root } from './support/mirrored-desk.ts'
 

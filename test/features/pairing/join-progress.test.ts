@@ -5,7 +5,7 @@ import {
 } from '../../../src-main/features/pairing/join-progress.ts'
 import type { JoiningProgress } from '../../../src-shared/ipc/devices.ts'
 import { formatJoinProgress } from '../../../src-shared/ipc/join-progress.ts'
-import { ManualClock } from '../../network/net/manual-clock.ts'
+import { ManualClock } from '../../network/transport/manual-clock.ts'
 
 const idleMs = 60_000
 const total = 100

@@ -1,5 +1,5 @@
 import { afterAll, expect, test } from 'vitest'
-import { longQueueMin } from '../../../src-shared/notes/editing/sending.ts'
+import { longQueueMin } from '../../../src-main/logic/edits/sending.ts'
 import { applied, Household, textOf, until, value, wait } from '../../app/support/devices.ts'
 import { versionsOf } from '../../app/support/operations.ts'
 

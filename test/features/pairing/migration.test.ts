@@ -19,7 +19,7 @@ import {
   wait,
 } from '../../app/support/devices.ts'
 import { membersOn, notesOn, versionsOf } from '../../app/support/operations.ts'
-import { member } from '../../network/net/examples.ts'
+import { member } from '../../network/transport/examples.ts'
 
 let house = new Household()
 afterEach(async () => {

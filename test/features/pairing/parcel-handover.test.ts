@@ -4,14 +4,14 @@ import {
   fromStoredPending,
   toStoredPending,
 } from '../../../src-main/features/backup/stored-pending.ts'
+import { inherited } from '../../../src-main/logic/edits/inherit.ts'
+import { openDocument } from '../../../src-main/logic/edits/opening.ts'
+import { authorIn, displacedSeqsMax } from '../../../src-main/logic/edits/parcels/authors.ts'
+import { receive } from '../../../src-main/logic/edits/parcels/carrying.ts'
+import { keyOf } from '../../../src-main/logic/edits/parcels/parcel.ts'
+import { aliasOf } from '../../../src-main/logic/edits/parcels/slots.ts'
+import { addChanges, textOf } from '../../../src-main/logic/edits/queue.ts'
 import type { MemberTable } from '../../../src-shared/members/member.ts'
-import { inherited } from '../../../src-shared/notes/editing/inherit.ts'
-import { openDocument } from '../../../src-shared/notes/editing/opening.ts'
-import { authorIn, displacedSeqsMax } from '../../../src-shared/notes/editing/parcels/authors.ts'
-import { receive } from '../../../src-shared/notes/editing/parcels/carrying.ts'
-import { keyOf } from '../../../src-shared/notes/editing/parcels/parcel.ts'
-import { aliasOf } from '../../../src-shared/notes/editing/parcels/slots.ts'
-import { addChanges, textOf } from '../../../src-shared/notes/editing/queue.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { deskWithNote } from '../../app/support/desk.ts'
 

@@ -3,7 +3,7 @@ import { afterAll, expect, test } from 'vitest'
 import { type PdfLimits, pdfLimits } from '../../../src-main/features/pdf-text/limits.ts'
 import { readingsOf } from '../../../src-main/features/pdf-text/page-text.ts'
 import { PdfReader } from '../../../src-main/features/pdf-text/reader.ts'
-import { ManualClock } from '../../network/net/manual-clock.ts'
+import { ManualClock } from '../../network/transport/manual-clock.ts'
 import { pdfOf, samplePdf } from '../../support/sample-pdfs.ts'
 import { bomb, placed } from './support.ts'
 

@@ -1,9 +1,8 @@
 /** The conversion of release 7101224's directories on a simulated disk: crashes, a full disk, and damage. */
 import { describe, expect, test } from 'vitest'
-import { convertDirectory } from '../../../src-main/features/data-dir/convert.ts'
-import { settleLayout } from '../../../src-main/features/data-dir/layout.ts'
-import { salvaged } from '../../../src-main/features/data-dir/salvage.ts'
-import { readHistory } from '../../../src-main/features/history/storage/history-file.ts'
+import { salvaged } from '../../../src-main/app/doctor/salvage.ts'
+import { settleLayout } from '../../../src-main/core/data-dir/layout.ts'
+import { convertDirectory } from '../../../src-main/features/upgrade/convert.ts'
 import { notebookFrom } from '../../../src-main/features/upgrade/old-commands.ts'
 import {
   readUpgradeNotice,
@@ -12,8 +11,9 @@ import {
 import { isFirstRelease, readIdentity } from '../../../src-main/network/identity/identity.ts'
 import { fileVault, type Vault } from '../../../src-main/network/identity/vault.ts'
 import type { HostDisk } from '../../../src-main/storage/disk/disk.ts'
+import { readHistory } from '../../../src-main/storage/history-files/history-file.ts'
 import { systemClock } from '../../../src-main/storage/host/system-clock.ts'
-import { scanDirectory } from '../../../src-main/storage/journal/scan.ts'
+import { scanDirectory } from '../../../src-main/storage/wal/scan.ts'
 import { validateNotebook } from '../../../src-shared/notes/fields.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import { seededRandom } from '../../support/seeded-random.ts'

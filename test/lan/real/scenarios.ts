@@ -21,7 +21,7 @@ import {
   hogOf5353,
   prepareUfw,
   ufw,
-} from './neighbours.ts'
+} from './neighbors.ts'
 import { slowLinks } from './slow-links.ts'
 
 /** A new note is everywhere within this, where devices find one another by themselves. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { Turns } from '../../../src-main/network/identity/fair-turns.ts'
 import { longTryMs, windowMs } from '../../../src-main/network/identity/pairing.ts'
-import { ManualClock } from '../net/manual-clock.ts'
+import { ManualClock } from '../transport/manual-clock.ts'
 import { settle } from './link-pair.ts'
 
 const never = new Promise<void>(() => undefined)

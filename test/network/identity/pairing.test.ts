@@ -18,7 +18,7 @@ import { encodePairing } from '../../../src-main/network/identity/pairing-messag
 import { PairingWindow } from '../../../src-main/network/identity/pairing-window.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
-import { ManualClock } from '../net/manual-clock.ts'
+import { ManualClock } from '../transport/manual-clock.ts'
 import { dialTo, linkPair, settle, shownPin, typedPin } from './link-pair.ts'
 
 const joiner: JoinerInfo = {

@@ -13,7 +13,7 @@ import {
   nestingMax,
   paragraphLengthMax,
 } from '../../../src-renderer/editor/bounded-markdown.ts'
-import { codeLineLengthMax, colouredLanguages } from '../../../src-renderer/editor/code-colours.ts'
+import { codeLineLengthMax, colouredLanguages } from '../../../src-renderer/editor/code-colors.ts'
 
 /** Names of the nodes around a place, from the inside out. */
 function around(doc: string, at: number): string[] {

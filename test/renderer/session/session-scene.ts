@@ -7,7 +7,7 @@ import { undoGroupHistory } from '../../../src-renderer/session/undo-groups.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import type { Calls } from '../../../src-shared/ipc/calls.ts'
 import type { StepBatch } from '../../../src-shared/ipc/contract.ts'
-import type { TextStep } from '../../../src-shared/notes/editing/document.ts'
+import type { TextStep } from '../../../src-shared/ipc/steps.ts'
 
 export const id = 'a'.repeat(32)
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { baseFencesIn, withoutBaseFences } from '../../../src-shared/markdown/base-fences.ts'
-import { outlineOf } from '../../../src-shared/notes/editing/merging/outline.ts'
+import { outlineOf } from '../../../src-shared/merging/outline.ts'
 
 test('the fences and their YAML are those that a parse finds', () => {
   const containers = [

@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { readProperties as readCells } from '../../../src-main/logic/evaluator/properties.ts'
 import { frontMatterOf, listUnder, valuesUnder } from '../../../src-shared/markdown/front-matter.ts'
 import { linksOf } from '../../../src-shared/markdown/links.ts'
 import {
@@ -11,7 +12,6 @@ import { repeatedValuesMax } from '../../../src-shared/markdown/yaml/library.ts'
 import { propertyTagsOf } from '../../../src-shared/notes/tags-property.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
 import { readProperties as readPanel } from '../../../src-shared/properties/property-model.ts'
-import { readProperties as readCells } from '../../../src-shared/views/properties.ts'
 import { awkwardYaml, dataOf, lineEnd, readByPackage, runs } from './awkward-yaml.ts'
 
 const note = (yaml: string) => `---\n${yaml}\n---\nText`

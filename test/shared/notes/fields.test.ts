@@ -1,36 +1,36 @@
 /** Fields of a note: members keep and merge all of them, and each shows those that it knows. */
 import { expect, test } from 'vitest'
-import { toUtf8 } from '../../../src-shared/base/utf8.ts'
 import {
   applyMetadataEdit,
   type MetadataEdit,
-} from '../../../src-shared/notes/editing/metadata-edits.ts'
+} from '../../../src-main/logic/edits/metadata-edits.ts'
+import { applyEntry } from '../../../src-main/logic/replicated/apply-entry.ts'
+import {
+  commandVersion,
+  decodeEntry,
+  encodeCommand,
+} from '../../../src-main/logic/replicated/command-codec.ts'
+import type { Command } from '../../../src-main/logic/replicated/command-tuple.ts'
+import { digestHex } from '../../../src-main/logic/replicated/digest.ts'
+import {
+  finishReading,
+  readRecord,
+  snapshotReader,
+} from '../../../src-main/logic/replicated/snapshot-codec.ts'
+import { freeze, type NotesState, newState } from '../../../src-main/logic/replicated/state.ts'
+import { toUtf8 } from '../../../src-shared/base/utf8.ts'
 import {
   fieldsWithDefaults,
   iconLengthMax,
   toStoredFields,
   validateField,
 } from '../../../src-shared/notes/fields.ts'
-import { applyEntry } from '../../../src-shared/notes/replicated/apply-entry.ts'
-import {
-  commandVersion,
-  decodeEntry,
-  encodeCommand,
-} from '../../../src-shared/notes/replicated/command-codec.ts'
-import type { Command } from '../../../src-shared/notes/replicated/command-tuple.ts'
-import { digestHex } from '../../../src-shared/notes/replicated/digest.ts'
 import type { FieldValue } from '../../../src-shared/notes/replicated/field-map.ts'
 import { fieldLengthMax, notebookLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
-import {
-  finishReading,
-  readRecord,
-  snapshotReader,
-} from '../../../src-shared/notes/replicated/snapshot-codec.ts'
-import { freeze, type NotesState, newState } from '../../../src-shared/notes/replicated/state.ts'
+import { Desk } from '../../logic/edits/desk.ts'
+import { create, Log, noteId, one, setting, two } from '../../logic/replicated/commands.ts'
 import { deepDigest } from '../../support/deep-digest.ts'
 import { encodeState } from '../../support/encode-state.ts'
-import { create, Log, noteId, one, setting, two } from './commands.ts'
-import { Desk } from './desk.ts'
 
 /** No app of today has it. */
 const unknown = 'colour'

@@ -2,13 +2,13 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
-import { diff } from '../../../src-shared/notes/editing/diff.ts'
-import { neverMapped } from '../../../src-shared/notes/editing/document.ts'
-import { merge } from '../../../src-shared/notes/editing/merging/merge.ts'
+import { neverMapped } from '../../../src-main/logic/edits/document.ts'
+import { diff } from '../../../src-shared/merging/diff.ts'
+import { merge } from '../../../src-shared/merging/merge.ts'
 import type { PropertyChange } from '../../../src-shared/properties/property-change.ts'
 import { setProperty } from '../../../src-shared/properties/set-property.ts'
-import { Log, one, two } from '../notes/commands.ts'
-import { Desk } from '../notes/desk.ts'
+import { Desk } from '../../logic/edits/desk.ts'
+import { Log, one, two } from '../../logic/replicated/commands.ts'
 
 type Request = readonly [name: string, change: PropertyChange]
 const set = (name: string, value): Request => [name, { kind: 'set', value }]

@@ -2,10 +2,10 @@ import {
   type Applied,
   applyEntry,
   applyMembers,
-} from '../../../src-shared/notes/replicated/apply-entry.ts'
+} from '../../../src-main/logic/replicated/apply-entry.ts'
+import { commandVersion } from '../../../src-main/logic/replicated/command-codec.ts'
+import { type NotesState, newState } from '../../../src-main/logic/replicated/state.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
-import { commandVersion } from '../../../src-shared/notes/replicated/command-codec.ts'
-import { type NotesState, newState } from '../../../src-shared/notes/replicated/state.ts'
 
 type Entry = Uint8Array | { readonly added: string[]; readonly removed: string[] }
 

@@ -2,7 +2,7 @@
  * A note is edited on a trip and purged, and its holders return late, by log or by snapshot. Unlike in world.ts, no fault hides
  * what each device has seen, so the notes that must be left are known exactly.
  */
-import { loadedNote } from '../../../src-shared/notes/replicated/state.ts'
+import { loadedNote } from '../../../src-main/logic/replicated/state.ts'
 import { id, now, Stage } from '../../core/notes/carrying/stage.ts'
 import { Dice } from '../editing/dice.ts'
 import type { Device } from './device.ts'

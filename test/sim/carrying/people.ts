@@ -2,11 +2,12 @@
  * Two notes that are edited as people edit: digits and letters change, two devices make the same change, and changes are taken back.
  * Only devices without a leader write here, because live typing is mapped by characters.
  */
-import { diff } from '../../../src-shared/notes/editing/diff.ts'
-import { draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
-import { merge } from '../../../src-shared/notes/editing/merging/merge.ts'
-import { loadedNote, type NotesState } from '../../../src-shared/notes/replicated/state.ts'
-import { humanEdit, humanNote, wordsIn } from '../../shared/notes/merging/human-edits.ts'
+
+import { draftOfDocument } from '../../../src-main/logic/edits/document.ts'
+import { loadedNote, type NotesState } from '../../../src-main/logic/replicated/state.ts'
+import { diff } from '../../../src-shared/merging/diff.ts'
+import { merge } from '../../../src-shared/merging/merge.ts'
+import { humanEdit, humanNote, wordsIn } from '../../shared/merging/human-edits.ts'
 import type { Dice } from '../editing/dice.ts'
 import type { Device } from './device.ts'
 

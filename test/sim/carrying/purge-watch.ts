@@ -1,6 +1,6 @@
 /** A purged note is rescued only if an edit of it never reached the group. The judge knows the whole log, which no device does. */
-import { authoredCommands } from '../../../src-shared/notes/editing/parcels/handover.ts'
-import { writesText } from '../../../src-shared/notes/editing/queue.ts'
+import { authoredCommands } from '../../../src-main/logic/edits/parcels/handover.ts'
+import { writesText } from '../../../src-main/logic/edits/queue.ts'
 import type { Device } from './device.ts'
 import type { GroupLog } from './group-log.ts'
 

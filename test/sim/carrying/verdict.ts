@@ -1,4 +1,4 @@
-import { loadedNote } from '../../../src-shared/notes/replicated/state.ts'
+import { loadedNote } from '../../../src-main/logic/replicated/state.ts'
 import type { GroupLog } from './group-log.ts'
 import { type Fact, timesIn } from './promises.ts'
 import { diaryId, entryLines } from './writer.ts'

@@ -2,9 +2,10 @@
  * Four or five devices that meet in pairs, with and without their group. The documents, the exchange of parcels and the outbox are
  * the app's own; the log is one array, and committed entries pass between any two devices that meet.
  */
+
+import { unsealedOf } from '../../../src-main/logic/edits/queue.ts'
+import { isTombstoned } from '../../../src-main/logic/replicated/members/table.ts'
 import { fail } from '../../../src-shared/base/outcome.ts'
-import { isTombstoned } from '../../../src-shared/members/table.ts'
-import { unsealedOf } from '../../../src-shared/notes/editing/queue.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import { Dice } from '../editing/dice.ts'
 import { Device, type Surroundings } from './device.ts'

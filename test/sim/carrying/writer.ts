@@ -1,6 +1,6 @@
 /** What people do. Without rivals, nobody changes a line that another device wrote, so no merge has a reason to keep a word twice. */
-import { resolve } from '../../../src-shared/notes/editing/resolving.ts'
-import { templateMark } from '../../../src-shared/notes/editing/template-creation.ts'
+import { resolve } from '../../../src-main/logic/edits/resolving.ts'
+import { templateMark } from '../../../src-main/logic/edits/template-creation.ts'
 import { replacing } from '../../../src-shared/notes/replicated/splice.ts'
 import type { Dice } from '../editing/dice.ts'
 import type { Device } from './device.ts'

@@ -1,4 +1,4 @@
-import type { Applied } from '../../../src-shared/notes/replicated/apply-entry.ts'
+import type { Applied } from '../../../src-main/logic/replicated/apply-entry.ts'
 import type { Accuse } from './witness.ts'
 
 /** A command takes effect once, at one index of the log, however often it was proposed; a device's commands in its order (thesis §6.3). */

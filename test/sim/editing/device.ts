@@ -1,29 +1,29 @@
-import { advance, noneOffline } from '../../../src-shared/notes/editing/advance.ts'
-import { type Document, draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
-import { applyMetadataEdit } from '../../../src-shared/notes/editing/metadata-edits.ts'
-import { createDocument, openDocument } from '../../../src-shared/notes/editing/opening.ts'
-import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
-import { textAfter } from '../../../src-shared/notes/editing/queue.ts'
-import { handleResult } from '../../../src-shared/notes/editing/rejected-commands.ts'
-import { resolve } from '../../../src-shared/notes/editing/resolving.ts'
-import { markSent, proposals, resend } from '../../../src-shared/notes/editing/sending.ts'
-import { reviewedAlready } from '../../../src-shared/notes/replicated/apply.ts'
-import { type Applied, applyEntry } from '../../../src-shared/notes/replicated/apply-entry.ts'
-import type { ReviewChoice } from '../../../src-shared/notes/replicated/command.ts'
-import { encodeCommand } from '../../../src-shared/notes/replicated/command-codec.ts'
-import type { AppliedChange } from '../../../src-shared/notes/replicated/note.ts'
+import { advance, noneOffline } from '../../../src-main/logic/edits/advance.ts'
+import { type Document, draftOfDocument } from '../../../src-main/logic/edits/document.ts'
+import { applyMetadataEdit } from '../../../src-main/logic/edits/metadata-edits.ts'
+import { createDocument, openDocument } from '../../../src-main/logic/edits/opening.ts'
+import type { PendingNote } from '../../../src-main/logic/edits/pending.ts'
+import { textAfter } from '../../../src-main/logic/edits/queue.ts'
+import { handleResult } from '../../../src-main/logic/edits/rejected-commands.ts'
+import { resolve } from '../../../src-main/logic/edits/resolving.ts'
+import { markSent, proposals, resend } from '../../../src-main/logic/edits/sending.ts'
+import { reviewedAlready } from '../../../src-main/logic/replicated/apply.ts'
+import { type Applied, applyEntry } from '../../../src-main/logic/replicated/apply-entry.ts'
+import { encodeCommand } from '../../../src-main/logic/replicated/command-codec.ts'
 import {
   finishReading,
   readRecord,
   snapshotReader,
-} from '../../../src-shared/notes/replicated/snapshot-codec.ts'
-import { type Changes, splice } from '../../../src-shared/notes/replicated/splice.ts'
+} from '../../../src-main/logic/replicated/snapshot-codec.ts'
 import {
   freeze,
   loadedNote,
   type NotesState,
   newState,
-} from '../../../src-shared/notes/replicated/state.ts'
+} from '../../../src-main/logic/replicated/state.ts'
+import type { ReviewChoice } from '../../../src-shared/notes/replicated/command.ts'
+import type { AppliedChange } from '../../../src-shared/notes/replicated/note.ts'
+import { type Changes, splice } from '../../../src-shared/notes/replicated/splice.ts'
 import { encodeState } from '../../support/encode-state.ts'
 import type { Merges } from './merges.ts'
 import { Window } from './window.ts'

@@ -2,7 +2,7 @@
  * Devices that keep one diary, offline for days. Its entries differ in their first line and repeat the rest, so a merge that
  * mistakes equal lines for one line shows here, and not among the unique words of `world.ts`.
  */
-import { loadedNote } from '../../../src-shared/notes/replicated/state.ts'
+import { loadedNote } from '../../../src-main/logic/replicated/state.ts'
 import { Device } from './device.ts'
 import { Dice } from './dice.ts'
 import { Merges } from './merges.ts'

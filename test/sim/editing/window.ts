@@ -1,12 +1,13 @@
 import { ChangeSet, EditorState } from '@codemirror/state'
+import type { Document } from '../../../src-main/logic/edits/document.ts'
+import { missedSince, push } from '../../../src-main/logic/edits/window-steps.ts'
 import {
   collab,
   getSyncedVersion,
   receiveUpdates,
   sendableUpdates,
 } from '../../../src-renderer/session/collab.ts'
-import type { Document, TextStep } from '../../../src-shared/notes/editing/document.ts'
-import { missedSince, push } from '../../../src-shared/notes/editing/window-steps.ts'
+import type { TextStep } from '../../../src-shared/ipc/steps.ts'
 import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'
 
 /** An editor as the real window has it: CodeMirror with its collaboration client, its texts exact ("\n" is the only line end). */

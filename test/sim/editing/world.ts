@@ -1,6 +1,6 @@
-import { digestHex } from '../../../src-shared/notes/replicated/digest.ts'
+import { digestHex } from '../../../src-main/logic/replicated/digest.ts'
+import { freeze, loadedNote, newState } from '../../../src-main/logic/replicated/state.ts'
 import { replacing } from '../../../src-shared/notes/replicated/splice.ts'
-import { freeze, loadedNote, newState } from '../../../src-shared/notes/replicated/state.ts'
 import { deepDigest } from '../../support/deep-digest.ts'
 import { Device, type Snapshot } from './device.ts'
 import { Dice } from './dice.ts'

@@ -9,7 +9,7 @@ import type {
   ChannelProof,
   Connected,
   SecureChannel,
-} from '../../../src-main/network/net/channel.ts'
+} from '../../../src-main/network/transport/channel.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { Incarnation } from '../agenda.ts'
 import type { Dice } from '../editing/dice.ts'

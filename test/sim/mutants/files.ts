@@ -1,10 +1,10 @@
 import type { Mutant } from './mutant.ts'
 
-const contents = 'src-main/features/attachments/storage/contents.ts'
-const apply = 'src-shared/files/apply.ts'
-const naming = 'src-main/features/attachments/naming.ts'
-const carried = 'src-main/features/attachments/carried'
-const carrying = ['test/features/attachments/carried/carrying.test.ts']
+const contents = 'src-main/storage/contents/contents.ts'
+const apply = 'src-main/logic/replicated/files/apply.ts'
+const naming = 'src-main/core/attachments/naming.ts'
+const carried = 'src-main/core/attachments/carried'
+const carrying = ['test/core/attachments/carried/carrying.test.ts']
 
 /** Bugs in how pictures and attachments are kept, named and deleted. */
 export const filesMutants: readonly Mutant[] = [
@@ -13,77 +13,77 @@ export const filesMutants: readonly Mutant[] = [
     file: contents,
     from: '    await this.#synced(syncOrFail(this.#disk, temporary))\n',
     to: '',
-    tests: ['test/features/attachments/storage/contents.test.ts'],
+    tests: ['test/storage/contents/contents.test.ts'],
   },
   {
     name: 'the name of a content is not synced',
     file: contents,
     from: '    await this.#synced(syncDirOrFail(this.#disk, contentsDir))\n',
     to: '',
-    tests: ['test/features/attachments/storage/contents.test.ts'],
+    tests: ['test/storage/contents/contents.test.ts'],
   },
   {
     name: 'what was cut off is left for the next addition',
     file: contents,
     from: '      names.push(nameIn(name))\n',
     to: '      names.push(nameIn(name))\n      continue\n',
-    tests: ['test/features/attachments/storage/contents.test.ts'],
+    tests: ['test/storage/contents/contents.test.ts'],
   },
   {
     name: 'bytes go while somebody gives them a name',
     file: contents,
     from: '    if (this.#unnamed.has(hash)) return\n',
     to: '',
-    tests: ['test/features/attachments/storage/contents.test.ts'],
+    tests: ['test/storage/contents/contents.test.ts'],
   },
   {
     name: 'what another device sends is not compared with its hash',
-    file: 'src-main/features/attachments/storage/arriving.ts',
+    file: 'src-main/storage/contents/arriving.ts',
     from: ' || this.#file.hash() !== hash',
     to: '',
-    tests: ['test/features/attachments/storage/contents.test.ts'],
+    tests: ['test/storage/contents/contents.test.ts'],
   },
   {
     name: 'bytes go though another name has them',
-    file: 'src-main/features/attachments/purges.ts',
+    file: 'src-main/core/attachments/purges.ts',
     from: '    for (const { hash } of records()) this.#purged.delete(hash)\n',
     to: '',
-    tests: ['test/features/attachments/devices.test.ts'],
+    tests: ['test/core/attachments/devices.test.ts'],
   },
   {
     name: 'a name takes other content',
     file: apply,
     from: "if (before !== undefined && (before.state !== 'purged' || isRepeat)) continue",
     to: 'if (before !== undefined && isRepeat) continue',
-    tests: ['test/shared/files/apply.test.ts'],
+    tests: ['test/logic/replicated/files/apply.test.ts'],
   },
   {
     name: 'a late copy of an addition brings a deleted file back',
     file: apply,
     from: "(before.state !== 'purged' || isRepeat)",
     to: "before.state !== 'purged'",
-    tests: ['test/shared/files/apply.test.ts'],
+    tests: ['test/logic/replicated/files/apply.test.ts'],
   },
   {
     name: 'a file is deleted by somebody who had not seen that it was brought back',
     file: apply,
     from: "  if (record.changedAt !== base) return { kind: 'stale' }\n",
     to: '',
-    tests: ['test/shared/files/apply.test.ts'],
+    tests: ['test/logic/replicated/files/apply.test.ts'],
   },
   {
     name: 'whose name was taken meanwhile gets no other one',
     file: naming,
     from: '        await this.#assign([next])\n      }\n',
     to: '      }\n',
-    tests: ['test/features/attachments/naming.test.ts'],
+    tests: ['test/core/attachments/naming.test.ts'],
   },
   {
     name: 'a name that nobody has agreed to is forgotten at a start',
     file: naming,
     from: "if (command?.kind === 'files.add') this.#save(file, command)",
     to: "if (command?.kind === 'files.add') void file",
-    tests: ['test/features/attachments/naming.test.ts'],
+    tests: ['test/core/attachments/naming.test.ts'],
   },
   {
     name: 'a carrier proposes a file before it has caught up',

@@ -1,6 +1,6 @@
 import type { Mutant } from './mutant.ts'
 
-const layout = 'src-main/features/data-dir/layout.ts'
+const layout = 'src-main/core/data-dir/layout.ts'
 const memberships = 'src-main/app/membership/current-membership.ts'
 const tests = ['test/sim/joining.test.ts']
 
@@ -18,7 +18,7 @@ export const joiningMutants: readonly Mutant[] = [
     file: layout,
     from: '  await writeIntent(disk, intent)\n  await exchange',
     to: '  await exchange',
-    tests: ['test/features/data-dir/layout.test.ts'],
+    tests: ['test/core/data-dir/layout.test.ts'],
   },
   {
     name: 'an exchange that is done again moves the new files aside',

@@ -1,6 +1,6 @@
 import type { Mutant } from './mutant.ts'
 
-const judge = 'src-main/network/net/hello-verdict.ts'
+const judge = 'src-main/network/transport/hello-verdict.ts'
 const copies = ['test/sim/scenarios/cloned-devices.test.ts']
 
 /** Bugs in who belongs to the group and who may speak in it. */

@@ -1,6 +1,6 @@
 import type { Mutant } from './mutant.ts'
 
-const parcels = 'src-shared/notes/editing/parcels'
+const parcels = 'src-main/logic/edits/parcels'
 const carrying = 'src-main/core/notes/carrying'
 const tests = ['test/core/notes/carrying/meetings.test.ts']
 const worlds = ['test/sim/carrying.test.ts']
@@ -20,7 +20,7 @@ export const parcelsMutants: readonly Mutant[] = [
   },
   {
     name: '[G4] the last parcel is composed with what is typed after it',
-    file: 'src-shared/notes/editing/queue.ts',
+    file: 'src-main/logic/edits/queue.ts',
     from: 'if (mayJoin && pending.commands.length > pending.sentCount) {',
     to: 'if (mayJoin && (pending.carried || pending.commands.length > pending.sentCount)) {',
     tests: worlds,
@@ -48,7 +48,7 @@ export const parcelsMutants: readonly Mutant[] = [
   },
   {
     name: '[G6] the commands behind the first parcel are proposed with it',
-    file: 'src-shared/notes/editing/sending.ts',
+    file: 'src-main/logic/edits/sending.ts',
     from: 'commands: [command] }',
     to: 'commands: [command, ...document.pending.commands.slice(document.pending.sentCount)] }',
     tests,

@@ -26,7 +26,7 @@ export const replicaMutants: readonly Mutant[] = [
   },
   {
     name: 'a start calls saved what a killed process had not synced',
-    file: 'src-main/features/data-dir/recover.ts',
+    file: 'src-main/core/data-dir/recover.ts',
     from: 'isSynced: true',
     to: 'isSynced: false',
     tests: ['test/sim/regressions.test.ts'],
@@ -40,7 +40,7 @@ export const replicaMutants: readonly Mutant[] = [
   },
   {
     name: 'a start from the stored state takes the configuration of the snapshot',
-    file: 'src-main/features/data-dir/recover.ts',
+    file: 'src-main/core/data-dir/recover.ts',
     from: '  storage.setInitialConfState(confState)\n',
     to: '',
     tests: ['test/app/stored-state.test.ts'],
@@ -50,14 +50,14 @@ export const replicaMutants: readonly Mutant[] = [
     file: 'src-main/consensus/raft/raw-node.ts',
     from: 'stored > 0 && !isFoundingCutShort(raft, peers)',
     to: 'stored > 0',
-    tests: ['test/features/data-dir/first-write.test.ts'],
+    tests: ['test/core/data-dir/first-write.test.ts'],
   },
   {
     name: 'an answer to the last life of a device is taken for a new one',
-    file: 'src-main/network/net/request-numbers.ts',
+    file: 'src-main/network/transport/request-numbers.ts',
     from: 'boot * numbersPerIncarnation',
     to: '0',
-    tests: ['test/network/net/peer-network.test.ts'],
+    tests: ['test/network/transport/peer-network.test.ts'],
   },
   {
     name: 'an entry is acknowledged before it is on disk',

@@ -92,7 +92,7 @@ export const speedMutants: readonly Mutant[] = [
   },
   {
     name: 'a signature tells a struck letter from a plain one',
-    file: 'src-shared/notes/signature.ts',
+    file: 'src-main/logic/text/signature.ts',
     from: 'areAscii && this.isAscii',
     to: 'this.isAscii',
     tests: index,
@@ -109,7 +109,7 @@ export const speedMutants: readonly Mutant[] = [
     file: 'src-shared/notes/evicted-text.ts',
     from: '{ ...note, body, recent }',
     to: '{ ...note, body, recent: [] }',
-    tests: ['test/shared/notes/eviction.test.ts'],
+    tests: ['test/logic/replicated/eviction.test.ts'],
   },
   {
     name: 'a snapshot does not wait for the history of an import',
@@ -120,10 +120,10 @@ export const speedMutants: readonly Mutant[] = [
   },
   {
     name: 'a sound disk that is behind loses history',
-    file: 'src-main/features/history/storage/history-writer.ts',
+    file: 'src-main/storage/history-files/history-writer.ts',
     from: 'this.#isDiskUnwritable && this.#waitingLength',
     to: 'this.#waitingLength',
-    tests: ['test/features/history/storage/history.test.ts'],
+    tests: ['test/storage/history-files/history.test.ts'],
   },
   {
     name: 'a note is written over the rest of a refused write',

@@ -64,9 +64,9 @@ export const votersMutants: readonly Mutant[] = [
   },
   {
     name: 'a snapshot forgets how many are to vote',
-    file: 'src-shared/notes/replicated/record-fields.ts',
+    file: 'src-main/logic/replicated/record-fields.ts',
     from: 'return { ...known, voterLimit: { maxVoters: wish.most, index: wish.index } }',
     to: 'return known',
-    tests: ['test/shared/notes/snapshot-codec.test.ts'],
+    tests: ['test/logic/replicated/snapshot-codec.test.ts'],
   },
 ]

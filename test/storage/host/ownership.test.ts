@@ -8,7 +8,7 @@ import {
 } from '../../../src-main/storage/host/ownership.ts'
 import { turns } from '../../app/support/desk.ts'
 import { value } from '../../app/support/devices.ts'
-import { ManualClock } from '../../network/net/manual-clock.ts'
+import { ManualClock } from '../../network/transport/manual-clock.ts'
 import { Machine } from '../../sim/joining/machine.ts'
 import { Share } from '../../sim/joining/share.ts'
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import type { BaseChange } from '../../../src-main/logic/edits/pending.ts'
 import { wholeLengthMax } from '../../../src-main/storage/outbox/known-notes.ts'
-import type { BaseChange } from '../../../src-shared/notes/editing/pending.ts'
 import { replacing, splice } from '../../../src-shared/notes/replicated/splice.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import { noteId, nothingOf, opened, pendingNote } from './examples.ts'

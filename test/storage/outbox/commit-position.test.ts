@@ -1,6 +1,6 @@
 /** What the outbox lets go of, and what a start shows then. */
 import { expect, test } from 'vitest'
-import { draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
+import { draftOfDocument } from '../../../src-main/logic/edits/document.ts'
 import { asLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import { Desk, deskWithNote, FakeLog, turns } from '../../app/support/desk.ts'
 import { value } from '../../app/support/devices.ts'

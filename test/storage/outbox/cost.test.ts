@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { addChanges } from '../../../src-main/logic/edits/queue.ts'
 import {
   idleNotesMax,
   updatesMax,
@@ -6,7 +7,6 @@ import {
 } from '../../../src-main/storage/outbox/known-notes.ts'
 import { batchLengthMax } from '../../../src-main/storage/outbox/logged-outbox.ts'
 import { frameBytesTarget } from '../../../src-main/storage/outbox/outbox-writer.ts'
-import { addChanges } from '../../../src-shared/notes/editing/queue.ts'
 import { replacing, splice } from '../../../src-shared/notes/replicated/splice.ts'
 import { WatchedDisk } from '../../support/watched-disk.ts'
 import { created, failures, noteId, nothingOf, opened, pendingNote, typed } from './examples.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import type { PendingNote } from '../../../src-main/logic/edits/pending.ts'
 import { DiskFailed } from '../../../src-main/storage/disk/disk.ts'
 import { batchLengthMax } from '../../../src-main/storage/outbox/logged-outbox.ts'
-import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
 import { WatchedDisk } from '../../support/watched-disk.ts'
 import { dir, failures, noteId, nothingOf, opened, pendingNote, typed } from './examples.ts'
 

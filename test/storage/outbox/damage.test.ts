@@ -1,11 +1,11 @@
 import { beforeAll, expect, test } from 'vitest'
+import type { PendingNote } from '../../../src-main/logic/edits/pending.ts'
 import {
   decodeFrameHeader,
   frameHeaderBytes,
   headerBytes,
 } from '../../../src-main/storage/outbox/frame.ts'
 import { tornFilesMax } from '../../../src-main/storage/outbox/outbox-files.ts'
-import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
 import { WatchedDisk } from '../../support/watched-disk.ts'
 import { created, dir, noteId, nothingOf, opened, pendingNote, typed } from './examples.ts'

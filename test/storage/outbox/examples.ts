@@ -1,10 +1,10 @@
+import type { PendingNote } from '../../../src-main/logic/edits/pending.ts'
 import type { Disk } from '../../../src-main/storage/disk/disk.ts'
 import {
   type Outbox,
   type OutboxOpened,
   openOutbox,
 } from '../../../src-main/storage/outbox/outbox.ts'
-import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
 import type { ChangeNote, NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 
 export const dir = 'outbox'

@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import type { PendingNote } from '../../../src-main/logic/edits/pending.ts'
 import {
   noneOf,
   type OutboxChange,
@@ -8,7 +9,6 @@ import {
 } from '../../../src-main/storage/outbox/update.ts'
 import { decodeUpdates, toStoredUpdate } from '../../../src-main/storage/outbox/update-codec.ts'
 import { writeJson } from '../../../src-shared/base/json.ts'
-import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { type Changes, replacing } from '../../../src-shared/notes/replicated/splice.ts'
 import { created, noteId, pendingNote, typed } from './examples.ts'

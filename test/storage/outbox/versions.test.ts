@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import type { PendingNote } from '../../../src-main/logic/edits/pending.ts'
 import { decodeHeader } from '../../../src-main/storage/outbox/frame.ts'
-import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
 import { WatchedDisk } from '../../support/watched-disk.ts'
 import { dir, noteId, opened, pendingNote, reopened, typed } from './examples.ts'
 

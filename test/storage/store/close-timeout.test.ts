@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { NoteStore, roundNotesMax } from '../../../src-main/storage/store/note-store.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
-import { ManualClock } from '../../network/net/manual-clock.ts'
+import { ManualClock } from '../../network/transport/manual-clock.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 
 const at = '2030-01-01T00:00:00.000Z'

@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest'
 import { NoteStore, putOffMsMax } from '../../../src-main/storage/store/note-store.ts'
 import { settleMs } from '../../../src-main/storage/store/waiting-notes.ts'
-import { ManualClock } from '../../network/net/manual-clock.ts'
+import { ManualClock } from '../../network/transport/manual-clock.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import { note } from './examples.ts'
 

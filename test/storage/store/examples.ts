@@ -3,7 +3,7 @@ import type { StoredNote } from '../../../src-main/storage/store/note-file.ts'
 import { NoteStore } from '../../../src-main/storage/store/note-store.ts'
 import { scan } from '../../../src-main/storage/store/scan.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
-import { ManualClock } from '../../network/net/manual-clock.ts'
+import { ManualClock } from '../../network/transport/manual-clock.ts'
 import type { WatchedDisk } from '../../support/watched-disk.ts'
 
 export const dir = 'notes'

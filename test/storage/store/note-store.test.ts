@@ -5,7 +5,7 @@ import {
   settleMsMax,
   waitingLengthMax,
 } from '../../../src-main/storage/store/waiting-notes.ts'
-import { originAt } from '../../shared/notes/commands.ts'
+import { originAt } from '../../logic/replicated/commands.ts'
 import { WatchedDisk } from '../../support/watched-disk.ts'
 import { begun, count, fileOf, loaded, note, noteId, opened, settled } from './examples.ts'
 

@@ -10,9 +10,9 @@ import {
   snapshotBytesMax,
   snapshotChunkBytes,
   snapshotIdleMs,
-} from '../../../network/net/limits.ts'
-import type { PeerError } from '../../../network/net/member-messages.ts'
-import type { PeerReply, Peers } from '../../../network/net/peer-requests.ts'
+} from '../../../network/transport/limits.ts'
+import type { PeerError } from '../../../network/transport/member-messages.ts'
+import type { PeerReply, Peers } from '../../../network/transport/peer-requests.ts'
 import { appendBytesMax } from '../timing/raft-settings.ts'
 
 /** Request for what is applied after an index. The response is an encoded `Committed`, or null if there is nothing. */

@@ -6,8 +6,8 @@ import type {
   SnapshotReceiver,
   StagedSnapshot,
 } from '../../../consensus/replica/ports.ts'
-import { snapshotChunkBytes, snapshotIdleMs } from '../../../network/net/limits.ts'
-import type { PeersPorts } from '../../../network/net/peer-requests.ts'
+import { snapshotChunkBytes, snapshotIdleMs } from '../../../network/transport/limits.ts'
+import type { PeersPorts } from '../../../network/transport/peer-requests.ts'
 import { snapshotRequest } from './log-server.ts'
 
 /** Chunk requests in flight: enough to hide the round trip, and a bound on memory. */

@@ -8,9 +8,9 @@ import { sentences, type Text, textField } from '../../../../src-shared/i18n/fie
 import { type Message, message } from '../../../../src-shared/i18n/message.ts'
 import type { DoctorReport, Finding } from '../../../../src-shared/ipc/devices.ts'
 import { needsAdministrator } from '../../../../src-shared/ipc/firewall.ts'
-import { parseAddress } from '../../../network/net/address.ts'
-import type { MulticastFailure } from '../../../network/net/multicast.ts'
-import type { Probed } from '../../../network/net/probe.ts'
+import type { MulticastFailure } from '../../../network/mdns/multicast.ts'
+import { parseAddress } from '../../../network/transport/address.ts'
+import type { Probed } from '../../../network/transport/probe.ts'
 import type { LocalNetwork } from '../../../storage/host/local-hosts.ts'
 
 /** A larger clock difference gets a warning. Correctness does not depend on clocks. */

@@ -1,6 +1,6 @@
 import type { DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
 import type { RaftStatus } from '../../../consensus/raft/raw-node.ts'
-import type { StatusRow, StatusTable } from '../../../network/net/member-messages.ts'
+import type { StatusRow, StatusTable } from '../../../network/transport/member-messages.ts'
 import type { Uptime } from '../uptime.ts'
 import type { NotesByIndex } from './notes-by-index.ts'
 import type { ReplicationStatus } from './replication-status.ts'

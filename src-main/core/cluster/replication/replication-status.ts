@@ -1,6 +1,6 @@
 import type { DeviceId } from '../../../../src-shared/base/ids.ts'
 import type { Durability } from '../../../../src-shared/ipc/contract.ts'
-import type { StatusRow, StatusTable } from '../../../network/net/member-messages.ts'
+import type { StatusRow, StatusTable } from '../../../network/transport/member-messages.ts'
 
 /**
  * How much of the log each member holds, from acknowledged indices only. The leader knows this and reports it to the others.

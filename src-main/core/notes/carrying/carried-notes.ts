@@ -1,16 +1,17 @@
 import type { DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
-import { offloadFor } from '../../../../src-shared/base/offload.ts'
-import { longTextLength } from '../../../../src-shared/notes/editing/advance.ts'
-import { type Document, draftOfDocument } from '../../../../src-shared/notes/editing/document.ts'
+import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
+import type { Purged } from '../../../../src-shared/notes/replicated/note.ts'
+import { longTextLength } from '../../../logic/edits/advance.ts'
+import { type Document, draftOfDocument } from '../../../logic/edits/document.ts'
 import {
   canCarry,
   heldBy,
   receive,
   replayAll,
   seal,
-} from '../../../../src-shared/notes/editing/parcels/carrying.ts'
-import { keyOf, type Parcel } from '../../../../src-shared/notes/editing/parcels/parcel.ts'
-import { withoutEffect } from '../../../../src-shared/notes/editing/parcels/proposal.ts'
+} from '../../../logic/edits/parcels/carrying.ts'
+import { keyOf, type Parcel } from '../../../logic/edits/parcels/parcel.ts'
+import { withoutEffect } from '../../../logic/edits/parcels/proposal.ts'
 import {
   rescuedParcels,
   rescueIdOf,
@@ -18,18 +19,14 @@ import {
   unreachedOf,
   withRescued,
   withRescueMarked,
-} from '../../../../src-shared/notes/editing/parcels/rescue.ts'
-import {
-  rescuedField,
-  unmarked,
-} from '../../../../src-shared/notes/editing/parcels/rescue-marks.ts'
-import { isSameForm } from '../../../../src-shared/notes/editing/rejected-commands.ts'
-import { reviewedAlready } from '../../../../src-shared/notes/replicated/apply.ts'
-import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
-import type { Purged } from '../../../../src-shared/notes/replicated/note.ts'
-import { sharing } from '../editing/long-merges.ts'
-import { beforePurge, type OpenNote } from '../editing/open-note.ts'
-import type { DocumentsPorts, OpenNotes } from '../editing/open-notes.ts'
+} from '../../../logic/edits/parcels/rescue.ts'
+import { rescuedField, unmarked } from '../../../logic/edits/parcels/rescue-marks.ts'
+import { isSameForm } from '../../../logic/edits/rejected-commands.ts'
+import { reviewedAlready } from '../../../logic/replicated/apply.ts'
+import { offloadFor } from '../../../logic/scheduling/offload.ts'
+import { sharing } from '../documents/long-merges.ts'
+import { beforePurge, type OpenNote } from '../documents/open-note.ts'
+import type { DocumentsPorts, OpenNotes } from '../documents/open-notes.ts'
 import { appliedIndexOf, fromShipment, type Shipment } from './parcel-codec.ts'
 import { interruptsLine, isTyping } from './typing.ts'
 

@@ -3,7 +3,7 @@ import { z } from 'zod'
 import type { Clock } from '../../../../src-shared/base/clock.ts'
 import { type DeviceId, isNoteId, type NoteId } from '../../../../src-shared/base/ids.ts'
 import { fail, ok } from '../../../../src-shared/base/outcome.ts'
-import type { PeerReply, Peers } from '../../../network/net/peer-requests.ts'
+import type { PeerReply, Peers } from '../../../network/transport/peer-requests.ts'
 import type { CarriedNotes } from './carried-notes.ts'
 import { type Shipment, shipmentSchema } from './parcel-codec.ts'
 import {

@@ -1,8 +1,8 @@
 import type { DeviceId } from '../../../../src-shared/base/ids.ts'
 import { isTrashRecord } from '../../../../src-shared/notes/edited-in-trash.ts'
-import type { Carried } from '../../../../src-shared/notes/editing/parcels/parcel.ts'
-import type { PendingNote } from '../../../../src-shared/notes/editing/pending.ts'
-import { unsealedOf } from '../../../../src-shared/notes/editing/queue.ts'
+import type { Carried } from '../../../logic/edits/parcels/parcel.ts'
+import type { PendingNote } from '../../../logic/edits/pending.ts'
+import { unsealedOf } from '../../../logic/edits/queue.ts'
 
 export const holderWaitMs = 1_000
 

@@ -1,8 +1,15 @@
 /** The parcels of one note as they travel between devices. A changed form needs new request names (carrier.ts). */
 import { z } from 'zod'
 import { isNoteId } from '../../../../src-shared/base/ids.ts'
-import { diff } from '../../../../src-shared/notes/editing/diff.ts'
-import type { Document } from '../../../../src-shared/notes/editing/document.ts'
+import { diff } from '../../../../src-shared/merging/diff.ts'
+import { validateCommand } from '../../../../src-shared/notes/replicated/command-check.ts'
+import {
+  type Changes,
+  misfit,
+  readChanges,
+  splice,
+} from '../../../../src-shared/notes/replicated/splice.ts'
+import type { Document } from '../../../logic/edits/document.ts'
 import {
   byOrder,
   type Carried,
@@ -10,25 +17,15 @@ import {
   type Parcel,
   type ParcelList,
   staysHome,
-} from '../../../../src-shared/notes/editing/parcels/parcel.ts'
-import {
-  filtered,
-  textAfterParcels,
-} from '../../../../src-shared/notes/editing/parcels/parcel-list.ts'
-import { raisesRev } from '../../../../src-shared/notes/editing/queue.ts'
-import { validateCommand } from '../../../../src-shared/notes/replicated/command-check.ts'
+} from '../../../logic/edits/parcels/parcel.ts'
+import { filtered, textAfterParcels } from '../../../logic/edits/parcels/parcel-list.ts'
+import { raisesRev } from '../../../logic/edits/queue.ts'
 import {
   commandFromTuple,
   commandToTuple,
   isNoteCommand,
-} from '../../../../src-shared/notes/replicated/command-tuple.ts'
-import { touchedAt } from '../../../../src-shared/notes/replicated/purging.ts'
-import {
-  type Changes,
-  misfit,
-  readChanges,
-  splice,
-} from '../../../../src-shared/notes/replicated/splice.ts'
+} from '../../../logic/replicated/command-tuple.ts'
+import { touchedAt } from '../../../logic/replicated/purging.ts'
 
 const count = z.int().min(0)
 

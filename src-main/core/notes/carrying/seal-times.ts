@@ -1,7 +1,7 @@
-import { hasSealable } from '../../../../src-shared/notes/editing/parcels/carrying.ts'
-import { unsealedOf } from '../../../../src-shared/notes/editing/queue.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
-import type { OpenNote } from '../editing/open-note.ts'
+import { hasSealable } from '../../../logic/edits/parcels/carrying.ts'
+import { unsealedOf } from '../../../logic/edits/queue.ts'
+import type { OpenNote } from '../documents/open-note.ts'
 
 /** Edits are sealed at a pause in typing, so that a parcel seldom ends within a word. */
 export const sealPauseMs = 700

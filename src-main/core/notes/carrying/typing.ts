@@ -1,9 +1,10 @@
 /** Edits that arrive wait for the user's typing. A merge by words would tear a half-typed sentence, and misplace the cursor. */
-import type { Document } from '../../../../src-shared/notes/editing/document.ts'
-import { mapPosition } from '../../../../src-shared/notes/editing/text.ts'
-import { missedSince } from '../../../../src-shared/notes/editing/window-steps.ts'
+
 import { type Changes, lengthAfter } from '../../../../src-shared/notes/replicated/splice.ts'
-import type { OpenNote } from '../editing/open-note.ts'
+import type { Document } from '../../../logic/edits/document.ts'
+import { mapPosition } from '../../../logic/edits/text.ts'
+import { missedSince } from '../../../logic/edits/window-steps.ts'
+import type { OpenNote } from '../documents/open-note.ts'
 import { sealPauseMs } from './seal-times.ts'
 
 /** An edit of the line that is being typed in waits for a pause this long. Any other waits for `sealPauseMs`. */

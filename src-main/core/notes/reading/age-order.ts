@@ -1,6 +1,6 @@
 import { firstWhere } from '../../../../src-shared/base/collections.ts'
 import { type Age, byAge } from '../../../../src-shared/notes/list-order.ts'
-import type { NotesState } from '../../../../src-shared/notes/replicated/state.ts'
+import type { NotesState } from '../../../logic/replicated/state.ts'
 
 /** The applied notes, newest first. Sorted once for each applied index, so that a page costs its own length. */
 export class AgeOrder {

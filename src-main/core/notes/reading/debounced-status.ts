@@ -1,7 +1,7 @@
 import type { Clock } from '../../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import type { NotesByIndex } from '../../cluster/replication/notes-by-index.ts'
-import { type OpenNote, waitingSince } from '../editing/open-note.ts'
+import { type OpenNote, waitingSince } from '../documents/open-note.ts'
 
 /** The displayed durability ignores changes younger than this. */
 export const debounceMs = 1_000

@@ -10,13 +10,6 @@ import type {
   NoteSummary,
   SearchResult,
 } from '../../../../src-shared/ipc/contract.ts'
-import { hasCarriedConflicts } from '../../../../src-shared/notes/editing/carried-conflicts.ts'
-import { type Document, draftOfDocument } from '../../../../src-shared/notes/editing/document.ts'
-import type { NoteDraft } from '../../../../src-shared/notes/editing/draft.ts'
-import {
-  isDraftEditedInTrash,
-  pendingEditCount,
-} from '../../../../src-shared/notes/editing/trash-draft.ts'
 import {
   copyString,
   type HeldNote,
@@ -28,10 +21,14 @@ import { fieldsWithDefaults } from '../../../../src-shared/notes/fields.ts'
 import { type Age, byAge, topOf } from '../../../../src-shared/notes/list-order.ts'
 import { queryLengthMax, readQuery } from '../../../../src-shared/notes/query.ts'
 import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
-import { loadedNote, type NotesState } from '../../../../src-shared/notes/replicated/state.ts'
 import { hasTag, isInNotebook, tagsOf, tagUnion } from '../../../../src-shared/notes/scope.ts'
 import { propertyTagsOf } from '../../../../src-shared/notes/tags-property.ts'
 import { headOf } from '../../../../src-shared/notes/title.ts'
+import { hasCarriedConflicts } from '../../../logic/edits/carried-conflicts.ts'
+import { type Document, draftOfDocument } from '../../../logic/edits/document.ts'
+import type { NoteDraft } from '../../../logic/edits/draft.ts'
+import { isDraftEditedInTrash, pendingEditCount } from '../../../logic/edits/trash-draft.ts'
+import { loadedNote, type NotesState } from '../../../logic/replicated/state.ts'
 import {
   durabilityOf,
   type ReplicationStatus,
@@ -41,7 +38,7 @@ import type { ApiError } from '../../requests/errors.ts'
 import { type SearchRequest, search } from '../../search/search.ts'
 import { SearchIndex } from '../../search/search-index.ts'
 import { carriersOf } from '../carrying/holders.ts'
-import type { Documents } from '../editing/documents.ts'
+import type { Documents } from '../documents/documents.ts'
 import { AgeOrder } from './age-order.ts'
 import type { DebouncedStatus } from './debounced-status.ts'
 import type { ListNotes, NoteDetail, NotePage } from './note-list.ts'

@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import type { PeerNetwork } from '../../../network/net/peer-network.ts'
-import type { Peers } from '../../../network/net/peer-requests.ts'
+import type { PeerNetwork } from '../../../network/transport/peer-network.ts'
+import type { Peers } from '../../../network/transport/peer-requests.ts'
 import type { ReplicationStatus } from '../../cluster/replication/replication-status.ts'
 import { hashesRequest } from '../../state/state-comparison.ts'
 import type { MemberProgress } from './late-arrivals.ts'

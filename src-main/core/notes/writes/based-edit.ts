@@ -2,19 +2,8 @@ import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import { fitsInBytes } from '../../../../src-shared/base/utf8.ts'
 import { userError } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
-import { diff } from '../../../../src-shared/notes/editing/diff.ts'
-import {
-  type Document,
-  rewritesOf,
-  scriptAuthor,
-} from '../../../../src-shared/notes/editing/document.ts'
-import {
-  type Rebased,
-  rebased,
-  type SinceBase,
-} from '../../../../src-shared/notes/editing/rebase.ts'
-import { spliceAll } from '../../../../src-shared/notes/editing/text.ts'
-import { push } from '../../../../src-shared/notes/editing/window-steps.ts'
+import { scriptAuthor } from '../../../../src-shared/ipc/steps.ts'
+import { diff } from '../../../../src-shared/merging/diff.ts'
 import { validateText } from '../../../../src-shared/notes/replicated/command-check.ts'
 import {
   bodyMaxLabel,
@@ -30,6 +19,10 @@ import {
   replacing,
   weightOf,
 } from '../../../../src-shared/notes/replicated/splice.ts'
+import { type Document, rewritesOf } from '../../../logic/edits/document.ts'
+import { type Rebased, rebased, type SinceBase } from '../../../logic/edits/rebase.ts'
+import { spliceAll } from '../../../logic/edits/text.ts'
+import { push } from '../../../logic/edits/window-steps.ts'
 import { type ApiError, failWith } from '../../requests/errors.ts'
 import { doesNotFit } from './metadata-edit.ts'
 import type { Edited, PlannedEdit } from './planned-edit.ts'

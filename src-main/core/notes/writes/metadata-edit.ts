@@ -4,13 +4,10 @@ import { fail, ok } from '../../../../src-shared/base/outcome.ts'
 import { userError } from '../../../../src-shared/i18n/fields.ts'
 import type { TagsEdit } from '../../../../src-shared/ipc/contract.ts'
 import { noTrashRecord, trashRecordOf } from '../../../../src-shared/notes/edited-in-trash.ts'
-import { type Document, draftOfDocument } from '../../../../src-shared/notes/editing/document.ts'
-import {
-  applyMetadataEdit,
-  type MetadataEdit,
-} from '../../../../src-shared/notes/editing/metadata-edits.ts'
 import { settingsOf } from '../../../../src-shared/notes/fields.ts'
 import type { FieldSetting } from '../../../../src-shared/notes/replicated/field-map.ts'
+import { type Document, draftOfDocument } from '../../../logic/edits/document.ts'
+import { applyMetadataEdit, type MetadataEdit } from '../../../logic/edits/metadata-edits.ts'
 import { type ApiError, noSuchNote } from '../../requests/errors.ts'
 import { validationMessage } from '../../requests/validation-message.ts'
 import type { Edited } from './planned-edit.ts'

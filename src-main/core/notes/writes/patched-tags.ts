@@ -3,10 +3,11 @@
  * take them off again. The record is a note field, which every release replicates without knowing it. It holds a short hash of each
  * name, because the names of `tagsMax` tags would not fit into a field.
  */
-import type { NoteDraft } from '../../../../src-shared/notes/editing/draft.ts'
+
 import type { FieldSetting } from '../../../../src-shared/notes/replicated/field-map.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
 import { folded } from '../../../../src-shared/notes/scope.ts'
+import type { NoteDraft } from '../../../logic/edits/draft.ts'
 
 const field = 'patchedTags'
 const hashLength = 8

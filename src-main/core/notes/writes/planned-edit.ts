@@ -1,6 +1,6 @@
-import type { Offload } from '../../../../src-shared/base/offload.ts'
 import type { Outcome } from '../../../../src-shared/base/outcome.ts'
-import type { Document } from '../../../../src-shared/notes/editing/document.ts'
+import type { Document } from '../../../logic/edits/document.ts'
+import type { Offload } from '../../../logic/scheduling/offload.ts'
 import type { ApiError } from '../../requests/errors.ts'
 
 export type Edited = Outcome<Document, ApiError>

@@ -1,11 +1,11 @@
 /** Sets one property of a note, whether or not a window has it open. */
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { ok } from '../../../../src-shared/base/outcome.ts'
-import { diff } from '../../../../src-shared/notes/editing/diff.ts'
-import { neverMapped } from '../../../../src-shared/notes/editing/document.ts'
+import { diff } from '../../../../src-shared/merging/diff.ts'
 import type { PropertyChange } from '../../../../src-shared/properties/property-change.ts'
 import { explainPropertyError } from '../../../../src-shared/properties/property-errors.ts'
 import { setProperty } from '../../../../src-shared/properties/set-property.ts'
+import { neverMapped } from '../../../logic/edits/document.ts'
 import { failWith, type Result } from '../../requests/errors.ts'
 import type { Wait } from '../../requests/wait.ts'
 import { pushed } from './based-edit.ts'

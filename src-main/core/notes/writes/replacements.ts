@@ -1,7 +1,7 @@
 import { ok } from '../../../../src-shared/base/outcome.ts'
 import { disjointEdits, type Edit as TextEdit } from '../../../../src-shared/markdown/edits.ts'
-import type { Document } from '../../../../src-shared/notes/editing/document.ts'
 import { normalise, type Section } from '../../../../src-shared/notes/replicated/splice.ts'
+import type { Document } from '../../../logic/edits/document.ts'
 import { pushed } from './based-edit.ts'
 import type { Edited } from './planned-edit.ts'
 

@@ -1,9 +1,9 @@
 /** Edits that Quire makes by itself after a rename. They are recorded, so that they yield to people's edits in a merge, and keep the note's date. */
 import { ok } from '../../../../src-shared/base/outcome.ts'
 import type { Edit as TextEdit } from '../../../../src-shared/markdown/edits.ts'
-import { type Document, draftOfDocument } from '../../../../src-shared/notes/editing/document.ts'
-import { recording } from '../../../../src-shared/notes/editing/rewrites/records.ts'
 import { propertyTagsOf } from '../../../../src-shared/notes/tags-property.ts'
+import { type Document, draftOfDocument } from '../../../logic/edits/document.ts'
+import { recording } from '../../../logic/edits/rewrites/records.ts'
 import { keepingDate, settingEdit, withMetadataEdits } from './metadata-edit.ts'
 import type { Edited } from './planned-edit.ts'
 import { withTextEdits } from './replacements.ts'

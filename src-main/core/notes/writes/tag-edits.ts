@@ -1,10 +1,10 @@
 /** A note's own tags and its `tags` property are one set, which the device that writes keeps so. */
 import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
 import { frontMatterOf } from '../../../../src-shared/markdown/front-matter.ts'
-import { type Document, draftOfDocument } from '../../../../src-shared/notes/editing/document.ts'
 import { hasName, tagUnion } from '../../../../src-shared/notes/scope.ts'
 import { propertyTagsOf } from '../../../../src-shared/notes/tags-property.ts'
 import { tagsPropertyEdits } from '../../../../src-shared/notes/tags-property-edits.ts'
+import { type Document, draftOfDocument } from '../../../logic/edits/document.ts'
 import {
   metadataEditsOf,
   settingEdit,

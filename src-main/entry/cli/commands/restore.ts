@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
-import { candidates } from '../../../../src-shared/ipc/backup-candidates.ts'
 import type {
   BackedUpNote,
   BackupContents,
   MissingPart,
 } from '../../../../src-shared/ipc/backups.ts'
+import { candidates } from '../../../features/backup/candidates.ts'
 import { matchNotes } from '../../operations/note-lookup.ts'
 import type { ApiClient } from '../../serve/api-client.ts'
 import { chooseBackup, prepareRestore } from '../backup-choice.ts'

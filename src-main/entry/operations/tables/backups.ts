@@ -19,10 +19,10 @@ import {
 } from '../../../../src-shared/ipc/backups.ts'
 import { boolean, object, string } from '../../../../src-shared/ipc/public-schema.ts'
 import { noteIdSchema } from '../../../../src-shared/ipc/schemas.ts'
+import { backupKeysDir } from '../../../core/data-dir/layout.ts'
 import type { Result } from '../../../core/requests/errors.ts'
 import { type Refusal, withAdvice } from '../../../features/backup/advice.ts'
 import { apiErrorOf } from '../../../features/backup/errors.ts'
-import { backupKeysDir } from '../../../features/data-dir/layout.ts'
 import { call, fallible, route } from '../operation.ts'
 import { fileName, invalid, required, wait } from '../parameters.ts'
 

@@ -11,7 +11,7 @@ import {
 import { boolean, string } from '../../../../src-shared/ipc/public-schema.ts'
 import { isDate, isTimeOfDay } from '../../../../src-shared/time/local-time.ts'
 import { openDailyNote } from '../../../features/daily/daily-note.ts'
-import { listTasks, tickEdit } from '../../../features/daily/tasks.ts'
+import { listTasks, tickEdit } from '../../../features/tasks/tasks.ts'
 import { call, fallible, route, write } from '../operation.ts'
 import { integer, noteWrite, oneOf, segment, wait } from '../parameters.ts'
 import { oneNote, written } from '../shared-schemas.ts'

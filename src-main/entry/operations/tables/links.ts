@@ -15,10 +15,6 @@ import { int, object, string, strings } from '../../../../src-shared/ipc/public-
 import { noteIdSchema as id, titleSchema } from '../../../../src-shared/ipc/schemas.ts'
 import { queryLengthMax } from '../../../../src-shared/notes/query.ts'
 import type { Device } from '../../../app/device/open-device.ts'
-import { noSuchNote, type Result } from '../../../core/requests/errors.ts'
-import { findBacklinks, findMentions, withSentences } from '../../../features/links/backlinks.ts'
-import { exportLocations } from '../../../features/links/export-locations.ts'
-import { linkMention, nameBlock } from '../../../features/links/link-edits.ts'
 import {
   linkGraph,
   matchNames,
@@ -26,7 +22,11 @@ import {
   otherNames,
   resolveLinks,
   tagCounts,
-} from '../../../features/links/link-queries.ts'
+} from '../../../core/link-index/link-queries.ts'
+import { noSuchNote, type Result } from '../../../core/requests/errors.ts'
+import { findBacklinks, findMentions, withSentences } from '../../../features/links/backlinks.ts'
+import { exportLocations } from '../../../features/links/export-locations.ts'
+import { linkMention, nameBlock } from '../../../features/links/link-edits.ts'
 import { listLinks, noteLinks } from '../../../features/links/outgoing-links.ts'
 import { usedPropertyNames, usedPropertyValues } from '../../../features/links/used-properties.ts'
 import { call, fallible, nothing, route, write } from '../operation.ts'

@@ -1,9 +1,9 @@
 /** Applies a choice to a conflict's current text, and keeps what was written after the merge [H10]. */
 import type { Span } from '../../../../src-shared/markdown/span.ts'
-import { diff } from '../../../../src-shared/notes/editing/diff.ts'
-import { mapRange } from '../../../../src-shared/notes/editing/map-range.ts'
-import { indentOf } from '../../../../src-shared/notes/editing/merging/segments.ts'
+import { diff } from '../../../../src-shared/merging/diff.ts'
+import { indentOf } from '../../../../src-shared/merging/segments.ts'
 import { type Changes, splice } from '../../../../src-shared/notes/replicated/splice.ts'
+import { mapRange } from '../../../logic/edits/map-range.ts'
 import { firstNumberAt, numberingFrom } from '../list-numbers.ts'
 import { changesOf, type Replacement, replacementsOf } from '../replacements.ts'
 import { pairedByWords, splitText } from './passages.ts'

@@ -1,10 +1,10 @@
 /** The sentences and lines of a conflict, and which of them are versions of each other. */
 import { countsOf, firstWhere } from '../../../../src-shared/base/collections.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
-import { mergesByKey } from '../../../../src-shared/notes/editing/merging/bases/valid-bases.ts'
-import { cellsMax } from '../../../../src-shared/notes/editing/merging/matching.ts'
-import { outlineOf } from '../../../../src-shared/notes/editing/merging/outline.ts'
-import { type Segment, segmentsOf } from '../../../../src-shared/notes/editing/merging/segments.ts'
+import { cellsMax } from '../../../../src-shared/merging/matching.ts'
+import { outlineOf } from '../../../../src-shared/merging/outline.ts'
+import { type Segment, segmentsOf } from '../../../../src-shared/merging/segments.ts'
+import { mergesByKey } from '../../../logic/edits/valid-bases.ts'
 
 /** A sentence in prose, otherwise a line. */
 export interface Passage extends Segment {

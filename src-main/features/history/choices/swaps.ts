@@ -1,7 +1,7 @@
 /** What choosing one side of a conflict changes in the merged text [H10]. */
 import { countsOf } from '../../../../src-shared/base/collections.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
-import { rowOf } from '../../../../src-shared/notes/editing/merging/structures/table-readings.ts'
+import { rowOf } from '../../../../src-shared/merging/structures/table-readings.ts'
 import {
   editsOf,
   isInView,

@@ -6,12 +6,12 @@ import {
   findPhrase,
   findWords,
 } from '../../../../src-shared/notes/deleted-query.ts'
-import type { Document } from '../../../../src-shared/notes/editing/document.ts'
 import { copyString } from '../../../../src-shared/notes/evicted-text.ts'
 import { isInsidePair } from '../../../../src-shared/notes/replicated/splice.ts'
 import { TextMemo } from '../../../../src-shared/notes/text-memo.ts'
+import type { Document } from '../../../logic/edits/document.ts'
+import type { NoteHistory } from '../../../storage/history-files/note-history.ts'
 import { type PastText, pastTexts } from '../past-texts.ts'
-import type { NoteHistory } from '../storage/note-history.ts'
 
 /** A phrase is found if it is at most this long in the text, with its white space. In UTF-16 units, like the next ones. */
 export const matchLengthMax = 4_096

@@ -1,16 +1,13 @@
 /** Puts a passage that a search for deleted text has found back into its note. */
 import type { Clock } from '../../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import { type Offload, offloadFor } from '../../../../src-shared/base/offload.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import { sleep, timeSlices } from '../../../../src-shared/base/time-slices.ts'
 import { userError } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
+import { diff } from '../../../../src-shared/merging/diff.ts'
 import { findPhrase, readDeletedQuery } from '../../../../src-shared/notes/deleted-query.ts'
-import { diff } from '../../../../src-shared/notes/editing/diff.ts'
-import type { Document } from '../../../../src-shared/notes/editing/document.ts'
-import { mapRange } from '../../../../src-shared/notes/editing/map-range.ts'
 import {
   type Changes,
   invert,
@@ -21,10 +18,13 @@ import { pushed } from '../../../core/notes/writes/based-edit.ts'
 import { offloaded } from '../../../core/notes/writes/planned-edit.ts'
 import type { Writes } from '../../../core/notes/writes/writes.ts'
 import { type ApiError, noSuchNote } from '../../../core/requests/errors.ts'
+import type { Document } from '../../../logic/edits/document.ts'
+import { mapRange } from '../../../logic/edits/map-range.ts'
+import { type Offload, offloadFor } from '../../../logic/scheduling/offload.ts'
+import { historyWith, type NoteHistory } from '../../../storage/history-files/note-history.ts'
 import { changesSince } from '../current-text.ts'
 import type { HistoryView } from '../history-view.ts'
 import { oldestShownRev, walkSliceMs } from '../past-texts.ts'
-import { historyWith, type NoteHistory } from '../storage/note-history.ts'
 import { type Held, lastHeld } from './last-held.ts'
 import { type Reinsertion, reinsertion } from './reinsertion.ts'
 

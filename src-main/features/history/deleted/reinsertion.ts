@@ -1,7 +1,7 @@
 /** Says how a deleted passage goes back into today's text [H9]. */
 import type { Span } from '../../../../src-shared/markdown/span.ts'
-import { mapRange } from '../../../../src-shared/notes/editing/map-range.ts'
 import { type Changes, splice } from '../../../../src-shared/notes/replicated/splice.ts'
+import { mapRange } from '../../../logic/edits/map-range.ts'
 import { firstItemAt, firstNumberAt, numberingFrom } from '../list-numbers.ts'
 import { changesOf, composed, type Replacement, replacementsOf } from '../replacements.ts'
 import { returningRows } from './returning-rows.ts'

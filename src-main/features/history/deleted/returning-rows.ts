@@ -1,11 +1,7 @@
 /** Fits deleted table rows to the columns that their table has today [H9]. */
 import type { Span } from '../../../../src-shared/markdown/span.ts'
-import {
-  isHeadOfTable,
-  type Segment,
-  segmentsOf,
-} from '../../../../src-shared/notes/editing/merging/segments.ts'
-import { rowOf } from '../../../../src-shared/notes/editing/merging/structures/table-readings.ts'
+import { isHeadOfTable, type Segment, segmentsOf } from '../../../../src-shared/merging/segments.ts'
+import { rowOf } from '../../../../src-shared/merging/structures/table-readings.ts'
 
 interface Table {
   readonly names: readonly string[]

@@ -10,12 +10,12 @@ import {
 import { causeOf } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { folderOf } from '../../../../src-shared/notes/file-path.ts'
-import type { Attachments } from '../../attachments/attachments.ts'
-import { namesPerCommand } from '../../attachments/naming-ports.ts'
-import type { Content } from '../../attachments/storage/contents.ts'
-import { MirrorTwins } from '../../matching/mirror-twins.ts'
+import type { Attachments } from '../../../core/attachments/attachments.ts'
+import { namesPerCommand } from '../../../core/attachments/naming-ports.ts'
+import type { Reason } from '../../../core/note-files/reading/report-lines.ts'
+import { MirrorTwins } from '../../../logic/matching/mirror-twins.ts'
+import type { Content } from '../../../storage/contents/contents.ts'
 import type { SourceAttachment } from '../importer.ts'
-import type { Reason } from '../rejected-file.ts'
 
 export type Address = Pick<NamedFile, 'source' | 'path'>
 

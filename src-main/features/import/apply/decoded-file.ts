@@ -1,11 +1,15 @@
-import { type Offload, offloadFor } from '../../../../src-shared/base/offload.ts'
 import { type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
-import { withOriginalLinks } from '../../export/export-links.ts'
-import type { ManifestEntry } from '../../export/manifest.ts'
-import { decodedMarkdown, type MarkdownText } from '../../export/markdown-file.ts'
-import type { Reason } from '../rejected-file.ts'
-import { convertedFrom, decodeText, wideEncodingOf } from '../text/encoding.ts'
+import { withOriginalLinks } from '../../../core/note-files/export-links.ts'
+import type { ManifestEntry } from '../../../core/note-files/manifest.ts'
+import { decodedMarkdown, type MarkdownText } from '../../../core/note-files/markdown-file.ts'
+import {
+  convertedFrom,
+  decodeText,
+  wideEncodingOf,
+} from '../../../core/note-files/reading/encoding.ts'
+import type { Reason } from '../../../core/note-files/reading/report-lines.ts'
+import { type Offload, offloadFor } from '../../../logic/scheduling/offload.ts'
 
 export interface DecodingPorts {
   /** Decodes and hashes long files. */

@@ -1,19 +1,18 @@
 import type { Clock } from '../../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import type { Offload } from '../../../../src-shared/base/offload.ts'
 import type { WindowId } from '../../../../src-shared/ipc/contract.ts'
 import { nameFieldsIn } from '../../../../src-shared/links/note-names.ts'
-import { draftOfDocument } from '../../../../src-shared/notes/editing/document.ts'
+import type { Attachments } from '../../../core/attachments/attachments.ts'
 import type { LocalMember } from '../../../core/cluster/local-member.ts'
-import type { Documents } from '../../../core/notes/editing/documents.ts'
+import { exportPaths } from '../../../core/note-files/export-paths.ts'
+import type { KnownNote, NoteVersions } from '../../../core/note-files/reading/known-note.ts'
+import type { Documents } from '../../../core/notes/documents/documents.ts'
 import type { NotesView } from '../../../core/notes/reading/notes-view.ts'
 import type { Writes } from '../../../core/notes/writes/writes.ts'
 import type { StateMachine } from '../../../core/state/machine.ts'
 import type { TextEviction } from '../../../core/state/text-eviction.ts'
-import type { Attachments } from '../../attachments/attachments.ts'
-import { exportPaths } from '../../export/export-paths.ts'
-import type { HistoryView } from '../../history/history-view.ts'
-import type { KnownNote } from './known-files.ts'
+import { draftOfDocument } from '../../../logic/edits/document.ts'
+import type { Offload } from '../../../logic/scheduling/offload.ts'
 
 /** What an import needs of the current membership. */
 export interface ImportParts {
@@ -24,7 +23,7 @@ export interface ImportParts {
   readonly documents: Pick<Documents, 'get' | 'isGiven'>
   readonly texts: Pick<TextEviction, 'note'>
   readonly view: Pick<NotesView, 'all' | 'metadata'>
-  readonly historyView: Pick<HistoryView, 'version' | 'revisionOf'>
+  readonly historyView: NoteVersions
   readonly attachments: Attachments
   writes(by?: WindowId): Writes
 }

@@ -3,10 +3,16 @@
 import { countsOf, pushTo } from '../../../../src-shared/base/collections.ts'
 import { nameOf } from '../../../../src-shared/notes/file-path.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
-import { type FileToMatch, matchFiles, type NoteToMatch } from '../../matching/match-files.ts'
-import type { FileName, KnownFile, KnownFiles, KnownNote } from './known-files.ts'
+import type { KnownNote } from '../../../core/note-files/reading/known-note.ts'
+import { importedText, type NoteTexts } from '../../../core/note-files/reading/known-note.ts'
+import {
+  type FileToMatch,
+  matchFiles,
+  type NoteToMatch,
+} from '../../../logic/matching/match-files.ts'
+import type { FileName, KnownFile, KnownFiles } from './known-files.ts'
 import { RewrittenFiles } from './rewritten-files.ts'
-import { compare, importedText, type NoteTexts, type SameNote } from './same-note.ts'
+import { compare, type SameNote } from './same-note.ts'
 import { type Listing, toFilePath, toOriginPath, type Vault, Vaults } from './vaults.ts'
 
 /** A file that waits for the end of the listing. */

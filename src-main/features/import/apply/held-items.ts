@@ -1,10 +1,10 @@
 /** The files and attachments of an import that wait until its listing is complete, because they may have moved. */
 import { type FileRecord, sourceOf } from '../../../../src-shared/files/file.ts'
-import type { Content } from '../../attachments/storage/contents.ts'
+import type { Converted } from '../../../core/note-files/reading/note-metadata.ts'
+import type { Content } from '../../../storage/contents/contents.ts'
 import type { Address } from './attachment-importer.ts'
 import type { HeldFile } from './file-matcher.ts'
 import type { KnownFile } from './known-files.ts'
-import type { Converted } from './note-metadata.ts'
 import { toOriginPath, type Vault } from './vaults.ts'
 
 /** In UTF-16 units. Beyond it a Markdown file is read again when it is needed, and a converted note is matched by its path at once. */

@@ -1,6 +1,6 @@
 import { type Text, textField } from '../../../../src-shared/i18n/fields.ts'
 import type { ImportReport, ReportLine } from '../../../../src-shared/ipc/imports.ts'
-import { displayPath } from '../rejected-file.ts'
+import { displayPath } from '../../../core/note-files/reading/report-lines.ts'
 
 /** Collects what becomes of the files of an import. */
 export class Report {

@@ -1,24 +1,11 @@
 import { pushTo } from '../../../../src-shared/base/collections.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { linkKey } from '../../../../src-shared/links/name-table.ts'
-import type { FieldMap } from '../../../../src-shared/notes/replicated/field-map.ts'
-import type { Origin } from '../../../../src-shared/notes/replicated/note.ts'
-import type { ManifestEntry } from '../../export/manifest.ts'
-import type { MarkdownText } from '../../export/markdown-file.ts'
-import { mirrorSource } from '../../matching/mirror-twins.ts'
+import type { ManifestEntry } from '../../../core/note-files/manifest.ts'
+import type { MarkdownText } from '../../../core/note-files/markdown-file.ts'
+import type { KnownNote } from '../../../core/note-files/reading/known-note.ts'
+import { mirrorSource } from '../../../logic/matching/mirror-twins.ts'
 import type { SourceFile } from '../importer.ts'
-
-/** An existing note that an imported file may match. */
-export interface KnownNote {
-  readonly id: NoteId
-  readonly origin: Origin | null
-  /** The note's export path. */
-  readonly path: string
-  readonly notebook?: string | null
-  /** The fields that renames have left. */
-  readonly names?: FieldMap
-  readonly createdAt?: string
-}
 
 export interface FileName {
   readonly source: string

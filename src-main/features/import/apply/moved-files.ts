@@ -2,9 +2,9 @@
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { addressOf, type FileRecord, fileKey } from '../../../../src-shared/files/file.ts'
 import { FileNames, linksIn } from '../../../../src-shared/files/links.ts'
-import { draftOfDocument } from '../../../../src-shared/notes/editing/document.ts'
+import { namesPerCommand } from '../../../core/attachments/naming-ports.ts'
 import { homeOfNote } from '../../../core/notes/note-home.ts'
-import { namesPerCommand } from '../../attachments/naming-ports.ts'
+import { draftOfDocument } from '../../../logic/edits/document.ts'
 import { type ImportParts, textOf } from './existing-notes.ts'
 
 /** Removes the names that no link needs, and returns them. Without the group it removes none. */

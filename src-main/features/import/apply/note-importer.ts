@@ -5,7 +5,6 @@
  * The matcher decides on all other files. Only a file's changes since its last import are applied, merged with the edits made in Quire.
  */
 
-import { offloadFor } from '../../../../src-shared/base/offload.ts'
 import type { FileRecord } from '../../../../src-shared/files/file.ts'
 import { readField } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
@@ -13,16 +12,14 @@ import type { ImportReport } from '../../../../src-shared/ipc/imports.ts'
 import { isLeftOut, manifestName } from '../../../../src-shared/notes/file-names.ts'
 import { checkedName } from '../../../../src-shared/notes/file-path.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
-import { type Manifest, noManifest, readManifest } from '../../export/manifest.ts'
-import { kindOfFile } from '../../export/markdown-file.ts'
-import {
-  type ImportedNote,
-  type ImportItem,
-  type SourceAttachment,
-  type SourceFile,
-  Unreadable,
-} from '../importer.ts'
-import { displayPath } from '../rejected-file.ts'
+import { type Manifest, noManifest, readManifest } from '../../../core/note-files/manifest.ts'
+import { kindOfFile } from '../../../core/note-files/markdown-file.ts'
+import { type ImportedNote } from '../../../core/note-files/reading/imported-note.ts'
+import { type KnownNote } from '../../../core/note-files/reading/known-note.ts'
+import { type Converted, validMetadata } from '../../../core/note-files/reading/note-metadata.ts'
+import { displayPath } from '../../../core/note-files/reading/report-lines.ts'
+import { offloadFor } from '../../../logic/scheduling/offload.ts'
+import { type ImportItem, type SourceAttachment, type SourceFile, Unreadable } from '../importer.ts'
 import type { Address, AttachmentImporter } from './attachment-importer.ts'
 import { type DecodingPorts, decodeFile } from './decoded-file.ts'
 import { FileMatcher, type Match } from './file-matcher.ts'
@@ -30,8 +27,7 @@ import { addressesIn, type HeldAttachment, HeldItems, isInVaults } from './held-
 import { Report } from './import-report.ts'
 import type { ImportedChange } from './import-undo.ts'
 import { KeyedIds } from './keyed-ids.ts'
-import { type KnownFile, KnownFiles, type KnownNote } from './known-files.ts'
-import { type Converted, validMetadata } from './note-metadata.ts'
+import { type KnownFile, KnownFiles } from './known-files.ts'
 import { NoteWriter, type WriterPorts } from './note-writer.ts'
 import { compare } from './same-note.ts'
 import type { ImportControl } from './staged-imports.ts'

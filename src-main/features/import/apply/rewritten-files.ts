@@ -1,7 +1,8 @@
 /** [I4] Finds the notes of files whose text is wholly new: by their path in a source of the same name. */
 import { pushTo } from '../../../../src-shared/base/collections.ts'
 import { compareCodeUnits } from '../../../../src-shared/base/compare.ts'
-import type { FileName, KnownNote } from './known-files.ts'
+import type { KnownNote } from '../../../core/note-files/reading/known-note.ts'
+import type { FileName } from './known-files.ts'
 import { type Listing, toFilePath, Vaults } from './vaults.ts'
 
 export class RewrittenFiles {

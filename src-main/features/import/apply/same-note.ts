@@ -1,19 +1,11 @@
 /** Compares a file with the note that it belongs to. */
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
 import type { Origin } from '../../../../src-shared/notes/replicated/note.ts'
-import { misfit, splice } from '../../../../src-shared/notes/replicated/splice.ts'
-import { mirrorSource } from '../../matching/mirror-twins.ts'
-import type { KnownFile, KnownNote } from './known-files.ts'
-
-export interface NoteTexts {
-  /** The text including pending edits; null if the note no longer exists. */
-  text(id: NoteId): Promise<string | null>
-  /** The text at a revision; null if no reachable device has it. */
-  version(id: NoteId, rev: number): Promise<string | null>
-  /** The newest revision that has this text; null: none is known here. */
-  revisionOf?(id: NoteId, text: string): Promise<number | null>
-}
+import type { KnownNote } from '../../../core/note-files/reading/known-note.ts'
+import { importedText, type NoteTexts } from '../../../core/note-files/reading/known-note.ts'
+import { mirrorSource } from '../../../logic/matching/mirror-twins.ts'
+import type { KnownFile } from './known-files.ts'
 
 export type SameNote = { readonly note: KnownNote } & (
   | /** `isRecorded`: the note's origin needs no update. */
@@ -57,20 +49,4 @@ async function exportedText({ entry }: KnownFile, { id }: KnownNote, texts: Note
   const text = await texts.version(id, entry.rev)
   // Check the hash, because revision numbers differ between groups.
   return text !== null && textHash(text) === entry.text ? text : null
-}
-
-/** The text that the note's file had at its last import. */
-export async function importedText(
-  { id, origin }: Pick<KnownNote, 'id' | 'origin'>,
-  texts: NoteTexts,
-): Promise<string | null> {
-  if (origin === null) return null
-  const { rev, changes, text: hash } = origin.imported
-  const text = await texts.version(id, rev)
-  if (text !== null && changes === null) return text
-  const fits = text !== null && changes && misfit(changes, text) === null
-  // A pending note has no revisions, and its numbers change if another device has made the same note.
-  for (const each of [fits ? splice(text, changes) : text, await texts.text(id)])
-    if (each !== null && textHash(each) === hash) return each
-  return null
 }

@@ -1,7 +1,7 @@
 import { type Text, TextError } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
+import type { Reason } from '../../../core/note-files/reading/report-lines.ts'
 import type { SourceEntry } from '../importer.ts'
-import type { Reason } from '../rejected-file.ts'
 import { type ByteRange, chunksOf } from './scratch.ts'
 
 /** A file or folder as its container lists it. The path is not checked yet; that of a folder ends in `/`. */

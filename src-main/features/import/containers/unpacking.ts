@@ -11,6 +11,7 @@ import {
   nameOf,
 } from '../../../../src-shared/notes/file-path.ts'
 import { mergedBodyBytesMax } from '../../../../src-shared/notes/replicated/limits.ts'
+import { type RejectedFile, rejectedFile } from '../../../core/note-files/reading/report-lines.ts'
 import { archiveName, exportArchive } from '../archive-names.ts'
 import { type SourceEntry, Unreadable } from '../importer.ts'
 import {
@@ -21,7 +22,6 @@ import {
   unconfirmedBytesMax,
   unconfirmedGrowthMax,
 } from '../limits.ts'
-import { type RejectedFile, rejectedFile } from '../rejected-file.ts'
 import { headOf } from '../text/reading.ts'
 import { decodeName, guessCodePage, isDoubleByte } from './code-pages.ts'
 import { containerKind, ImportRejectedError, type ListedEntry, storedEntry } from './listing.ts'

@@ -9,8 +9,8 @@ import {
 import { fromUtf8 } from '../../../../src-shared/base/utf8.ts'
 import { causeOf, TextError } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
+import type { Reason } from '../../../core/note-files/reading/report-lines.ts'
 import { asDamage, Unreadable } from '../importer.ts'
-import type { Reason } from '../rejected-file.ts'
 import { type ListedEntry, notAFile } from './listing.ts'
 import { type ByteRange, chunksOf } from './scratch.ts'
 

@@ -1,7 +1,7 @@
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { stemOf } from '../../../../src-shared/notes/file-path.ts'
+import { warning } from '../../../core/note-files/reading/report-lines.ts'
 import { attachmentFrom, type Importer } from '../importer.ts'
-import { warning } from '../rejected-file.ts'
 import { relativeLink } from '../text/note-paths.ts'
 import { readText, sniff } from '../text/reading.ts'
 import { Missing, outsideCode, relink } from '../text/rewriting.ts'

@@ -7,11 +7,11 @@ import iconv from 'iconv-lite'
 import sax from 'sax'
 import { sentences } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
+import { wideEncodingOf } from '../../../core/note-files/reading/encoding.ts'
+import { listed } from '../../../core/note-files/reading/report-lines.ts'
 import { chunksOf, type Scratch } from '../containers/scratch.ts'
 import { type SourceAttachment, type SourceEntry, Unreadable } from '../importer.ts'
 import { documentBytesMax } from '../limits.ts'
-import { listed } from '../rejected-file.ts'
-import { wideEncodingOf } from '../text/encoding.ts'
 import { declaredEncoding } from '../text/html-note.ts'
 
 /** The texts of an element's descendants, by their names. */

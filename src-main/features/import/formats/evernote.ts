@@ -12,6 +12,9 @@ import { checkedAttribute } from '../../../../src-shared/html/normalize.ts'
 import { causeOf } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { exportName, folderOf } from '../../../../src-shared/notes/file-path.ts'
+import { timeFrom } from '../../../core/note-files/reading/dates.ts'
+import { notebookPath } from '../../../core/note-files/reading/notebook-path.ts'
+import { rejectedFile } from '../../../core/note-files/reading/report-lines.ts'
 import {
   type Importer,
   type ImportItem,
@@ -19,14 +22,11 @@ import {
   type SourceEntry,
   Unreadable,
 } from '../importer.ts'
-import { rejectedFile } from '../rejected-file.ts'
-import { timeFrom } from '../text/dates.ts'
 import { convertHtml } from '../text/html-note.ts'
 import {
   attachmentLink,
   attachmentPath,
   NotePaths,
-  notebookPath,
   relativeLink,
   withExtension,
 } from '../text/note-paths.ts'

@@ -3,12 +3,16 @@ import { message } from '../../../../src-shared/i18n/message.ts'
 import { frontMatterOf } from '../../../../src-shared/markdown/front-matter.ts'
 import { isNoteFile } from '../../../../src-shared/notes/file-names.ts'
 import { folderOf, stemOf } from '../../../../src-shared/notes/file-path.ts'
+import { timeFrom } from '../../../core/note-files/reading/dates.ts'
+import {
+  datesOf,
+  frontMatterMetadataOf,
+} from '../../../core/note-files/reading/front-matter-metadata.ts'
+import { notebookPath } from '../../../core/note-files/reading/notebook-path.ts'
+import { warning } from '../../../core/note-files/reading/report-lines.ts'
 import type { Importer, ImportItem, SourceEntry } from '../importer.ts'
-import { warning } from '../rejected-file.ts'
-import { timeFrom } from '../text/dates.ts'
-import { datesOf, frontMatterMetadataOf } from '../text/front-matter-metadata.ts'
 import { convertHtml, declaredEncoding } from '../text/html-note.ts'
-import { NotePaths, notebookPath, relativeLink } from '../text/note-paths.ts'
+import { NotePaths, relativeLink } from '../text/note-paths.ts'
 import { isolated, readText, sniff } from '../text/reading.ts'
 import { Addresses, isWebAddress, Missing, percentDecoded } from '../text/rewriting.ts'
 

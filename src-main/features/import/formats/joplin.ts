@@ -2,6 +2,8 @@ import { escapeMarkdown } from '../../../../src-shared/html/escape.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { folderOf, nameOf } from '../../../../src-shared/notes/file-path.ts'
 import { derivedTitle } from '../../../../src-shared/notes/title.ts'
+import { timeFrom, timeFromMs } from '../../../core/note-files/reading/dates.ts'
+import { notebookPath } from '../../../core/note-files/reading/notebook-path.ts'
 import {
   attachmentFrom,
   type Importer,
@@ -11,15 +13,8 @@ import {
   rejectedEntry,
   type SourceEntry,
 } from '../importer.ts'
-import { timeFrom, timeFromMs } from '../text/dates.ts'
 import { convertHtml } from '../text/html-note.ts'
-import {
-  entryPath,
-  NotePaths,
-  notebookPath,
-  relativeLink,
-  withExtension,
-} from '../text/note-paths.ts'
+import { entryPath, NotePaths, relativeLink, withExtension } from '../text/note-paths.ts'
 import { headOf, isolated, quietly, type Reporting, readText } from '../text/reading.ts'
 import { Missing, outsideCode, withProperties } from '../text/rewriting.ts'
 

@@ -3,6 +3,8 @@ import { linkDestination, linkLabel } from '../../../../src-shared/html/escape.t
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { folderOf, joinPath, nameOf, stemOf } from '../../../../src-shared/notes/file-path.ts'
 import { derivedTitle } from '../../../../src-shared/notes/title.ts'
+import { timeFromMs } from '../../../core/note-files/reading/dates.ts'
+import { listed, warning } from '../../../core/note-files/reading/report-lines.ts'
 import { isDocumentName } from '../archive-names.ts'
 import {
   attachmentFrom,
@@ -11,8 +13,6 @@ import {
   knownParts,
   type SourceEntry,
 } from '../importer.ts'
-import { listed, warning } from '../rejected-file.ts'
-import { timeFromMs } from '../text/dates.ts'
 import { convertHtml } from '../text/html-note.ts'
 import { attachmentLink, entryPath, NotePaths } from '../text/note-paths.ts'
 import {

@@ -1,6 +1,11 @@
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { frontMatterOf } from '../../../../src-shared/markdown/front-matter.ts'
 import { joinPath, stemOf } from '../../../../src-shared/notes/file-path.ts'
+import { timeFrom } from '../../../core/note-files/reading/dates.ts'
+import {
+  datesOf,
+  frontMatterMetadataOf,
+} from '../../../core/note-files/reading/front-matter-metadata.ts'
 import { isDocumentName } from '../archive-names.ts'
 import {
   attachmentFrom,
@@ -11,8 +16,6 @@ import {
   rejectedEntry,
   type SourceEntry,
 } from '../importer.ts'
-import { timeFrom } from '../text/dates.ts'
-import { datesOf, frontMatterMetadataOf } from '../text/front-matter-metadata.ts'
 import { NotePaths, relativeLink } from '../text/note-paths.ts'
 import { headOf, isolated, quietly, type Reporting, readText } from '../text/reading.ts'
 import {

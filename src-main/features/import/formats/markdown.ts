@@ -3,6 +3,7 @@ import { type Message, message } from '../../../../src-shared/i18n/message.ts'
 import { isNoteFile, manifestName } from '../../../../src-shared/notes/file-names.ts'
 import { tooLong } from '../../../../src-shared/notes/file-path.ts'
 import { mergedBodyBytesMax } from '../../../../src-shared/notes/replicated/limits.ts'
+import { warning } from '../../../core/note-files/reading/report-lines.ts'
 import { isArchiveName } from '../archive-names.ts'
 import {
   attachmentFrom,
@@ -13,7 +14,6 @@ import {
   Unreadable,
 } from '../importer.ts'
 import { documentBytesMax } from '../limits.ts'
-import { warning } from '../rejected-file.ts'
 import { headOf } from '../text/reading.ts'
 import { unreadableAppWarnings } from '../unreadable-apps.ts'
 

@@ -1,6 +1,8 @@
 import { parseHtml } from '../../../../src-shared/html/dom.ts'
 import { escapeMarkdown, linkLabel, markdownTable } from '../../../../src-shared/html/escape.ts'
 import { folderOf, nameOf, stemOf } from '../../../../src-shared/notes/file-path.ts'
+import { timeFrom } from '../../../core/note-files/reading/dates.ts'
+import { notebookPath } from '../../../core/note-files/reading/notebook-path.ts'
 import { isDocumentName } from '../archive-names.ts'
 import {
   attachmentFrom,
@@ -11,9 +13,8 @@ import {
 } from '../importer.ts'
 import { documentBytesMax } from '../limits.ts'
 import { readCsv } from '../text/csv.ts'
-import { timeFrom } from '../text/dates.ts'
 import { convertHtml } from '../text/html-note.ts'
-import { entryPath, NotePaths, notebookPath, relativeLink } from '../text/note-paths.ts'
+import { entryPath, NotePaths, relativeLink } from '../text/note-paths.ts'
 import { headOf, isolated, readText } from '../text/reading.ts'
 import {
   Addresses,

@@ -1,6 +1,6 @@
 /** What Roam and Logseq share: tasks, references to pages and blocks, and macros. */
 import { stemOf } from '../../../../src-shared/notes/file-path.ts'
-import { readDate } from '../text/dates.ts'
+import { readDate } from '../../../core/note-files/reading/dates.ts'
 import { type Missing, outsideCode } from '../text/rewriting.ts'
 
 export interface Graph {

@@ -1,7 +1,7 @@
 import { folderOf, joinPath } from '../../../../src-shared/notes/file-path.ts'
 import { derivedTitle } from '../../../../src-shared/notes/title.ts'
+import { timeFrom } from '../../../core/note-files/reading/dates.ts'
 import { type Importer, type ImportSource, knownParts, type SourceEntry } from '../importer.ts'
-import { timeFrom } from '../text/dates.ts'
 import { NotePaths, relativeLink } from '../text/note-paths.ts'
 import {
   asObject,

@@ -3,6 +3,8 @@ import { escapeMarkdown, fencedCode, markdownTable } from '../../../../src-share
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { folderOf, joinPath } from '../../../../src-shared/notes/file-path.ts'
 import { derivedTitle } from '../../../../src-shared/notes/title.ts'
+import { timeFrom } from '../../../core/note-files/reading/dates.ts'
+import { rejectedFile } from '../../../core/note-files/reading/report-lines.ts'
 import {
   type Importer,
   type ImportItem,
@@ -10,8 +12,6 @@ import {
   rejectedEntry,
   type SourceEntry,
 } from '../importer.ts'
-import { rejectedFile } from '../rejected-file.ts'
-import { timeFrom } from '../text/dates.ts'
 import { convertHtml } from '../text/html-note.ts'
 import { NotePaths, relativeLink } from '../text/note-paths.ts'
 import {

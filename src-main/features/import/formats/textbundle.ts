@@ -2,6 +2,12 @@ import { message } from '../../../../src-shared/i18n/message.ts'
 import { frontMatterLengthMax } from '../../../../src-shared/markdown/front-matter.ts'
 import { headingsOf } from '../../../../src-shared/markdown/structure.ts'
 import { folderOf, joinPath, nameOf, stemOf } from '../../../../src-shared/notes/file-path.ts'
+import { timeFrom } from '../../../core/note-files/reading/dates.ts'
+import {
+  datesOf,
+  frontMatterMetadataOf,
+} from '../../../core/note-files/reading/front-matter-metadata.ts'
+import { notebookPath } from '../../../core/note-files/reading/notebook-path.ts'
 import {
   attachmentFrom,
   type Importer,
@@ -12,10 +18,8 @@ import {
   rejectedEntry,
   type SourceEntry,
 } from '../importer.ts'
-import { timeFrom } from '../text/dates.ts'
-import { datesOf, frontMatterMetadataOf } from '../text/front-matter-metadata.ts'
 import { convertHtml } from '../text/html-note.ts'
-import { entryPath, NotePaths, notebookPath, relativeLink } from '../text/note-paths.ts'
+import { entryPath, NotePaths, relativeLink } from '../text/note-paths.ts'
 import {
   asObject,
   asText,

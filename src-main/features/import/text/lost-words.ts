@@ -2,8 +2,8 @@
 import { decodeHTML } from 'entities'
 import type { HtmlElement, HtmlNode } from '../../../../src-shared/html/dom.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
+import { listed, warning } from '../../../core/note-files/reading/report-lines.ts'
 import type { ImportItem } from '../importer.ts'
-import { listed, warning } from '../rejected-file.ts'
 
 /** Shorter runs of ASCII are mostly the numbers of lists, which a conversion writes anew. */
 const word = /[\p{L}\p{N}]{3,}|(?![\0-\x7f])\p{L}+/gu

@@ -1,40 +1,11 @@
 import { createHash } from 'node:crypto'
-import { utf8Length, withinBytes } from '../../../../src-shared/base/utf8.ts'
+import { withinBytes } from '../../../../src-shared/base/utf8.ts'
 import { linkTo } from '../../../../src-shared/files/links.ts'
 import { escapeMarkdown, linkLabel } from '../../../../src-shared/html/escape.ts'
 import { pathFrom } from '../../../../src-shared/markdown/paths.ts'
 import { folderOf, joinPath, nameOf } from '../../../../src-shared/notes/file-path.ts'
+import { oneLine, stemBytesMax } from '../../../core/note-files/reading/notebook-path.ts'
 import type { SourceEntry } from '../importer.ts'
-
-/** These leave room for a number and an extension within the limits for a name and a path. */
-const stemBytesMax = 200
-const folderBytesMax = 760
-
-function oneLine(text: string): string {
-  return text.replace(/[\s\p{Cc}\p{Surrogate}\\]+/gu, ' ').trim()
-}
-
-/** A notebook from its levels, outermost first. */
-export function notebookPath(names: readonly string[]): string {
-  const levels = oneLine(names.map(oneLine).join('/')).split('/')
-  const valid = levels
-    .filter((name) => name.trim() !== '')
-    .map((name) => shortened(name.replace(/^\.+$/, '_'), stemBytesMax))
-  return shortened(valid.join('/'), folderBytesMax).replace(/^ +|[ /]+$/g, '')
-}
-
-function shortened(name: string, bytesMax: number): string {
-  return utf8Length(name) <= bytesMax ? name : `${withinBytes(name, bytesMax - 3)}…`
-}
-
-/** Whether `notebookPath` had to shorten this notebook's name. */
-export function isShortened(notebook: string): boolean {
-  const isCut = (name: string, bytesMax: number) =>
-    name.endsWith('…') && utf8Length(name) > bytesMax - 4
-  return (
-    isCut(notebook, folderBytesMax) || notebook.split('/').some((name) => isCut(name, stemBytesMax))
-  )
-}
 
 /** Gives each note of an export a path of its own, by which other notes can link to it. */
 export class NotePaths {

@@ -3,6 +3,12 @@ import iconv from 'iconv-lite'
 import { jsonIn } from '../../../../src-shared/base/json.ts'
 import { causeOf, sentences } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
+import {
+  convertedFrom,
+  decodeText,
+  wideEncodingOf,
+} from '../../../core/note-files/reading/encoding.ts'
+import { rejectedFile, warning } from '../../../core/note-files/reading/report-lines.ts'
 import { DiskFailed } from '../../../storage/disk/disk.ts'
 import {
   type ImportItem,
@@ -12,8 +18,6 @@ import {
   Unreadable,
 } from '../importer.ts'
 import { documentBytesMax } from '../limits.ts'
-import { rejectedFile, warning } from '../rejected-file.ts'
-import { convertedFrom, decodeText, wideEncodingOf } from './encoding.ts'
 
 /** Below this size, unpacking a whole file is faster than starting a stream. */
 const smallBytesMax = 256 * 1024

@@ -7,8 +7,14 @@ import { linksOf, type MarkdownLink } from '../../../../src-shared/markdown/link
 import { parseMarkdown } from '../../../../src-shared/markdown/parse.ts'
 import { joinedPath } from '../../../../src-shared/markdown/paths.ts'
 import { folderOf } from '../../../../src-shared/notes/file-path.ts'
-import type { ImportedNote, ImportItem } from '../importer.ts'
-import { listed, type Reason, rejectedFile, warning } from '../rejected-file.ts'
+import type { ImportedNote } from '../../../core/note-files/reading/imported-note.ts'
+import {
+  listed,
+  type Reason,
+  rejectedFile,
+  warning,
+} from '../../../core/note-files/reading/report-lines.ts'
+import type { ImportItem } from '../importer.ts'
 
 /** Replaces the destinations of links and pictures. `change` returns null to keep one. */
 export function relink(text: string, change: (link: MarkdownLink) => string | null): string {

@@ -1,6 +1,10 @@
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
-import { type NoteHistory, textAt, textsBefore } from '../../history/storage/note-history.ts'
+import {
+  type NoteHistory,
+  textAt,
+  textsBefore,
+} from '../../../storage/history-files/note-history.ts'
 import type { NewGroup } from './new-group.ts'
 
 /** For all fetches together, in ms, because the user's writes wait meanwhile. */

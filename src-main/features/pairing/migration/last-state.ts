@@ -2,26 +2,22 @@ import { assert } from '../../../../src-shared/base/assert.ts'
 import type { ClusterId, DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
 import type { NamedFile } from '../../../../src-shared/files/file.ts'
 import type { Replacement } from '../../../../src-shared/files/replacing.ts'
-import { openDocument } from '../../../../src-shared/notes/editing/opening.ts'
-import type { PendingNote } from '../../../../src-shared/notes/editing/pending.ts'
-import { applyEntry } from '../../../../src-shared/notes/replicated/apply-entry.ts'
-import type { LogPosition } from '../../../../src-shared/notes/replicated/chain.ts'
-import {
-  loadedNote,
-  type NotesState,
-  putSeries,
-} from '../../../../src-shared/notes/replicated/state.ts'
 import type { Replica } from '../../../consensus/replica/replica.ts'
+import type { Attachments } from '../../../core/attachments/attachments.ts'
+import type { Addition } from '../../../core/attachments/carried/addition.ts'
 import type { LocalMember } from '../../../core/cluster/local-member.ts'
-import type { Documents } from '../../../core/notes/editing/documents.ts'
+import type { Documents } from '../../../core/notes/documents/documents.ts'
 import type { StateMachine } from '../../../core/state/machine.ts'
 import type { TextEviction } from '../../../core/state/text-eviction.ts'
+import { openDocument } from '../../../logic/edits/opening.ts'
+import type { PendingNote } from '../../../logic/edits/pending.ts'
+import { applyEntry } from '../../../logic/replicated/apply-entry.ts'
+import type { LogPosition } from '../../../logic/replicated/chain.ts'
+import { loadedNote, type NotesState, putSeries } from '../../../logic/replicated/state.ts'
 import type { Identity } from '../../../network/identity/identity.ts'
-import type { Attachments } from '../../attachments/attachments.ts'
-import type { Addition } from '../../attachments/carried/addition.ts'
-import type { HistoryFrame } from '../../history/storage/frames.ts'
-import type { History } from '../../history/storage/history.ts'
-import { LogTail } from '../../history/storage/log-tail.ts'
+import type { HistoryFrame } from '../../../storage/history-files/frames.ts'
+import type { History } from '../../../storage/history-files/history.ts'
+import { LogTail } from '../../../storage/history-files/log-tail.ts'
 
 /** The membership that is being replaced. */
 export interface OldGroup {

@@ -1,17 +1,17 @@
 /** The versions of a note in the old membership, as a sequence of changes that another group can apply. */
-import { diff } from '../../../../src-shared/notes/editing/diff.ts'
-import type { NoteDraft } from '../../../../src-shared/notes/editing/draft.ts'
-import type { AuthorOf } from '../../../../src-shared/notes/editing/parcels/authors.ts'
-import { authoredCommands } from '../../../../src-shared/notes/editing/parcels/handover.ts'
-import type { PendingNote } from '../../../../src-shared/notes/editing/pending.ts'
-import { resolvedBy } from '../../../../src-shared/notes/editing/resolving.ts'
-import { spliceAll } from '../../../../src-shared/notes/editing/text.ts'
+import { diff } from '../../../../src-shared/merging/diff.ts'
 import type { MergedFrom } from '../../../../src-shared/notes/replicated/command.ts'
 import type { ConflictRecord, Note } from '../../../../src-shared/notes/replicated/note.ts'
 import { type Changes, replacing } from '../../../../src-shared/notes/replicated/splice.ts'
-import { type Author, Authors } from '../../history/storage/authors.ts'
-import type { HistoryFrame, StepFrame } from '../../history/storage/frames.ts'
-import { historyOf, type NoteHistory, textAt } from '../../history/storage/note-history.ts'
+import type { NoteDraft } from '../../../logic/edits/draft.ts'
+import type { AuthorOf } from '../../../logic/edits/parcels/authors.ts'
+import { authoredCommands } from '../../../logic/edits/parcels/handover.ts'
+import type { PendingNote } from '../../../logic/edits/pending.ts'
+import { resolvedBy } from '../../../logic/edits/resolving.ts'
+import { spliceAll } from '../../../logic/edits/text.ts'
+import { type Author, Authors } from '../../../storage/history-files/authors.ts'
+import type { HistoryFrame, StepFrame } from '../../../storage/history-files/frames.ts'
+import { historyOf, type NoteHistory, textAt } from '../../../storage/history-files/note-history.ts'
 
 export interface LocalVersion {
   /** Its number in the old group. */

@@ -1,13 +1,10 @@
 /** Migrates what is not text to another group: titles, tags and fields, and permanent deletions. */
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import { draftOfDocument } from '../../../../src-shared/notes/editing/document.ts'
-import {
-  applyMetadataEdit,
-  type MetadataEdit,
-} from '../../../../src-shared/notes/editing/metadata-edits.ts'
 import { notebookOfPath } from '../../../../src-shared/notes/file-names.ts'
-import { loadedNote } from '../../../../src-shared/notes/replicated/state.ts'
-import { authorField } from '../../history/storage/authors.ts'
+import { draftOfDocument } from '../../../logic/edits/document.ts'
+import { applyMetadataEdit, type MetadataEdit } from '../../../logic/edits/metadata-edits.ts'
+import { loadedNote } from '../../../logic/replicated/state.ts'
+import { authorField } from '../../../storage/history-files/authors.ts'
 import type { MigratedNote, Sides } from './migrate-history.ts'
 import type { NewGroup } from './new-group.ts'
 

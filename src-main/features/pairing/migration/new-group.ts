@@ -1,12 +1,11 @@
 import type { Clock } from '../../../../src-shared/base/clock.ts'
-import type { DeviceId } from '../../../../src-shared/base/ids.ts'
-import type { Documents } from '../../../core/notes/editing/documents.ts'
+import type { DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
+import type { Attachments } from '../../../core/attachments/attachments.ts'
+import type { Documents } from '../../../core/notes/documents/documents.ts'
 import type { StateMachine } from '../../../core/state/machine.ts'
 import type { TextEviction } from '../../../core/state/text-eviction.ts'
 import type { Identity } from '../../../network/identity/identity.ts'
-import type { Attachments } from '../../attachments/attachments.ts'
-import type { HistoryFetcher } from '../../history/history-fetcher.ts'
-import type { History } from '../../history/storage/history.ts'
+import type { History } from '../../../storage/history-files/history.ts'
 
 /** The membership that the notes are carried into. */
 export interface NewGroup {
@@ -18,5 +17,6 @@ export interface NewGroup {
   readonly texts: Pick<TextEviction, 'note' | 'load' | 'loadAll'>
   readonly attachments: Pick<Attachments, 'naming' | 'records'>
   readonly history: Pick<History, 'read' | 'commands'>
-  readonly fetcher: Pick<HistoryFetcher, 'fetch'>
+  /** Fetches a note's history from the other devices. True: it is complete. */
+  readonly fetcher: { fetch(id: NoteId): Promise<boolean> }
 }

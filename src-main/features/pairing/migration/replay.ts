@@ -1,11 +1,6 @@
 /** Turns the versions of a note into commands for another group. They are ordinary commands, which every release applies. */
 import type { DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
-import { diff } from '../../../../src-shared/notes/editing/diff.ts'
-import type { NoteDraft } from '../../../../src-shared/notes/editing/draft.ts'
-import { openDocument } from '../../../../src-shared/notes/editing/opening.ts'
-import type { PendingNote } from '../../../../src-shared/notes/editing/pending.ts'
-import { mapOver, withCommands } from '../../../../src-shared/notes/editing/queue.ts'
-import { spliceAll } from '../../../../src-shared/notes/editing/text.ts'
+import { diff } from '../../../../src-shared/merging/diff.ts'
 import type {
   ChangeNote,
   MergedFrom,
@@ -16,8 +11,13 @@ import { withField } from '../../../../src-shared/notes/replicated/field-map.ts'
 import { tagsMax } from '../../../../src-shared/notes/replicated/limits.ts'
 import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
 import { isIdle } from '../../../../src-shared/notes/replicated/splice.ts'
-import { authorField, authorValue } from '../../history/storage/authors.ts'
-import { type NoteHistory, textAt } from '../../history/storage/note-history.ts'
+import type { NoteDraft } from '../../../logic/edits/draft.ts'
+import { openDocument } from '../../../logic/edits/opening.ts'
+import type { PendingNote } from '../../../logic/edits/pending.ts'
+import { mapOver, withCommands } from '../../../logic/edits/queue.ts'
+import { spliceAll } from '../../../logic/edits/text.ts'
+import { authorField, authorValue } from '../../../storage/history-files/authors.ts'
+import { type NoteHistory, textAt } from '../../../storage/history-files/note-history.ts'
 import { type LocalNote, type LocalVersion, textOfVersions } from './local-versions.ts'
 
 /** The note, and this device's id in the new group. */

@@ -4,7 +4,7 @@
  */
 import type { Outcome } from '../../../../src-shared/base/outcome.ts'
 import type { FileText } from '../../../../src-shared/ipc/files.ts'
-import { mergeBase } from '../../../../src-shared/notes/editing/merging/bases/merge-base.ts'
+import { mergeBase } from '../../../../src-shared/merging/bases/merge-base.ts'
 import { createStore, type Readable } from '../../../ui/store.ts'
 
 /** How long a change waits for the next one, in ms. */

@@ -9,7 +9,7 @@ import {
 import { replaceFile } from '../../../../src-main/storage/disk/durable.ts'
 import type { MemberRecord } from '../../../../src-shared/members/member.ts'
 import { applied, Household, textOf, until, value, wait } from '../../../app/support/devices.ts'
-import { ManualClock } from '../../../network/net/manual-clock.ts'
+import { ManualClock } from '../../../network/transport/manual-clock.ts'
 import { LyingDisk } from '../../../support/lying-disk.ts'
 import { quiet } from '../../../support/replica-world.ts'
 import { testWithLoopbackAddresses } from '../../../support/skipping.ts'

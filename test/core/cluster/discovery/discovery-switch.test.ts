@@ -4,7 +4,7 @@ import {
   searchMs,
   warmUpMs,
 } from '../../../../src-main/core/cluster/discovery/discovery-switch.ts'
-import { ManualClock } from '../../../network/net/manual-clock.ts'
+import { ManualClock } from '../../../network/transport/manual-clock.ts'
 
 function setUp() {
   const clock = new ManualClock()

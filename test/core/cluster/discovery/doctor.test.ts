@@ -5,7 +5,7 @@ import {
   doctorReport,
   type MemberInfo,
 } from '../../../../src-main/core/cluster/discovery/doctor.ts'
-import type { Probed } from '../../../../src-main/network/net/probe.ts'
+import type { Probed } from '../../../../src-main/network/transport/probe.ts'
 
 const well: DoctorInput = {
   at: '2026-05-01T10:00:00.000Z',

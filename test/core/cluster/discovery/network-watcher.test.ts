@@ -3,7 +3,7 @@ import {
   pollMs,
   watchNetworks,
 } from '../../../../src-main/core/cluster/discovery/network-watcher.ts'
-import { ManualClock } from '../../../network/net/manual-clock.ts'
+import { ManualClock } from '../../../network/transport/manual-clock.ts'
 
 function scene() {
   const clock = new ManualClock()

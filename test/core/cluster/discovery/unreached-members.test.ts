@@ -4,7 +4,7 @@ import {
   unreachableMs,
   unreachablePollMs,
 } from '../../../../src-main/core/cluster/discovery/unreached-members.ts'
-import { ManualClock } from '../../../network/net/manual-clock.ts'
+import { ManualClock } from '../../../network/transport/manual-clock.ts'
 
 function scene() {
   const clock = new ManualClock()

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { Holders } from '../../../../src-main/core/attachments/holders.ts'
 import {
   ConfirmedFile,
   confirmedEveryMs,
@@ -11,11 +12,10 @@ import {
   type ConfirmedMemoryPorts,
 } from '../../../../src-main/core/cluster/replication/confirmed-memory.ts'
 import { ReplicationStatus } from '../../../../src-main/core/cluster/replication/replication-status.ts'
-import { Holders } from '../../../../src-main/features/attachments/holders.ts'
-import { Peers } from '../../../../src-main/network/net/peer-requests.ts'
+import { Peers } from '../../../../src-main/network/transport/peer-requests.ts'
 import { replaceFile } from '../../../../src-main/storage/disk/durable.ts'
 import { fail } from '../../../../src-shared/base/outcome.ts'
-import { ManualClock } from '../../../network/net/manual-clock.ts'
+import { ManualClock } from '../../../network/transport/manual-clock.ts'
 import { LyingDisk } from '../../../support/lying-disk.ts'
 
 const seen = '2026-11-20T11:00:00.000Z'

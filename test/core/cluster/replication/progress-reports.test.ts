@@ -3,7 +3,7 @@ import { commitFlushTicks } from '../../../../src-main/consensus/replica/log-wri
 import { NotesByIndex } from '../../../../src-main/core/cluster/replication/notes-by-index.ts'
 import { ProgressReports } from '../../../../src-main/core/cluster/replication/progress-reports.ts'
 import { ReplicationStatus } from '../../../../src-main/core/cluster/replication/replication-status.ts'
-import type { StatusTable } from '../../../../src-main/network/net/member-messages.ts'
+import type { StatusTable } from '../../../../src-main/network/transport/member-messages.ts'
 import { ReplicaWorld } from '../../../support/replica-world.ts'
 
 test('a new leader does not report entries that are not yet on its disk', async () => {

@@ -5,11 +5,11 @@ import {
   PresenceExchange,
   presenceGapMs,
   presenceRequest,
-} from '../../../../src-main/core/notes/editing/presence.ts'
-import { Peers } from '../../../../src-main/network/net/peer-requests.ts'
+} from '../../../../src-main/core/notes/documents/presence.ts'
+import { Peers } from '../../../../src-main/network/transport/peer-requests.ts'
 import { fail } from '../../../../src-shared/base/outcome.ts'
 import { turns } from '../../../app/support/desk.ts'
-import { ManualClock } from '../../../network/net/manual-clock.ts'
+import { ManualClock } from '../../../network/transport/manual-clock.ts'
 import type { Device } from '../../../sim/carrying/device.ts'
 import { blank, id, now, Stage } from './stage.ts'
 

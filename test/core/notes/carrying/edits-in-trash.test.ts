@@ -4,11 +4,11 @@ import {
   withMetadataEdits,
   withTrashRecord,
 } from '../../../../src-main/core/notes/writes/metadata-edit.ts'
+import { draftOfDocument } from '../../../../src-main/logic/edits/document.ts'
+import type { MetadataEdit } from '../../../../src-main/logic/edits/metadata-edits.ts'
+import { isDraftEditedInTrash } from '../../../../src-main/logic/edits/trash-draft.ts'
+import { loadedNote } from '../../../../src-main/logic/replicated/state.ts'
 import { isEditedInTrash, trashedAsField } from '../../../../src-shared/notes/edited-in-trash.ts'
-import { draftOfDocument } from '../../../../src-shared/notes/editing/document.ts'
-import type { MetadataEdit } from '../../../../src-shared/notes/editing/metadata-edits.ts'
-import { isDraftEditedInTrash } from '../../../../src-shared/notes/editing/trash-draft.ts'
-import { loadedNote } from '../../../../src-shared/notes/replicated/state.ts'
 import type { Device } from '../../../sim/carrying/device.ts'
 import { id, now, Stage } from './stage.ts'
 

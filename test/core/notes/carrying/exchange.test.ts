@@ -8,7 +8,7 @@ import {
   shipmentsLengthMax,
 } from '../../../../src-main/core/notes/carrying/parcel-sender.ts'
 import { sealWaitMsMax } from '../../../../src-main/core/notes/carrying/seal-times.ts'
-import { frameBytesMax } from '../../../../src-main/network/net/limits.ts'
+import { frameBytesMax } from '../../../../src-main/network/transport/limits.ts'
 import { blank, id, now, Stage } from './stage.ts'
 
 test('a long text travels in parts that fit a frame, and later edits travel without it', async () => {

@@ -1,14 +1,14 @@
 /** [G10] The way by which two edits meet changes neither the text nor the conflicts. `SEED` and `RUNS` choose the generated cases. */
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { merge } from '../../../../src-shared/notes/editing/merging/merge.ts'
-import { entries } from '../../../shared/notes/merging/entries.ts'
-import { everyday } from '../../../shared/notes/merging/everyday.ts'
-import { humanCase, inventedWords } from '../../../shared/notes/merging/human-edits.ts'
-import { lists } from '../../../shared/notes/merging/lists.ts'
-import { markup } from '../../../shared/notes/merging/markup.ts'
-import { splits } from '../../../shared/notes/merging/splits.ts'
-import { tables } from '../../../shared/notes/merging/tables.ts'
+import { merge } from '../../../../src-shared/merging/merge.ts'
+import { entries } from '../../../shared/merging/entries.ts'
+import { everyday } from '../../../shared/merging/everyday.ts'
+import { humanCase, inventedWords } from '../../../shared/merging/human-edits.ts'
+import { lists } from '../../../shared/merging/lists.ts'
+import { markup } from '../../../shared/merging/markup.ts'
+import { splits } from '../../../shared/merging/splits.ts'
+import { tables } from '../../../shared/merging/tables.ts'
 import { Dice } from '../../../sim/editing/dice.ts'
 import { type Edits, ways } from './ways.ts'
 
@@ -58,7 +58,7 @@ test('an item that both added and one then deletes', () => {
 })
 
 test('the cases of cases.json', () => {
-  const file = new URL('../../../shared/notes/merging/cases.json', import.meta.url)
+  const file = new URL('../../../shared/merging/cases.json', import.meta.url)
   const { cases } = JSON.parse(readFileSync(file, 'utf8'))
   return expectOneResult(cases.map(({ base, a, b }) => ({ base, first: a, second: b })))
 })

@@ -1,7 +1,7 @@
 /** Permanent deletions that meet pending edits, with and without parcels. */
 import { describe, expect, test } from 'vitest'
-import { rescueIdOf } from '../../../../src-shared/notes/editing/parcels/rescue.ts'
-import { encodeRename } from '../../../../src-shared/notes/replicated/command-codec.ts'
+import { rescueIdOf } from '../../../../src-main/logic/edits/parcels/rescue.ts'
+import { encodeRename } from '../../../../src-main/logic/replicated/command-codec.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
 import type { Device } from '../../../sim/carrying/device.ts'
 import { LyingDisk } from '../../../support/lying-disk.ts'

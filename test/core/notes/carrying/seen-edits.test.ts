@@ -1,7 +1,7 @@
 /** [G11] An edit that was made after seeing another one replaces it, and devices that hold the same edits show the same text. */
 import { expect, test } from 'vitest'
-import { diff } from '../../../../src-shared/notes/editing/diff.ts'
-import { resolve } from '../../../../src-shared/notes/editing/resolving.ts'
+import { resolve } from '../../../../src-main/logic/edits/resolving.ts'
+import { diff } from '../../../../src-shared/merging/diff.ts'
 import { id, parcelsOf, Stage } from './stage.ts'
 import { reviewsOf } from './ways.ts'
 

@@ -1,6 +1,6 @@
+import { loadedNote } from '../../../../src-main/logic/replicated/state.ts'
 import { fail } from '../../../../src-shared/base/outcome.ts'
-import { diff } from '../../../../src-shared/notes/editing/diff.ts'
-import { loadedNote } from '../../../../src-shared/notes/replicated/state.ts'
+import { diff } from '../../../../src-shared/merging/diff.ts'
 import { Device, type Surroundings } from '../../../sim/carrying/device.ts'
 import { GroupLog } from '../../../sim/carrying/group-log.ts'
 import { LyingDisk } from '../../../support/lying-disk.ts'

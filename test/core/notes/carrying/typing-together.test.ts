@@ -1,8 +1,8 @@
 /** Invariant: sentences that two people type at once, each at their own cursor, end whole and once, wherever they pause briefly. */
 import { expect, test } from 'vitest'
 import { linePauseMs } from '../../../../src-main/core/notes/carrying/typing.ts'
-import { mapPosition } from '../../../../src-shared/notes/editing/text.ts'
-import { missedSince } from '../../../../src-shared/notes/editing/window-steps.ts'
+import { mapPosition } from '../../../../src-main/logic/edits/text.ts'
+import { missedSince } from '../../../../src-main/logic/edits/window-steps.ts'
 import { replacing } from '../../../../src-shared/notes/replicated/splice.ts'
 import { Dice } from '../../../sim/editing/dice.ts'
 import { id, Stage } from './stage.ts'

@@ -1,9 +1,9 @@
 /** The ways by which two edits meet. Each plays many cases at once, one note for each. */
 import { textAt } from '../../../../src-main/core/notes/writes/based-edit.ts'
 import { remerged } from '../../../../src-main/features/history/remerge.ts'
-import { commonEnd, commonStart } from '../../../../src-shared/notes/editing/common-ends.ts'
-import { merge } from '../../../../src-shared/notes/editing/merging/merge.ts'
-import { loadedNote } from '../../../../src-shared/notes/replicated/state.ts'
+import { loadedNote } from '../../../../src-main/logic/replicated/state.ts'
+import { commonEnd, commonStart } from '../../../../src-shared/merging/common-ends.ts'
+import { merge } from '../../../../src-shared/merging/merge.ts'
 import { blank, now, Stage } from './stage.ts'
 
 export interface Edits {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { carriedCount, takesParcels } from '../../../../src-main/core/notes/carrying/holders.ts'
 import { outboxLines } from '../../../../src-main/entry/cli/device-lines.ts'
+import type { PendingNote } from '../../../../src-main/logic/edits/pending.ts'
 import { durabilityLabel, durabilitySentence } from '../../../../src-renderer/notes/badge.tsx'
-import type { PendingNote } from '../../../../src-shared/notes/editing/pending.ts'
 
 const names = new Map(Object.entries({ 2: 'Laptop', 3: 'Desktop', 4: 'NAS' }))
 const nameOf = (id: string) => names.get(id) ?? null

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { NotesByIndex } from '../../../../src-main/core/cluster/replication/notes-by-index.ts'
-import type { OpenNote } from '../../../../src-main/core/notes/editing/open-note.ts'
+import type { OpenNote } from '../../../../src-main/core/notes/documents/open-note.ts'
 import {
   DebouncedStatus,
   debounceMs,

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { LateArrivals } from '../../../../src-main/core/notes/renaming/late-arrivals.ts'
-import { newState } from '../../../../src-shared/notes/replicated/state.ts'
+import { newState } from '../../../../src-main/logic/replicated/state.ts'
 import { turns } from '../../../app/support/desk.ts'
-import { ManualClock } from '../../../network/net/manual-clock.ts'
+import { ManualClock } from '../../../network/transport/manual-clock.ts'
 
 /** Device 1 has renamed Work to Job at index 10; the test plays device 2. */
 function watching({ isLinked = true, aheadMs = 0 } = {}) {

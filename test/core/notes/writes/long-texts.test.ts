@@ -2,8 +2,8 @@
 
 import { expect, onTestFinished, test } from 'vitest'
 import { threadTriesMax } from '../../../../src-main/core/notes/writes/planned-edit.ts'
-import { noOffload, type Offload } from '../../../../src-shared/base/offload.ts'
-import { rebased } from '../../../../src-shared/notes/editing/rebase.ts'
+import { rebased } from '../../../../src-main/logic/edits/rebase.ts'
+import { noOffload, type Offload } from '../../../../src-main/logic/scheduling/offload.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
 import { splice } from '../../../../src-shared/notes/replicated/splice.ts'
 import { Desk, deskWithNote, turns } from '../../../app/support/desk.ts'

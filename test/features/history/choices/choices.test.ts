@@ -2,12 +2,12 @@
 import { expect, test } from 'vitest'
 import { withMerges } from '../../../../src-main/features/history/remerge.ts'
 import { reviewsOf, withChoice } from '../../../../src-main/features/history/reviews.ts'
-import { historyOf } from '../../../../src-main/features/history/storage/note-history.ts'
-import { noOffload } from '../../../../src-shared/base/offload.ts'
-import { advance } from '../../../../src-shared/notes/editing/advance.ts'
-import { diff } from '../../../../src-shared/notes/editing/diff.ts'
-import { Log, one, two } from '../../../shared/notes/commands.ts'
-import { Desk } from '../../../shared/notes/desk.ts'
+import { advance } from '../../../../src-main/logic/edits/advance.ts'
+import { noOffload } from '../../../../src-main/logic/scheduling/offload.ts'
+import { historyOf } from '../../../../src-main/storage/history-files/note-history.ts'
+import { diff } from '../../../../src-shared/merging/diff.ts'
+import { Desk } from '../../../logic/edits/desk.ts'
+import { Log, one, two } from '../../../logic/replicated/commands.ts'
 
 type Texts = readonly [base: string, mine: string, theirs: string]
 

@@ -7,7 +7,7 @@ import {
   putBack,
 } from '../../../../src-main/features/history/deleted/put-back.ts'
 import { wholeLineLengthMax } from '../../../../src-main/features/history/deleted/reinsertion.ts'
-import { createDocument } from '../../../../src-shared/notes/editing/opening.ts'
+import { createDocument } from '../../../../src-main/logic/edits/opening.ts'
 import { historyOfTexts, portsOf } from '../versions.ts'
 
 /** The text afterwards, and what was inserted; null if nothing is put back. */

@@ -4,12 +4,12 @@ import { Readable } from 'node:stream'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { ZipFile } from 'yazl'
-import { exportPaths } from '../../../../src-main/features/export/export-paths.ts'
-import { readManifest } from '../../../../src-main/features/export/manifest.ts'
+import { exportPaths } from '../../../../src-main/core/note-files/export-paths.ts'
+import { readManifest } from '../../../../src-main/core/note-files/manifest.ts'
 import {
   displayPathLengthMax,
   rejectedFile,
-} from '../../../../src-main/features/import/rejected-file.ts'
+} from '../../../../src-main/core/note-files/reading/report-lines.ts'
 import { isWellFormed } from '../../../../src-shared/base/utf8.ts'
 import { bytesOf, ImportBench } from '../../../app/support/import-bench.ts'
 import { missingData } from '../../../support/expected-skips.ts'

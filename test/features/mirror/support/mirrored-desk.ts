@@ -1,10 +1,10 @@
 /** A device with the real mirror, merge and outbox, on files in memory and in virtual time. Its group is itself; it has no attachments. */
 import { remerged } from '../../../../src-main/features/history/remerge.ts'
 import { MirrorApi } from '../../../../src-main/features/mirror/mirror-api.ts'
+import { draftOf } from '../../../../src-main/logic/edits/draft.ts'
+import { isRemoval, removedPassages } from '../../../../src-main/logic/edits/removal.ts'
 import { fail, ok } from '../../../../src-shared/base/outcome.ts'
 import { renamedField } from '../../../../src-shared/links/note-names.ts'
-import { draftOf } from '../../../../src-shared/notes/editing/draft.ts'
-import { isRemoval, removedPassages } from '../../../../src-shared/notes/editing/removal.ts'
 import { Desk, FakeLog } from '../../../app/support/desk.ts'
 import { value } from '../../../app/support/devices.ts'
 import { LyingDisk } from '../../../support/lying-disk.ts'

@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { parseExpression } from '../../../../src-main/logic/evaluator/expression.ts'
 import {
   type Condition,
   emptyCondition,
@@ -14,7 +15,6 @@ import {
   readFilters,
   writeFilters,
 } from '../../../../src-shared/views/editing/filter-tree.ts'
-import { parseExpression } from '../../../../src-shared/views/expression.ts'
 
 test.each([
   ['note.rating > 6', 'note.rating', 'greater', '6'],

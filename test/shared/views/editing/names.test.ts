@@ -1,13 +1,13 @@
 /** Renames and templates write names into bases. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { parseExpression } from '../../../../src-main/logic/evaluator/expression.ts'
+import { renamedInBase } from '../../../../src-main/logic/evaluator/renamed-names.ts'
 import { fillTemplate } from '../../../../src-shared/daily/templates.ts'
 import { baseFencesIn } from '../../../../src-shared/markdown/base-fences.ts'
 import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
 import { baseFenceEdits } from '../../../../src-shared/views/editing/base-texts.ts'
-import { renamedInBase } from '../../../../src-shared/views/editing/renamed-names.ts'
 import { readData } from '../../../../src-shared/views/editing/yaml-data.ts'
-import { parseExpression } from '../../../../src-shared/views/expression.ts'
 
 const renamed = (name: string) => (name === 'x' ? 'y' : name)
 

@@ -1,0 +1,193 @@
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import { fitsInBytes } from '../../../src-shared/base/utf8.ts'
+import type {
+  FirstRow,
+  NewNote,
+  NoteEdit,
+  NoteSummary,
+  SearchResult,
+} from '../../../src-shared/ipc/contract.ts'
+import { toStoredFields } from '../../../src-shared/notes/fields.ts'
+import { bodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
+import type { ListNotes, NoteDetail, NotePage } from '../../core/notes/reading/note-list.ts'
+import { tooLarge } from '../../core/notes/writes/based-edit.ts'
+import { withPropertyTags } from '../../core/notes/writes/tag-edits.ts'
+import type { EditNote, PutText, Written } from '../../core/notes/writes/write-requests.ts'
+import type { Writes } from '../../core/notes/writes/writes.ts'
+import { type ApiError, noSuchNote, type Result } from '../../core/requests/errors.ts'
+import type { Wait } from '../../core/requests/wait.ts'
+import type { SearchRequest } from '../../core/search/search.ts'
+import { type SuggestionRequest, suggest } from '../../core/search/suggestion.ts'
+import type { FileApi } from '../../features/files/file-api.ts'
+import { namesTag, withInlineTags } from '../../features/links/inline-tags.ts'
+import { movesAmong, withLinksRepaired } from '../../features/links/renaming/moving.ts'
+import { sortedTags } from '../../logic/replicated/apply.ts'
+import { type EditingMember, loadText } from './notes-member.ts'
+
+/** How long a linearizable read waits for a majority, in ticks of 100 ms. */
+export const readTicks = 30
+
+export interface NotesPorts {
+  readonly clock: Clock
+  member(): Promise<EditingMember>
+  readonly files: FileApi
+  isStarting(): boolean
+}
+
+type Writing = Result<Written>
+
+/** The API for reading and writing current notes. */
+export class NotesApi {
+  readonly #ports: NotesPorts
+
+  constructor(ports: NotesPorts) {
+    this.#ports = ports
+  }
+
+  /** The top of the list, pinned notes first. */
+  async first(): Promise<readonly FirstRow[]> {
+    return (await this.#ports.member()).view.first()
+  }
+
+  /** A note's text with all saved edits, if requested while the device starts. Null afterwards, and for a trashed or missing note. */
+  async firstText(id: NoteId): Promise<string | null> {
+    if (!this.#ports.isStarting()) return null
+    const member = await this.#ports.member()
+    if ((await loadText(member, id)) !== null) return null
+    const detail = member.view.detail(id)
+    return detail === null || detail.summary.trashed ? null : (detail.draft ?? detail.body)
+  }
+
+  /** Every note there is, in the trash or not, newest first. */
+  async all(): Promise<readonly NoteSummary[]> {
+    const { view } = await this.#ports.member()
+    await view.warmCache()
+    return view.all()
+  }
+
+  /** The ids of `all`, in its order. */
+  async ids(): Promise<readonly NoteId[]> {
+    return (await this.#ports.member()).view.idsByAge()
+  }
+
+  /** As in `all`, for those of these notes that exist. */
+  async summaries(ids: readonly NoteId[]): Promise<readonly NoteSummary[]> {
+    return (await this.#ports.member()).view.displaySummaries(ids)
+  }
+
+  async list(request: ListNotes): Result<NotePage> {
+    const { view, links } = await this.#ports.member()
+    if (request.tag !== null || namesTag(request.query ?? '')) await links.index.read()
+    const page = await view.page(request)
+    if (!page.ok) return page
+    return ok({ ...page.value, notes: await withInlineTags(links, page.value.notes) })
+  }
+
+  async search(request: SearchRequest): Promise<SearchResult> {
+    const { view, links } = await this.#ports.member()
+    if (request.within?.kind === 'tag' || namesTag(request.query)) await links.index.read()
+    return view.search(request)
+  }
+
+  /** For a search without results: a near query that has some, or null. */
+  async suggest(request: SuggestionRequest): Promise<string | null> {
+    const { view } = await this.#ports.member()
+    return suggest(await view.searchIndex.candidates(), request, this.#ports.clock)
+  }
+
+  /** `linearizable` confirms the read with a majority, so that it includes every write committed before. */
+  async read(id: NoteId, request: { readonly linearizable: boolean }): Result<NoteDetail> {
+    const member = await this.#ports.member()
+    if (request.linearizable) {
+      const read = await member.replica.read(readTicks)
+      if (!read.ok) return fail(noMajority)
+    }
+    const unread = await loadText(member, id)
+    if (unread !== null) return fail(unread)
+    const detail = member.view.detail(id)
+    if (detail === null) return fail(noSuchNote)
+    const [summary = detail.summary] = await withInlineTags(member.links, [detail.summary])
+    return ok({
+      ...detail,
+      summary,
+      files: await this.#ports.files.of(id, detail.draft ?? detail.body),
+    })
+  }
+
+  async create(note: NewNote, wait: Wait): Writing {
+    const { id, title = null, tags = [], createdAt, updatedAt } = note
+    const body = withPropertyTags(note.body ?? '', tags)
+    if (!fitsInBytes(body, bodyBytesMax)) return fail(tooLarge)
+    const writes = await this.#writes()
+    // The default for `createdAt` must not be later than `updatedAt`.
+    const isOlder = updatedAt !== undefined && updatedAt < this.#ports.clock.wall()
+    const begun = createdAt ?? (isOlder ? updatedAt : undefined)
+    const metadata = {
+      title,
+      body,
+      tags: sortedTags(tags),
+      fields: toStoredFields(note),
+      origin: null,
+      ...(begun === undefined ? {} : { createdAt: begun }),
+      ...(updatedAt === undefined ? {} : { updatedAt }),
+    }
+    return id === undefined ? writes.create(metadata, wait) : writes.createOnce(metadata, wait, id)
+  }
+
+  /** Replaces the text: the difference to the text at `baseRev`, or to what the screen shows when it is null. */
+  async putText(id: NoteId, request: PutText, wait: Wait): Writing {
+    return this.#moving(id, request, wait, (writes, ms) => writes.putText(id, request, ms))
+  }
+
+  async appendText(id: NoteId, text: string, wait: Wait): Writing {
+    if (!fitsInBytes(text, bodyBytesMax)) return fail(tooLarge)
+    return (await this.#writes()).appendText(id, text, wait)
+  }
+
+  async edit(id: NoteId, request: EditNote, wait: Wait): Writing {
+    return this.#moving(id, request, wait, (writes, ms) => writes.edit(id, request, ms))
+  }
+
+  /** Tries every edit, and returns the first error. Resolves when all are saved here. */
+  async editAll(edits: readonly NoteEdit[]): Result<null> {
+    const member = await this.#ports.member()
+    const writes = member.writes()
+    let error: ApiError | undefined
+    const write = async () => {
+      const results = await Promise.all(
+        edits.map(({ id, ...edit }) => writes.edit(id, edit, { ms: 0 })),
+      )
+      error = results.find((result) => !result.ok)?.error
+      // The notes that did move need their links repaired.
+      return results.find((result) => result.ok) ?? results[0] ?? ok(null)
+    }
+    const written = await withLinksRepaired(member.links, movesAmong(member.links, edits), write)
+    return error === undefined ? written : fail(error)
+  }
+
+  /** A write that moves the note to another notebook repairs the links that this breaks. */
+  async #moving(
+    id: NoteId,
+    { notebook }: Pick<EditNote, 'notebook'>,
+    wait: Wait,
+    write: (writes: Writes, wait: Wait) => Writing,
+  ): Writing {
+    const member = await this.#ports.member()
+    const writes = member.writes()
+    const moves = movesAmong(member.links, [{ id, notebook }])
+    if (moves.length === 0) return write(writes, wait)
+    const moved = await withLinksRepaired(member.links, moves, () => write(writes, { ms: 0 }))
+    return moved.ok ? writes.change(id, ok, wait) : moved
+  }
+
+  async #writes(): Promise<Writes> {
+    return (await this.#ports.member()).writes()
+  }
+}
+
+const noMajority: ApiError = {
+  kind: 'unavailable',
+  message: 'Not enough devices are online to confirm that this is the latest version.',
+}

@@ -1,0 +1,30 @@
+/** What the status says of edits that pass directly between devices. */
+import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import { majority } from '../../../core/cluster/status-sentence.ts'
+import { carriedCount, takesParcels } from '../../../core/notes/carrying/holders.ts'
+import { currentMembers } from '../../../logic/replicated/members/table.ts'
+import type { StatusParts } from './status-parts.ts'
+
+/** This device and the connected ones that exchange edits with it. None while a majority is online, even during an election. */
+export function sharingIds({ self, selfId, roster }: StatusParts): readonly DeviceId[] {
+  if (self.leaderId !== null || self.writeBlocker() !== null) return []
+  const members = roster.members()
+  const voters = members.filter(({ role }) => role === 'voter')
+  const present = voters.filter(({ isSelf, online }) => isSelf || online === true)
+  if (present.length >= majority(voters.length)) return []
+  const partners = members.filter(({ id, isSelf }) => !isSelf && takesParcels(roster.versionOf(id)))
+  return partners.length === 0 ? [] : [selfId, ...partners.map(({ id }) => id)]
+}
+
+/** How many of the pending edits another member holds too. */
+export function carriedOf({
+  machine,
+  proposer,
+  selfId,
+}: Pick<StatusParts, 'machine' | 'proposer' | 'selfId'>): number {
+  const ids = currentMembers(machine.state.members).map(({ id }) => id)
+  const others = ids.filter((id) => id !== selfId)
+  let count = 0
+  for (const { document } of proposer.pending) count += carriedCount(document.pending, others)
+  return count
+}

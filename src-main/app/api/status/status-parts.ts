@@ -1,0 +1,47 @@
+import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import type { Replica } from '../../../consensus/replica/replica.ts'
+import type { Attachments } from '../../../core/attachments/attachments.ts'
+import type { Arrivals } from '../../../core/cluster/arrivals.ts'
+import type { ChosenVoters } from '../../../core/cluster/chosen-voters.ts'
+import type { LocalMember } from '../../../core/cluster/local-member.ts'
+import type { OutdatedMembers } from '../../../core/cluster/outdated-members.ts'
+import type { ConfirmedMemory } from '../../../core/cluster/replication/confirmed-memory.ts'
+import type { NotesByIndex } from '../../../core/cluster/replication/notes-by-index.ts'
+import type { ProgressReports } from '../../../core/cluster/replication/progress-reports.ts'
+import type { ReplicationStatus } from '../../../core/cluster/replication/replication-status.ts'
+import type { Roster } from '../../../core/cluster/roster.ts'
+import type { Recovery } from '../../../core/data-dir/recover.ts'
+import type { KeptNotes } from '../../../core/notes/documents/kept-notes.ts'
+import type { Proposer } from '../../../core/notes/documents/proposer.ts'
+import type { DebouncedStatus } from '../../../core/notes/reading/debounced-status.ts'
+import type { NotesView } from '../../../core/notes/reading/notes-view.ts'
+import type { StateMachine } from '../../../core/state/machine.ts'
+import type { StateComparison } from '../../../core/state/state-comparison.ts'
+import type { Identity } from '../../../network/identity/identity.ts'
+import type { PeerNetwork } from '../../../network/transport/peer-network.ts'
+
+/** What the status reads of a membership. */
+export interface StatusParts {
+  readonly selfId: DeviceId
+  readonly identity: Identity
+  readonly self: LocalMember
+  readonly files: Pick<Recovery, 'storage' | 'store'>
+  readonly machine: Pick<StateMachine, 'state' | 'index'>
+  readonly replica: Pick<Replica, 'basicStatus' | 'confState'>
+  readonly network: Pick<PeerNetwork, 'addressesOf'>
+  readonly confirmed: Pick<ConfirmedMemory, 'lastSeen'>
+  readonly roster: Roster
+  readonly arrivals: Pick<Arrivals, 'joining'>
+  readonly chosenVoters: Pick<ChosenVoters, 'chosenAt'>
+  readonly replication: Pick<ReplicationStatus, 'held'>
+  readonly progress: Pick<ProgressReports, 'holdsAll' | 'heldOnlyHere'>
+  readonly byIndex: Pick<NotesByIndex, 'total' | 'heldAt'>
+  readonly outdatedMembers: Pick<OutdatedMembers, 'has'>
+  readonly comparison: Pick<StateComparison, 'last'>
+  readonly proposer: Pick<Proposer, 'sizes' | 'pending'>
+  readonly debounced: Pick<DebouncedStatus, 'waiting' | 'index'>
+  readonly keptNotes: Pick<KeptNotes, 'all'>
+  readonly view: Pick<NotesView, 'total'>
+  readonly attachments: Attachments
+  notices(): readonly string[]
+}

@@ -1,0 +1,269 @@
+import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import { addressOf } from '../../../../src-shared/files/file.ts'
+import { type Text, textField } from '../../../../src-shared/i18n/fields.ts'
+import { msg } from '../../../../src-shared/i18n/translate.ts'
+import type { Consequences } from '../../../../src-shared/ipc/devices.ts'
+import type {
+  DeviceRole,
+  Diagnostics,
+  DisplayStatus,
+  MemberStatus,
+  Status,
+} from '../../../../src-shared/ipc/status.ts'
+import { failureText } from '../../../core/cluster/failure.ts'
+import { removalConsequences } from '../../../core/cluster/removal.ts'
+import { type GroupView, sentence } from '../../../core/cluster/status-sentence.ts'
+import { votingOf } from '../../../core/cluster/voting.ts'
+import type { Parent } from '../../../core/data-dir/parent-file.ts'
+import { type UpgradeNotice, upgradeMessage } from '../../../features/upgrade/upgrade-notice.ts'
+import {
+  currentMembers,
+  sortedMembers,
+  voterLimitOf,
+} from '../../../logic/replicated/members/table.ts'
+import { cleanName } from '../../../network/identity/name.ts'
+import { diagnosticLines, diagnosticsOf } from './diagnostics.ts'
+import { carriedOf, sharingIds } from './sharing.ts'
+import type { StatusParts } from './status-parts.ts'
+
+export interface StatusInput {
+  readonly member: StatusParts
+  readonly name: string
+  readonly version: string
+  /** "HOST:PORT" of our peer listener. */
+  readonly peerAddress: string
+  readonly dataDir: string
+  readonly parent: Parent | null
+  readonly caution: Text | null
+  readonly loss: Text | null
+  readonly upgrade?: UpgradeNotice | null
+  /** This device is being added to another group. */
+  readonly isJoining?: boolean
+  /** Whether the member is running but unreachable. */
+  isUnreachable(id: DeviceId): boolean
+}
+
+/** What a membership tells about itself. */
+export interface Reports {
+  status(device: Omit<StatusInput, 'member'>): Status
+  groupView(isUnreachable: StatusInput['isUnreachable']): GroupView
+  /** The consequences of removing this member. */
+  removal(id: DeviceId): Consequences
+}
+
+export function createReports(member: StatusParts): Reports {
+  const pending = () => member.proposer.sizes.commands
+  return {
+    status: (device) => statusOf({ ...device, member }),
+    groupView: (isUnreachable) => groupView({ member, isUnreachable }, pending()),
+    removal: (id) =>
+      removalConsequences({
+        members: member.roster.members(),
+        targetId: id,
+        leaderId: member.self.leaderId,
+        heldNowhereElse: id === member.selfId ? member.progress.heldOnlyHere() : 0,
+        pending: id === member.selfId ? pending() - carriedOf(member) : 0,
+        filesNowhereElse: member.attachments.onlyOn(id),
+      }),
+  }
+}
+
+/** The group's status for a window. Unknown numbers are null, never estimated. */
+function statusOf(input: StatusInput): Status {
+  const { member, name, version, caution, loss } = input
+  const { replacements } = member.attachments.naming
+  const waiting = replacements.latest.map((file) => ({
+    path: addressOf(file),
+    reason: replacements.reasonFor(file),
+  }))
+  const basic = member.replica.basicStatus()
+  const { commands, oldest } = member.proposer.sizes
+  const carried = carriedOf(member)
+  const failure = failureText(member.self.failure)
+  const diagnostics = diagnosticsOf(member)
+  const { hardState } = basic ?? { hardState: { term: 0, commit: member.machine.index } }
+  return {
+    device: { id: member.selfId, name, role: roleOf(member) },
+    cluster: {
+      id: member.identity.clusterId,
+      term: hardState.term,
+      leaderId: member.self.leaderId,
+      commitIndex: hardState.commit,
+      appliedIndex: member.machine.index,
+    },
+    members: memberStatuses(input),
+    voting: votingStatus(member),
+    notes: { total: member.view.total },
+    outbox: { pending: commands, ...(carried > 0 && { carried }), oldest },
+    ...textField('trouble', failure),
+    ...textField('caution', caution),
+    ...textField('loss', loss),
+    ...(input.upgrade ? textField('upgrade', upgradeMessage(input.upgrade)) : {}),
+    ...(waiting.length > 0 && {
+      replacements: waiting.map(({ path, reason }) => ({ path, ...textField('reason', reason) })),
+    }),
+    keptNotes: member.keptNotes.all,
+    ...textField('sentence', sentence(groupView(input, commands))),
+    steady: displayStatusOf(input),
+    version,
+    details: detailsOf(input, hardState, diagnostics),
+    diagnostics,
+  }
+}
+
+function votingStatus({ roster, machine, chosenVoters }: StatusParts): Status['voting'] {
+  const members = roster.members().map((each) => ({
+    ...each,
+    hours: roster.hoursOf(each.id),
+    isChosen: chosenVoters.chosenAt(each.id) !== undefined,
+  }))
+  return votingOf(members, voterLimitOf(machine.state.members)?.maxVoters ?? null)
+}
+
+type GroupInput = Pick<StatusInput, 'member' | 'isUnreachable' | 'isJoining'>
+
+function joiningOf({ member, isJoining }: GroupInput): readonly DeviceId[] {
+  return [...member.arrivals.joining, ...(isJoining ? [member.selfId] : [])]
+}
+
+function displayStatusOf(input: GroupInput): DisplayStatus {
+  const { member } = input
+  const { debounced, progress } = member
+  const isWaiting = debounced.waiting > 0
+  const view = groupView(input, member.self.isRemoved ? member.proposer.sizes.commands : 0)
+  const members = view.members.map((each) => {
+    const holdsAll = each.holdsAll === null ? null : progress.holdsAll(each.id, debounced.index)
+    return { ...each, holdsAll }
+  })
+  return {
+    ...textField('sentence', sentence({ ...view, members, isWaiting })),
+    isWaiting,
+    whole: members.filter(({ holdsAll }) => holdsAll === true).map(({ id }) => id),
+  }
+}
+
+function groupView(input: GroupInput, pending: number): GroupView {
+  const { member, isUnreachable } = input
+  const joining = joiningOf(input)
+  const sharing = sharingIds(member)
+  const away = member.roster.memberIds().filter((id) => member.roster.isOnline(id) === false)
+  const by = member.self.removal?.by ?? null
+  const byName = by === null ? null : (member.machine.state.members.get(by)?.name ?? null)
+  return {
+    members: member.roster.members().map((each) => ({
+      ...each,
+      isFenced: member.outdatedMembers.has(each.id),
+      isUnreachable: isUnreachable(each.id),
+      isJoining: joining.includes(each.id),
+      isSharing: sharing.includes(each.id),
+      lacksFiles: away.includes(each.id) && member.attachments.holders.isLacking(each.id),
+      awayHours: member.roster.awayHours(each.id),
+    })),
+    leaderId: member.self.leaderId,
+    isFileReplicating: member.attachments.isReplicating(away),
+    fileBlocker: member.attachments.naming.replacements.blocker,
+    isFileInDoubt: member.attachments.isInDoubt,
+    pending,
+    carried: pending > 0 ? carriedOf(member) : 0,
+    failure: failureText(member.self.failure),
+    removed: member.self.isRemoved ? { by: byName, hasLeft: by === member.selfId } : null,
+  }
+}
+
+function roleOf(member: StatusParts): DeviceRole {
+  if (member.self.isRemoved) return 'removed'
+  const self = BigInt(member.selfId)
+  const { voters, votersOutgoing } = member.replica.confState
+  if (!voters.includes(self) && !votersOutgoing.includes(self)) return 'learner'
+  switch (member.replica.basicStatus()?.softState.raftState) {
+    case 'StateLeader':
+      return 'leader'
+    case 'StateCandidate':
+      return 'candidate'
+    case 'StatePreCandidate':
+      return 'precandidate'
+    default:
+      return 'follower'
+  }
+}
+
+/** Everybody who is or was in the group, by id. */
+function memberStatuses(input: StatusInput): readonly MemberStatus[] {
+  const { member, isUnreachable } = input
+  const { roster, replication, network, selfId } = member
+  const { leaderId } = member.self
+  const joining = joiningOf(input)
+  const sharing = sharingIds(member)
+  const learners = new Set(member.replica.confState.learners.map(String))
+  return sortedMembers(member.machine.state.members).map((record) => {
+    const { id, name, removedAt } = record
+    const isSelf = id === selfId
+    const matchIndex = replication.held(id) ?? (isSelf ? member.machine.index : null)
+    const knownAddresses = network.addressesOf(id)
+    const version = isSelf ? input.version : roster.versionOf(id)
+    return {
+      id,
+      name: cleanName(name),
+      role: learners.has(id) ? 'learner' : 'voter',
+      online: removedAt === null ? roster.isOnline(id) : null,
+      matchIndex: removedAt === null ? matchIndex : null,
+      holds: removedAt === null ? heldNotesOf(member, isSelf, matchIndex) : null,
+      isLeader: id === leaderId,
+      isSelf,
+      removed: removedAt !== null,
+      ...(isUnreachable(id) ? { isApart: true } : {}),
+      ...(joining.includes(id) ? { isJoining: true } : {}),
+      ...(sharing.includes(id) ? { isSharing: true } : {}),
+      addresses: knownAddresses.length > 0 ? knownAddresses : roster.addressesOf(id),
+      lastSeen: member.confirmed.lastSeen(id),
+      ...(version === null ? {} : { version }),
+    }
+  })
+}
+
+function heldNotesOf(
+  member: StatusParts,
+  isSelf: boolean,
+  matchIndex: number | null,
+): number | null {
+  if (isSelf) return member.byIndex.total
+  return matchIndex === null ? null : member.byIndex.heldAt(matchIndex)
+}
+
+/** The command format that each member reads; shows which member holds back a newer one. */
+function formatsOf({ machine }: StatusParts): string {
+  const members = currentMembers(machine.state.members)
+  return members.map(({ name, reads }) => `${name} ${reads ?? 1}`).join(', ')
+}
+
+function detailsOf(
+  { member, version, peerAddress, dataDir, parent }: StatusInput,
+  { term, commit }: { readonly term: number; readonly commit: number },
+  diagnostics: Diagnostics,
+): Status['details'] {
+  const { identity, machine, replica } = member
+  const { voters, learners } = replica.confState
+  const details: readonly [string, string][] = [
+    [msg('Version'), version],
+    [msg('Supported formats'), formatsOf(member)],
+    [msg('Format in use'), String(machine.state.format)],
+    [msg('Device ID'), identity.nodeId],
+    [msg('Group ID'), identity.clusterId],
+    [
+      msg('Recovered from'),
+      parent === null ? 'none' : `${parent.clusterId} at ${parent.index}, ${parent.at}`,
+    ],
+    [msg('Starts'), String(identity.bootCounter)],
+    [msg('Leader'), member.self.leaderId ?? 'none'],
+    [msg('Term'), String(term)],
+    [msg('Committed'), String(commit)],
+    [msg('Applied'), String(machine.index)],
+    ...diagnosticLines(diagnostics),
+    [msg('Voters'), voters.join(', ')],
+    [msg('Learners'), learners.join(', ') || 'none'],
+    [msg('Peer address'), peerAddress],
+    [msg('Data folder'), dataDir],
+    [msg('Notices'), member.notices().join(' ') || 'none'],
+  ]
+  return details.map(([label, value]) => ({ label, value }))
+}

@@ -1,0 +1,112 @@
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { userError } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
+import type { WindowId } from '../../../src-shared/ipc/contract.ts'
+import type { ImportReport, ImportRun } from '../../../src-shared/ipc/imports.ts'
+import { filesLinkedFrom } from '../../core/note-files/export-files.ts'
+import type { NoteSource } from '../../core/note-files/note-outlines.ts'
+import { exportedNotes, outlinesOf } from '../../core/note-files/note-outlines.ts'
+import type { ApiError } from '../../core/requests/errors.ts'
+import { type UploadChunk, Uploads } from '../../core/requests/uploads.ts'
+import type { TextEviction } from '../../core/state/text-eviction.ts'
+import { zipOfNotes } from '../../features/export/write-zip.ts'
+import type { ImportParts } from '../../features/import/apply/existing-notes.ts'
+import type { Importing } from '../../features/import/apply/import.ts'
+import type { Disk } from '../../storage/disk/disk.ts'
+
+/** A chunk of a zip or of an attachment. */
+export interface ImportChunk extends ImportRun, UploadChunk {
+  readonly confirmed?: boolean | undefined
+}
+
+type AttachedChunk = ImportChunk & { readonly path: string }
+
+/** What import and export need of the current membership. */
+export interface TransferParts extends ImportParts {
+  readonly source: NoteSource
+  readonly texts: Pick<TextEviction, 'note' | 'load'>
+}
+
+/** The API for import and export. */
+export class TransferApi {
+  readonly #parts: () => Promise<TransferParts>
+  readonly #disk: Disk
+  readonly #hasMirroredFile: (id: NoteId) => boolean
+  /** Zips that windows send in chunks. */
+  readonly zipUploads: Uploads<ImportChunk, ImportReport>
+  /** Attachments of an import that windows send in chunks. */
+  readonly attachmentUploads: Uploads<AttachedChunk, ImportReport>
+  #importing: Promise<Importing> | null = null
+
+  constructor(
+    parts: () => Promise<TransferParts>,
+    disk: Disk,
+    hasMirroredFile: (id: NoteId) => boolean,
+  ) {
+    this.#hasMirroredFile = hasMirroredFile
+    this.#parts = parts
+    this.#disk = disk
+    this.zipUploads = new Uploads({
+      consume: async (zip, { source, confirmed = false }, by) =>
+        (await this.importing()).upload(zip, { source, isConfirmed: confirmed }, by),
+      atOnceMax: 1,
+      aborted,
+    })
+    this.attachmentUploads = new Uploads({
+      consume: async (bytes, first, by) => (await this.importing()).attachment(first, bytes, by),
+      atOnceMax: 1,
+      aborted,
+    })
+  }
+
+  /** Loaded on first use, because the importers and their libraries would slow every start. */
+  importing(): Promise<Importing> {
+    this.#importing ??= import('../../features/import/apply/import.ts').then(
+      ({ Importing }) => new Importing(this.#parts, this.#disk, this.#hasMirroredFile),
+    )
+    return this.#importing
+  }
+
+  /** Streams a zip of the named notes, or of all outside the trash. */
+  async *exportZip(named: readonly NoteId[] | null = null): AsyncGenerator<Uint8Array> {
+    const { texts, source, attachments, clock } = await this.#parts()
+    const { out } = attachments
+    if (named === null) {
+      const { outlines, whole } = await outlinesOf(source, out.records, clock)
+      return yield* zipOfNotes(outlines, out, whole)
+    }
+    for (const id of named) await texts.load(id)
+    const notes = [...exportedNotes(source, named)]
+    yield* zipOfNotes(notes, { ...out, records: filesLinkedFrom(notes, out.records) })
+  }
+
+  /** The names of the files that `exportZip` would leave out now, because their bytes are not on this device. */
+  async missingFiles(named: readonly NoteId[] | null): Promise<readonly string[]> {
+    const { texts, source, attachments } = await this.#parts()
+    for (const id of named ?? []) await texts.load(id)
+    const { out } = attachments
+    const files =
+      named === null
+        ? [...out.records]
+        : filesLinkedFrom([...exportedNotes(source, named)], out.records)
+    const missing: string[] = []
+    for (const file of files) {
+      if (file.state === 'active' && !(await out.isHere(file))) missing.push(file.path)
+    }
+    return missing.sort()
+  }
+
+  windowClosed(window: WindowId): void {
+    this.zipUploads.windowClosed(window)
+    this.attachmentUploads.windowClosed(window)
+    void this.#importing?.then(({ staged }) => staged.windowClosed(window))
+  }
+}
+
+const aborted: ApiError = userError(
+  'not-now',
+  message(
+    'import.superseded',
+    'Another import started before this one was uploaded. Nothing was imported from it.',
+  ),
+)

@@ -1,0 +1,100 @@
+import { Worker } from 'node:worker_threads'
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import { sleep } from '../../../src-shared/base/time-slices.ts'
+import type { Log } from '../../consensus/replica/ports.ts'
+import { remerged } from '../../features/history/remerge.ts'
+import { advance } from '../../logic/edits/advance.ts'
+import { receive } from '../../logic/edits/parcels/carrying.ts'
+import { rebased, rebasedFile } from '../../logic/edits/rebase.ts'
+import type { Offload } from '../../logic/scheduling/offload.ts'
+import { type Parcel, packed, unpacked } from './packing.ts'
+import type { Job } from './worker.ts'
+
+/** Work on a shorter text is not noticed by other calls. */
+export const offloadLengthMin = 512 * 1024
+/** A thread waits this long for more work before it ends, in ms: one long edit is several jobs in a row. */
+const lingerMs = 2_000
+
+const merging: readonly unknown[] = [advance, receive, rebased, rebasedFile, remerged]
+
+type ThreadLog = Pick<Log, 'debug' | 'warn'>
+
+/** Offloads to two threads. Merges take seconds, so they have their own, and no save or apply waits for one. */
+export function threads(clock: Clock, log: ThreadLog): Offload {
+  const merges = new Thread(clock, log)
+  const others = new Thread(clock, log)
+  return {
+    lengthMin: offloadLengthMin,
+    run: (work, ...args) => (merging.includes(work) ? merges : others).run(work, args),
+    pause: () => sleep(clock, 1),
+  }
+}
+
+/** A worker that starts on demand and runs one job at a time. If it fails, the main thread does the job. */
+class Thread {
+  readonly #clock: Clock
+  readonly #log: ThreadLog
+  #worker: Worker | null = null
+  #last: Promise<unknown> = Promise.resolve()
+  #stopLingering: () => void = () => undefined
+
+  constructor(clock: Clock, log: ThreadLog) {
+    this.#clock = clock
+    this.#log = log
+  }
+
+  run<A extends readonly unknown[], R>(work: (...args: A) => R, args: A): Promise<R> {
+    const result = this.#last.then(() => this.#do(work, args))
+    this.#last = result.catch(() => undefined) // the caller gets the error
+    return result
+  }
+
+  async #do<A extends readonly unknown[], R>(work: (...args: A) => R, args: A): Promise<R> {
+    this.#stopLingering()
+    try {
+      // This fails if an update has replaced the program's files since the start.
+      const { program, purpose, works } = await import('./worker.ts')
+      if (!works.includes(work)) throw new Error(`worker.ts does not list ${work.name}`)
+      // Copying the arguments and the result takes a while too, so each gets a turn of its own.
+      await sleep(this.#clock, 1)
+      this.#worker ??= this.#watched(new Worker(new URL(program), { workerData: purpose }))
+      const job = { work: works.indexOf(work), args: packed(args) }
+      const result = unpacked(await resultOf<Parcel<R>>(this.#worker, job))
+      await sleep(this.#clock, 1)
+      this.#log.debug(`app: ${work.name} ran in a thread`)
+      this.#stopLingering = this.#clock.after(lingerMs, () => this.#end())
+      return result
+    } catch (error) {
+      this.#log.warn(
+        `app: the worker thread failed; processing a long text on the main thread: ${error}`,
+      )
+      this.#end()
+      return work(...args)
+    }
+  }
+
+  #watched(worker: Worker): Worker {
+    worker.on('error', () => undefined) // resultOf reports the error
+    return worker.once('exit', () => {
+      if (this.#worker === worker) this.#worker = null
+    })
+  }
+
+  #end(): void {
+    void this.#worker?.terminate()
+    this.#worker = null
+  }
+}
+
+/** Rejects when the thread ends without a result. */
+function resultOf<R>(worker: Worker, job: Job): Promise<R> {
+  return new Promise((resolve, reject) => {
+    const ended = (code: number): void => reject(new Error(`the thread ended (${code})`))
+    worker.once('error', reject).once('exit', ended)
+    worker.once('message', (result: R) => {
+      worker.off('error', reject).off('exit', ended)
+      resolve(result)
+    })
+    worker.postMessage(job)
+  })
+}

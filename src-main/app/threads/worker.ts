@@ -1,0 +1,60 @@
+/** The program of a worker thread. It starts from this module's URL, so the build keeps the module in a separate file. */
+
+import { isMainThread, parentPort, workerData } from 'node:worker_threads'
+import { writeJson } from '../../../src-shared/base/json.ts'
+import { linksOf } from '../../../src-shared/markdown/links.ts'
+import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
+import { deriveText } from '../../core/derived/derive-text.ts'
+import { decodedMarkdown } from '../../core/note-files/markdown-file.ts'
+import { reinsertion } from '../../features/history/deleted/reinsertion.ts'
+import { remerged } from '../../features/history/remerge.ts'
+import { reverted } from '../../features/history/reverted.ts'
+import { advance } from '../../logic/edits/advance.ts'
+import { receive, replayAll } from '../../logic/edits/parcels/carrying.ts'
+import { rebased, rebasedFile } from '../../logic/edits/rebase.ts'
+import { assemble } from '../../logic/replicated/apply-entry.ts'
+import { encodeCommand } from '../../logic/replicated/command-codec.ts'
+import { encodeNote } from '../../logic/replicated/snapshot-codec.ts'
+import { mentionsIn } from '../../logic/text/mentions.ts'
+import { encodeFrames } from '../../storage/history-files/frames.ts'
+import { walked } from '../../storage/history-files/walk.ts'
+import { encodeRecord } from '../../storage/store/record-file.ts'
+import { type Parcel, packed, unpacked } from './packing.ts'
+
+export const program = import.meta.url
+export const purpose = 'quire: long texts'
+
+/** The functions that a thread can run. A job names one by its position. */
+export const works: readonly ((...args: never) => unknown)[] = [
+  advance,
+  receive,
+  assemble,
+  decodedMarkdown,
+  deriveText,
+  encodeCommand,
+  encodeFrames,
+  encodeNote,
+  encodeRecord,
+  linksOf,
+  mentionsIn,
+  rebased,
+  rebasedFile,
+  reinsertion,
+  remerged,
+  replayAll,
+  reverted,
+  textHash,
+  walked,
+  writeJson,
+]
+
+export interface Job {
+  readonly work: number
+  readonly args: Parcel<readonly unknown[]>
+}
+
+if (!isMainThread && workerData === purpose) {
+  parentPort?.on('message', ({ work, args }: Job) => {
+    parentPort?.postMessage(packed(works[work]?.(...(unpacked(args) as never))))
+  })
+}

@@ -1,0 +1,432 @@
+/** The attachments of one membership: their names in the log, which devices hold their bytes, and which links refer to them. */
+import { folded } from '../../../src-shared/base/fold.ts'
+import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
+import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import type { FileResult } from '../../../src-shared/files/command.ts'
+import {
+  addressOf,
+  type FileRecord,
+  fileKey,
+  type NamedFile,
+  validatePath,
+} from '../../../src-shared/files/file.ts'
+import { FileNames, type LinkHome } from '../../../src-shared/files/links.ts'
+import { causeOf, type Text, TextError } from '../../../src-shared/i18n/fields.ts'
+import type { FileInfo } from '../../../src-shared/ipc/files.ts'
+import type { EvictedNote } from '../../../src-shared/notes/evicted-text.ts'
+import { nameOf } from '../../../src-shared/notes/file-path.ts'
+import type { Note } from '../../../src-shared/notes/replicated/note.ts'
+import { aliasOf } from '../../logic/edits/parcels/slots.ts'
+import type { NotesState } from '../../logic/replicated/state.ts'
+import type { Peers } from '../../network/transport/peer-requests.ts'
+import type { ByteSource, Content } from '../../storage/contents/contents.ts'
+import { type ApiError, failWith, notNow, type Result } from '../requests/errors.ts'
+import { Exchange, type ExchangePorts } from './carried/exchange.ts'
+import { addError, notCommitted } from './errors.ts'
+import type { FilesOut } from './exported-files.ts'
+import { Fetcher, type FetcherPorts } from './fetcher.ts'
+import { Holders } from './holders.ts'
+import { Naming } from './naming.ts'
+import type { NamingPorts } from './naming-ports.ts'
+import { NoteLinks } from './note-links.ts'
+import { Purges, type PurgesPorts } from './purges.ts'
+
+export interface AttachmentsPorts
+  extends Omit<NamingPorts, 'state'>,
+    Omit<PurgesPorts, 'state'>,
+    Pick<ExchangePorts, 'isCutOff'> {
+  state(): Pick<NotesState, 'files' | 'members' | 'notes' | 'purged'>
+  /** Why writes are rejected now; null: they are allowed. */
+  writeBlocker(): ApiError | null
+  readonly peers: Peers
+  readonly pipes: FetcherPorts['pipes']
+  memberIds(): readonly DeviceId[]
+  wholeEach(notes: readonly EvictedNote[]): AsyncIterable<Note>
+  /** Called when file names or their holders change. */
+  changed(): void
+}
+
+export class Attachments {
+  readonly #ports: AttachmentsPorts
+  readonly naming: Naming
+  readonly links: NoteLinks
+  readonly #fetcher: Fetcher
+  readonly #holders: Holders
+  readonly #purges: Purges
+  readonly #exchange: Exchange
+  #here: ReadonlySet<string> | null = null
+  #names: FileNames | null = null
+  #ticks = 0
+  #replacing: Promise<unknown> = Promise.resolve()
+  #stopScanning: () => void = () => undefined
+
+  constructor(ports: AttachmentsPorts) {
+    this.#ports = ports
+    const { state } = ports
+    const records = () => state().files.values()
+    const here = () => this.#here
+    this.naming = new Naming({ ...ports, changed: () => this.#namesChanged() })
+    this.links = new NoteLinks(
+      () => state().files.size > 0 || this.naming.hasPending,
+      () => this.names,
+      () => state().notes.values(),
+    )
+    const wanted = () => [...records(), ...this.naming.carried.records]
+    this.#fetcher = new Fetcher({ ...ports, records: wanted, arrived: () => ports.changed() })
+    this.#exchange = new Exchange(ports, {
+      naming: this.naming,
+      isHere: (hash) => this.#here?.has(hash) ?? false,
+      taken: () => this.#fetcher.scheduleScan(),
+    })
+    this.#holders = new Holders({ ...ports, records, here })
+    this.#purges = new Purges(ports, {
+      naming: this.naming,
+      here,
+      records: () => [...this.#named(), ...this.naming.replacements.records],
+      removed: () => this.#fetcher.scheduleScan(), // it may have got a name meanwhile
+    })
+  }
+
+  /** Call after the state has been restored from disk. */
+  async start(): Promise<void> {
+    await this.naming.open()
+    this.#here = await this.#ports.contents.hashes()
+    this.#ports.contents.onDamage.add(this.#damaged)
+    this.rescueAll()
+    this.renamed()
+  }
+
+  readonly #damaged = (): void => {
+    this.#holders.announceLoss()
+    this.#fetcher.scheduleScan()
+    this.#ports.changed()
+  }
+
+  /** Call when a peer may have become available to fetch from. */
+  onPeerConnected(): void {
+    this.#holders.doubt()
+    this.#fetcher.start()
+  }
+
+  close(): void {
+    this.#ports.contents.onDamage.delete(this.#damaged)
+    this.#fetcher.close()
+    this.#stopScanning()
+  }
+
+  /** Call once per tick. */
+  tick(): void {
+    this.#purges.tick()
+    this.naming.tick()
+    this.#holders.tick()
+    this.#exchange.tick()
+    this.#ticks++
+    if (this.#ticks % linksTicks === 0) this.#scanLinks()
+    if (this.#ticks % verifiedTicks === 0) this.#ports.contents.verifyAgain()
+  }
+
+  /** Parsing every note after a start takes seconds, so it is done in slices. */
+  #scanLinks(): void {
+    this.#stopScanning()
+    void this.#scanEvicted()
+    if (this.links.settle()) return
+    this.#stopScanning = this.#ports.clock.after(scanPauseMs, () => this.#scanLinks())
+  }
+
+  async #scanEvicted(): Promise<void> {
+    const notes = this.links.takeUnsure()
+    if (notes.length === 0) return
+    try {
+      for await (const note of this.#ports.wholeEach(notes)) {
+        if (this.#ports.isClosed()) return
+        if (this.#ports.state().notes.get(note.id)?.chain === note.chain) this.links.scan(note)
+      }
+      this.#ports.changed()
+    } catch (error) {
+      this.#ports.log.warn(`attachments: cannot read the notes' links: ${String(error)}`)
+    }
+  }
+
+  get holders(): Pick<Holders, 'reportOf' | 'remember' | 'isLacking'> {
+    return this.#holders
+  }
+
+  /** Some device that is not away is known to lack the bytes of a file. */
+  isReplicating(away: readonly DeviceId[]): boolean {
+    return this.#holders.isAnyLacking(away) || this.naming.replacements.hasPending
+  }
+
+  /** It is not known of some device which files it has. */
+  get isInDoubt(): boolean {
+    return this.#holders.isAnyUnreported
+  }
+
+  /** Returns a test for whether a member holds every file that the note links to; null if no member can lack one. */
+  hasFiles(note: NoteId): ((member: DeviceId) => boolean) | null {
+    // The usual case needs no parse of the note.
+    if (!this.naming.hasPending && this.#holders.isAllHeld) return null
+    return (member) => this.links.filesOf(note).every((file) => this.#holders.has(member, file))
+  }
+
+  /** Those of the members that are known to hold every file that the text links to, pending ones included. */
+  withFilesOf(text: string, home: LinkHome, members: readonly DeviceId[]): DeviceId[] {
+    const files = members.length === 0 ? [] : [...this.names.usedBy(text, home)]
+    return members.filter((id) => files.every((file) => this.#holds(id, file)))
+  }
+
+  #holds(member: DeviceId, record: FileRecord): boolean {
+    return this.#holders.has(member, record) || this.#exchange.has(member, record)
+  }
+
+  /** Call after a command has been applied to a note. */
+  wrote(note: Note): void {
+    this.links.applied(note)
+    this.#fetcher.throttle()
+  }
+
+  /** Call after a file command has been applied. */
+  applied(result: FileResult): void {
+    if (result.kind !== 'applied' || result.changed.length === 0) return
+    this.naming.carried.applied(result.changed)
+    for (const { state, hash } of result.changed) if (state === 'purged') this.#purges.add(hash)
+    this.#purges.rescue(result.changed)
+    for (const file of result.changed)
+      if (file.state === 'trashed') this.naming.broughtTrash.trashed(file)
+    this.naming.replacements.tick()
+    this.#renamed(result.index)
+  }
+
+  /** Call after the whole state was replaced (at start, or by a snapshot): files may have been purged meanwhile. */
+  renamed(): void {
+    let newest = 0
+    for (const { state, hash, changedAt } of this.#ports.state().files.values()) {
+      if (state === 'purged' && this.#here?.has(hash) === true) this.#purges.add(hash)
+      newest = Math.max(newest, changedAt)
+    }
+    this.#renamed(newest)
+  }
+
+  /** Call after the whole state was replaced, before the documents catch up with it. */
+  rescueAll(): void {
+    this.naming.carried.restored()
+    this.#purges.rescue([...this.#ports.state().files.values()])
+  }
+
+  /** `index`: log index of the latest file change. */
+  #renamed(index: number): void {
+    this.#holders.named(index)
+    this.#fetcher.scheduleScan()
+    this.#namesChanged()
+  }
+
+  #namesChanged(): void {
+    this.#names = null
+    this.#ports.changed()
+  }
+
+  /** All files that this device shows: the group's, and those whose names or new contents are still pending. */
+  *records(): Iterable<FileRecord> {
+    const { replacements } = this.naming
+    for (const record of this.#named()) {
+      if (!replacements.hasPending || replacements.latestAt(fileKey(record)) === null) yield record
+    }
+    yield* replacements.latest
+  }
+
+  *#named(): Iterable<FileRecord> {
+    for (const record of this.#ports.state().files.values()) {
+      if (record.state !== 'purged') yield record
+    }
+    yield* this.naming.records
+  }
+
+  get names(): FileNames {
+    this.#names ??= new FileNames(this.records())
+    return this.#names
+  }
+
+  at(address: string): FileRecord | null {
+    const isIt = (record: FileRecord) => fileKey(record) === folded(address)
+    const replaced = this.naming.replacements.latestAt(folded(address))
+    return replaced ?? this.committedAt(address) ?? this.naming.records.find(isIt) ?? null
+  }
+
+  committedAt(address: string): FileRecord | null {
+    const record = this.#ports.state().files.get(folded(address))
+    return record === undefined || record.state === 'purged' ? null : record
+  }
+
+  info(record: FileRecord): FileInfo {
+    const members = this.#ports.memberIds()
+    const holders = members.filter((id) => this.#holds(id, record))
+    const { hash, size, type, state } = record
+    const deviceName = (id: DeviceId) => this.#ports.state().members.get(id)?.name ?? ''
+    return {
+      path: addressOf(record),
+      hash,
+      size,
+      type,
+      isTrashed: state === 'trashed',
+      isHere: this.#here?.has(hash) ?? false,
+      holders: holders.length,
+      members: members.length,
+      on: holders.map(deviceName),
+      ...(holders.length === 0 ? { addedOn: deviceName(this.#authorOf(record)) } : {}),
+    }
+  }
+
+  #authorOf({ client }: FileRecord): DeviceId {
+    const { members } = this.#ports.state()
+    if (members.has(client)) return client
+    return [...members.keys()].find((id) => aliasOf(id) === client) ?? client
+  }
+
+  /** Resolves a note's links, in order. Missing contents move to the front of the fetch queue. */
+  resolveLinks(home: LinkHome, links: readonly string[]): readonly (FileInfo | null)[] {
+    const found = links.map((link) => this.names.find(link, home))
+    const missing = found.flatMap((each) =>
+      each === null || this.#here?.has(each.hash) !== false ? [] : [each.hash],
+    )
+    if (missing.length > 0) this.#fetcher.prioritize(missing)
+    return found.map((each) => each && this.info(each))
+  }
+
+  /** Names of the files that this member may hold and no other member is known to hold. */
+  onlyOn(member: DeviceId): readonly string[] {
+    const others = this.#ports.memberIds().filter((id) => id !== member)
+    return [...this.records()]
+      .filter((record) => this.#holders.mayHave(member, record))
+      .filter((record) => !others.some((id) => this.#holders.has(id, record)))
+      .map(({ path }) => nameOf(path))
+  }
+
+  read(hash: string, from: number, to: number): Promise<Uint8Array | null> {
+    return this.#ports.contents.read(hash, from, to)
+  }
+
+  stream(hash: string, from: number, to: number): AsyncIterable<Uint8Array> {
+    return this.#ports.contents.stream(hash, from, to)
+  }
+
+  /** Stores a file under the given path, or under a similar path if that one is taken. Resolves when bytes and name are durable here. */
+  async put(
+    named: Pick<NamedFile, 'source' | 'path'>,
+    bytes: ByteSource,
+    isAvoided?: (name: string, hash: string) => boolean,
+  ): Result<NamedFile> {
+    return this.#storeAnd(named.path, bytes, (content) =>
+      this.naming.name(
+        { ...named, ...content },
+        (name) => isAvoided?.(name, content.hash) === true,
+      ),
+    )
+  }
+
+  /**
+   * Gives the file at this address new content, or adds it. Resolves when that is durable here. `baseHash` is the content that the
+   * writer started from, by default the one shown now; any other content that the name has by then is kept beside it.
+   */
+  async replace(
+    address: string,
+    bytes: ByteSource,
+    { baseHash = this.at(address)?.hash }: { readonly baseHash?: string } = {},
+  ): Result<{ readonly hash: string; readonly state: 'committed' | 'saved' }> {
+    const known = this.at(address) ?? this.#ports.state().files.get(folded(address))
+    const { source, path } = known ?? { source: '', path: address }
+    const problem = validatePath(path)
+    if (problem !== null) return failWith('malformed', `This file name can’t be used: ${problem}.`)
+    return this.#storeAnd(path, bytes, async (content) => {
+      const { hash } = content
+      const file = { source, path, ...content }
+      // One at a time, so that each sees the one before it.
+      const saved = this.#replacing.then(() => {
+        const shown = this.at(address)
+        // After a crash the writer may know a name that this device has yet to apply again.
+        const isAhead = known === undefined && baseHash !== undefined
+        if (shown === null && !isAhead) return this.naming.assignAll([file])
+        if (shown?.hash === hash && shown.state === 'active') return
+        return this.naming.replacements.add(file, baseHash ?? hash)
+      })
+      this.#replacing = saved.catch(() => undefined)
+      await saved
+      return { hash, state: this.isCommitted(address) ? 'committed' : 'saved' } as const
+    })
+  }
+
+  /** The last new content of this file that the group has not committed, and why. */
+  pendingReplacement(address: string): { readonly hash: string; readonly reason: Text } | null {
+    const { replacements } = this.naming
+    const record = replacements.latestAt(folded(address))
+    return record && { hash: record.hash, reason: replacements.reasonFor(record) }
+  }
+
+  /** Whether the group has the file as this device shows it. */
+  isCommitted(address: string): boolean {
+    return this.at(address) === this.committedAt(address)
+  }
+
+  async #storeAnd<T>(
+    path: string,
+    bytes: ByteSource,
+    name: (content: Content) => Promise<T>,
+  ): Result<T> {
+    const content = await this.store(path, bytes)
+    if (!content.ok) return content
+    try {
+      const file = await name(content.value)
+      // Once this device moves to another group, a new name may stay behind.
+      const error = this.#ports.writeBlocker()
+      return error === null ? ok(file) : fail(error)
+    } catch (error) {
+      const failure = this.#ports.isClosed() ? this.#ports.writeBlocker() : null
+      if (failure === null) throw error
+      return fail(failure)
+    } finally {
+      this.named(content.value.hash)
+    }
+  }
+
+  /** Gives stored contents these free names. Rejects if they may stay behind, because this device moves to another group. */
+  async nameAll(files: readonly NamedFile[]): Promise<void> {
+    await this.naming.assignAll(files)
+    const error = files.length === 0 ? null : this.#ports.writeBlocker()
+    if (error?.kind === 'not-now') throw new TextError(causeOf(error))
+  }
+
+  named(hash: string): void {
+    this.#ports.contents.named(hash)
+  }
+
+  /** Stores bytes without a name. The caller must call `named` after naming them, or after deciding not to. */
+  async store(name: string, bytes: ByteSource): Result<Content> {
+    const added = await this.#ports.contents.add(name, bytes)
+    if (!added.ok) return fail(addError(name, added.error))
+    const error = this.#ports.writeBlocker() // the bytes may have taken minutes to arrive
+    if (error !== null) this.named(added.value.hash)
+    return error === null ? added : fail(error)
+  }
+
+  /** For an export. */
+  get out(): FilesOut {
+    const { contents } = this.#ports
+    return {
+      records: [...this.records()],
+      isHere: async ({ hash }) => (await contents.read(hash, 0, 0)) !== null,
+      stream: ({ hash, size }) => contents.stream(hash, 0, size),
+    }
+  }
+
+  async mark(record: FileRecord, as: FileRecord['state']): Result<null> {
+    const waiting = this.pendingReplacement(addressOf(record))
+    if (waiting !== null) return fail(notNow(waiting.reason))
+    const mark = () => this.naming.mark(record, as)
+    const isMarked = await (as === 'purged' ? this.#purges.byUser(record, mark) : mark())
+    return isMarked ? ok(null) : fail(notCommitted)
+  }
+}
+
+/** Ticks between scans of changed texts for links. */
+const linksTicks = 10
+const scanPauseMs = 30
+/** Ticks for which a verified content is trusted: an hour, or ten at rest. A device may run for months. */
+const verifiedTicks = 36_000

@@ -1,0 +1,98 @@
+/** The errors of attachments, as the user reads them. */
+import { fileBytesMax } from '../../../src-shared/files/file.ts'
+import { listOf, userError } from '../../../src-shared/i18n/fields.ts'
+import { type Message, message } from '../../../src-shared/i18n/message.ts'
+import type { FileInfo } from '../../../src-shared/ipc/files.ts'
+import type { AddFileError } from '../../storage/contents/contents.ts'
+import { type ApiError, notNow } from '../requests/errors.ts'
+
+export const tooManyUploads: ApiError = notNow(
+  message('attachment.too-many', 'Too many files were added at once. Add this one again.'),
+)
+
+export const noSuchFile: ApiError = userError(
+  'no-such-file',
+  message('attachment.not-found', 'This file doesn’t exist.'),
+)
+
+export function notHere({ path, on, addedOn }: FileInfo): ApiError {
+  return notNow(
+    on.length === 0
+      ? message(
+          'attachment.last-seen-on',
+          '“{path}” isn’t on this device yet. It was last seen on {device}.',
+          { path, device: addedOn ?? '' },
+        )
+      : message('attachment.only-on', '“{path}” isn’t on this device yet. It is on {devices}.', {
+          path,
+          devices: listOf(on),
+        }),
+  )
+}
+
+export const notCommitted: ApiError = notNow(
+  message(
+    'attachment.not-changed',
+    'Couldn’t change the attachment: too few devices are online, or it was changed on another device. Try again.',
+  ),
+)
+
+export function addError(name: string, error: AddFileError): ApiError {
+  const kinds = { 'too-large': 'too-large', 'broken-off': 'not-now', disk: 'stopped' } as const
+  return userError(kinds[error.kind], addErrorMessage(name, error))
+}
+
+function addErrorMessage(name: string, error: AddFileError): Message {
+  switch (error.kind === 'disk' ? error.failure : error.kind) {
+    case 'too-large':
+      return message(
+        'attachment.too-large',
+        '“{name}” is larger than {max} GiB, so it wasn’t added.',
+        { name, max: fileBytesMax / 2 ** 30 },
+      )
+    case 'broken-off':
+      return message('attachment.interrupted', 'Adding “{name}” was interrupted. Add it again.', {
+        name,
+      })
+    case 'full':
+      return message(
+        'attachment.disk-full',
+        'There is no space on the disk for “{name}”. Free up some space and add it again.',
+        { name },
+      )
+    case 'busy':
+      return message(
+        'attachment.busy',
+        'Another program was using “{name}”, so it wasn’t added. Try again.',
+        { name },
+      )
+    case 'read-only':
+      return message(
+        'attachment.read-only',
+        'The disk is read-only, so “{name}” couldn’t be added.',
+        { name },
+      )
+    default:
+      return message(
+        'attachment.disk-failed',
+        'The disk failed while saving “{name}”. Restart Quire and add it again.',
+        { name },
+      )
+  }
+}
+
+export function waitsForGroup(path: string): Message {
+  return message(
+    'attachment.replacement-waits',
+    'The new content of “{path}” is saved on this device. It syncs once enough devices are online.',
+    { path },
+  )
+}
+
+export function waitsForUpdate(path: string, devices: readonly string[]): Message {
+  return message(
+    'attachment.replacement-needs-update',
+    'The new content of “{path}” is saved on this device. To sync it, update Quire on {devices}.',
+    { path, devices: listOf(devices) },
+  )
+}

@@ -1,0 +1,270 @@
+import { z } from 'zod'
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import { sleep } from '../../../src-shared/base/time-slices.ts'
+import { type FileRecord, fileBytesMax, isHash } from '../../../src-shared/files/file.ts'
+import type { Log } from '../../consensus/replica/ports.ts'
+import { paceMs } from '../../network/transport/limits.ts'
+import type { PeerError } from '../../network/transport/member-messages.ts'
+import type { PeerNetwork } from '../../network/transport/peer-network.ts'
+import type { Peers } from '../../network/transport/peer-requests.ts'
+import { widening } from '../../network/transport/send-window.ts'
+import type { Arriving } from '../../storage/contents/arriving.ts'
+import { chunkBytes } from '../../storage/contents/content-file.ts'
+import type { Contents } from '../../storage/contents/contents.ts'
+import { DiskFailed } from '../../storage/disk/disk.ts'
+import { AnsweringPeers } from '../cluster/answering-peers.ts'
+
+export interface FetcherPorts {
+  readonly contents: Contents
+  readonly clock: Clock
+  readonly log: Log
+  readonly peers: Peers
+  readonly pipes: Pick<PeerNetwork, 'pipeFrom' | 'pipeTo'>
+  records(): Iterable<FileRecord>
+  arrived(hash: string): void
+}
+
+export const chunkRequest = 'files/read'
+/** Chunk requests in flight: enough to hide the round trip, and a bound on memory. */
+export const chunksAhead = 8
+const chunkTimeoutMs = 30_000
+
+export const rangeRequest = 'files/range'
+/** From this size on, a dedicated connection (a pipe) is worth its setup cost. */
+export const pipedBytesMin = 4 * 1024 * 1024
+/** Size of one range request on a pipe. It adapts to the bandwidth, so that a range does not delay heartbeats too long. */
+const rangeBytesStart = 64 * 1024
+const rangeBytesMin = 16 * 1024
+export const rangeBytesMax = 4 * 1024 * 1024
+
+/** For this long after an edit, the fetcher requests one chunk at a time, pauses `restMs` before each and syncs each. */
+export const throttleMs = 1_000
+export const restMs = 160
+/** Debounce delay, so that a snapshot or a burst of new names causes only one scan for missing contents. */
+export const scanDebounceMs = 200
+/** Retry interval while a content is still missing. */
+export const retryMs = 15_000
+
+const requestSchema = z.strictObject({
+  hash: z.string().refine(isHash),
+  from: z.int().min(0).max(fileBytesMax),
+})
+
+const rangeSchema = requestSchema.extend({ to: z.int().min(0).max(fileBytesMax) })
+
+/** Fetches named contents that this device lacks, one at a time, from any online peer that has them. */
+export class Fetcher {
+  readonly #ports: FetcherPorts
+  readonly #answering: AnsweringPeers
+  #cancel: () => void = () => undefined
+  #isScanning = false
+  #isDue = false
+  #isClosed = true
+  /** Hashes that a window is waiting for, latest request first. They are fetched before all others. */
+  #requested: readonly string[] = []
+  /** The large content that is being fetched, and whether it has to make way for one that a window wants. */
+  #large: { readonly hash: string; isOvertaken: boolean } | null = null
+  #editedAt = Number.NEGATIVE_INFINITY
+
+  constructor(ports: FetcherPorts) {
+    this.#ports = ports
+    this.#answering = new AnsweringPeers(ports.peers, ports.clock)
+    const { contents, peers, pipes } = ports
+    peers.on(chunkRequest, requestSchema, async ({ hash, from }) =>
+      ok(await contents.read(hash, from, from + chunkBytes)),
+    )
+    peers.on(rangeRequest, rangeSchema, async ({ hash, from, to }, member) => {
+      const pipe = pipes.pipeTo(member)
+      const into = new Uint8Array(chunkBytes)
+      for (let at = from; at < to; at += chunkBytes) {
+        const chunk = await contents.read(hash, at, Math.min(to, at + chunkBytes), into)
+        if (chunk === null || !(await pipe?.(chunk))) return fail(notGiven)
+      }
+      return ok(null)
+    })
+  }
+
+  start(): void {
+    this.#isClosed = false
+    this.scheduleScan()
+  }
+
+  scheduleScan(ms: number = scanDebounceMs): void {
+    this.#cancel()
+    if (!this.#isClosed) this.#cancel = this.#ports.clock.after(ms, () => void this.#scan())
+  }
+
+  /** Moves these contents to the front of the queue. */
+  prioritize(hashes: readonly string[]): void {
+    const isNews = hashes.some((hash) => !this.#requested.includes(hash))
+    if (isNews && this.#large !== null && !hashes.includes(this.#large.hash)) {
+      this.#large.isOvertaken = true
+      this.#isDue = true
+    }
+    this.#requested = [...new Set([...hashes, ...this.#requested])].slice(0, requestedMax)
+    this.scheduleScan(0)
+  }
+
+  /** Throttles fetching for a moment, so that file transfers do not delay edits. */
+  throttle(): void {
+    this.#editedAt = this.#ports.clock.now()
+  }
+
+  close(): void {
+    this.#isClosed = true
+    this.#cancel()
+  }
+
+  async #scan(): Promise<void> {
+    this.#isDue = true
+    if (this.#isScanning) return
+    this.#isScanning = true
+    try {
+      let isAll = true
+      while (this.#isDue && !this.#isClosed) {
+        this.#isDue = false
+        isAll = await this.#fetchAll()
+      }
+      if (!isAll) this.scheduleScan(retryMs)
+    } catch (error) {
+      this.#ports.log.error(`files: ${String(error)}`)
+      this.scheduleScan(retryMs)
+    } finally {
+      this.#isScanning = false
+    }
+  }
+
+  /** False: something is still missing. */
+  async #fetchAll(): Promise<boolean> {
+    const { contents, records, peers } = this.#ports
+    const here = await contents.hashes()
+    const lacking = new Map<string, number>()
+    for (const { hash, size, state } of records()) {
+      if (state !== 'purged' && !here.has(hash)) lacking.set(hash, size)
+    }
+    let missing = lacking.size
+    while (!this.#isClosed && peers.online().length > 0) {
+      const next = this.#requested.find((hash) => lacking.has(hash)) ?? lacking.keys().next().value
+      if (next === undefined) break
+      const size = lacking.get(next) ?? 0
+      this.#large = size < pipedBytesMin ? null : { hash: next, isOvertaken: false }
+      if (await this.#fetch(next, size)) missing--
+      lacking.delete(next)
+      if (this.#isInterrupted) break // the next round resumes it
+    }
+    this.#large = null
+    return missing === 0
+  }
+
+  get #isInterrupted(): boolean {
+    return this.#isClosed || this.#large?.isOvertaken === true
+  }
+
+  async #fetch(hash: string, size: number): Promise<boolean> {
+    const { contents, log, arrived } = this.#ports
+    let arriving: Arriving | null = null
+    try {
+      arriving = await contents.arriving(hash, size)
+      if (arriving === null) return false
+      for await (const from of this.#answering.each()) {
+        if (size - arriving.at >= pipedBytesMin) await this.#readPiped(from, hash, arriving, size)
+        await this.#read(from, hash, arriving, size)
+        if (!arriving.isWhole) continue
+        if (await arriving.finish()) {
+          arrived(hash)
+          return true
+        }
+        log.warn(`files: the data from ${from} does not match hash ${hash}`)
+      }
+    } catch (error) {
+      if (!(error instanceof DiskFailed)) throw error
+      log.warn(`files: ${error.message}`)
+      // Edits need the disk space more than a partial file does.
+      if (error.failure === 'full') await arriving?.forget().catch(() => undefined)
+    } finally {
+      arriving?.release()
+    }
+    return false
+  }
+
+  /** Reads as much as the peer provides, with pipelined requests over the regular link. */
+  async #read(from: DeviceId, hash: string, arriving: Arriving, size: number): Promise<void> {
+    const peers = this.#answering
+    const requestChunk = async (at: number): Promise<Uint8Array | null> => {
+      const response = await peers.request(from, chunkRequest, { hash, from: at }, chunkTimeoutMs)
+      return response.ok && response.value instanceof Uint8Array ? response.value : null
+    }
+    const inFlight: Promise<Uint8Array | null>[] = []
+    let offset = arriving.at
+    while (!arriving.isWhole && !this.#isInterrupted) {
+      const isThrottled = await this.#pauseIfThrottled()
+      while (inFlight.length < (isThrottled ? 1 : chunksAhead) && offset < size) {
+        inFlight.push(requestChunk(offset))
+        offset += chunkBytes
+      }
+      const chunk = await inFlight.shift()
+      const isNext = chunk?.length === Math.min(chunkBytes, size - arriving.at)
+      if (!isNext || chunk === undefined) return
+      await arriving.append(chunk, isThrottled)
+    }
+  }
+
+  /**
+   * Reads over a dedicated connection, receiving the next range while the previous one is written. If the pipe fails, `#read`
+   * fetches the rest.
+   */
+  async #readPiped(from: DeviceId, hash: string, arriving: Arriving, size: number): Promise<void> {
+    const { clock, pipes } = this.#ports
+    const pipe = await pipes.pipeFrom(from)
+    if (pipe === null) return
+    let buffer = new Uint8Array(rangeBytesMax)
+    let spare = new Uint8Array(rangeBytesMax)
+    let offset = arriving.at
+    let rangeBytes = rangeBytesStart
+    const next = async (): Promise<Uint8Array | null> => {
+      if (offset === size || this.#isInterrupted) return null
+      const bytesMax = (await this.#pauseIfThrottled())
+        ? Math.min(rangeBytes, chunkBytes)
+        : rangeBytes
+      const bytes = buffer.subarray(0, Math.min(bytesMax, size - offset))
+      const range = { hash, from: offset, to: offset + bytes.length }
+      const requestedAt = clock.now()
+      const coming = pipe.fill(bytes)
+      void this.#answering
+        .request(from, rangeRequest, range, chunkTimeoutMs)
+        .then((response) => response.ok || pipe.close())
+      if (!(await coming)) return null
+      const requested = rangeBytes * widening(clock.now() - requestedAt, paceMs)
+      rangeBytes = Math.max(rangeBytesMin, Math.min(rangeBytesMax, requested))
+      offset = range.to
+      ;[buffer, spare] = [spare, buffer]
+      return bytes
+    }
+    try {
+      for (let bytes = await next(); bytes !== null; ) {
+        const [following] = await Promise.all([next(), arriving.append(bytes, this.#isThrottled)])
+        bytes = following
+      }
+    } finally {
+      pipe.close()
+    }
+  }
+
+  get #isThrottled(): boolean {
+    return this.#ports.clock.now() - this.#editedAt < throttleMs
+  }
+
+  /** If a note was edited recently, pauses and returns true. */
+  async #pauseIfThrottled(): Promise<boolean> {
+    const { clock } = this.#ports
+    const isThrottled = this.#isThrottled
+    if (isThrottled) await sleep(clock, restMs)
+    return isThrottled
+  }
+}
+
+const notGiven: PeerError = { kind: 'not-given', message: 'This file can’t be sent this way.' }
+
+const requestedMax = 1_000

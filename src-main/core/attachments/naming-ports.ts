@@ -1,0 +1,43 @@
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import type { Log } from '../../consensus/replica/ports.ts'
+import type { NotesState } from '../../logic/replicated/state.ts'
+import type { ConditionWaiter } from '../../logic/scheduling/condition-waiter.ts'
+import type { Disk } from '../../storage/disk/disk.ts'
+
+/** Retry interval for an uncommitted name. Retrying is safe because the command is idempotent. */
+export const proposeAgainMs = 2_000
+/** This many names of maximum length fit into one log entry. */
+export const namesPerCommand = 16
+
+/** What committing names and replacements needs of the membership. */
+export interface NamingPorts {
+  /** The membership's directory, because names belong to one group. */
+  readonly disk: Disk
+  readonly clock: Clock
+  readonly selfId: DeviceId
+  readonly log: Log
+  readonly conditions: ConditionWaiter
+  state(): Pick<NotesState, 'files' | 'members'>
+  /** The last applied log index. */
+  applied(): number
+  /** The log index up to which a restart applies entries without contact to another device. */
+  savedCommit(): number
+  /** Whether a proposal from this device could be committed now. */
+  isLed(): boolean
+  /** Resolves to true once this device has applied all that the group had committed; false if it could not find out. */
+  catchUp(): Promise<boolean>
+  /** The directory may belong to another membership by now. */
+  isClosed(): boolean
+  propose(entry: Uint8Array): Outcome<void, unknown>
+  /** Called when `records` has changed, other than by an applied command. */
+  changed(): void
+}
+
+/** For commands that follow the addition of a name. */
+export interface QueuePorts extends NamingPorts {
+  readonly retryMs: number
+  /** Whether the addition of this name is still pending. */
+  isUnnamed(key: string): boolean
+}

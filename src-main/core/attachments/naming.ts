@@ -1,0 +1,305 @@
+/** Over 300 lines: choosing, storing, sharing and settling a name all work on one list of pending commands. */
+import { marked, numbered } from '../../../src-shared/files/choosing.ts'
+import type { AddFiles } from '../../../src-shared/files/command.ts'
+import {
+  addressOf,
+  type FileRecord,
+  fileKey,
+  type NamedFile,
+} from '../../../src-shared/files/file.ts'
+import { hasRecordOf } from '../../../src-shared/files/replacing.ts'
+import { decodeEntry, encodeCommand } from '../../logic/replicated/command-codec.ts'
+import {
+  makeDurableDir,
+  readSmallFile,
+  removeForGood,
+  replaceFile,
+  syncFound,
+} from '../../storage/disk/durable.ts'
+import { namesDir } from '../notes/stored-list.ts'
+import { BroughtTrash } from './brought-trash.ts'
+import { type Addition, idOf } from './carried/addition.ts'
+import { CarriedNames } from './carried/carried-names.ts'
+import { markFile } from './marking.ts'
+import { type NamingPorts, namesPerCommand, proposeAgainMs } from './naming-ports.ts'
+import { Replacements } from './replacements.ts'
+
+/** How long to wait for a name to commit before falling back to a name with a hash suffix, which cannot collide. */
+export const commitWaitMs = 1_500
+/** Attempts at a free name: another device may take a name between the check and the commit. */
+const namesTried = 5
+
+interface Pending {
+  readonly file: string
+  readonly command: AddFiles
+  readonly records: readonly FileRecord[]
+  proposedAt: number
+  /** It is moving to `carried`. */
+  isShared?: boolean
+}
+
+/**
+ * Assigns names to contents through the log. An uncommitted name is stored durably and proposed until it is applied.
+ *
+ * [E16] A name used in a text never changes: it is either committed first, or contains part of the content's hash.
+ */
+export class Naming {
+  readonly replacements: Replacements
+  readonly broughtTrash: BroughtTrash
+  readonly carried: CarriedNames
+  readonly #ports: NamingPorts
+  readonly #pending = new Map<string, Pending>()
+  /** Commands that are over, while the files that lost their name get another. */
+  readonly #settling = new Set<Pending>()
+  /** Files of applied commands, each with its log index. They stay until a restart would apply the command too. */
+  readonly #spent = new Map<string, number>()
+  #next = 1
+
+  constructor(ports: NamingPorts) {
+    this.#ports = ports
+    const isUnnamed = (key: string) => this.records.some((file) => fileKey(file) === key)
+    const queuePorts = { ...ports, retryMs: proposeAgainMs, isUnnamed }
+    this.replacements = new Replacements(queuePorts)
+    this.broughtTrash = new BroughtTrash(queuePorts)
+    this.carried = new CarriedNames(ports)
+  }
+
+  /** Loads the commands that an earlier run left uncommitted. */
+  async open(): Promise<void> {
+    const { disk, log } = this.#ports
+    await syncFound(disk, namesDir)
+    const names = await disk.names(namesDir)
+    await this.replacements.open(names)
+    await this.broughtTrash.open()
+    await this.carried.open()
+    for (const name of names) {
+      if (!/^\d+$/.test(name)) continue
+      this.#next = Math.max(this.#next, Number(name) + 1)
+      const file = `${namesDir}/${name}`
+      const bytes = await readSmallFile(disk, file)
+      const decoded = bytes === null ? null : decodeEntry(bytes)
+      const command = decoded?.ok && decoded.value.kind === 'command' ? decoded.value.command : null
+      if (command?.kind === 'files.add') this.#save(file, command)
+      else log.error(`files: ${file} cannot be read; the attachment names in it are lost`)
+    }
+    for (const { file, command } of this.#pending.values()) {
+      if (this.#additionsOf(command).every((each) => this.carried.has(idOf(each))))
+        this.#handOver(file) // `share` was interrupted
+    }
+  }
+
+  get hasPending(): boolean {
+    const count = this.#pending.size + this.#settling.size + this.carried.size
+    return count > 0 || this.replacements.hasPending
+  }
+
+  /** Files that have no name in the group yet. */
+  get pending(): readonly NamedFile[] {
+    return this.carried.besides(this.unshared)
+  }
+
+  /** Those of them that no other device may hold. */
+  get unshared(): readonly NamedFile[] {
+    return [...this.#pending.values()].flatMap(({ command }) => command.files)
+  }
+
+  /** Whether a name for this content is still to come. */
+  needs(hash: string): boolean {
+    const open = [...this.#pending.values(), ...this.#settling, this.carried]
+    return open.some(({ records }) => records.some((record) => record.hash === hash))
+  }
+
+  /** The pending names as this device shows them. They lie beyond every log index, so no report of a peer covers them. */
+  get records(): readonly FileRecord[] {
+    const own = [...this.#pending.values()]
+      .filter(({ command }) => !this.#isOver(command))
+      .flatMap(({ records }) => records)
+    const keys = new Set(this.carried.size === 0 ? [] : own.map(fileKey))
+    const carried = this.carried.shown.filter((file) => !keys.has(fileKey(file)))
+    return [...own, ...carried].filter((file) => this.#recordOf(file) === undefined)
+  }
+
+  /** The name's status: assigned to this content, free, assigned to it but trashed, or taken by different content. */
+  statusOf(file: NamedFile): 'has' | 'free' | 'trashed' | 'taken' {
+    const key = fileKey(file)
+    const record = this.#recordOf(file)
+    // An applied name stays pending until the next tick, and its content may be replaced by then.
+    const unnamed = () => this.pending.find((each) => fileKey(each) === key)
+    const waiting = this.replacements.latestAt(key) ?? (record ? undefined : unnamed())
+    if (waiting !== undefined) return waiting.hash === file.hash ? 'has' : 'taken'
+    if (record === undefined) return 'free'
+    if (record.hash !== file.hash) return 'taken'
+    return record.state === 'active' ? 'has' : 'trashed'
+  }
+
+  /** Assigns the requested name or a similar one. The returned name is safe to write into a text. `isAvoided` rules free names out. */
+  async name(requested: NamedFile, isAvoided?: (name: string) => boolean): Promise<NamedFile> {
+    if (this.replacements.latestAt(fileKey(requested))?.hash === requested.hash) return requested
+    for (let tries = 0; this.#ports.isLed() && tries < namesTried; tries++) {
+      const file = this.#free(requested, (name) => name, isAvoided)
+      if (this.#recordOf(file)?.hash === file.hash) return file
+      const given = await this.#assign([file])
+      const isCommitted = await this.#ports.conditions.until(
+        () => this.#isOver(given.command),
+        commitWaitMs,
+      )
+      await this.#forget(given)
+      if (!isCommitted) break // The name may still commit later; the file then has two names.
+      if (this.#recordOf(file)?.hash === file.hash) return file // otherwise another device took the name first
+    }
+    const unique = this.#free(requested, (name) => marked(name, requested.hash))
+    await this.#assign([unique])
+    return unique
+  }
+
+  /** Assigns exactly these names, which the caller found free. Resolves when they are durable on this device. */
+  async assignAll(files: readonly NamedFile[]): Promise<void> {
+    for (let at = 0; at < files.length; at += namesPerCommand) {
+      await this.#assign(files.slice(at, at + namesPerCommand))
+    }
+  }
+
+  /** See `markFile`. */
+  mark(file: Parameters<typeof markFile>[1], as: FileRecord['state']): Promise<boolean> {
+    return markFile(this.#ports, file, as)
+  }
+
+  /** Moves this device's pending additions to `carried`, so that it settles them as every other holder does. */
+  async share(): Promise<void> {
+    const open = [...this.#pending.values()].filter(({ command }) => !this.#isOver(command))
+    if (open.length === 0) return
+    for (const pending of open) pending.isShared = true
+    try {
+      await this.carried.add(open.flatMap(({ command }) => this.#additionsOf(command)))
+      for (const pending of open) this.#handOver(pending.file)
+    } finally {
+      for (const pending of open) pending.isShared = false
+    }
+  }
+
+  /** Call once per tick. */
+  tick(): void {
+    this.replacements.tick()
+    this.broughtTrash.tick()
+    this.carried.tick()
+    const now = this.#ports.clock.now()
+    for (const [file, index] of this.#spent) {
+      if (index > this.#ports.savedCommit()) continue
+      this.#spent.delete(file)
+      removeForGood(this.#ports.disk, file).catch((error) => this.#logFailure(file, error))
+    }
+    for (const pending of this.#pending.values()) {
+      if (pending.isShared) continue
+      if (this.#isOver(pending.command)) void this.#settle(pending)
+      else if (now - pending.proposedAt >= proposeAgainMs && this.#ports.isLed()) {
+        pending.proposedAt = now
+        this.#propose(pending.command)
+      }
+    }
+  }
+
+  #additionsOf({ client, at, files }: AddFiles): readonly Addition[] {
+    return files.map((file) => ({ client, at, base: this.#ports.applied(), file }))
+  }
+
+  #handOver(file: string): void {
+    this.#pending.delete(file)
+    this.#spent.set(file, 0)
+    this.#ports.changed()
+  }
+
+  #free(requested: NamedFile, like: (name: string) => string, isAvoided = (_: string) => false) {
+    const at = requested.path.lastIndexOf('/') + 1
+    const folder = requested.path.slice(0, at)
+    const named = (name: string): NamedFile => ({ ...requested, path: folder + name })
+    const isTaken = (name: string): boolean => {
+      const status = this.statusOf(named(name))
+      return status === 'free' ? isAvoided(name) : status !== 'has'
+    }
+    return named(numbered(like(requested.path.slice(at)), isTaken))
+  }
+
+  #recordOf(file: NamedFile): FileRecord | undefined {
+    const record = this.#ports.state().files.get(fileKey(file))
+    return record?.state === 'purged' ? undefined : record
+  }
+
+  async #assign(files: readonly NamedFile[]): Promise<Pending> {
+    const { disk, clock, selfId } = this.#ports
+    if (this.#ports.isClosed())
+      throw new Error('Quire is closing, or this device has moved to another group.')
+    const command: AddFiles = { kind: 'files.add', client: selfId, at: clock.wall(), files }
+    const entries = encodeCommand(command)
+    if (!entries.ok) throw new Error('too many names for one command')
+    const file = `${namesDir}/${this.#next++}`
+    await makeDurableDir(disk, namesDir)
+    await replaceFile(disk, file, entries.value[0])
+    const pending = this.#save(file, command)
+    if (this.#ports.isLed()) {
+      pending.proposedAt = clock.now()
+      this.#propose(command)
+    }
+    return pending
+  }
+
+  #save(file: string, command: AddFiles): Pending {
+    const { client, at } = command
+    const metadata = { state: 'active', client, at, changedAt: Number.POSITIVE_INFINITY } as const
+    const records = command.files.map((named) => ({ ...named, ...metadata }))
+    const pending = { file, command, records, proposedAt: Number.NEGATIVE_INFINITY }
+    this.#pending.set(file, pending)
+    this.#ports.changed()
+    return pending
+  }
+
+  #propose(command: AddFiles): void {
+    const entries = encodeCommand(command)
+    if (entries.ok) this.#ports.propose(entries.value[0]) // rejected or lost: it is proposed again
+  }
+
+  /** True once every name in the command is assigned, to this content or to another. */
+  #isOver({ files, client, at }: AddFiles): boolean {
+    return files.every((file) => {
+      const record = this.#ports.state().files.get(fileKey(file))
+      if (record === undefined) return false
+      return record.state !== 'purged' || (record.client === client && record.at === at)
+    })
+  }
+
+  /** If another device took a name first, the content gets the next free name, so that a collision never loses a file. */
+  async #settle(pending: Pending): Promise<void> {
+    if (!this.#pending.delete(pending.file)) return
+    this.#settling.add(pending)
+    const { log } = this.#ports
+    const { files } = this.#ports.state()
+    const lost = pending.command.files.filter((file) => {
+      const record = this.#recordOf(file)
+      if (record === undefined || record.hash === file.hash) return false
+      return !hasRecordOf(files, { ...pending.command, file }) // otherwise it was replaced since
+    })
+    try {
+      for (const file of lost) {
+        const next = this.#free(file, (name) => name)
+        log.warn(
+          `files: ${addressOf(file)} was already taken on another device; renamed to ${next.path}`,
+        )
+        await this.#assign([next])
+      }
+      this.#settling.delete(pending)
+      await this.#forget(pending)
+    } catch (error) {
+      this.#logFailure(pending.file, error)
+    }
+  }
+
+  async #forget({ file, command }: Pending): Promise<void> {
+    this.#pending.delete(file)
+    const index = Math.max(...command.files.map((named) => this.#recordOf(named)?.changedAt ?? 0))
+    if (index > this.#ports.savedCommit()) this.#spent.set(file, index)
+    else await removeForGood(this.#ports.disk, file)
+  }
+
+  #logFailure(file: string, error: unknown): void {
+    this.#ports.log.error(`files: ${file}: ${String(error)}; will retry at the next start`)
+  }
+}

@@ -1,0 +1,168 @@
+/** What follows when files are deleted permanently: their bytes are removed, unless an unsent edit of this device links to them. */
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import { countsOf } from '../../../src-shared/base/collections.ts'
+import { type FileRecord, fileKey, type NamedFile } from '../../../src-shared/files/file.ts'
+import { FileNames, fileLinkOf, linksByTarget } from '../../../src-shared/files/links.ts'
+import { type HeldNote, isLoaded } from '../../../src-shared/notes/evicted-text.ts'
+import type { Log } from '../../consensus/replica/ports.ts'
+import { type Document, draftOfDocument } from '../../logic/edits/document.ts'
+import { textAfterParcels } from '../../logic/edits/parcels/parcel-list.ts'
+import { standingIn } from '../../logic/edits/parcels/slots.ts'
+import { hasText } from '../../logic/edits/queue.ts'
+import type { NotesState } from '../../logic/replicated/state.ts'
+import type { Contents } from '../../storage/contents/contents.ts'
+import { homeOfNote } from '../notes/note-home.ts'
+import type { Naming } from './naming.ts'
+import { proposeAgainMs } from './naming-ports.ts'
+
+export interface PurgesPorts {
+  /** This membership is beside the current one, and shares its contents. */
+  readonly isBeside: boolean
+  readonly contents: Contents
+  readonly clock: Clock
+  readonly log: Log
+  state(): Pick<NotesState, 'notes' | 'purged'>
+  /** The documents with pending commands. */
+  pending(): Iterable<Document>
+  applied(): number
+  /** Index of the last entry in this device's log, committed or not. */
+  logged(): number
+}
+
+interface Files {
+  readonly naming: Naming
+  /** Hashes of the contents on this device; null until they have been listed. */
+  here(): ReadonlySet<string> | null
+  /** The files that are not purged. */
+  records(): Iterable<FileRecord>
+  /** Called after a content was removed. */
+  removed(): void
+}
+
+export class Purges {
+  readonly #ports: PurgesPorts
+  readonly #files: Files
+  /** Contents that have lost a name, and are removed unless they have another. */
+  readonly #purged = new Set<string>()
+  /** Purged files that get their names back, by `fileKey`, until that is durable. */
+  readonly #rescued = new Map<string, NamedFile>()
+  #rescueAt = 0
+  /** The keys of the files that this device is purging: its own user knows its unsent links. */
+  readonly #purging = new Set<string>()
+
+  constructor(ports: PurgesPorts, files: Files) {
+    this.#ports = ports
+    this.#files = files
+  }
+
+  /** Call when a content has lost a name. */
+  add(hash: string): void {
+    this.#purged.add(hash)
+  }
+
+  /** Runs a purge that this device's user has requested. That file is not rescued. */
+  byUser(record: FileRecord, purge: () => Promise<boolean>): Promise<boolean> {
+    this.#purging.add(fileKey(record))
+    return purge().finally(() => this.#purging.delete(fileKey(record)))
+  }
+
+  tick(): void {
+    void this.#nameRescued()
+    this.#removeUnnamed()
+  }
+
+  /**
+   * Gives a purged file its name back if this device holds the bytes and has an unsent link to it: whoever deleted the file could
+   * not know of that link. Must see the pending edits before they are confirmed.
+   */
+  rescue(records: readonly FileRecord[]): void {
+    const here = this.#files.here()
+    const purged = records.filter(
+      (file) =>
+        file.state === 'purged' && here?.has(file.hash) && !this.#purging.has(fileKey(file)),
+    )
+    for (const { source, path, hash, size, type } of this.#newlyLinked(purged)) {
+      this.#rescued.set(fileKey({ source, path }), { source, path, hash, size, type })
+    }
+    void this.#nameRescued()
+  }
+
+  /** A link that was in the committed text already does not count: that file was deleted knowingly. */
+  #newlyLinked(purged: readonly FileRecord[]): ReadonlySet<FileRecord> {
+    const { pending, state } = this.#ports
+    const byKey = new Map(purged.map((record) => [fileKey(record), record]))
+    const found = new Set<FileRecord>()
+    let names: FileNames | null = null
+    for (const document of byKey.size === 0 ? [] : pending()) {
+      const draft = hasText(document.pending) ? draftOfDocument(document) : null
+      if (draft === null || draft.purged) continue
+      // The whole text of a purged note is about to become a new note.
+      const before = countLinks(
+        state().purged.has(document.noteId) ? '' : document.pending.baseText,
+      )
+      const brought = countLinks(broughtText(document, state().notes.get(document.noteId)))
+      for (const [link, count] of countLinks(document.text)) {
+        if (count <= Math.max(before.get(link) ?? 0, brought.get(link) ?? 0)) continue
+        names ??= new FileNames([
+          ...purged.map((record) => ({ ...record, state: 'active' as const })),
+          ...this.#files.records(),
+        ])
+        const target = names.find(link, homeOfNote(draft.origin))
+        const record = target === null ? undefined : byKey.get(fileKey(target))
+        if (record !== undefined) found.add(record)
+      }
+    }
+    return found
+  }
+
+  async #nameRescued(): Promise<void> {
+    const { clock, log } = this.#ports
+    const { naming } = this.#files
+    if (this.#rescued.size === 0 || clock.now() < this.#rescueAt) return
+    this.#rescueAt = Number.POSITIVE_INFINITY
+    const files = [...this.#rescued.values()]
+    try {
+      await naming.assignAll(files.filter((file) => naming.statusOf(file) !== 'has'))
+      for (const file of files) this.#rescued.delete(fileKey(file))
+      this.#rescueAt = 0
+      await this.#nameRescued() // those found meanwhile
+    } catch (error) {
+      log.warn(
+        `files: cannot restore a deleted file that a note links to; will retry: ${String(error)}`,
+      )
+      this.#rescueAt = clock.now() + proposeAgainMs
+    }
+  }
+
+  /**
+   * Removes the purged contents that no committed or pending name refers to. Waits until the whole log is applied: a start replays
+   * old purges, and a later entry may name the content again. A membership beside the current one frees nothing: that one may have
+   * the same content under a name.
+   */
+  #removeUnnamed(): void {
+    const { contents, log, applied, logged, isBeside } = this.#ports
+    const { naming, here, records, removed } = this.#files
+    if (this.#purged.size === 0 || isBeside || here() === null || applied() < logged()) return
+    if (this.#rescued.size > 0) return
+    for (const { hash } of records()) this.#purged.delete(hash)
+    for (const hash of this.#purged) {
+      if (naming.needs(hash)) continue
+      this.#purged.delete(hash)
+      contents.remove(hash).then(removed, (error: unknown) => log.warn(`files: ${String(error)}`))
+    }
+  }
+}
+
+/** The text after those parcels that another holder has brought to the group. After a snapshot, the document does not know that yet. */
+function broughtText({ pending: { carried } }: Document, note: HeldNote | undefined): string {
+  if (carried === undefined || note === undefined || !isLoaded(note)) return ''
+  const standingOf = standingIn(note, [])
+  const open = carried.parcels.findIndex((each) =>
+    ['waiting', 'displaced'].includes(standingOf(each)),
+  )
+  return open === 0 ? '' : textAfterParcels(carried, open < 0 ? carried.parcels.length : open)
+}
+
+function countLinks(text: string): ReadonlyMap<string, number> {
+  return countsOf(linksByTarget(text).map(fileLinkOf))
+}

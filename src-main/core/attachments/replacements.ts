@@ -1,0 +1,205 @@
+import {
+  addressOf,
+  type FileRecord,
+  fileKey,
+  type NamedFile,
+} from '../../../src-shared/files/file.ts'
+import {
+  isCarriedOut,
+  pathBeside,
+  type Replacement,
+  replaceCommand,
+} from '../../../src-shared/files/replacing.ts'
+import type { Text } from '../../../src-shared/i18n/fields.ts'
+import { encodeReplace } from '../../logic/replicated/command-codec.ts'
+import { membersBehind } from '../../logic/replicated/format.ts'
+import {
+  makeDurableDir,
+  readSmallFile,
+  removeForGood,
+  replaceFile,
+} from '../../storage/disk/durable.ts'
+import { namesDir } from '../notes/stored-list.ts'
+import { waitsForGroup, waitsForUpdate } from './errors.ts'
+import type { QueuePorts } from './naming-ports.ts'
+import { decodeReplacement, encodeReplacement } from './stored-replacement.ts'
+
+interface Pending {
+  readonly storedAs: string
+  readonly replacement: Replacement
+  /** The file as this device shows it meanwhile. */
+  readonly record: FileRecord
+  /** The `changedAt` of the name's record when it was last looked at. */
+  base: number | null
+  proposedAt: number
+}
+
+/**
+ * New contents for existing names. Each is stored durably, and proposed until it is applied.
+ *
+ * [P5] The replacements of one name are committed one at a time, in the order in which they were saved, and each once.
+ */
+export class Replacements {
+  readonly #ports: QueuePorts
+  /** By `fileKey`, oldest first. No queue is empty. */
+  readonly #queues = new Map<string, Pending[]>()
+  /** Files of applied replacements, each with its log index. They stay until a restart would apply the command too. */
+  readonly #spent = new Map<string, number>()
+  #next = 1
+  #lastMs = 0
+  #reported = ''
+  #hasReplayed = false
+
+  constructor(ports: QueuePorts) {
+    this.#ports = ports
+  }
+
+  /** Loads what an earlier run left uncommitted. `names`: the files in `names/`. */
+  async open(names: readonly string[]): Promise<void> {
+    const { disk, log } = this.#ports
+    const numbers = names.flatMap((name) => /^replace-(\d+)$/.exec(name)?.[1] ?? []).map(Number)
+    for (const number of numbers.sort((a, b) => a - b)) {
+      if (number < this.#next) continue
+      this.#next = number + 1
+      const replacement = decodeReplacement(await readSmallFile(disk, fileOf(number)))
+      if (replacement !== null) this.#enqueue(fileOf(number), replacement)
+      else
+        log.error(
+          `files: ${fileOf(number)} cannot be read; the pending file replacement in it is lost`,
+        )
+    }
+  }
+
+  get hasPending(): boolean {
+    return this.#queues.size > 0
+  }
+
+  /** In order for each name. */
+  get pending(): readonly Replacement[] {
+    return [...this.#queues.values()].flat().map(({ replacement }) => replacement)
+  }
+
+  /** Every pending content. */
+  get records(): readonly FileRecord[] {
+    return [...this.#queues.values()].flat().map(({ record }) => record)
+  }
+
+  /** The last pending content of each name. */
+  get latest(): readonly FileRecord[] {
+    return [...this.#queues.keys()].flatMap((key) => this.latestAt(key) ?? [])
+  }
+
+  latestAt(key: string): FileRecord | null {
+    return this.#queues.get(key)?.at(-1)?.record ?? null
+  }
+
+  /** The pending contents as files with free names of their own, for a backup. */
+  get copies(): readonly NamedFile[] {
+    const { files } = this.#ports.state()
+    const given = new Set<string>()
+    const isTaken = (key: string) => files.has(key) || given.has(key) || this.#ports.isUnnamed(key)
+    return this.pending.map(({ file, at }) => {
+      const copy = { ...file, path: pathBeside(file, `saved ${at.slice(0, 10)}`, isTaken) }
+      given.add(fileKey(copy))
+      return copy
+    })
+  }
+
+  /** The names of the other members that must be updated before anything can be replaced. */
+  get outdated(): readonly string[] {
+    const behind = membersBehind(this.#ports.state(), 3)
+    return behind.filter(({ id }) => id !== this.#ports.selfId).map(({ name }) => name)
+  }
+
+  /** Asks the user for an update, if a replacement waits for one. */
+  get blocker(): Text | null {
+    const [first] = this.latest
+    return first === undefined || this.outdated.length === 0 ? null : this.reasonFor(first)
+  }
+
+  /** Why this file's new content is only on this device. */
+  reasonFor(file: NamedFile): Text {
+    const { outdated } = this
+    const path = addressOf(file)
+    return outdated.length > 0 ? waitsForUpdate(path, outdated) : waitsForGroup(path)
+  }
+
+  /** Resolves when the replacement is durable on this device. The bytes must be stored already. */
+  async add(file: NamedFile, baseHash: string): Promise<void> {
+    const { disk, clock, selfId, isClosed } = this.#ports
+    if (isClosed()) throw new Error('Quire is closing, or this device has moved to another group.')
+    // The time identifies a replacement, so two never get the same.
+    this.#lastMs = Math.max(Date.parse(clock.wall()), this.#lastMs + 1)
+    const at = new Date(this.#lastMs).toISOString()
+    const replacement = { client: selfId, at, file, baseHash }
+    const storedAs = fileOf(this.#next++)
+    await makeDurableDir(disk, namesDir)
+    await replaceFile(disk, storedAs, encodeReplacement(replacement))
+    this.#enqueue(storedAs, replacement)
+    this.tick()
+  }
+
+  /** Takes over the pending replacements of this device's former membership. */
+  async adopt(replacements: readonly Replacement[]): Promise<void> {
+    // Once one is pending, all later ones of its name are: what the name holds now says nothing about them.
+    for (const each of replacements) {
+      const isFirst = !this.#queues.has(fileKey(each.file))
+      if (isFirst && isCarriedOut(this.#ports.state().files, each)) continue
+      await this.add(each.file, each.baseHash)
+    }
+  }
+
+  /** Call once per tick, and after a file command has been applied. */
+  tick(): void {
+    const { disk, log, applied, savedCommit, changed } = this.#ports
+    for (const [file, index] of this.#spent) {
+      if (index > savedCommit()) continue
+      this.#spent.delete(file)
+      removeForGood(disk, file).catch((error) => log.error(`files: ${file}: ${String(error)}`))
+    }
+    // A start that still replays its log sees names as they were earlier. Later on, the saved commit is ahead whenever
+    // several entries are committed at once, and an applied replacement must not be listed as waiting meanwhile.
+    this.#hasReplayed ||= applied() >= savedCommit()
+    if (!this.hasPending || !this.#hasReplayed) return
+    for (const [key, queue] of this.#queues) this.#advance(key, queue)
+    const outdated = this.outdated.join('\n')
+    if (outdated === this.#reported) return
+    this.#reported = outdated
+    changed()
+  }
+
+  #advance(key: string, queue: Pending[]): void {
+    const { state, clock, applied, isLed, isUnnamed, propose, retryMs, changed } = this.#ports
+    const { files } = state()
+    const base = files.get(key)?.changedAt ?? 0
+    for (let head = queue[0]; head !== undefined && head.base !== base; head = queue[0]) {
+      head.base = base
+      head.proposedAt = Number.NEGATIVE_INFINITY
+      if (!isCarriedOut(files, head.replacement)) break
+      queue.shift()
+      if (queue.length === 0) this.#queues.delete(key)
+      this.#spent.set(head.storedAs, applied())
+      changed()
+    }
+    const [head] = queue
+    if (head === undefined || clock.now() - head.proposedAt < retryMs) return
+    if (!isLed() || membersBehind(state(), 3).length > 0 || isUnnamed(key)) return
+    head.proposedAt = clock.now()
+    propose(encodeReplace(replaceCommand(files, head.replacement))) // rejected or lost: it is proposed again
+  }
+
+  #enqueue(storedAs: string, replacement: Replacement): void {
+    const { client, at, file } = replacement
+    this.#lastMs = Math.max(this.#lastMs, Date.parse(at))
+    const changedAt = Number.POSITIVE_INFINITY
+    const record = { ...file, state: 'active', client, at, changedAt } as const
+    const queue = this.#queues.get(fileKey(file)) ?? []
+    queue.push({ storedAs, replacement, record, base: null, proposedAt: Number.NEGATIVE_INFINITY })
+    this.#queues.set(fileKey(file), queue)
+    this.#ports.changed()
+  }
+}
+
+function fileOf(number: number): string {
+  return `${namesDir}/replace-${number}`
+}

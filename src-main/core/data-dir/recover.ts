@@ -1,0 +1,265 @@
+import { assert } from '../../../src-shared/base/assert.ts'
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import type { Random } from '../../../src-shared/base/random.ts'
+import { type Text, type Translatable, userError } from '../../../src-shared/i18n/fields.ts'
+import { type Message, message } from '../../../src-shared/i18n/message.ts'
+import type { ConfState, Entry } from '../../consensus/raft/entry.ts'
+import { emptyConfState, MemoryStorage } from '../../consensus/raft/log/memory-storage.ts'
+import type { Journal, Log, Recovered } from '../../consensus/replica/ports.ts'
+import type { Offload } from '../../logic/scheduling/offload.ts'
+import { type Disk, DiskFailed } from '../../storage/disk/disk.ts'
+import { advices } from '../../storage/framing/errors.ts'
+import {
+  type Outbox,
+  type OutboxError,
+  type OutboxOpened,
+  openOutbox,
+} from '../../storage/outbox/outbox.ts'
+import { NoteStore } from '../../storage/store/note-store.ts'
+import { StateFile } from '../../storage/store/state-file.ts'
+import { nothingRecovered } from '../../storage/wal/recovered.ts'
+import { type Choices, readChosenVoters } from '../cluster/chosen-voters.ts'
+import { AddressHints } from '../cluster/discovery/address-hints.ts'
+import { PeerRecords } from '../cluster/peer-records.ts'
+import { ConfirmedFile } from '../cluster/replication/confirmed-file.ts'
+import { hourMs, Uptime } from '../cluster/uptime.ts'
+import { SnapshotUnreadable, type StateMachine } from '../state/machine.ts'
+import { closedJournal, loadReadOnly } from '../state/read-only-log.ts'
+import { openWithState } from './restore-state.ts'
+import { forgetUnsentMark, lossMessage, unsentMissing } from './unsent-mark.ts'
+
+export const notesDir = 'notes'
+
+/** A membership's opened files and the state read from them. */
+export interface Recovery {
+  readonly journal: Journal
+  readonly storage: MemoryStorage
+  readonly outbox: Outbox
+  readonly pending: OutboxOpened['pending']
+  readonly committed: OutboxOpened['committed']
+  readonly store: NoteStore
+  readonly stateFile: StateFile
+  readonly peerRecords: PeerRecords
+  readonly hints: AddressHints
+  readonly hours: Uptime
+  readonly confirmedFile: ConfirmedFile
+  readonly chosenVoters: Choices
+  /** Index and configuration of the restored state; 0 and empty if the whole log is to be replayed. */
+  readonly applied: number
+  readonly confState: ConfState
+  /** The log has lost acknowledged entries. The membership is read-only and takes no part in Raft. */
+  readonly isLogTruncated: boolean
+  /** Repairs to report to the user. The journal may append more later. */
+  readonly notices: readonly string[]
+  /** Message for the user about outbox edits that cannot be read; null if none are missing. */
+  readonly loss: Message | null
+}
+
+/** `damaged`, `newer`: see the message; nothing was changed. `disk`: an I/O error. */
+export interface RecoverError extends Translatable<'message'> {
+  readonly kind: 'damaged' | 'newer' | 'disk'
+  /** Which file, what was found, what to do: for a person. */
+  readonly message: string
+}
+
+/** Default: the production limits. */
+export interface StorageLimits {
+  /** Length of an hour in the uptime statistics. */
+  readonly hourMs: number
+  /** How long the store delays writing note files while edits keep coming. */
+  readonly putOffMs: number
+  /** Delay before the state is stored, and the interval between fsyncs of the history, which it waits for. */
+  readonly saveMs?: number
+  readonly segmentBytes: number
+  readonly outboxGarbageBytes: number
+}
+
+export interface RecoverOptions {
+  readonly disk: Disk
+  readonly clock: Clock
+  readonly random: Random
+  readonly log: Log
+  readonly machine: StateMachine
+  /** Of the app. */
+  readonly version: string
+  readonly offload?: Offload
+  readonly limits?: StorageLimits
+}
+
+/** Opens a membership's log, snapshot, outbox and note files, and restores the state machine. */
+export async function recover(options: RecoverOptions): Promise<Outcome<Recovery, RecoverError>> {
+  const { disk, clock, random, log, machine, offload, version: appVersion } = options
+  const notices: string[] = []
+  const onNotice = ({ file, message }: { file: string; message: string }) => {
+    log.warn(`journal: ${file}: ${message}`)
+    notices.push(`${file}: ${message}`)
+  }
+  const stateFile = new StateFile({ disk, dir: notesDir, clock, offload, appVersion })
+  const segmentBytesMax = options.limits?.segmentBytes
+  const opened = await openWithState(
+    disk,
+    { clock, random, onNotice, segmentBytesMax },
+    { machine, file: stateFile },
+  )
+  if (!opened.ok) {
+    const { kind, file, message } = opened.error
+    const mayBeRead = kind === 'behind-its-mark' && (await loadReadOnly(disk, machine))
+    if (mayBeRead)
+      return openFiles(options, { ...nothingLogged, stateFile, notices: [`${file}: ${message}`] })
+    const as = kind === 'newer-format' ? 'newer' : kind === 'disk' ? 'disk' : 'damaged'
+    return fail(userError(as, logError(file, message, advices[kind])))
+  }
+  const { id, journal, recovered, restore } = opened.value
+  try {
+    await restore()
+  } catch (cause) {
+    if (cause instanceof DiskFailed)
+      return closing(journal, userError('disk', fileError(cause.file, cause.message)))
+    if (!(cause instanceof SnapshotUnreadable)) throw cause
+    const kind = cause.error.kind === 'newer' ? 'newer' : 'damaged'
+    return closing(journal, userError(kind, fileError('snap', cause.message)))
+  }
+  assert(machine.index >= (recovered.snapshot?.index ?? 0), 'the log goes on from the state')
+  const files = await openFiles(options, {
+    journal,
+    recovered,
+    stateFile,
+    isLogTruncated: false,
+    notices,
+  })
+  if (files.ok) {
+    const { storage } = files.value
+    stateFile.follow({ logId: id, snapshotIndex: () => storage.snapshotMetadata().index })
+  }
+  return files
+}
+
+/** The result of opening the journal. */
+interface Logged {
+  readonly journal: Journal
+  readonly recovered: Recovered
+  readonly stateFile: StateFile
+  readonly isLogTruncated: boolean
+  readonly notices: string[]
+}
+
+const nothingLogged: Omit<Logged, 'notices' | 'stateFile'> = {
+  journal: closedJournal,
+  recovered: nothingRecovered,
+  isLogTruncated: true,
+}
+
+/** Opens all files of the membership other than the journal. */
+async function openFiles(
+  { disk, clock, log, limits, offload, machine }: RecoverOptions,
+  { journal, recovered, stateFile, isLogTruncated, notices }: Logged,
+): Promise<Outcome<Recovery, RecoverError>> {
+  const peerRecords = await PeerRecords.open({ disk, clock, log })
+  if (!peerRecords.ok) return closing(journal, newerFile('identity/met.json'))
+  const outbox = await openOutbox(disk, {
+    dir: 'outbox',
+    isSynced: true,
+    offload,
+    garbageBytesMax: limits?.outboxGarbageBytes,
+  })
+  if (!outbox.ok) return closing(journal, outboxError(outbox.error))
+  const store = new NoteStore(disk, {
+    putOffMs: limits?.putOffMs,
+    clock,
+    dir: notesDir,
+    offload,
+    failed: (failure) => log.error(`store: ${failure.message}; it is rebuilt at the next start`),
+  })
+  const loss = await lossOf(disk, outbox.value)
+  if (loss !== null) log.error(`outbox: ${loss.text}`)
+  notices.push(...outbox.value.notices.map(describeNotice))
+  const storage = new MemoryStorage()
+  const { snapshot, hardState, entries } = recovered
+  if (snapshot !== null) storage.applySnapshot({ data: null, metadata: snapshot })
+  const { index: applied, confState } = isLogTruncated
+    ? { index: 0, confState: emptyConfState }
+    : machine.state
+  storage.setHardState({ ...hardState, commit: Math.max(hardState.commit, applied) })
+  storage.setInitialConfState(confState)
+  storage.append(packed(entries))
+  return ok({
+    journal,
+    storage,
+    outbox: outbox.value.outbox,
+    pending: outbox.value.pending,
+    committed: outbox.value.committed,
+    store,
+    stateFile,
+    peerRecords: peerRecords.value,
+    hints: await AddressHints.open({ disk, clock, log }),
+    hours: await Uptime.open({ disk, clock, log, hourMs: limits?.hourMs ?? hourMs }),
+    confirmedFile: await ConfirmedFile.open({ disk, clock, log }),
+    chosenVoters: await readChosenVoters(disk),
+    applied,
+    confState,
+    isLogTruncated,
+    notices,
+    loss,
+  })
+}
+
+async function lossOf(disk: Disk, { pending, notices }: OutboxOpened): Promise<Message | null> {
+  const missing = await unsentMissing(disk, pending)
+  await forgetUnsentMark(disk)
+  const damaged = notices.filter(({ kind }) => kind === 'damaged')
+  const files = damaged.map(({ quarantinedAs }) => quarantinedAs)
+  return lossMessage(missing, files)
+}
+
+/** Copies the payloads into one buffer. As read, they are views that keep the log's whole read buffers alive. */
+function packed(entries: readonly Entry[]): readonly Entry[] {
+  const length = entries.reduce((sum, { data }) => sum + (data?.length ?? 0), 0)
+  const chunk = new Uint8Array(length)
+  let at = 0
+  return entries.map((entry) => {
+    if (entry.data === null) return entry
+    const from = at
+    at += entry.data.length
+    chunk.set(entry.data, from)
+    return { ...entry, data: chunk.subarray(from, at) }
+  })
+}
+
+async function closing(
+  journal: Journal,
+  error: RecoverError,
+): Promise<Outcome<never, RecoverError>> {
+  await journal.close()
+  return fail(error)
+}
+
+function outboxError(error: OutboxError): RecoverError {
+  if (error.kind === 'newer') return newerFile(error.file)
+  return userError('disk', fileError(`outbox: ${error.file}`, error.message))
+}
+
+function logError(file: string, cause: string, advice: Text): Message {
+  return message('start.log', 'Couldn’t open {file}: {cause} {advice}', { file, cause, advice })
+}
+
+function fileError(file: string, cause: string): Message {
+  return message('start.file', 'Couldn’t open {file}: {cause}.', { file, cause })
+}
+
+export function newerFile(file: string): RecoverError {
+  return userError(
+    'newer',
+    message(
+      'start.newer',
+      '{file} was written by a newer version of Quire. Update Quire on this device.',
+      { file },
+    ),
+  )
+}
+
+function describeNotice(notice: OutboxOpened['notices'][number]): string {
+  const { kind, file, offset, quarantinedAs, behind } = notice
+  if (kind === 'torn') return `${file}: the last write before a crash was cut off at ${offset}.`
+  return `${file}: unreadable from byte ${offset} on; ${behind.length} notes may lack pending edits. Set aside as ${quarantinedAs}.`
+}

@@ -1,0 +1,297 @@
+/**
+ * What this device knows about names, links, inline tags and open tasks. It keeps no text, and is filled from `DerivedCache`. Changes only mark
+ * notes; the background reads them when the device is quiet, and a question first reads those that are still marked.
+ */
+
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
+import type { LinksChanged } from '../../../src-shared/ipc/links.ts'
+import { searchForm } from '../../../src-shared/links/name-ranking.ts'
+import { keysOf, linkKeys, NameTable } from '../../../src-shared/links/name-table.ts'
+import { detached, type TextInfo } from '../../../src-shared/links/note-links.ts'
+import { type NoteNames, namesOf } from '../../../src-shared/links/note-names.ts'
+import type { Offload } from '../../logic/scheduling/offload.ts'
+import { QuietTimer } from '../../logic/scheduling/quiet-timer.ts'
+import type { NoteObserver } from '../notes/note-observer.ts'
+import { infoIn } from './compact-info.ts'
+import type { NoteReader, ReadNote } from './note-reader.ts'
+import { UnreadLinks } from './unread-links.ts'
+import { sliceMs, WorkQueue } from './work-queue.ts'
+
+/** The first reading waits this long, so that the list is drawn before. In ms. */
+export const startDelayMs = 1_500
+/** Changes are read after this long without another, or after `busyMsMax` if they do not stop. */
+export const quietMs = 300
+export const busyMsMax = 5_000
+
+export interface LinkIndexPorts {
+  readonly notes: NoteReader
+  readonly clock: Clock
+  readonly offload: Offload
+  /** The tags in the note's text have become known, or have changed. */
+  retagged(id: NoteId): void
+  failed(error: unknown): void
+}
+
+export interface IndexedNote {
+  names: NoteNames
+  /** Title, name and aliases in search form. */
+  searchNames: readonly string[]
+  tags: readonly string[]
+  trashed: boolean
+  updatedAt: string
+  /** Null: not read yet. */
+  text: TextInfo | null
+  /** Of the texts that the aliases and `text` come from. */
+  aliasStamp: number | null
+  textStamp: number | null
+}
+
+const none: readonly never[] = []
+
+export class LinkIndex implements NoteObserver {
+  /** The notes outside the trash. Current after `named`. */
+  readonly names = new NameTable()
+  readonly #ports: LinkIndexPorts
+  readonly #notes = new Map<NoteId, IndexedNote>()
+  /** The notes that hold a link with this key. */
+  readonly #sources = new Map<string, NoteId[]>()
+  readonly #unnamed = new WorkQueue((id) => this.#name(id))
+  readonly #unread = new WorkQueue((id) => this.#read(id))
+  readonly #unreadLinks: UnreadLinks
+  /** Names that stay while the first line that they come from is being typed. */
+  readonly #held = new Map<NoteId, string>()
+  /** Changes whenever `names` does. */
+  namesVersion = 0
+  readonly #listeners: ((id: NoteId | null) => void)[] = []
+  #isFilled = false
+  #resets = 0
+  #emit: ((event: LinksChanged) => void) | null = null
+  #event = { names: false, notes: new Set<NoteId>() }
+  readonly #timer: QuietTimer
+  #isClosed = false
+
+  constructor(ports: LinkIndexPorts) {
+    this.#ports = ports
+    this.#unreadLinks = new UnreadLinks(this.#unread, ports.notes)
+    this.#timer = new QuietTimer(ports.clock, { quietMs, waitMsMax: busyMsMax }, () => this.#work())
+  }
+
+  /** Starts the background work. Without it, the index works only when it is asked. */
+  start(emit: (event: LinksChanged) => void): void {
+    this.#emit = emit
+    this.#timer.start(startDelayMs)
+  }
+
+  close(): void {
+    this.#isClosed = true
+    this.#timer.stop()
+  }
+
+  /** `listener` learns of each note that changes; null: any may have. */
+  subscribe(listener: (id: NoteId | null) => void): void {
+    this.#listeners.push(listener)
+  }
+
+  changed(id: NoteId): void {
+    for (const listener of this.#listeners) listener(id)
+    if (this.#emit !== null) this.#event.notes.add(id)
+    if (this.#isFilled) this.#mark(id)
+    this.#timer.changed()
+  }
+
+  purged(id: NoteId): void {
+    this.#held.delete(id)
+    this.changed(id)
+  }
+
+  reset(): void {
+    for (const listener of this.#listeners) listener(null)
+    this.#resets++
+    this.#isFilled = false
+    for (const [id, note] of this.#notes) {
+      note.aliasStamp = note.textStamp = null
+      this.#event.notes.add(id)
+    }
+    this.#timer.changed()
+  }
+
+  /** Resolves when names and aliases are current. */
+  named(): Promise<void> {
+    return this.#drain([this.#unnamed], () => this.#ports.offload.pause())
+  }
+
+  /** Resolves when everything is current; with `ids`, everything about these notes. */
+  read(ids?: readonly NoteId[]): Promise<void> {
+    return this.#drain([this.#unnamed, this.#unread], () => this.#ports.offload.pause(), ids)
+  }
+
+  get(id: NoteId): Readonly<IndexedNote> | undefined {
+    return this.#notes.get(id)
+  }
+
+  all(): Iterable<Readonly<IndexedNote>> {
+    return this.#notes.values()
+  }
+
+  /** The notes outside the trash with a link that may mean one of these. */
+  sourcesOf(targets: readonly NoteNames[]): ReadonlySet<NoteId> {
+    const keys = new Set(targets.flatMap((note) => [...keysOf(note)]))
+    const ids = [...keys].flatMap((key) => this.#sources.get(key) ?? [])
+    return new Set(ids.filter((id) => this.#notes.get(id)?.trashed === false))
+  }
+
+  /** Whether a link may mean one of these. Answers at once, and errs towards true. */
+  mayBeLinked(targets: readonly NoteNames[]): boolean {
+    this.#fill()
+    return (
+      this.#unreadLinks.mayExist() || (this.#sources.size > 0 && this.sourcesOf(targets).size > 0)
+    )
+  }
+
+  /** Keeps the note under this name until it is released with null. */
+  hold(id: NoteId, name: string | null): void {
+    if (name === null) this.#held.delete(id)
+    else this.#held.set(id, detached(name))
+    this.changed(id)
+  }
+
+  #mark(id: NoteId): void {
+    this.#unnamed.add(id)
+    this.#unread.add(id)
+    this.#unreadLinks.forget(id)
+  }
+
+  #fill(): void {
+    if (this.#isFilled) return
+    this.#isFilled = true
+    for (const id of this.#notes.keys()) this.#mark(id)
+    for (const id of this.#ports.notes.ids()) this.#mark(id)
+  }
+
+  /** A second round takes what changed during a long first one. More would never end while somebody types. */
+  async #drain(queues: readonly WorkQueue[], pause: () => Promise<void>, ids?: readonly NoteId[]) {
+    const slice = timeSlices(this.#ports.clock, sliceMs, pause)
+    for (let round = 0, resets = this.#resets; round < 2 || resets !== this.#resets; round++) {
+      resets = this.#resets
+      if (ids === undefined) this.#fill()
+      else if (!this.#isFilled) for (const id of ids) this.#mark(id)
+      for (const queue of queues) {
+        for (const id of ids ?? queue.ids()) {
+          const waiting = queue.finish(id) ?? slice()
+          if (waiting !== null) await waiting
+          if (this.#isClosed && ids === undefined) return
+        }
+      }
+    }
+  }
+
+  /** Takes at most half of the processor's time. */
+  async #work(): Promise<void> {
+    const pause = () => sleep(this.#ports.clock, sliceMs).then(() => this.#timer.floodEnded())
+    const { notes } = this.#event
+    this.#event.notes = new Set()
+    await this.#drain([this.#unnamed, this.#unread], pause).catch(this.#ports.failed)
+    const { names } = this.#event
+    this.#event.names = false
+    if (names || notes.size > 0) this.#emit?.({ names, notes: [...notes] })
+  }
+
+  #name(id: NoteId): Promise<void> | null {
+    const note = this.#ports.notes.note(id)
+    if (note === null) return this.#remove(id)
+    const known = this.#notes.get(id)
+    if (known?.aliasStamp === note.stamp) return this.#setNames(note, known.names.aliases)
+    const aliases = this.#ports.notes.aliases(id)
+    if (!(aliases instanceof Promise)) return this.#setNames(note, aliases)
+    return aliases.then((loaded) => void this.#setNames(note, loaded))
+  }
+
+  #setNames(note: ReadNote, aliases: readonly string[]): null {
+    const { id, tags, trashed, updatedAt, stamp } = note
+    const title = note.text === null ? note.title : detached(note.title)
+    const derived = namesOf({ ...note, title }, aliases.length === 0 ? none : detached(aliases))
+    const name = this.#held.get(id)
+    const names = name === undefined ? derived : { ...derived, name }
+    const known = this.#notes.get(id)
+    if (known?.trashed === trashed && JSON.stringify(known.names) === JSON.stringify(names)) {
+      Object.assign(known, { tags, updatedAt, aliasStamp: stamp })
+      return null
+    }
+    const titleForm = searchForm(title)
+    const others = [names.name, ...names.aliases]
+    const searchNames = [titleForm].concat(
+      others.map((each) => (each === title ? titleForm : searchForm(each))),
+    )
+    const text = known?.text ?? null
+    const textStamp = known?.textStamp ?? null
+    const aliasStamp = stamp
+    this.#notes.set(id, {
+      names,
+      searchNames,
+      tags,
+      trashed,
+      updatedAt,
+      text,
+      aliasStamp,
+      textStamp,
+    })
+    if (trashed) this.names.delete(id)
+    else this.names.set(names)
+    this.namesVersion++
+    this.#event.names = true
+    return null
+  }
+
+  #read(id: NoteId): Promise<void> | null {
+    const { notes } = this.#ports
+    this.#unreadLinks.forget(id)
+    const naming = this.#unnamed.finish(id)
+    if (naming !== null) return naming.then(() => this.#read(id) ?? undefined)
+    const stamp = notes.note(id)?.stamp
+    if (stamp === undefined || this.#notes.get(id)?.textStamp === stamp) return null
+    const facts = notes.facts(id)
+    if (!(facts instanceof Promise)) return this.#setText(id, infoIn(facts), stamp)
+    const resets = this.#resets
+    return facts.then(
+      (read) => void this.#setText(id, infoIn(read), resets === this.#resets ? stamp : null),
+    )
+  }
+
+  #setText(id: NoteId, info: TextInfo | null, stamp: number | null): null {
+    const note = this.#notes.get(id)
+    if (note === undefined) return null
+    const keysIn = (text: TextInfo | null) =>
+      new Set(text?.links.flatMap((packed) => linkKeys(packed.slice(1))))
+    const before = keysIn(note.text)
+    const after = keysIn(info)
+    for (const key of before) {
+      const sources = after.has(key) ? undefined : this.#sources.get(key)
+      sources?.splice(sources.indexOf(id), 1)
+      if (sources?.length === 0) this.#sources.delete(key)
+    }
+    for (const key of after) {
+      if (before.has(key)) continue
+      const sources = this.#sources.get(key)
+      if (sources === undefined) this.#sources.set(key, [id])
+      else sources.push(id)
+    }
+    const tagsIn = (text: TextInfo | null) =>
+      JSON.stringify([text?.tags ?? none, text?.propertyTags ?? none])
+    const isRetagged = tagsIn(note.text) !== tagsIn(info)
+    note.text = info
+    note.textStamp = stamp
+    if (isRetagged) this.#ports.retagged(id)
+    return null
+  }
+
+  #remove(id: NoteId): null {
+    this.#setText(id, null, null)
+    if (!this.#notes.delete(id)) return null
+    this.namesVersion++
+    this.#event.names = true
+    this.names.delete(id)
+    return null
+  }
+}

@@ -1,0 +1,23 @@
+/** A request to rename or move a note, and the event that reports it. Several features send the one or follow the other. */
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NameTable } from '../../../src-shared/links/name-table.ts'
+import type { NoteNames } from '../../../src-shared/links/note-names.ts'
+
+/** What is to become of a note. Whatever is absent stays. */
+export interface NameRequest {
+  readonly id: NoteId
+  /** Null: the title is derived. `isRenamed`: an imported note goes by its title. */
+  readonly naming?: { readonly title: string | null; readonly isRenamed: boolean }
+  readonly notebook?: string | null
+  /** Since when the note counts as having its new path; default: now. */
+  readonly since?: string
+  /** The text that the note will have, if its first line is about to change. */
+  readonly text?: string
+}
+
+/** The notes that a rename concerns, and all names before and after it. */
+export interface Renaming {
+  readonly notes: readonly NoteNames[]
+  readonly before: NameTable
+  readonly after: NameTable
+}

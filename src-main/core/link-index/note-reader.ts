@@ -1,0 +1,109 @@
+/** The notes as this device shows them, for the link index. It loads no text into memory for good. */
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { aliasesOf } from '../../../src-shared/links/note-links.ts'
+import type { NamingInfo } from '../../../src-shared/links/note-names.ts'
+import { isLoaded } from '../../../src-shared/notes/evicted-text.ts'
+import type { Note } from '../../../src-shared/notes/replicated/note.ts'
+import { derivedTitle } from '../../../src-shared/notes/title.ts'
+import { type Document, draftOfDocument } from '../../logic/edits/document.ts'
+import type { NotesState } from '../../logic/replicated/state.ts'
+import type { TextFacts } from '../derived/derive-text.ts'
+import type { DerivedCache } from '../derived/derived-cache.ts'
+import type { Documents } from '../notes/documents/documents.ts'
+
+export interface ReadNote extends NamingInfo, Pick<Note, 'tags' | 'trashed' | 'updatedAt'> {
+  /** Null: the title is derived. */
+  readonly explicitTitle: string | null
+  /** Null: not in memory. */
+  readonly text: string | null
+  /** Changes whenever the text does. */
+  readonly stamp: number
+}
+
+export interface NoteReader {
+  ids(): Iterable<NoteId>
+  /** Null: there is no such note. */
+  note(id: NoteId): ReadNote | null
+  /** A promise only if the text has to be read from the disk. Null: there is no such note. */
+  text(id: NoteId): string | null | Promise<string>
+  /** Null: the text is not in memory. "": there is no such note. */
+  heldText(id: NoteId): string | null
+  /** What is derived from the text. A promise only if that takes a disk or a thread. Null: there is no such note. */
+  facts(id: NoteId): TextFacts | null | Promise<TextFacts | null>
+  /** Like `facts`, but parses no text. */
+  aliases(id: NoteId): readonly string[] | Promise<readonly string[]>
+}
+
+export interface NoteReaderPorts {
+  state(): NotesState
+  readonly documents: Pick<Documents, 'pending' | 'uncreated'>
+  readonly derived: DerivedCache
+}
+
+export function createNoteReader({ state, documents, derived }: NoteReaderPorts): NoteReader {
+  const read = async (id: NoteId) => (await derived.texts.read(id))?.text ?? ''
+  const aliases = (id: NoteId): readonly string[] | Promise<readonly string[]> => {
+    const text = derived.texts.inMemory(id)?.text
+    if (text !== undefined) return aliasesOf(text)
+    return (
+      derived.load()?.then(() => aliases(id)) ??
+      derived.known(id)?.aliases ??
+      read(id).then(aliasesOf)
+    )
+  }
+  return {
+    ids: () => [...state().notes.keys(), ...Array.from(documents.uncreated(), (d) => d.noteId)],
+    note: (id) => {
+      const document = documents.pending(id)
+      if (document !== null) return readDocument(document)
+      const note = state().notes.get(id)
+      if (note === undefined) return null
+      if (isLoaded(note)) return readNote(id, note, note.body, note.rev)
+      return readNote(id, { ...note, displayTitle: note.body.head.title }, null, note.rev)
+    },
+    text: (id) => {
+      const document = documents.pending(id)
+      if (document !== null) return document.text
+      const note = state().notes.get(id)
+      if (note === undefined) return null
+      return isLoaded(note) ? note.body : read(id)
+    },
+    heldText: (id) => {
+      const text = documents.pending(id)?.text ?? state().notes.get(id)?.body ?? ''
+      return typeof text === 'string' ? text : null
+    },
+    facts: (id) => derived.facts(id),
+    aliases,
+  }
+}
+
+export function readDocument(document: Document): ReadNote | null {
+  const draft = draftOfDocument(document)
+  if (draft === null || draft.purged) return null
+  // Versions never repeat; they are negated so that none equals a revision.
+  return readNote(document.noteId, draft, document.text, -1 - document.version)
+}
+
+type NoteInfo = Pick<
+  Note,
+  'title' | 'origin' | 'fields' | 'tags' | 'trashed' | 'createdAt' | 'updatedAt'
+> & { readonly displayTitle?: string }
+
+function readNote(id: NoteId, metadata: NoteInfo, text: string | null, stamp: number): ReadNote {
+  const { title: explicitTitle, origin, fields, tags, trashed, createdAt, updatedAt } = metadata
+  const title =
+    explicitTitle ?? metadata.displayTitle ?? derivedTitle(text ?? '', origin?.path ?? null)
+  return {
+    id,
+    title,
+    explicitTitle,
+    origin,
+    fields,
+    tags,
+    trashed,
+    createdAt,
+    updatedAt,
+    text,
+    stamp,
+  }
+}

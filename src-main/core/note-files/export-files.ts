@@ -1,0 +1,144 @@
+import { folded } from '../../../src-shared/base/fold.ts'
+import { addressOf, type FileRecord, sourceOf } from '../../../src-shared/files/file.ts'
+import { type FileMatch, FileNames, linksIn } from '../../../src-shared/files/links.ts'
+import { joinedPath } from '../../../src-shared/markdown/paths.ts'
+import { manifestName, portablePath } from '../../../src-shared/notes/file-names.ts'
+import { folderOf } from '../../../src-shared/notes/file-path.ts'
+import { homeOfNote } from '../notes/note-home.ts'
+import { type ExportedNote, type ExportPath, foldersOf, originPath } from './export-paths.ts'
+
+export interface ExportedFile {
+  /** Path inside the export. */
+  readonly path: string
+  readonly file: FileRecord
+}
+
+/**
+ * Chooses the export paths of attachments. An imported file returns to its original path. A file added in Quire goes where the
+ * links to it point, so that other programs find it; it is repeated if notes in several folders link to it.
+ *
+ * If two files want one path, an imported file wins, then the file linked first. The other is stored under its full address.
+ * The manifest maps the paths back to names, and `ExportLinks` changes the links that no longer fit.
+ *
+ * @param pinned The address of the file that stays at each path, whatever its name.
+ */
+export function exportFiles(
+  notes: readonly ExportPath<ExportedNote>[],
+  records: Iterable<FileRecord>,
+  pinned: ReadonlyMap<string, string> = new Map(),
+): readonly ExportedFile[] {
+  const files = [...records].filter(({ state }) => state === 'active').sort(byAddress)
+  if (files.length === 0) return []
+  const locations = new AssignedPaths(notes.map(({ path }) => path))
+  const addressed = new Map(pinned.size === 0 ? [] : files.map((file) => [addressOf(file), file]))
+  for (const [path, address] of pinned) {
+    const file = addressed.get(address)
+    if (file !== undefined) locations.claim(path, file)
+  }
+  const kept = new Set(locations.all.map(({ file }) => file))
+  const imported = files.filter((file) => isImported(file) && !locations.has(file))
+  const added = files.filter((file) => !isImported(file))
+  const displaced = imported.filter((file) => !locations.put(file.path, file))
+  for (const file of displaced) locations.putSomewhere(file)
+  const names = new FileNames(files)
+  for (const { path, note } of notes) {
+    for (const { link, path: written, file } of filesIn(note, names)) {
+      const isFound = names.isUniqueName(link) || isWikiPathTo(file.path, link)
+      if (hasOriginalPaths(path, note, file)) continue
+      if (isFound && (isImported(file) || kept.has(file))) continue
+      const location = joinedPath(folderOf(path), written.normalize())
+      if (location !== null) locations.put(location, file)
+    }
+  }
+  for (const file of added) {
+    if (!locations.has(file)) locations.putSomewhere(file)
+  }
+  return locations.all
+}
+
+/** The files that these notes link to, for a partial export. */
+export function filesLinkedFrom(
+  notes: readonly Linking[],
+  records: Iterable<FileRecord>,
+): readonly FileRecord[] {
+  const names = new FileNames([...records].filter(({ state }) => state === 'active'))
+  return [...new Set(notes.flatMap((note) => filesIn(note, names).map(({ file }) => file)))]
+}
+
+function isImported({ source }: FileRecord): boolean {
+  return source !== ''
+}
+
+/** True if note and file keep their original paths, so that the link works as it did before the import. */
+export function hasOriginalPaths(path: string, note: ExportedNote, file: FileRecord): boolean {
+  const source = sourceOf(note.origin?.imported.source ?? '')
+  return originPath(note) === path && file.source === source && isImported(file)
+}
+
+/** Whether the link is a wiki link with this whole path. Such a link works from every folder. */
+export function isWikiPathTo(path: string, link: string): boolean {
+  return link.normalize() === `[[${path.normalize()}]]`
+}
+
+type Linking = Pick<ExportedNote, 'body' | 'origin' | 'fileLinks'>
+
+function filesIn(note: Linking, names: FileNames): readonly (FileMatch & { link: string })[] {
+  const links = note.fileLinks ?? (names.mayBeLinkedFrom(note.body) ? linksIn(note.body) : [])
+  const home = homeOfNote(note.origin)
+  return links.flatMap((link) => {
+    const match = names.match(link, home)
+    return match === null ? [] : { ...match, link }
+  })
+}
+
+/** The paths assigned so far in the export. */
+class AssignedPaths {
+  readonly #used: Set<string>
+  readonly #folders: Set<string>
+  readonly #files = new Map<string, ExportedFile>()
+  readonly #placed = new Set<FileRecord>()
+
+  constructor(notes: readonly string[]) {
+    this.#used = new Set([...notes, manifestName].map(folded))
+    this.#folders = new Set([...this.#used].flatMap(foldersOf))
+  }
+
+  get all(): readonly ExportedFile[] {
+    return [...this.#files.values()].sort((a, b) => (a.path < b.path ? -1 : 1))
+  }
+
+  has(file: FileRecord): boolean {
+    return this.#placed.has(file)
+  }
+
+  /** False if a note, a folder or another file has the path, or if some system rejects it. */
+  put(path: string, file: FileRecord): boolean {
+    return portablePath(path) === path && this.claim(path, file)
+  }
+
+  claim(path: string, file: FileRecord): boolean {
+    const key = folded(path)
+    const there = this.#files.get(key)
+    if (this.#used.has(key) || (there !== undefined && there.file !== file)) return false
+    const folders = foldersOf(key)
+    const isFile = (folder: string) => this.#used.has(folder) || this.#files.has(folder)
+    if (this.#folders.has(key) || folders.some(isFile)) return false
+    for (const folder of folders) this.#folders.add(folder)
+    if (there === undefined) this.#files.set(key, { path, file })
+    this.#placed.add(file)
+    return true
+  }
+
+  putSomewhere(file: FileRecord): void {
+    if (this.claim(portablePath(file.path), file)) return
+    const address = portablePath(addressOf(file))
+    for (let number = 1; ; number++) {
+      const path = number === 1 ? address : `${number}/${address}`
+      if (this.claim(path, file)) return
+    }
+  }
+}
+
+function byAddress(a: FileRecord, b: FileRecord): number {
+  return addressOf(a) < addressOf(b) ? -1 : 1
+}

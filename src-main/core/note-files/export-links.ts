@@ -1,0 +1,196 @@
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { FileRecord } from '../../../src-shared/files/file.ts'
+import {
+  FileNames,
+  fileLinkOf,
+  homeOf,
+  linksByTarget,
+  linkTo,
+  targetEdit,
+  targetOf,
+} from '../../../src-shared/files/links.ts'
+import { noteInLink, noteScheme } from '../../../src-shared/ipc/note-link.ts'
+import { encodeDestination, fragmentStart } from '../../../src-shared/markdown/destination.ts'
+import { applyEdits, type Edit } from '../../../src-shared/markdown/edits.ts'
+import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
+import { parseMarkdown } from '../../../src-shared/markdown/parse.ts'
+import {
+  exactPath,
+  fileNameOf,
+  isDotted,
+  joinedPath,
+  pathFrom,
+} from '../../../src-shared/markdown/paths.ts'
+import { folderOf } from '../../../src-shared/notes/file-path.ts'
+import { presentId } from '../../../src-shared/notes/restored-id.ts'
+import { homeOfNote } from '../notes/note-home.ts'
+import { type ExportedFile, hasOriginalPaths, isWikiPathTo } from './export-files.ts'
+import { ExportNames } from './export-names.ts'
+import type { ExportedNote, ExportPath } from './export-paths.ts'
+
+/** One link, as the export writes it and as the note has it: its target, or the whole link if the note has `<quire-note:ID>`. */
+export type ChangedLink = [written: string, original: string]
+
+const noteAddress = new RegExp(`${noteScheme}:`, 'i')
+
+/** Changes the links that would lead to something else, or to nothing, in another editor. All other text stays as it is. */
+export class ExportLinks {
+  readonly #inQuire: FileNames
+  readonly #inExport: FileNames
+  readonly #notes: readonly ExportPath<ExportedNote>[]
+  #knownNames: ExportNames | undefined
+  readonly #filePaths: ReadonlyMap<FileRecord, string>
+  readonly #notePaths: ReadonlyMap<NoteId, string>
+
+  constructor(notes: readonly ExportPath<ExportedNote>[], files: readonly ExportedFile[]) {
+    this.#notePaths = new Map(notes.map(({ path, note }) => [note.id, path]))
+    this.#notes = notes
+    this.#filePaths = new Map(files.map(({ path, file }) => [file, path]))
+    this.#inQuire = new FileNames(this.#filePaths.keys())
+    this.#inExport = new FileNames(files.map(({ path, file }) => ({ ...file, source: '', path })))
+  }
+
+  /** Made at the first link, because it reads every note. */
+  get #names(): ExportNames {
+    this.#knownNames ??= new ExportNames(this.#notes)
+    return this.#knownNames
+  }
+
+  /** The text to export, and what `withOriginalLinks` needs to undo the changes. */
+  textOf(exported: ExportPath<ExportedNote>): { text: string; links: ChangedLink[] } {
+    const { body } = exported.note
+    const hasAddress = noteAddress.test(body)
+    const mayChange =
+      hasAddress ||
+      (body.includes('[') && this.#names.isAnyDiffering) ||
+      this.#inQuire.mayBeLinkedFrom(body)
+    if (!mayChange) return { text: body, links: [] }
+    const edits: Edit[] = []
+    const all: { readonly from: number; readonly pair: ChangedLink }[] = []
+    for (const link of linksByTarget(body)) {
+      const { from, text } = targetOf(link)
+      const written = link.isExternal
+        ? this.#toNote(link, exported.path)
+        : (this.#toFile(link, exported) ?? this.#toName(link, exported))
+      const edit = written === null ? [] : [targetEdit(link, written)]
+      edits.push(...edit)
+      all.push({ from, pair: [written ?? text, text] })
+      // An autolink may come out the same as this whole link.
+      if (!hasAddress || link.kind !== 'markdown') continue
+      const moved = edit.map((each) => ({
+        ...each,
+        from: each.from - link.from,
+        to: each.to - link.from,
+      }))
+      const whole = applyEdits(body.slice(link.from, link.to), moved)
+      all.push({ from, pair: [whole, whole] })
+    }
+    for (const edit of hasAddress ? this.#autolinkEdits(exported) : []) {
+      edits.push(edit)
+      all.push({ from: edit.from, pair: [edit.insert, body.slice(edit.from, edit.to)] })
+    }
+    const pairs = all.sort((a, b) => a.from - b.from).map(({ pair }) => pair)
+    const changed = new Set(pairs.filter(([a, b]) => a !== b).map(([written]) => written))
+    return {
+      text: applyEdits(body, edits),
+      links: pairs.filter(([written]) => changed.has(written)),
+    }
+  }
+
+  #toNote({ destination, isAngled, kind }: MarkdownLink, from: string): string | null {
+    const [address = '', ...fragment] = destination.split('#')
+    const path = this.#pathOfNote(address, from)
+    if (path === null) return null
+    const target = kind === 'html' ? quotable(path) : encodeDestination(path, isAngled)
+    return [target.replaceAll('|', '%7C'), ...fragment].join('#')
+  }
+
+  #toName(link: MarkdownLink, exported: ExportPath<ExportedNote>): string | null {
+    const path = this.#names.missedPath(link, exported)
+    if (path === null) return null
+    const relative = relativePath(exported.path, path)
+    if (link.kind === 'wiki') {
+      const name = isDotted(link.path) ? exactPath(relative) : path
+      return /[[\]#]/.test(name) ? null : name.replace(/\.md$/, '')
+    }
+    const fragment = link.destination.slice(fragmentStart(`${link.destination}#`))
+    const target = link.path.startsWith('./') ? exactPath(relative) : relative
+    return encodeDestination(target, link.isAngled) + fragment
+  }
+
+  /** Relative to the note at `from`. Null if the address names no note of this export. */
+  #pathOfNote(address: string, from: string): string | null {
+    const id = noteInLink(address)
+    if (id === null) return null
+    const path = this.#notePaths.get(presentId(id, (each) => this.#notePaths.has(each)))
+    return path === undefined ? null : relativePath(from, path)
+  }
+
+  /** A path cannot stand between `<` and `>`, so `<quire-note:ID>` becomes a link with the note's name. */
+  #autolinkEdits({ path: from, note: { body } }: ExportPath<ExportedNote>): Edit[] {
+    const edits: Edit[] = []
+    parseMarkdown(body).iterate({
+      enter: (node) => {
+        if (node.name !== 'Autolink') return node.name !== 'Link' && node.name !== 'Image'
+        const path = this.#pathOfNote(body.slice(node.from + 1, node.to - 1), from)
+        if (path === null) return false
+        const label = fileNameOf(path)
+          .replace(/\.\w+$/, '')
+          .replace(/[[\]`$%^]/g, '\\$&')
+        edits.push({ from: node.from, to: node.to, insert: `[${label}](${linkTo(path)})` })
+        return false
+      },
+    })
+    return edits
+  }
+
+  #toFile(link: MarkdownLink, { path, note }: ExportPath<ExportedNote>): string | null {
+    const match = this.#inQuire.match(fileLinkOf(link), homeOfNote(note.origin))
+    if (match === null) return null
+    const { file } = match
+    const home = homeOf('', path)
+    const found = this.#inExport.resolve(link, home)
+    if (found?.hash === file.hash) {
+      if (this.#inExport.isUniqueName(fileLinkOf(link))) return null
+      // Other programs need the exact path, unless the link works as it did before the import.
+      const isAsBefore = found.path === file.path && hasOriginalPaths(path, note, file)
+      const written = joinedPath(home.folder, match.path)?.normalize()
+      if (isAsBefore || found.path.normalize() === written) return null
+      if (isWikiPathTo(found.path, fileLinkOf(link))) return null
+    }
+    const target = relativePath(path, this.#filePaths.get(file) ?? '')
+    if (link.kind !== 'wiki') return quotable(target) + match.rest
+    const name = /[[\]|#]/.test(target) ? quotable(target) : target
+    // A wiki link tries the root first, where another file may have that path.
+    return this.#inExport.find(`[[${name}]]`, home)?.hash === file.hash ? name : `./${name}`
+  }
+}
+
+function relativePath(from: string, to: string): string {
+  return pathFrom(folderOf(from), to)
+}
+
+/** A target that may also stand in an HTML attribute. */
+function quotable(path: string): string {
+  return linkTo(path).replaceAll("'", '%27')
+}
+
+/** Undoes the changes of an export, also in a text that was edited since. */
+export function withOriginalLinks(text: string, links: readonly ChangedLink[]): string {
+  if (links.length === 0) return text
+  const originals = new Map<string, string[]>(links.map(([written]) => [written, []]))
+  for (const [written, original] of links.toReversed()) originals.get(written)?.push(original)
+  const originalOf = (written: string): string => {
+    const left = originals.get(written) ?? []
+    return (left.length > 1 ? left.pop() : left[0]) ?? written
+  }
+  const edits = linksByTarget(text).flatMap((link) => {
+    const { from, to } = link
+    const whole = originalOf(text.slice(from, to))
+    if (whole !== text.slice(from, to)) return { from, to, insert: whole }
+    const target = targetOf(link).text
+    const original = originalOf(target)
+    return original === target ? [] : targetEdit(link, original)
+  })
+  return applyEdits(text, edits)
+}

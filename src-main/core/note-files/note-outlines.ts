@@ -1,0 +1,79 @@
+/** What an export or a mirror must know of all notes at once, so that it can then read their texts one at a time. */
+
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
+import type { FileRecord } from '../../../src-shared/files/file.ts'
+import { FileNames, linksIn } from '../../../src-shared/files/links.ts'
+import {
+  asLoaded,
+  copyString,
+  type EvictedNote,
+  type HeldNote,
+  isLoaded,
+} from '../../../src-shared/notes/evicted-text.ts'
+import { isNoteFile } from '../../../src-shared/notes/file-names.ts'
+import type { Note } from '../../../src-shared/notes/replicated/note.ts'
+import { derivedTitle } from '../../../src-shared/notes/title.ts'
+import type { PendingNote } from '../../logic/edits/pending.ts'
+import { chosenNote, type ExportedNote, exportedNote } from './export-paths.ts'
+
+export interface NoteSource {
+  ids(): readonly NoteId[]
+  note(id: NoteId): HeldNote | undefined
+  pending(id: NoteId): PendingNote | undefined
+  /** Reads an evicted text, and leaves it evicted. */
+  whole(note: EvictedNote): Promise<Note>
+}
+
+/** The named notes, or all outside the trash, with their pending edits. Their texts must be in memory. */
+export function* exportedNotes(
+  source: NoteSource,
+  named: readonly NoteId[] | null = null,
+): Iterable<ExportedNote> {
+  const toExported = named === null ? exportedNote : chosenNote
+  for (const id of named ?? source.ids()) {
+    const note = source.note(id)
+    const loaded = note === undefined ? null : asLoaded(note)
+    const exported = toExported(id, loaded, source.pending(id) ?? null)
+    if (exported !== null) yield exported
+  }
+}
+
+/** Captures the note as it is now. The function gives it with its text, or null if it is in the trash or purged. */
+export function capture(source: NoteSource, id: NoteId): () => Promise<ExportedNote | null> {
+  const note = source.note(id) ?? null
+  const pending = source.pending(id) ?? null
+  return async () =>
+    exportedNote(id, note === null || isLoaded(note) ? note : await source.whole(note), pending)
+}
+
+/** Other work gets a turn this often, in ms. */
+const sliceMs = 8
+
+/** The notes outside the trash as they are now. `whole` reads the text of one of them again. */
+export async function outlinesOf(source: NoteSource, files: Iterable<FileRecord>, clock: Clock) {
+  const names = new FileNames(files)
+  const captured = new Map(source.ids().map((id) => [id, capture(source, id)]))
+  const outlines: ExportedNote[] = []
+  const slice = timeSlices(clock, sliceMs, () => sleep(clock))
+  for (const read of captured.values()) {
+    const note = await read()
+    if (note !== null) outlines.push(outlineOf(note, names.mayBeLinkedFrom(note.body)))
+    await slice()
+  }
+  const whole = async ({ id }: ExportedNote) => (await captured.get(id)?.()) as ExportedNote
+  return { outlines, whole }
+}
+
+/** The note without its text: it has its title and its links instead. `mayLink` false spares parsing it. */
+export function outlineOf(note: ExportedNote, mayLink: boolean): ExportedNote {
+  const { title, body } = note
+  const fileLinks = mayLink ? linksIn(body).filter(mayNameFile).map(copyString) : []
+  return { ...note, title: title ?? copyString(derivedTitle(body)), body: '', fileLinks }
+}
+
+/** Most wiki links name a note, and have no ending. */
+function mayNameFile(link: string): boolean {
+  return link.startsWith('[[') ? link.includes('.') : !isNoteFile(link)
+}

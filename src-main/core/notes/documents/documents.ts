@@ -1,0 +1,295 @@
+/**
+ * The notes being edited on this device: one document each, shared by all editors. Every change has three steps: the pure model
+ * applies it, the windows are notified, and the proposer saves and sends it.
+ * log-follower.ts handles what the group changes.
+ */
+
+import { assert } from '../../../../src-shared/base/assert.ts'
+import { type NoteId, newNoteId } from '../../../../src-shared/base/ids.ts'
+import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import type { StepBatch, WindowId } from '../../../../src-shared/ipc/contract.ts'
+import { type TextStep, unknownAuthor } from '../../../../src-shared/ipc/steps.ts'
+import { diff } from '../../../../src-shared/merging/diff.ts'
+import { tagsMax } from '../../../../src-shared/notes/replicated/limits.ts'
+import { type Document, withSteps } from '../../../logic/edits/document.ts'
+import { adopted, type Former } from '../../../logic/edits/inherit.ts'
+import { applyMetadataEdit } from '../../../logic/edits/metadata-edits.ts'
+import { type Creation, createDocument } from '../../../logic/edits/opening.ts'
+import type { PendingNote } from '../../../logic/edits/pending.ts'
+import { withSeen } from '../../../logic/edits/preconditions.ts'
+import { bury, hasUnreachedText } from '../../../logic/edits/rejected-commands.ts'
+import { missedSince, type PushError, push } from '../../../logic/edits/window-steps.ts'
+import { CarriedNotes } from '../carrying/carried-notes.ts'
+import { LogFollower } from './log-follower.ts'
+import { lastSeqOf, type OpenNote } from './open-note.ts'
+import { type DocumentsPorts, OpenNotes } from './open-notes.ts'
+import { WriteOrder } from './write-order.ts'
+
+/** The first keystroke is sent at once; those that follow within this time become one command. */
+export const burstMs = 50
+
+/** An open note, as passed on to the next membership. */
+export interface Handover {
+  readonly noteId: NoteId
+  readonly windows: readonly WindowId[]
+  readonly version: number
+  readonly text: string
+}
+
+export class Documents {
+  /** Shared by all writers of this membership. */
+  readonly writeOrder = new WriteOrder()
+  readonly #ports: DocumentsPorts
+  readonly #notes: OpenNotes
+  readonly log: LogFollower
+  readonly carried: CarriedNotes
+
+  constructor(ports: DocumentsPorts, versionFloor: number) {
+    this.#ports = ports
+    this.#notes = new OpenNotes(ports, versionFloor)
+    this.carried = new CarriedNotes(ports, this.#notes)
+    this.log = new LogFollower(ports, this.#notes, this.carried)
+  }
+
+  get versionFloor(): number {
+    return this.#notes.versionFloor
+  }
+
+  /** Reopens the notes that the outbox held at startup. */
+  resume(pending: readonly PendingNote[]): void {
+    for (const each of pending.filter(({ carried }) => carried)) this.log.resume(each)
+    for (const each of pending.filter(({ carried }) => !carried)) {
+      const { noteId } = each
+      // An older app did not record what it had seen, and knew of no rename.
+      const seen = withSeen(each, this.#notes.committedNote(noteId), 0)
+      const open = this.#notes.add(this.#notes.documentOf(noteId, seen), each)
+      open.made = [{ seq: lastSeqOf(open.document), at: Number.NEGATIVE_INFINITY }]
+      if (this.#ports.state().purged.has(noteId)) this.#notes.bury(open)
+      else this.#notes.moved(open, this.#notes.withoutOutdated(open))
+    }
+    this.#notes.eraseDeleted()
+  }
+
+  /** See `GroupContact.isLive`. */
+  isLive(id: NoteId, rev: number): boolean {
+    return this.#ports.contact.isLive(id, rev)
+  }
+
+  /** Undefined unless the note is open or has pending commands. */
+  get(id: NoteId): Document | undefined {
+    return this.#notes.byId.get(id)?.document
+  }
+
+  /** Null unless the note has pending commands. */
+  pending(id: NoteId): Document | null {
+    const document = this.get(id)
+    return document !== undefined && document.pending.commands.length > 0 ? document : null
+  }
+
+  /** Whether a command of the note has been pending for `debounceMs`. */
+  isWaiting(id: NoteId, debounced: { isWaiting(open: OpenNote): boolean }): boolean {
+    const open = this.#notes.byId.get(id)
+    return open !== undefined && debounced.isWaiting(open)
+  }
+
+  /** The disk refuses writes, and the note's latest edits are only in memory. */
+  isUnsaved(id: NoteId): boolean {
+    const open = this.#notes.byId.get(id)
+    return open !== undefined && this.#ports.proposer.isUnsaved(open)
+  }
+
+  *withPending(): Iterable<Document> {
+    for (const { document } of this.#notes.byId.values()) {
+      if (document.pending.commands.length > 0) yield document
+    }
+  }
+
+  /** Notes whose creation is still pending. */
+  *uncreated(): Iterable<Document> {
+    for (const document of this.withPending()) if (document.note === null) yield document
+  }
+
+  // ---- windows -----------------------------------------------------------------------------------------------------
+
+  /** Null when there is no such note. */
+  openFor(id: NoteId, window: WindowId): Document | null {
+    const open = this.find(id)
+    if (open === null) return null
+    open.windows.add(window)
+    return open.document
+  }
+
+  closeFor(id: NoteId, window: WindowId): void {
+    const open = this.#notes.byId.get(id)
+    if (open === undefined) return
+    open.windows.delete(window)
+    this.#flushBurst(open)
+    this.#notes.release(open)
+  }
+
+  windowClosed(window: WindowId): void {
+    for (const id of [...this.#notes.byId.keys()]) this.closeFor(id, window)
+  }
+
+  push(
+    request: StepBatch,
+    window: WindowId,
+  ): Outcome<{ readonly version: number }, PushError | { readonly kind: 'no-note' }> {
+    const open = this.find(request.id)
+    if (open === null) return fail({ kind: 'no-note' })
+    const pushed = push(open.document, request.version, request.steps, this.#ports.clock.wall())
+    if (!pushed.ok) {
+      this.#notes.release(open)
+      return pushed
+    }
+    open.windows.add(window)
+    this.#notes.setDocument(open, pushed.value)
+    open.typed = { at: this.#ports.clock.now(), version: open.document.version }
+    this.#saveKeystroke(open)
+    return ok({ version: open.document.version })
+  }
+
+  /** Resolves when the note's edits so far are durable; rejects if the disk breaks or the proposer stops. */
+  async whenDurable(id: NoteId): Promise<void> {
+    const open = this.#notes.byId.get(id)
+    if (open !== undefined) await this.#ports.proposer.whenDurable(open)
+  }
+
+  /** Null: the steps since `version` are unknown, and the window must reopen the note. */
+  pull(id: NoteId, version: number): StepBatch | null {
+    const open = this.#notes.byId.get(id)
+    const steps = open === undefined ? null : missedSince(open.document, version)
+    return steps === null ? null : { id, version, steps }
+  }
+
+  // ---- edits from scripts and menus ---------------------------------------------------------------------------------
+
+  /** See `OpenNotes.find`. */
+  find(id: NoteId): OpenNote | null {
+    return this.#notes.find(id)
+  }
+
+  /** `requested`: the preferred id. If it is taken, the note gets a new one. */
+  create(note: Omit<Creation, 'at'>, requested: NoteId | null = null): Outcome<OpenNote, string> {
+    const isFree = requested !== null && !this.isGiven(requested)
+    const noteId = isFree ? requested : newNoteId(this.#ports.random)
+    const opening = { noteId, client: this.#ports.client, version: this.#notes.nextVersion() }
+    const created = createDocument(opening, { ...note, at: this.#ports.clock.wall() })
+    return created.ok ? ok(this.#notes.addUnsaved(created.value)) : fail(created.error.reason)
+  }
+
+  /**
+   * Imports a note from another group under its id. If the note exists here, the texts are merged; if it was purged, the text
+   * becomes a new note. Resolves when it is durable.
+   */
+  async migrate(noteId: NoteId, note: Creation, isTrashed: boolean): Promise<void> {
+    const { client, state, proposer } = this.#ports
+    const known = this.#notes.committedNote(noteId)
+    const opening = { noteId, client, version: this.#notes.nextVersion() }
+    // A merge can leave more tags than a new note may have.
+    const created = createDocument(opening, { ...note, tags: note.tags.slice(0, tagsMax) })
+    assert(created.ok, 'a note that was valid in its old group is valid here')
+    if (state().purged.has(noteId)) {
+      const rescued = bury(created.value)
+      const open = rescued === null ? null : this.#notes.rescue(rescued)
+      if (open !== null) await proposer.save(open)
+      return
+    }
+    const trashed =
+      isTrashed && known === null
+        ? applyMetadataEdit(created.value, { kind: 'trash' }, note.at)
+        : created
+    const { pending } = trashed.ok ? trashed.value : created.value
+    await proposer.save(this.#notes.addUnsaved(this.#notes.documentOf(noteId, pending)))
+  }
+
+  /**
+   * Takes over commands that this device left pending under a former id in this group. Resolves when they are durable; false:
+   * their text needs a new note, because the group has no such note and no parcel makes it.
+   */
+  async adopt(left: PendingNote, former: Omit<Former, 'now'>): Promise<boolean> {
+    const { client: now, state } = this.#ports
+    const note = this.#notes.committedNote(left.noteId)
+    const purged = state().purged.get(left.noteId)
+    const pending = adopted(left, note, { ...former, now }, purged !== undefined)
+    if (pending === null) return purged !== undefined && !hasUnreachedText(left, null, purged)
+    if (pending.commands.length > 0) await this.enqueue(pending)
+    return true
+  }
+
+  /** Takes a whole queue of commands for a note that is not open. Resolves when it is durable. */
+  enqueue(pending: PendingNote): Promise<void> {
+    const open = this.#notes.addUnsaved(this.#notes.documentOf(pending.noteId, pending))
+    open.document = this.#notes.withoutOutdated(open)
+    return this.#ports.proposer.save(open)
+  }
+
+  /** Takes a local edit. Resolves when it is durable; rejects if the write fails. */
+  edit(open: OpenNote, document: Document): Promise<void> {
+    this.#notes.setDocument(open, document)
+    return this.#ports.proposer.save(open)
+  }
+
+  release(open: OpenNote): void {
+    this.#notes.release(open)
+  }
+
+  // ---- the end -----------------------------------------------------------------------------------------------------
+
+  /** Resolves when all edits are durable; rejects if a write fails. */
+  async flush(): Promise<void> {
+    const saving = [...this.#notes.byId.values()].map((open) => this.#ports.proposer.save(open))
+    await Promise.all(saving)
+  }
+
+  /** The notes that windows have open, for the next membership's `takeOver`. */
+  handover(): readonly Handover[] {
+    return [...this.#notes.byId.values()]
+      .filter(({ windows }) => windows.size > 0)
+      .map(({ document: { noteId, version, text }, windows }) => {
+        return { noteId, windows: [...windows], version, text }
+      })
+  }
+
+  /** Reopens the previous membership's notes. Windows get any difference in the text as one step. */
+  takeOver(handed: readonly Handover[]): void {
+    for (const { noteId, windows, version, text } of handed) {
+      const open = this.find(noteId)
+      if (open === null) continue
+      for (const window of windows) open.windows.add(window)
+      const before: Document = { ...open.document, version, steps: [] }
+      const steps: TextStep[] =
+        text === before.text ? [] : [{ author: unknownAuthor, changes: diff(text, before.text) }]
+      open.document = before
+      this.#notes.setDocument(open, withSteps(before, steps))
+    }
+  }
+
+  isGiven(id: NoteId): boolean {
+    const { notes, purged } = this.#ports.state()
+    return notes.has(id) || purged.has(id) || this.#notes.byId.has(id)
+  }
+
+  /** The note's place in the log once its creation is committed, even if it was purged since. */
+  committed(id: NoteId): { readonly rev: number; readonly index: number } | null {
+    const { notes, purged } = this.#ports.state()
+    const tombstone = purged.get(id)
+    const { rev, index } = notes.get(id) ?? { rev: 0, index: tombstone?.index }
+    return index === undefined ? null : { rev, index }
+  }
+
+  /** Sends the first keystroke at once and batches the next ones. Saving is never delayed. */
+  #saveKeystroke(open: OpenNote): void {
+    const { clock, proposer } = this.#ports
+    const wait = open.savedAt + burstMs - clock.now()
+    const isBurst = open.stopBurst !== null || wait > 0
+    if (isBurst) open.stopBurst ??= clock.after(wait, () => this.#flushBurst(open))
+    const saving = isBurst ? proposer.persist(open) : proposer.save(open)
+    saving.catch(() => undefined) // the proposer has reported the error
+  }
+
+  #flushBurst(open: OpenNote): void {
+    if (open.stopBurst === null) return
+    this.#ports.proposer.save(open).catch(() => undefined) // the proposer has reported the error
+  }
+}

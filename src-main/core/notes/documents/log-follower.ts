@@ -1,0 +1,206 @@
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { AppliedChange, Purged } from '../../../../src-shared/notes/replicated/note.ts'
+import { advance, mergesLong, noneOffline } from '../../../logic/edits/advance.ts'
+import type { Document } from '../../../logic/edits/document.ts'
+import { needsHistory } from '../../../logic/edits/parcels/carrying.ts'
+import type { PendingNote } from '../../../logic/edits/pending.ts'
+import { handleResult } from '../../../logic/edits/rejected-commands.ts'
+import { resend } from '../../../logic/edits/sending.ts'
+import type { Applied } from '../../../logic/replicated/apply-entry.ts'
+import { changedSinceSeen } from '../../../logic/replicated/purging.ts'
+import type { CarriedNotes } from '../carrying/carried-notes.ts'
+import type { LongMerges, Merging } from './long-merges.ts'
+import {
+  noneApplied,
+  type OpenNote,
+  renumberWaiters,
+  settleAppliedWaiters,
+  settleWaiters,
+} from './open-note.ts'
+import type { DocumentsPorts, OpenNotes } from './open-notes.ts'
+
+type AppliedToNote = Extract<Applied, { kind: 'note' }>
+
+function deletesText({ command, result }: AppliedToNote): boolean {
+  return result.kind === 'applied' && ['note.purge', 'note.forget'].includes(command.kind)
+}
+
+/** Brings the open notes up to date with what the group has applied, and merges their pending edits with it. */
+export class LogFollower {
+  readonly #ports: DocumentsPorts
+  readonly #notes: OpenNotes
+  readonly #carried: CarriedNotes
+  /** Changes applied in the current batch of entries. */
+  #appliedInBatch = new Map<NoteId, AppliedChange[]>()
+
+  constructor(ports: DocumentsPorts, notes: OpenNotes, carried: CarriedNotes) {
+    this.#carried = carried
+    this.#ports = ports
+    this.#notes = notes
+  }
+
+  /** Collects an applied entry; documents catch up at the end of the batch (`settle`). */
+  applied(applied: Applied): void {
+    switch (applied.kind) {
+      case 'note':
+        if (applied.change !== null && applied.change.client !== this.#ports.client) {
+          this.#ports.contact.arrived(applied.command.noteId, applied.change.rev)
+        }
+        if (deletesText(applied)) this.#ports.proposer.scrubber.erase(applied.command.noteId)
+        if (this.#notes.byId.has(applied.command.noteId)) this.#appliedTo(applied)
+        return
+      case 'torn': {
+        const open = this.#notes.byId.get(applied.noteId)
+        if (open === undefined) return
+        // Another holder may be sending a long command of the same author.
+        if (open.document.pending.carried !== undefined) return this.#ports.proposer.giveWay(open)
+        if (applied.client !== this.#ports.client) return
+        this.#notes.moved(open, resend(open.document))
+        return
+      }
+      default:
+        return
+    }
+  }
+
+  /** Called after each batch of applied entries. */
+  settle(): void {
+    if (this.#appliedInBatch.size === 0) return
+    const received = this.#appliedInBatch
+    this.#appliedInBatch = new Map()
+    for (const [id, changes] of received) {
+      const open = this.#notes.byId.get(id)
+      if (open !== undefined) this.#catchUp(open, changes)
+    }
+  }
+
+  /** The whole state was replaced. `isSuspect`: the previous state may have been damaged. */
+  restored(isSuspect = false): void {
+    this.#notes.eraseDeleted()
+    for (const open of [...this.#notes.byId.values()]) {
+      // Base -1 matches no revision, which forces a diff between the old text and the new one.
+      const { document } = open
+      if (isSuspect) open.document = { ...document, pending: { ...document.pending, base: -1 } }
+      this.#catchUp(open, [])
+    }
+  }
+
+  /** Reopens a note with parcels from the outbox. Catching up may need its history. */
+  resume(pending: PendingNote): void {
+    const open = this.#notes.add(this.#notes.documentOf(pending.noteId, pending, null), pending)
+    this.#ports.proposer.moved(open)
+    this.#catchUp(open, [])
+  }
+
+  /** The highest seq of the commands that were made out of contact with the group. */
+  #offlineUpTo({ made }: OpenNote): number {
+    return made.findLast(({ at }) => this.#ports.contact.madeOffline(at))?.seq ?? noneOffline
+  }
+
+  #appliedTo(applied: AppliedToNote): void {
+    const { command, result, change } = applied
+    const received = this.#appliedInBatch.get(command.noteId) ?? []
+    if (change !== null) received.push(change)
+    this.#appliedInBatch.set(command.noteId, received)
+    const open = this.#notes.byId.get(command.noteId)
+    if (open === undefined) return
+    open.applied.note = applied.note ?? open.applied.note
+    const isOurs = command.client === this.#ports.client
+    if (isOurs && result.kind === 'removed') return settleWaiters(open, { kind: 'removed' })
+    if (open.document.pending.carried !== undefined) return this.#appliedToCarried(open, applied)
+    if (!isOurs) return
+    if (result.kind !== 'gap' && result.kind !== 'invalid') return
+    if (result.kind === 'invalid' && result.reason === changedSinceSeen) return // see withoutOutdated
+    const response = handleResult(open.document, command, result)
+    if (response.rescued !== null) this.#notes.rescue(response.rescued)
+    this.#notes.moved(open, response.document)
+    if (response.rejection === null) return
+    settleWaiters(open, { kind: 'refused', reason: response.rejection })
+    this.#ports.gaveUp(command.noteId, response.rejection)
+  }
+
+  #appliedToCarried(open: OpenNote, { command, result, byRename }: AppliedToNote): void {
+    const { client, seq, at } = command
+    if (result.kind === 'applied' && !byRename) open.applied.stamps.push({ client, seq, at })
+    if (result.kind !== 'invalid') return
+    this.#carried.refused(open, command, result.reason).catch(this.#ports.failed)
+  }
+
+  #catchUp(open: OpenNote, received: readonly AppliedChange[]): void {
+    const { document } = open
+    const note = this.#notes.committedNote(document.noteId)
+    if (note !== null && open.late !== null) open.late = [...open.late, ...received]
+    else if (note !== null) {
+      if (note !== document.note) {
+        const { stamps, hasHistory } = open.applied
+        if (!hasHistory && needsHistory(document.pending, note, stamps)) {
+          this.#readHistory(open).catch(this.#ports.failed)
+          return
+        }
+        const merging = { document, note, received, offlineUpTo: this.#offlineUpTo(open), stamps }
+        const { longMerges } = this.#ports
+        if (longMerges !== null && mergesLong(document, note, received, merging.offlineUpTo)) {
+          void this.#mergeLong(open, merging, longMerges)
+          return
+        }
+        this.#advanced(open, advance(document, note, received, merging.offlineUpTo, stamps))
+      }
+      settleAppliedWaiters(open)
+      this.#notes.release(open)
+    } else {
+      const purged = this.#ports.state().purged.get(document.noteId)
+      if (purged === undefined) return
+      if (document.pending.carried === undefined) this.#notes.bury(open)
+      else this.#buryCarried(open, purged).catch(this.#ports.failed)
+    }
+  }
+
+  /** After a snapshot, a parcel's seq may be taken without a sign of the command that took it. */
+  async #readHistory(open: OpenNote): Promise<void> {
+    open.late = []
+    const history = await this.#ports.history(open.document.noteId)
+    const { late, applied } = open
+    open.late = null
+    const stamps = [
+      ...history.map(({ client, seq, at }) => ({ client, seq, at })),
+      ...applied.stamps,
+    ]
+    open.applied = { ...applied, stamps, hasHistory: true }
+    if (this.#notes.byId.get(open.document.noteId) === open) this.#catchUp(open, late)
+  }
+
+  /** The parcels stay until their text is durable in another note. Typing meanwhile is rescued too. */
+  async #buryCarried(open: OpenNote, purged: Purged): Promise<void> {
+    for (let text: string | null = null; text !== open.document.text; ) {
+      text = open.document.text
+      await this.#carried.rescuePurged(open, purged)
+    }
+    if (open.document.pending.commands.length > 0) this.#notes.bury(open, true)
+  }
+
+  #advanced(open: OpenNote, document: Document): void {
+    const { pending } = open.document
+    const isLevel = document.note?.rev === document.pending.base
+    // A thread's merge may lag behind the commands that were collected.
+    const isNewest = document.note === this.#notes.committedNote(document.noteId)
+    if (pending.carried !== undefined && isLevel && isNewest) open.applied = noneApplied()
+    this.#notes.setDocument(open, document)
+    renumberWaiters(open, pending)
+    this.#notes.moved(open, this.#notes.withoutOutdated(open))
+  }
+
+  /** The document keeps its text until the merge ends. A local edit meanwhile restarts the merge. */
+  async #mergeLong(open: OpenNote, merging: Merging, merge: LongMerges): Promise<void> {
+    const { document, received } = merging
+    open.late = []
+    const merged = await merge(merging)
+    const { late } = open
+    open.late = null
+    if (this.#notes.byId.get(document.noteId) !== open) return
+    // A resend replaces the document object, but is no edit.
+    const isSame =
+      open.document.pending === document.pending && open.document.version === document.version
+    if (isSame) this.#advanced(open, merged)
+    this.#catchUp(open, isSame ? late : [...received, ...late])
+  }
+}

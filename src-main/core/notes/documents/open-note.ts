@@ -1,0 +1,152 @@
+import type { WindowId } from '../../../../src-shared/ipc/contract.ts'
+import type { AppliedChange, Note } from '../../../../src-shared/notes/replicated/note.ts'
+import type { Document } from '../../../logic/edits/document.ts'
+import type { Stamp } from '../../../logic/edits/parcels/parcel.ts'
+import type { PendingNote } from '../../../logic/edits/pending.ts'
+import { touchedAt } from '../../../logic/replicated/purging.ts'
+
+/** A caller that waits for its pending commands to be applied. */
+export interface Waiter {
+  /** Seq of its last command. `renumberWaiters` updates it if that command gets a higher seq, but not for a lower one. */
+  seq: number
+  settle(fate: Fate): void
+}
+
+export type Fate =
+  | { readonly kind: 'applied'; readonly rev: number; readonly index: number }
+  /** Another device purged the note; any pending text went into a new note. */
+  | { readonly kind: 'gone' }
+  | { readonly kind: 'refused'; readonly reason: string }
+  /** This device is not a member any more. */
+  | { readonly kind: 'removed' }
+
+/** A note that a window has open, or that has pending commands. */
+export interface OpenNote {
+  document: Document
+  readonly windows: Set<WindowId>
+  readonly waiters: Set<Waiter>
+  /** The newest pending note that the outbox is known to hold; null: nothing yet. */
+  durable: PendingNote | null
+  /** The last pending note that was passed to the outbox. */
+  handed: PendingNote
+  /** Resolves when `handed` is durable; rejects if the write fails. */
+  saving: Promise<void>
+  /** Monotonic times of the last `Proposer.save` and the last proposal. */
+  savedAt: number
+  proposedAt: number
+  /** When the pending commands up to each seq were made; ascending in seq and time. */
+  made: readonly Made[]
+  /** Changes applied during a long merge; null: no such merge is running. */
+  late: readonly AppliedChange[] | null
+  /** The commands applied since the document caught up, while it has parcels, and the note after the last command. */
+  applied: { stamps: Stamp[]; note: Note | null; hasHistory: boolean }
+  /** When another device last made progress with the note's parcels, or a leader came. Monotonic. */
+  yieldedAt: number
+  /** The monotonic time of a window's last edit, and the version that it made. */
+  typed: { readonly at: number; readonly version: number } | null
+  /** Set while keystrokes are being batched; cancels the batch's timer without saving. */
+  stopBurst: (() => void) | null
+}
+
+export interface Made {
+  readonly seq: number
+  readonly at: number
+}
+
+/**
+ * After a power cut the group may know seqs that the outbox has lost (see `markSent`). The pending commands then get higher
+ * seqs, and their waiters must follow.
+ */
+export function renumberWaiters({ document, waiters }: OpenNote, before: PendingNote): void {
+  const { commands } = document.pending
+  const first = commands[0]
+  const last = commands.at(-1)
+  const was = before.commands.findLast(({ at, kind }) => at === last?.at && kind === last.kind)
+  if (first === undefined || last === undefined || was === undefined) return
+  const shift = last.seq - was.seq
+  if (shift <= 0) return
+  for (const waiter of waiters) if (waiter.seq >= first.seq - shift) waiter.seq += shift
+}
+
+/** Monotonic time of the oldest pending command, if any. */
+export function waitingSince({ document, made }: OpenNote): number | null {
+  if (document.pending.commands.length === 0) return null
+  if (document.pending.carried !== undefined) return Number.NEGATIVE_INFINITY
+  return made[0]?.at ?? Number.NEGATIVE_INFINITY
+}
+
+/** Whether the note can be closed. */
+export function isIdle({ document, windows, waiters, stopBurst }: OpenNote): boolean {
+  const isEmpty = document.pending.commands.length === 0
+  return isEmpty && windows.size === 0 && waiters.size === 0 && stopBurst === null
+}
+
+export function newlyOpen(document: Document, durable: PendingNote | null): OpenNote {
+  return {
+    document,
+    windows: new Set(),
+    waiters: new Set(),
+    durable,
+    handed: durable ?? document.pending,
+    saving: Promise.resolve(),
+    savedAt: Number.NEGATIVE_INFINITY,
+    proposedAt: 0,
+    made: [],
+    late: null,
+    typed: null,
+    applied: noneApplied(),
+    yieldedAt: Number.NEGATIVE_INFINITY,
+    stopBurst: null,
+  }
+}
+
+/** The document of a purged note, with the newest state of the note that this device has seen. */
+export function beforePurge({ document, applied }: OpenNote): Document {
+  const { note } = applied
+  const isNewer =
+    note !== null && (document.note === null || touchedAt(note) > touchedAt(document.note))
+  return isNewer ? { ...document, note } : document
+}
+
+export function noneApplied(): OpenNote['applied'] {
+  return { stamps: [], note: null, hasHistory: false }
+}
+
+/** Records the time of newly queued commands. */
+export function noteWhenMade(open: OpenNote, now: number): void {
+  const first = open.document.pending.commands[0]?.seq ?? Number.POSITIVE_INFINITY
+  const last = lastSeqOf(open.document)
+  const made = open.made.filter(({ seq }) => seq >= first)
+  if (last > (made.at(-1)?.seq ?? 0)) made.push({ seq: last, at: now })
+  open.made = made
+}
+
+export function lastSeqOf({ pending }: Document): number {
+  return pending.commands.at(-1)?.seq ?? 0
+}
+
+/** The seq that a write waits for. With parcels, seqs may still change, so it waits until nothing is pending. */
+export function awaitedSeqOf(document: Document): number {
+  return document.pending.carried === undefined ? lastSeqOf(document) : Number.POSITIVE_INFINITY
+}
+
+/** Settles the waiters whose commands are applied. */
+export function settleAppliedWaiters({ waiters, document }: OpenNote): void {
+  const { note, client, pending } = document
+  if (waiters.size === 0 || note === null) return
+  const last = note.seqs[client]
+  for (const waiter of [...waiters]) {
+    const isCounted = last !== undefined && last.seq >= waiter.seq
+    if (!isCounted && pending.commands.length > 0) continue
+    waiters.delete(waiter)
+    const { rev, index } = last ?? note
+    waiter.settle({ kind: 'applied', rev, index })
+  }
+}
+
+/** Settles those that wait for `fromSeq` or a later command. */
+export function settleWaiters({ waiters }: OpenNote, fate: Fate, fromSeq = 0): void {
+  const settled = [...waiters].filter(({ seq }) => seq >= fromSeq)
+  for (const waiter of settled) waiters.delete(waiter)
+  for (const waiter of settled) waiter.settle(fate)
+}

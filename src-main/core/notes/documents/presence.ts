@@ -1,0 +1,289 @@
+import { z } from 'zod'
+import type { Clock } from '../../../../src-shared/base/clock.ts'
+import {
+  type DeviceId,
+  isDeviceId,
+  isNoteId,
+  type NoteId,
+} from '../../../../src-shared/base/ids.ts'
+import { ok } from '../../../../src-shared/base/outcome.ts'
+import type { Present, WindowId } from '../../../../src-shared/ipc/contract.ts'
+import { type Cursor, scriptAuthor, unknownAuthor } from '../../../../src-shared/ipc/steps.ts'
+import { mergedBodyBytesMax } from '../../../../src-shared/notes/replicated/limits.ts'
+import {
+  type CarriedCursors,
+  fromCarried,
+  sharedHashLength,
+  toCarried,
+} from '../../../logic/edits/carried-cursors.ts'
+import {
+  type CommittedCursors,
+  followingSteps,
+  type ScreenCursors,
+  toCommitted,
+  toScreen,
+} from '../../../logic/edits/cursors.ts'
+import { type Document } from '../../../logic/edits/document.ts'
+import { Coalesced } from '../../../logic/scheduling/coalesce.ts'
+import type { PeerReply, Peers } from '../../../network/transport/peer-requests.ts'
+
+export const presenceRequest = 'presence'
+/** The same, if a note has parcels. Earlier releases answer `unknown-ask`, and get the other. */
+export const carriedPresenceRequest = 'presence/carried'
+/** Limits per message: windows, and cursors per window. */
+export const presentNotesMax = 4
+export const cursorsMax = 8
+/** At most ten messages a second to each member. */
+export const presenceGapMs = 100
+/** Presence expires unless its sender renews it. */
+export const presenceRenewMs = 5_000
+export const presenceExpireMs = 12_000
+/** Can be slow: a window maps remote cursors through edits by itself, so this update is only a correction. */
+export const presenceMovedMs = 250
+const responseTimeoutMs = 5_000
+
+const at = z.int().min(0).max(mergedBodyBytesMax)
+const ends = z.array(z.tuple([at, at])).max(cursorsMax)
+const place = z.strictObject({
+  note: z.string().refine(isNoteId),
+  rev: z.int().min(0),
+  cursors: ends,
+})
+const carriedPlace = place.extend({
+  carried: z.strictObject({ hash: z.string().length(sharedHashLength), cursors: ends }).optional(),
+})
+const schema = z.strictObject({ places: z.array(place).max(presentNotesMax) })
+const carriedSchema = z.strictObject({ places: z.array(carriedPlace).max(presentNotesMax) })
+
+export interface PresencePorts {
+  readonly clock: Clock
+  isOn(): boolean
+  readonly peers: Peers
+  document(id: NoteId): Document | undefined
+  /** Another device's open notes or cursors changed. */
+  changed(): void
+}
+
+/** Where a window of this device is: its note, and its cursors in the text at its version. */
+export interface WindowPresence extends ScreenCursors {
+  readonly id: NoteId
+}
+
+interface NotePresence extends CommittedCursors {
+  readonly note: NoteId
+  /** Null: the sender has no parcels of the note. */
+  readonly carried: CarriedCursors | null
+}
+
+interface LocalPlace extends NotePresence {
+  readonly screen: ScreenCursors
+}
+
+interface PeerPlace extends NotePresence {
+  /** Where the cursors were last drawn. They stay there while the two devices hold different parcels. */
+  drawn: ScreenCursors | null
+}
+
+interface PeerPresence {
+  readonly places: readonly PeerPlace[]
+  readonly at: number
+}
+
+/**
+ * Exchanges open notes and cursors. Presence is ephemeral: it is never stored or replicated through raft, expires by itself, and
+ * has low priority. At most one message is in flight to each member, and the next carries only the newest state, so no queue
+ * grows on a slow link.
+ */
+export class PresenceExchange {
+  readonly #ports: PresencePorts
+  /** In order of last update. */
+  readonly #local = new Map<WindowId, LocalPlace>()
+  readonly #peerPresence = new Map<DeviceId, PeerPresence>()
+  readonly #inFlight = new Set<DeviceId>()
+  readonly #unsent = new Set<DeviceId>()
+  /** Members that have refused `carriedPresenceRequest` since they connected. */
+  readonly #older = new Set<DeviceId>()
+  readonly #stopClock: () => void
+  readonly #sending: Coalesced
+  readonly #moved: Coalesced
+  #sentAt = Number.NEGATIVE_INFINITY
+  #isClosed = false
+
+  constructor(ports: PresencePorts) {
+    this.#ports = ports
+    ports.peers.on(presenceRequest, schema, (report, from) => this.#onPeerPresence(from, report))
+    ports.peers.on(carriedPresenceRequest, carriedSchema, (report, from) =>
+      this.#onPeerPresence(from, report),
+    )
+    this.#stopClock = ports.clock.every(1_000, () => this.#expire())
+    this.#sending = new Coalesced(ports.clock, presenceGapMs, () => this.#send())
+    this.#moved = new Coalesced(ports.clock, presenceMovedMs, () => ports.changed())
+  }
+
+  /** Sets a window's note and cursors; null: it has no note open. */
+  report(window: WindowId, where: WindowPresence | null): void {
+    const place =
+      where && this.#placeOf(where.id, { ...where, cursors: where.cursors.slice(0, cursorsMax) })
+    const wasThere = this.#local.delete(window)
+    if (place !== null) this.#local.set(window, place)
+    else if (!wasThere) return
+    this.#sendSoon()
+  }
+
+  /** Null: the note is not open, or that version is no longer known. */
+  #placeOf(note: NoteId, reported: ScreenCursors): LocalPlace | null {
+    const document = this.#ports.document(note)
+    if (document === undefined) return null
+    const committed = toCommitted(document, reported.version, reported.cursors)
+    const screen = followingSteps(document, reported, isEditor)
+    if (committed === null || screen === null) return null
+    return { note, ...committed, carried: toCarried(document, screen.cursors), screen }
+  }
+
+  #onPeerPresence(from: DeviceId, report: z.infer<typeof carriedSchema>): PeerReply {
+    if (!this.#ports.isOn() || this.#isClosed) return ok(null)
+    const before = this.#peerPresence.get(from)?.places ?? []
+    const positions = report.places.map(({ note, rev, cursors, carried }) => ({
+      note,
+      rev,
+      cursors: fromWire(cursors),
+      carried: carried ? { hash: carried.hash, cursors: fromWire(carried.cursors) } : null,
+      drawn: before.find((each) => each.note === note)?.drawn ?? null,
+    }))
+    if (positions.length === 0) this.#peerPresence.delete(from)
+    else this.#peerPresence.set(from, { places: positions, at: this.#ports.clock.now() })
+    this.#ports.changed()
+    return ok(null)
+  }
+
+  /** The notes that other devices have open. Cursors are given only for notes open here, and refer to `version`. */
+  present(): readonly Omit<Present, 'name'>[] {
+    const all: Omit<Present, 'name'>[] = []
+    for (const [id, { places }] of this.#peerPresence) {
+      for (const place of places) {
+        const { note } = place
+        const document = this.#ports.document(note)
+        place.drawn = document === undefined ? null : drawnIn(document, id, place)
+        all.push({
+          id,
+          note,
+          cursors: place.drawn?.cursors ?? [],
+          version: place.drawn?.version ?? null,
+        })
+      }
+    }
+    return all
+  }
+
+  /** The note's text changed: a cursor at a revision that was missing here may be placeable now. */
+  moved(note: NoteId): void {
+    this.#followParcels(note)
+    const isIn = (presence: NotePresence): boolean =>
+      presence.note === note && presence.cursors.length > 0
+    if ([...this.#peerPresence.values()].some(({ places }) => places.some(isIn)))
+      this.#moved.request()
+  }
+
+  /** A seal or an arrival changes the text that our cursors refer to, and no window reports that. */
+  #followParcels(note: NoteId): void {
+    const hasParcels = this.#ports.document(note)?.pending.carried !== undefined
+    for (const [window, before] of this.#local) {
+      if (before.note !== note || (!hasParcels && before.carried === null)) continue
+      const place = this.#placeOf(note, before.screen)
+      if (place === null) continue
+      this.#local.set(window, place)
+      if (place.carried?.hash !== before.carried?.hash) this.#sendSoon()
+    }
+  }
+
+  /** A member that connects gets our presence at once; one that disconnects has its presence dropped. */
+  onConnectionChange(id: DeviceId, online: boolean): void {
+    this.#older.delete(id)
+    if (online) {
+      if (this.#local.size > 0) this.#sendSoon()
+    } else if (this.#peerPresence.delete(id)) this.#ports.changed()
+  }
+
+  /** The setting changed. Turning it off sends an empty presence and drops the presence received. */
+  turned(): void {
+    if (!this.#ports.isOn()) this.#peerPresence.clear()
+    this.#sendSoon()
+    this.#ports.changed()
+  }
+
+  close(): void {
+    this.#isClosed = true
+    this.#stopClock()
+    this.#sending.close()
+    this.#moved.close()
+  }
+
+  #expire(): void {
+    const now = this.#ports.clock.now()
+    let hasExpired = false
+    for (const [id, { at }] of this.#peerPresence) {
+      if (now - at >= presenceExpireMs) hasExpired = this.#peerPresence.delete(id) || hasExpired
+    }
+    if (hasExpired) this.#ports.changed()
+    const isDue = now - this.#sentAt >= presenceRenewMs
+    if (isDue && this.#local.size > 0 && this.#ports.isOn()) this.#sendSoon()
+  }
+
+  #sendSoon(): void {
+    for (const id of this.#ports.peers.online()) this.#unsent.add(id)
+    this.#sending.request()
+  }
+
+  #send(): void {
+    const due = [...this.#unsent].filter((id) => !this.#inFlight.has(id))
+    if (due.length === 0) return
+    this.#sentAt = this.#ports.clock.now()
+    const places = this.#ports.isOn() ? [...this.#local.values()].slice(-presentNotesMax) : []
+    for (const id of due) {
+      this.#unsent.delete(id)
+      this.#inFlight.add(id)
+      const isCarried = !this.#older.has(id) && places.some(({ carried }) => carried !== null)
+      const name = isCarried ? carriedPresenceRequest : presenceRequest
+      const body = { places: places.map((each) => placeOnWire(each, isCarried)) }
+      // Any other failure needs no retry: the renewal repeats the message before it expires.
+      void this.#ports.peers.request(id, name, body, responseTimeoutMs).then((reply) => {
+        this.#inFlight.delete(id)
+        const isUnknown =
+          !reply.ok && reply.error.kind === 'rejected' && reply.error.error.kind === 'unknown-ask'
+        if (isCarried && isUnknown) {
+          this.#older.add(id)
+          this.#unsent.add(id)
+        }
+        if (this.#unsent.has(id)) this.#sending.request()
+      })
+    }
+  }
+}
+
+/** A window reports seldom while its user types, so its cursor follows what was typed here. */
+function isEditor(author: string): boolean {
+  return !isDeviceId(author) && author !== unknownAuthor && author !== scriptAuthor
+}
+
+function drawnIn(document: Document, peer: DeviceId, place: PeerPlace): ScreenCursors | null {
+  const { carried, drawn } = place
+  const cursors =
+    carried === null ? toScreen(document, peer, place) : fromCarried(document, carried)
+  if (cursors !== null) return { version: document.version, cursors }
+  if (carried === null || drawn === null) return null
+  return followingSteps(document, drawn, (author) => author === peer)
+}
+
+function placeOnWire({ note, rev, cursors, carried }: NotePresence, isCarried: boolean) {
+  const plain = { note, rev, cursors: toWire(cursors) }
+  if (!isCarried || carried === null) return plain
+  return { ...plain, carried: { hash: carried.hash, cursors: toWire(carried.cursors) } }
+}
+
+function toWire(cursors: readonly Cursor[]): z.infer<typeof ends> {
+  return cursors.map(({ anchor, head }) => [anchor, head])
+}
+
+function fromWire(cursors: z.infer<typeof ends>): readonly Cursor[] {
+  return cursors.map(([anchor, head]) => ({ anchor, head }))
+}

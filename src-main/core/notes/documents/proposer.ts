@@ -1,0 +1,298 @@
+import type { Clock } from '../../../../src-shared/base/clock.ts'
+import type { DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
+import type { Outcome } from '../../../../src-shared/base/outcome.ts'
+import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
+import type { Carried } from '../../../logic/edits/parcels/parcel.ts'
+import type { PendingNote } from '../../../logic/edits/pending.ts'
+import { markSent, proposals, resend } from '../../../logic/edits/sending.ts'
+import { pendingEditCount } from '../../../logic/edits/trash-draft.ts'
+import type { Offload } from '../../../logic/scheduling/offload.ts'
+import type { TransientFailure } from '../../../storage/disk/disk.ts'
+import { isTransient } from '../../../storage/disk/durable.ts'
+import type { Outbox } from '../../../storage/outbox/outbox.ts'
+import { CommandEncoder } from './command-encoder.ts'
+import { DiskRetry, Stopped } from './disk-retry.ts'
+import { Flights } from './flights.ts'
+import { isIdle, type OpenNote } from './open-note.ts'
+import type { ProposalGate } from './proposal-gate.ts'
+import { Scrubber } from './scrubber.ts'
+
+export interface ProposerPorts {
+  readonly outbox: Outbox
+  readonly clock: Clock
+  readonly offload: Offload
+  /** Hands an entry to the leader, or refuses when there is none. */
+  propose(entry: Uint8Array): Outcome<void, unknown>
+  readonly gate: Pick<ProposalGate, 'admits' | 'inFormat'>
+  isRemoved(id: DeviceId): boolean
+  /** How long to leave these parcels to the other holders, in ms. */
+  waitFor(carried: Carried): number
+  /** Reports why the disk refuses edits; null: it accepts them again. */
+  blocked(failure: TransientFailure | null): void
+  /** The disk failed for good. */
+  failed(error: unknown): void
+  /** Nothing keeps the note open any more. */
+  idle(open: OpenNote): void
+}
+
+/** An unanswered proposal is resent after this long. That is safe: a command is applied only once. */
+export const resendMs = 2_000
+/** Resending makes a slow link slower, so the timeout grows with the bytes in flight, up to a maximum. */
+export const resendBytesPerMs = 32
+export const resendMsMax = 20_000
+/** Committed commands leave the outbox with the next keystroke's write. Only a pause this long is worth an fsync of its own. */
+export const typingPauseMs = 500
+
+/**
+ * Writes a note's pending commands durably to the outbox, then proposes them until they are applied. No other module may send a
+ * note's command from this device.
+ */
+export class Proposer {
+  readonly scrubber: Scrubber
+  readonly #ports: ProposerPorts
+  /** Notes with commands pending. */
+  readonly #pending = new Map<NoteId, OpenNote>()
+  readonly #flying = new Flights()
+  /** Notes held back by the in-flight limits, in order. */
+  readonly #waiting = new Set<NoteId>()
+  readonly #encoder: CommandEncoder
+  #isLed = false
+  /** When a message to the leader was last reported lost. */
+  #lostAt = Number.NEGATIVE_INFINITY
+  #putAt = Number.NEGATIVE_INFINITY
+  readonly #diskRetry: DiskRetry
+  #isStopped = false
+
+  constructor(ports: ProposerPorts) {
+    this.#ports = ports
+    this.scrubber = new Scrubber(ports.outbox)
+    this.#encoder = new CommandEncoder(ports.offload, ports.failed)
+    this.#diskRetry = new DiskRetry(ports.clock, (reason) => ports.blocked(reason))
+  }
+
+  /** The number of pending commands, and when the oldest was made. */
+  get sizes(): { readonly commands: number; readonly oldest: string | null } {
+    let commands = 0
+    let oldest: string | null = null
+    for (const { document } of this.#pending.values()) {
+      commands += pendingEditCount(document.pending)
+      const at = document.pending.commands[0]?.at ?? null
+      if (at !== null && (oldest === null || at < oldest)) oldest = at
+    }
+    return { commands, oldest }
+  }
+
+  /** The disk refuses writes, and some of the note's pending commands are only in memory. */
+  isUnsaved({ document, durable }: OpenNote): boolean {
+    // Compare the commands only: marking them as sent does not make them unsaved.
+    return this.#diskRetry.isOn && document.pending.commands !== durable?.commands
+  }
+
+  /** From then on `save` and `persist` write nothing. */
+  get isStopped(): boolean {
+    return this.#isStopped
+  }
+
+  get pending(): Iterable<OpenNote> {
+    return this.#pending.values()
+  }
+
+  get noteIds(): Iterable<NoteId> {
+    return this.#pending.keys()
+  }
+
+  /**
+   * Saves the note's queue and releases it for sending. Resolves when it is durable. Rejects when the disk is full or broken;
+   * the queue then stays in memory for a retry.
+   */
+  save(open: OpenNote): Promise<void> {
+    open.stopBurst?.()
+    open.stopBurst = null
+    open.document = markSent(open.document, undefined, this.#isLed)
+    if (open.document.pending !== open.handed) open.savedAt = this.#ports.clock.now()
+    return this.persist(open)
+  }
+
+  /** Like `save`, but releases no further commands for sending, because the user is still typing. */
+  persist(open: OpenNote): Promise<void> {
+    const { noteId, pending } = open.document
+    if (pending.commands.length > 0) this.#pending.set(noteId, open)
+    else this.#landed(noteId)
+    if (pending === open.handed || this.#isStopped) return open.saving
+    open.handed = pending
+    this.#putAt = this.#ports.clock.now()
+    open.saving = this.#put(open, pending)
+    // The note was purged, perhaps before its creation was ever sent.
+    if (pending.commands.length === 0 && open.document.note === null) this.scrubber.erase(noteId)
+    return open.saving
+  }
+
+  /** Resolves when the current queue is durable, however long the disk is full. Rejects if the disk breaks or the proposer stops. */
+  async whenDurable(open: OpenNote): Promise<void> {
+    for (let { saving } = open; ; { saving } = open) {
+      try {
+        return await saving
+      } catch (error) {
+        if (!isTransient(error)) throw error
+      }
+      await this.#diskRetry.over()
+      if (this.#isStopped) throw new Stopped()
+      if (open.saving === saving) return // the note has nothing pending any more
+    }
+  }
+
+  /** Called when commands may have left the note's queue, or were rebased. */
+  moved(open: OpenNote): void {
+    if (!this.#flying.has(open.document.noteId)) open.yieldedAt = this.#ports.clock.now()
+    if (open.document.proposedSeq === 0) this.#flying.land(open.document.noteId)
+    this.save(open).catch(() => undefined) // #put has reported the error
+    this.#propose(open)
+  }
+
+  /** Allows or stops proposing. Resends everything, because proposals to the previous leader may be lost. */
+  led(isLed: boolean): void {
+    this.#isLed = isLed
+    if (!isLed) return
+    for (const open of this.#pending.values()) {
+      open.yieldedAt = this.#ports.clock.now()
+      this.save(open).catch(() => undefined) // #put has reported the error
+      this.#again(open)
+    }
+    this.#proposeWaiting()
+  }
+
+  /** Proposes the note's first parcel again, after the other holders have had their time. */
+  giveWay(open: OpenNote): void {
+    open.yieldedAt = this.#ports.clock.now()
+    this.#again(open)
+  }
+
+  /** Tries the commands that the gate has held back, without waiting for the next tick. */
+  proposeHeld(): void {
+    for (const open of this.#pending.values()) this.#propose(open)
+  }
+
+  /** A message to the leader was lost, perhaps a proposal. */
+  lost(): void {
+    this.#lostAt = this.#ports.clock.now()
+  }
+
+  tick(): void {
+    const now = this.#ports.clock.now()
+    if (now - this.#putAt >= typingPauseMs) this.#ports.outbox.settle()
+    if (!this.#isStopped) this.scrubber.tick(now)
+    if (this.#diskRetry.isDue()) this.#saveAll()
+    if (!this.#isLed) return
+    const needed = Math.max(resendMs, this.#flying.bytes / resendBytesPerMs)
+    const patience = Math.min(resendMsMax, needed)
+    for (const open of this.#pending.values()) {
+      const waitMs = open.proposedAt <= this.#lostAt ? resendMs : patience
+      if (open.document.proposedSeq > 0 && now - open.proposedAt < waitMs) continue
+      this.#again(open)
+    }
+    this.#proposeWaiting()
+  }
+
+  /** Stops proposing and saving. */
+  stop(): void {
+    this.#isStopped = true
+    for (const open of this.#pending.values()) open.stopBurst?.()
+    this.#diskRetry.release()
+  }
+
+  async #put(open: OpenNote, pending: PendingNote): Promise<void> {
+    try {
+      await this.#ports.outbox.put(pending, open.document.baseChange)
+    } catch (error) {
+      this.#onDiskFailure(open, error)
+      throw error
+    }
+    this.#unblock()
+    open.durable = pending
+    if (isIdle(open)) this.#ports.idle(open)
+    else this.#propose(open)
+  }
+
+  #onDiskFailure(open: OpenNote, error: unknown): void {
+    if (!isTransient(error)) return this.#ports.failed(error)
+    open.handed = open.durable ?? { ...open.handed, commands: [] }
+    this.#diskRetry.recordFailure(error.failure)
+  }
+
+  #unblock(): void {
+    if (!this.#diskRetry.isOn) return
+    this.#diskRetry.end()
+    this.#saveAll()
+    this.#diskRetry.release()
+  }
+
+  #saveAll(): void {
+    for (const open of this.#pending.values()) {
+      this.save(open).catch(() => undefined) // #put has reported the error
+    }
+  }
+
+  #again(open: OpenNote): void {
+    this.#flying.land(open.document.noteId)
+    open.document = resend(open.document)
+    this.#propose(open)
+  }
+
+  #proposeWaiting(): void {
+    for (const id of this.#waiting) {
+      if (!this.#flying.hasRoom) return
+      this.#waiting.delete(id)
+      const open = this.#pending.get(id)
+      if (open !== undefined) this.#propose(open)
+    }
+  }
+
+  #propose(open: OpenNote): void {
+    if (!this.#isLed || this.#isStopped || open.durable === null) return
+    const { noteId, pending } = open.document
+    const { clock, waitFor, isRemoved } = this.#ports
+    if (pending.carried && clock.now() < open.yieldedAt + waitFor(pending.carried)) return
+    if (!this.#flying.has(noteId) && !this.#flying.hasRoom) {
+      this.#waiting.add(noteId)
+      return
+    }
+    const { document, commands } = proposals(open.document, open.durable, isRemoved)
+    const retry = () => this.#propose(open)
+    if (commands.length === 0) return
+    if (!commands.every((each) => this.#encoder.isReady(each, retry))) return
+    if (!this.#ports.gate.admits(open.document, commands, retry)) {
+      // It keeps its place, so that it need not catch up a second time to get one.
+      this.#flying.add(noteId, 0)
+      return
+    }
+    open.document = document
+    open.proposedAt = this.#ports.clock.now()
+    const bytes = this.#proposeAll(commands)
+    if (bytes === null) {
+      open.document = resend(open.document) // the next tick tries again
+      return
+    }
+    this.#flying.add(noteId, bytes)
+  }
+
+  /** Returns the bytes proposed; null: a proposal was refused. */
+  #proposeAll(commands: readonly NoteCommand[]): number | null {
+    let bytes = 0
+    for (const command of commands) {
+      const entries = this.#encoder.entries(command)
+      if (entries === null) return null
+      for (const entry of entries.map((each) => this.#ports.gate.inFormat(command, each))) {
+        if (!this.#ports.propose(entry).ok) return null
+        bytes += entry.length
+      }
+    }
+    return bytes
+  }
+
+  #landed(noteId: NoteId): void {
+    this.#pending.delete(noteId)
+    this.#waiting.delete(noteId)
+    this.#flying.land(noteId)
+    this.#proposeWaiting()
+  }
+}

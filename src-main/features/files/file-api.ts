@@ -1,0 +1,294 @@
+import { setImmediate as turn } from 'node:timers/promises'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import { portableFileName } from '../../../src-shared/files/choosing.ts'
+import { addressOf, type FileRecord, validatePath } from '../../../src-shared/files/file.ts'
+import { linksIn, linkTo, rehomed } from '../../../src-shared/files/links.ts'
+import type { WindowId } from '../../../src-shared/ipc/contract.ts'
+import type { AddedFile, FileInfo, ListedFile, Thumbnail } from '../../../src-shared/ipc/files.ts'
+import { isLoaded } from '../../../src-shared/notes/evicted-text.ts'
+import { portablePath } from '../../../src-shared/notes/file-names.ts'
+import { joinPath, nameOf } from '../../../src-shared/notes/file-path.ts'
+import type { Attachments } from '../../core/attachments/attachments.ts'
+import { noSuchFile, notHere, tooManyUploads } from '../../core/attachments/errors.ts'
+import type { LocalMember } from '../../core/cluster/local-member.ts'
+import type { DerivedCache } from '../../core/derived/derived-cache.ts'
+import type { Documents } from '../../core/notes/documents/documents.ts'
+import { homeOfNote } from '../../core/notes/note-home.ts'
+import type { NotesView } from '../../core/notes/reading/notes-view.ts'
+import { failWith, type Result } from '../../core/requests/errors.ts'
+import { type UploadChunk, Uploads } from '../../core/requests/uploads.ts'
+import type { Wait } from '../../core/requests/wait.ts'
+import type { StateMachine } from '../../core/state/machine.ts'
+import type { TextEviction } from '../../core/state/text-eviction.ts'
+import type { ConditionWaiter } from '../../logic/scheduling/condition-waiter.ts'
+import type { ByteSource } from '../../storage/contents/contents.ts'
+import type { History } from '../../storage/history-files/history.ts'
+import { textsBefore } from '../../storage/history-files/note-history.ts'
+import { homeIn } from './link-names.ts'
+import { linkingTexts, mentionsOf } from './mentions.ts'
+import { thumbnailOf } from './thumbnails.ts'
+import type { ProxyResolver } from './web/proxy.ts'
+import { RequestedImages } from './web/requested-images.ts'
+import { type WebImage, webPicture } from './web/web-image.ts'
+
+/** What the calls about attachments need of the current membership. */
+export interface FileParts {
+  readonly attachments: Attachments
+  readonly self: Pick<LocalMember, 'writeBlocker'>
+  readonly machine: Pick<StateMachine, 'state'>
+  readonly documents: Pick<Documents, 'get'>
+  readonly texts: Pick<TextEviction, 'wholeIfReadable'>
+  readonly derived: Pick<DerivedCache, 'texts'>
+  readonly view: Pick<NotesView, 'all'>
+  readonly history: Pick<History, 'read'>
+  readonly conditions: ConditionWaiter
+}
+
+export interface ListFiles {
+  /** Only files that this note links to. */
+  readonly note: NoteId | null
+  /** True: only files that no note links to. False: only linked files. Null: all. */
+  readonly unused: boolean | null
+}
+
+/** A file whose bytes are on this device and match their hash. */
+export interface OpenedFile {
+  readonly info: FileInfo
+  stream(from: number, to: number): AsyncIterable<Uint8Array>
+}
+
+/** `applied`: the name is committed. `saved`: bytes and name are durable on this device, and will be replicated later. */
+export interface PutFile {
+  readonly info: FileInfo
+  readonly state: 'applied' | 'saved' | 'unchanged'
+}
+
+export interface AttachmentChunk extends UploadChunk {
+  readonly note: NoteId
+  readonly name: string
+}
+
+/** Concurrent uploads, across all windows. */
+export const uploadsMax = 64
+
+export class FileApi {
+  #proxyFor: ProxyResolver = async () => null
+  readonly requested = new RequestedImages()
+  readonly #parts: () => Promise<FileParts>
+  readonly #uploads: Uploads<AttachmentChunk, AddedFile>
+
+  constructor(parts: () => Promise<FileParts>) {
+    this.#parts = parts
+    this.#uploads = new Uploads({
+      consume: (bytes, { note, name }) => this.#add(note, name, bytes),
+      atOnceMax: uploadsMax,
+      aborted: tooManyUploads,
+    })
+  }
+
+  /** Returns null while more chunks are expected. */
+  addChunk(chunk: AttachmentChunk, window: WindowId): Result<AddedFile | null> {
+    return this.#uploads.add(chunk, window)
+  }
+
+  windowClosed(window: WindowId): void {
+    this.#uploads.windowClosed(window)
+  }
+
+  /** Resolves a note's links to files. */
+  async resolveLinks(
+    note: NoteId,
+    links: readonly string[],
+  ): Promise<readonly (FileInfo | null)[]> {
+    const member = await this.#parts()
+    return member.attachments.resolveLinks(homeIn(member, note), links)
+  }
+
+  /** The text for a copy of the note, which has no import whose folder its links could start from. */
+  async relinkForCopy(note: NoteId, text: string): Promise<string> {
+    const member = await this.#parts()
+    return rehomed(text, member.attachments.names, homeIn(member, note), homeOfNote(null))
+  }
+
+  /** The distinct files that the text links to. */
+  async of(note: NoteId, text: string): Promise<readonly FileInfo[]> {
+    const { attachments } = await this.#parts()
+    const links = attachments.names.mayBeLinkedFrom(text) ? linksIn(text) : []
+    const files = (await this.resolveLinks(note, links)).filter((each) => each !== null)
+    return [...new Map(files.map((each) => [each.path, each])).values()]
+  }
+
+  /** Like `of`, for the committed text, which it does not load. */
+  async linkedFrom(note: NoteId): Promise<readonly FileInfo[]> {
+    const { attachments } = await this.#parts()
+    return [...new Set(attachments.links.filesOf(note))].map((file) => attachments.info(file))
+  }
+
+  /** Loads no text. */
+  async thumbnails(notes: readonly NoteId[]): Promise<readonly (Thumbnail | null)[]> {
+    const member = await this.#parts()
+    return notes.map((id) =>
+      thumbnailOf(member.attachments, id, member.documents.get(id)?.text, homeIn(member, id)),
+    )
+  }
+
+  async list({ note, unused }: ListFiles): Promise<readonly ListedFile[]> {
+    const member = await this.#parts()
+    const ids = member.view.all().map(({ id }) => id)
+    const texts = linkingTexts(member, ids, (id) => homeIn(member, id))
+    return [...(await mentionsOf(member.attachments.records(), ids, texts))]
+      .filter(([, notes]) => note === null || notes.includes(note))
+      .filter(([, notes]) => unused === null || unused === (notes.length === 0))
+      .map(([record, notes]) => ({ ...member.attachments.info(record), notes }))
+      .sort((a, b) => (a.path < b.path ? -1 : 1))
+  }
+
+  /** For the path of each unused file: how many older note versions link to it. */
+  async inOlderVersions(): Promise<Readonly<Record<string, number>>> {
+    const member = await this.#parts()
+    const { attachments, machine, history } = member
+    const unused = new Map((await this.list({ note: null, unused: true })).map((f) => [f.path, 0]))
+    for (const { id } of unused.size === 0 ? [] : member.view.all()) {
+      const held = machine.state.notes.get(id)
+      if (held === undefined || held.rev === 1) continue
+      const note = isLoaded(held) ? held : await member.texts.wholeIfReadable(held)
+      if (note === null) continue
+      const home = homeIn(member, id)
+      for (const text of textsBefore(await history.read(note))) {
+        for (const record of attachments.names.usedBy(text, home)) {
+          const path = addressOf(record)
+          const count = unused.get(path)
+          if (count !== undefined) unused.set(path, count + 1)
+        }
+        await turn()
+      }
+    }
+    return Object.fromEntries(unused)
+  }
+
+  async infoAt(address: string): Promise<FileInfo | null> {
+    const { attachments } = await this.#parts()
+    const record = attachments.at(address)
+    return record === null ? null : attachments.info(record)
+  }
+
+  async open(address: string): Result<OpenedFile> {
+    const { attachments } = await this.#parts()
+    const record = attachments.at(address)
+    if (record === null) return fail(noSuchFile)
+    const opened = await openRecord(attachments, record)
+    return opened === null ? fail(notHere(attachments.info(record))) : ok(opened)
+  }
+
+  /** For a shell that knows the system's proxy settings. */
+  setProxyResolver(proxyFor: ProxyResolver): void {
+    this.#proxyFor = proxyFor
+  }
+
+  /** Fetches a web picture without storing it. Call only at the user's request. */
+  fromWeb(address: string): Result<WebImage> {
+    return webPicture(address, { proxyFor: this.#proxyFor })
+  }
+
+  /** Fetches a web picture and stores it as an attachment of the note. */
+  async saveFromWeb(note: NoteId, address: string): Result<AddedFile> {
+    const picture = await this.fromWeb(address)
+    return picture.ok ? this.#add(note, picture.value.name, picture.value.bytes) : picture
+  }
+
+  /** Opens a file by hash, for display. Null if no file has this hash or the bytes are not on this device. */
+  async content(hash: string): Promise<OpenedFile | null> {
+    const { attachments } = await this.#parts()
+    for (const record of attachments.records()) {
+      if (record.hash === hash) return openRecord(attachments, record)
+    }
+    return null
+  }
+
+  /** Stores under this name. If different content has it, replaces that content or takes a similar name. */
+  async put(address: string, bytes: ByteSource, wait: Wait, isReplacing = false): Result<PutFile> {
+    const member = await this.#parts()
+    const error = member.self.writeBlocker()
+    if (error !== null) return fail(error)
+    const problem = validatePath(address)
+    if (problem !== null) return failWith('malformed', `This file name can’t be used: ${problem}.`)
+    const { attachments, conditions } = member
+    const before = isReplacing ? attachments.at(address) : attachments.committedAt(address)
+    if (before === null && portablePath(address) !== address) {
+      const message = `Some systems reserve or refuse this name. Use “${portablePath(address)}”, for example.`
+      return failWith('malformed', message)
+    }
+    if (isReplacing) return replaceFile(member, address, bytes, wait)
+    const named = { source: before?.source ?? '', path: before?.path ?? address }
+    const added = await attachments.put(named, bytes)
+    if (!added.ok) return added
+    const path = addressOf(added.value)
+    const isSame = before?.hash === added.value.hash && addressOf(before) === path
+    const isCommitted = await conditions.until(
+      () => attachments.committedAt(path) !== null,
+      wait.ms,
+    )
+    const record = attachments.at(path)
+    if (record === null) return fail(noSuchFile) // another device has deleted it already
+    const state = isSame ? 'unchanged' : isCommitted ? 'applied' : 'saved'
+    return ok({ info: attachments.info(record), state })
+  }
+
+  /** Trashes, restores or purges a file. */
+  async mark(address: string, as: FileRecord['state']): Result<FileInfo> {
+    const member = await this.#parts()
+    const error = member.self.writeBlocker()
+    if (error !== null) return fail(error)
+    const record = member.attachments.at(address)
+    if (record === null) return fail(noSuchFile)
+    const marked = await member.attachments.mark(record, as)
+    return marked.ok ? ok(member.attachments.info({ ...record, state: as })) : marked
+  }
+
+  /** Stores a file under a free name in the note's folder. The caller may write the link only when this has resolved. */
+  async #add(note: NoteId, name: string, bytes: ByteSource): Result<AddedFile> {
+    const member = await this.#parts()
+    const error = member.self.writeBlocker()
+    if (error !== null) return fail(error)
+    const { source, folder } = homeIn(member, note)
+    const path = joinPath(folder, portableFileName(name))
+    // A link may find a file in another folder by its bare name, and would then show this one.
+    const added = await member.attachments.put({ source, path }, bytes, (name, hash) =>
+      member.attachments.names.isNameOfOther(name, hash),
+    )
+    if (!added.ok) return added
+    const written = nameOf(added.value.path)
+    return ok({ link: linkTo(written), name: written, type: added.value.type })
+  }
+}
+
+async function replaceFile(
+  { attachments, conditions }: FileParts,
+  address: string,
+  bytes: ByteSource,
+  wait: Wait,
+): Result<PutFile> {
+  const before = attachments.committedAt(address)
+  const replaced = await attachments.replace(address, bytes)
+  if (!replaced.ok) return replaced
+  const isSame = replaced.value.state === 'committed' && before === attachments.at(address)
+  const isCommitted = await conditions.until(() => attachments.isCommitted(address), wait.ms)
+  const record = attachments.at(address)
+  if (record === null) return fail(noSuchFile) // another device has deleted it already
+  const state = isSame ? 'unchanged' : isCommitted ? 'applied' : 'saved'
+  return ok({ info: attachments.info(record), state })
+}
+
+async function openRecord(
+  attachments: Attachments,
+  record: FileRecord,
+): Promise<OpenedFile | null> {
+  const { hash } = record
+  // The empty read verifies the hash before any byte is sent.
+  if ((await attachments.read(hash, 0, 0)) === null) return null
+  return {
+    info: attachments.info(record),
+    stream: (from, to) => attachments.stream(hash, from, to),
+  }
+}

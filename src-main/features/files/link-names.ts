@@ -1,0 +1,71 @@
+/** How a note's text names attachments. */
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
+import { type FileNames, type LinkHome, linkTo } from '../../../src-shared/files/links.ts'
+import { nameRanker, pathRank, searchForm } from '../../../src-shared/links/name-ranking.ts'
+import { wikiSpelling } from '../../../src-shared/markdown/wiki-spelling.ts'
+import { nameOf } from '../../../src-shared/notes/file-path.ts'
+import type { Attachments } from '../../core/attachments/attachments.ts'
+import type { Documents } from '../../core/notes/documents/documents.ts'
+import { homeOfNote } from '../../core/notes/note-home.ts'
+import type { StateMachine } from '../../core/state/machine.ts'
+import { draftOfDocument } from '../../logic/edits/document.ts'
+
+interface Parts {
+  readonly attachments: Attachments
+  readonly machine: Pick<StateMachine, 'state'>
+  readonly documents: Pick<Documents, 'get'>
+}
+
+export const suggestedFilesMax = 12
+
+export function homeIn({ documents, machine }: Parts, id: NoteId): LinkHome {
+  const document = documents.get(id)
+  const draft = document === undefined ? null : draftOfDocument(document)
+  return homeOfNote((draft ?? machine.state.notes.get(id))?.origin ?? null)
+}
+
+/** What stands between a wiki link's brackets. Null: no such link finds the file from there. */
+function wikiNameOf(names: FileNames, file: FileRecord, home: LinkHome): string | null {
+  const finds = (name: string): boolean =>
+    wikiSpelling(name) === name && isFound(names, `[[${name}]]`, file, home)
+  return [nameOf(file.path), file.path].find(finds) ?? null
+}
+
+function isFound(names: FileNames, link: string, file: FileRecord, home: LinkHome): boolean {
+  const found = names.find(link, home)
+  return found !== null && addressOf(found) === addressOf(file)
+}
+
+/** The files whose names have the typed words, the best first, each with the `name` that links to it. `from` null: in a draft. */
+export function suggestFiles(
+  parts: Parts,
+  query: string,
+  from: NoteId | null,
+): readonly { readonly path: string; readonly name: string }[] {
+  if (query.trim() === '') return []
+  const { attachments } = parts
+  const rankOf = nameRanker(query)
+  const home = from === null ? homeOfNote(null) : homeIn(parts, from)
+  const ranked = [...attachments.records()]
+    .filter(({ state }) => state === 'active')
+    .map((file) => ({ file, rank: rankOf(searchForm(nameOf(file.path))) ?? pathRank }))
+    .filter(({ rank }) => rank < pathRank)
+    .sort((a, b) => a.rank - b.rank || a.file.path.length - b.file.path.length)
+  return ranked.slice(0, suggestedFilesMax).flatMap(({ file }) => {
+    const name = wikiNameOf(attachments.names, file, home)
+    return name === null ? [] : { path: addressOf(file), name }
+  })
+}
+
+/** A link to a page, for a note that was written in the app. Null if the file is gone, or another import has the same path. */
+export function linkToPage({ attachments }: Parts, path: string, page: number): string | null {
+  const file = attachments.at(path)
+  const home = homeOfNote(null)
+  if (file === null) return null
+  const name = wikiNameOf(attachments.names, file, home)
+  if (name !== null) return `[[${name}#page=${page}]]`
+  const target = `${linkTo(file.path)}#page=${page}`
+  const label = nameOf(file.path).replace(/[[\]\\`<]/g, '\\$&')
+  return isFound(attachments.names, target, file, home) ? `[${label}](${target})` : null
+}

@@ -1,0 +1,134 @@
+/** Renames and moves notes together with the links to them, and undoes that. */
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { userError } from '../../../../src-shared/i18n/fields.ts'
+import { message } from '../../../../src-shared/i18n/message.ts'
+import type { Renamed } from '../../../../src-shared/ipc/links.ts'
+import { type NotePath, namesOf } from '../../../../src-shared/links/note-names.ts'
+import { validateTitle } from '../../../../src-shared/notes/replicated/command-check.ts'
+import { type NameRequest } from '../../../core/link-index/name-changes.ts'
+import { doesNotFit } from '../../../core/notes/writes/metadata-edit.ts'
+import { type ApiError, noSuchNote, notNow } from '../../../core/requests/errors.ts'
+import {
+  type OnProgress,
+  type Precedents,
+  planRename,
+  type Repair,
+  undoing,
+} from './rename-plan.ts'
+import type { Done, RenameRunner, RenamesPorts } from './rename-runner.ts'
+
+type Result = Outcome<Renamed, ApiError>
+
+export interface RenameOptions extends Precedents {
+  /** See `RenameRunner.run`. */
+  write?(): Promise<Done>
+  readonly moved?: NoteId | undefined
+  readonly onProgress?: OnProgress
+  /** Replaces the usual undo, which reverses the requests. */
+  undo?(requests: readonly NameRequest[], precedents: Precedents): Promise<Result>
+}
+
+/** Older renames can no longer be undone in one step. */
+export const undosMax = 20
+
+export class NoteRenames {
+  readonly #ports: RenamesPorts
+  readonly #runner: RenameRunner
+  readonly #undos = new Map<string, () => Promise<Result>>()
+  /** Moving the notes back undoes the latest move exactly. */
+  #latest: {
+    readonly reverse: readonly NameRequest[]
+    readonly preferred: readonly Repair[]
+  } | null = null
+
+  constructor(ports: RenamesPorts, runner: RenameRunner) {
+    this.#ports = ports
+    this.#runner = runner
+  }
+
+  /** `name` null: back to the name that the note's file or first line gives it. */
+  rename(id: NoteId, name: string | null): Promise<Result> {
+    const title = name?.trim() ?? null
+    const error = validateTitle(title)
+    if (error !== null) return Promise.resolve(fail(doesNotFit(error)))
+    return this.#runner.inTurn(async () => {
+      const { index, notes } = this.#ports
+      await index.read()
+      const note = notes.note(id)
+      const names = index.get(id)?.names
+      if (note === null || names === undefined) return fail(noSuchNote)
+      const path = { folder: names.folder, name: title ?? '' }
+      const isUnchanged = title === names.name
+      const others = [...index.names.at(path), ...index.names.at(path, names.ending)]
+      if (!isUnchanged && others.some((other) => other.id !== id)) return fail(nameTaken(path))
+      const isRenamed =
+        title !== null && !(isUnchanged && namesOf({ ...note, title: '' }).name !== '')
+      return this.#run([{ id, naming: { title, isRenamed } }], {})
+    })
+  }
+
+  /**
+   * Moves and renames all these notes as one change, with one request for each. Names are not checked: where a path is taken,
+   * both notes keep it.
+   */
+  change(requests: readonly NameRequest[], options: RenameOptions = {}): Promise<Result> {
+    return this.#runner.inTurn(async () => {
+      await this.#ports.index.read()
+      const last = this.#latest
+      const isReversal =
+        last !== null && requests.every(isMove) && movesOf(requests) === movesOf(last.reverse)
+      if (!isReversal || options.preferred !== undefined) return this.#run(requests, options)
+      return this.#run(last.reverse, { ...options, preferred: last.preferred })
+    })
+  }
+
+  undo(token: string): Promise<Result> {
+    const undo = this.#undos.get(token)
+    this.#undos.delete(token)
+    return (
+      undo?.() ??
+      Promise.resolve(fail(notNow(message('undo.expired', 'This can no longer be undone.'))))
+    )
+  }
+
+  async #run(requests: readonly NameRequest[], options: RenameOptions): Promise<Result> {
+    const { write, moved, onProgress } = options
+    const planned = await planRename(this.#ports, requests, options, onProgress)
+    const { undo: reverse, renaming, ...plan } = planned
+    const updated = await this.#runner.run(plan, write, moved, onProgress)
+    if (!updated.ok) return updated
+    await this.#ports.renamed(renaming)
+    const preferred = undoing(plan.repairs)
+    this.#latest = reverse.every(isMove) ? { reverse, preferred } : null
+    const back = options.undo ?? this.change.bind(this)
+    const token = this.#ports.newToken()
+    this.#undos.set(token, () => back(reverse, { preferred }))
+    for (const old of [...this.#undos.keys()].slice(0, -undosMax)) this.#undos.delete(old)
+    return ok({ updated: updated.value, undo: token })
+  }
+}
+
+/** Whether the request changes the notebook and nothing else. */
+function isMove({ notebook, naming, text }: NameRequest): boolean {
+  return notebook !== undefined && naming === undefined && text === undefined
+}
+
+function movesOf(requests: readonly NameRequest[]): string {
+  return requests
+    .map(({ id, notebook }) => JSON.stringify([id, notebook]))
+    .sort()
+    .join()
+}
+
+function nameTaken({ folder, name }: NotePath): ApiError {
+  return userError(
+    'name-taken',
+    folder === ''
+      ? message('note.name-taken', 'There is already a note named “{name}”.', { name })
+      : message('note.name-taken-in', 'There is already a note named “{name}” in “{folder}”.', {
+          name,
+          folder,
+        }),
+  )
+}

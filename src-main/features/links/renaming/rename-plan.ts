@@ -1,0 +1,232 @@
+/** Works out all that a rename or a move changes, without changing anything. */
+
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import {
+  inverted,
+  type LinkRewrite,
+  planRepair,
+  type RepairRules,
+} from '../../../../src-shared/links/link-repair.ts'
+import type { NameTable } from '../../../../src-shared/links/name-table.ts'
+import { detached } from '../../../../src-shared/links/note-links.ts'
+import {
+  type FormerName,
+  isSamePath,
+  type NoteNames,
+  type NotePath,
+  namesOf,
+  pathOf,
+  remembering,
+  renamedField,
+} from '../../../../src-shared/links/note-names.ts'
+import type { Edit } from '../../../../src-shared/markdown/edits.ts'
+import type { MarkdownLink } from '../../../../src-shared/markdown/links.ts'
+import { type FieldSetting, withField } from '../../../../src-shared/notes/replicated/field-map.ts'
+import type { Origin } from '../../../../src-shared/notes/replicated/note.ts'
+import { isSameName } from '../../../../src-shared/notes/scope.ts'
+import { derivedTitle } from '../../../../src-shared/notes/title.ts'
+import type { LinkIndex } from '../../../core/link-index/link-index.ts'
+import type { Slices } from '../../../core/link-index/link-queries.ts'
+import type { NameRequest, Renaming } from '../../../core/link-index/name-changes.ts'
+import type { NoteReader, ReadNote } from '../../../core/link-index/note-reader.ts'
+import { settingEdit } from '../../../core/notes/writes/metadata-edit.ts'
+import type { MetadataEdit } from '../../../logic/edits/metadata-edits.ts'
+
+type NameEdit = Extract<MetadataEdit, { kind: 'title' | 'set' }>
+
+export interface NameChange {
+  readonly id: NoteId
+  readonly from: NotePath
+  readonly to: NotePath
+  /** The edits; the journal stores this name. */
+  /** The edits to make. The rename journal stores them under this name. */
+  readonly wishes: readonly NameEdit[]
+  /** The other notes that are known to have the new path. */
+  readonly rivals: readonly NoteId[]
+}
+
+export interface Repair {
+  readonly id: NoteId
+  readonly rewrites: readonly LinkRewrite[]
+  /** Saves a second parse if the text is still this one. */
+  readonly ready?: { readonly text: string; readonly edits: readonly Edit[] }
+  /** Replaces `repairEdits`, which has to guess whether a text was rewritten already. Not used after a crash. */
+  editsOf?(text: string): readonly Edit[]
+}
+
+export interface TagChange {
+  readonly from: string
+  readonly to: string
+}
+
+export interface RenamePlan {
+  /** Present if the repairs rename a tag. */
+  readonly tag?: TagChange | undefined
+  /** A note that the rename of a tag or a notebook moves, with its `filingOf` before. It tells whether the rename has begun. */
+  readonly witness?: { readonly id: NoteId; readonly filing: string } | undefined
+  readonly changes: readonly NameChange[]
+  readonly repairs: readonly Repair[]
+}
+
+/** Earlier repairs that bear on a new one; see `RepairContext`. */
+export interface Precedents {
+  readonly preferred?: readonly Repair[]
+  readonly earlier?: readonly Repair[]
+}
+
+/** Told after each note whose text is read for the plan, and then after each that is rewritten. */
+export type OnProgress = (step: 'planning' | 'rewriting', done: number, total: number) => void
+
+export interface PlanPorts {
+  readonly index: LinkIndex
+  readonly notes: NoteReader
+  readonly slices: Slices
+  now(): string
+  isFile(link: MarkdownLink, origin: Origin | null): boolean
+}
+
+interface Step {
+  readonly note: ReadNote
+  readonly request: NameRequest
+  readonly before: NoteNames
+  readonly after: NoteNames
+  readonly settings: readonly FieldSetting[]
+}
+
+/** A larger move records the new path only where it is taken: each record is one more command. */
+export const recordedMovesMax = 20
+
+/** The index must be current. `undo` holds the requests that reverse the plan. */
+export async function planRename(
+  ports: PlanPorts,
+  requests: readonly NameRequest[],
+  precedents: Precedents = {},
+  onProgress?: OnProgress,
+): Promise<RenamePlan & { readonly undo: readonly NameRequest[]; readonly renaming: Renaming }> {
+  const { index } = ports
+  const steps: Step[] = []
+  for (const request of requests) {
+    const step = await stepOf(ports, request)
+    if (step !== null) steps.push(step)
+  }
+  const listed = steps.filter(({ note }) => !note.trashed)
+  const names = index.names.with(listed.map(({ after }) => after))
+  const repairs = await repairsOf(ports, listed, names, precedents, onProgress)
+  const changes = steps.map((step) => changeOf(step, names, steps.length <= recordedMovesMax))
+  const undo = steps.map(({ note, request, before }) => ({
+    id: note.id,
+    since: before.since,
+    ...(request.notebook === undefined ? {} : { notebook: before.folder || null }),
+    ...(request.naming === undefined
+      ? {}
+      : { naming: { title: note.explicitTitle, isRenamed: note.fields[renamedField] === true } }),
+  }))
+  const notes = listed.map(({ before }) => before)
+  const renaming = { notes, before: index.names.with(notes), after: names }
+  return { changes, repairs, undo, renaming }
+}
+
+/** A note's notebook and property tags, for comparison. */
+export function filingOf(note: ReadNote | null): string {
+  return JSON.stringify([note?.fields.notebook, note?.tags.toSorted()])
+}
+
+/** The repairs that take these back. */
+export function undoing(repairs: readonly Repair[]): readonly Repair[] {
+  return repairs.map(({ id, rewrites }) => ({ id, rewrites: inverted(rewrites) }))
+}
+
+async function stepOf(ports: PlanPorts, request: NameRequest): Promise<Step | null> {
+  const { id, naming, notebook } = request
+  const note = ports.notes.note(id)
+  const before = ports.index.get(id)?.names
+  if (note === null || before === undefined) return null
+  const settings: FieldSetting[] = []
+  if (notebook !== undefined) settings.push({ field: 'notebook', value: notebook })
+  if (naming !== undefined && note.origin !== null) {
+    settings.push({ field: renamedField, value: naming.isRenamed || null })
+  }
+  const explicitTitle = naming === undefined ? note.explicitTitle : naming.title
+  const isUnchanged = explicitTitle === note.explicitTitle && request.text === undefined
+  const text = async () => request.text ?? (await ports.notes.text(id)) ?? ''
+  const title = isUnchanged
+    ? note.title
+    : (explicitTitle ?? derivedTitle(await text(), note.origin?.path))
+  const fields = settings.reduce(withField, note.fields)
+  const names = namesOf({ ...note, title, fields }, before.aliases)
+  const isMoved = !isSameName(pathOf(before), pathOf(names))
+  const since = request.since ?? (isMoved ? ports.now() : before.since)
+  return { note, request, before, after: { ...names, since }, settings }
+}
+
+function changeOf(step: Step, names: NameTable, isFew: boolean): NameChange {
+  const { note, request, before, after, settings } = step
+  const sharing = names.at(after, after.ending).map(({ id }) => id)
+  const rivals = sharing.filter((id) => id !== note.id)
+  const records: FormerName[] = []
+  if (!isSamePath(before, after) || after.since !== before.since) {
+    records.push(before)
+    if (isFew || rivals.length > 0 || before.name !== after.name) records.push(after)
+  }
+  // Links to `Plan (2)` must still find it when the first of that name has gone.
+  const number = sharing.indexOf(note.id) + 1
+  if (number > 1) records.push({ ...after, name: `${after.name} (${number})` })
+  const edits: NameEdit[] = [...remembering(note.fields, records), ...settings].map(settingEdit)
+  if (request.naming !== undefined) edits.push({ kind: 'title', title: request.naming.title })
+  const path = ({ folder, name }: NotePath) => ({ folder, name })
+  return { id: note.id, from: path(before), to: path(after), wishes: edits, rivals }
+}
+
+async function repairsOf(
+  ports: PlanPorts,
+  steps: readonly Step[],
+  names: NameTable,
+  { preferred = [], earlier }: Precedents,
+  onProgress?: OnProgress,
+): Promise<readonly Repair[]> {
+  const { index, slices } = ports
+  const byNote = (repairs: readonly Repair[]) => new Map(repairs.map((r) => [r.id, r.rewrites]))
+  const preferredIn = byNote(preferred)
+  const earlierIn = byNote(earlier ?? [])
+  const moved = steps.filter(({ before, after }) => before.folder !== after.folder)
+  const ids = new Set([
+    ...index.sourcesOf(steps.flatMap(({ before, after }) => [before, after])),
+    ...moved.map(({ note }) => note.id).filter((id) => index.get(id)?.text?.links.length !== 0),
+    ...preferredIn.keys(),
+    ...earlierIn.keys(),
+  ])
+  const slice = slices()
+  const repairs: Repair[] = []
+  for (const [at, id] of [...ids].entries()) {
+    const rules = {
+      preferred: preferredIn.get(id) ?? [],
+      ...(earlier === undefined ? {} : { earlier: earlierIn.get(id) ?? [] }),
+    }
+    const repair = await repairOf(ports, id, { before: index.names, after: names }, rules)
+    if (repair !== null) repairs.push(repair)
+    onProgress?.('planning', at + 1, ids.size)
+    await slice()
+  }
+  return repairs
+}
+
+/** Null: no link of the note has to change. */
+export async function repairOf(
+  { notes, isFile }: PlanPorts,
+  id: NoteId,
+  names: { readonly before: NameTable; readonly after: NameTable },
+  rules: RepairRules,
+): Promise<Repair | null> {
+  const text = await notes.text(id)
+  const before = names.before.get(id)
+  const after = names.after.get(id)
+  if (text === null || before === undefined || after === undefined) return null
+  const origin = notes.note(id)?.origin ?? null
+  const { plan, edits } = planRepair(text, {
+    before: { names: names.before, from: before },
+    after: { names: names.after, from: after },
+    isFile: (link) => isFile(link, origin),
+    ...rules,
+  })
+  return plan.length === 0 ? null : { id, rewrites: detached(plan), ready: { text, edits } }
+}

@@ -1,0 +1,46 @@
+/**
+ * A link that a rename did not reach, because an offline device wrote it, finds its note by a former name. A new note with that
+ * name would capture the link, so the link gets its note's current name then.
+ *
+ * No two devices rewrite the same link: a device acts only once its new note is committed, and the one whose note is later in the
+ * log then finds that the name is no longer a former one.
+ */
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { Created } from '../../../core/notes/writes/writes.ts'
+import { type Repair, repairOf } from './rename-plan.ts'
+import type { RenameRunner, RenamesPorts } from './rename-runner.ts'
+
+/** Call before notes are created, and call the result with their ids. */
+export function watchCreation(ports: RenamesPorts, runner: RenameRunner): Created {
+  const since = ports.appliedIndex()
+  const repair = async (ids: readonly NoteId[]): Promise<void> => {
+    if (ids.length === 0 || !(await ports.committed(ids))) return
+    await runner.inTurn(async () => {
+      const repairs = await planRepairs(ports, ids, since)
+      if (repairs.length > 0) await runner.run({ changes: [], repairs })
+    })
+  }
+  return (ids) => void repair(ids).catch(ports.warn)
+}
+
+async function planRepairs(
+  ports: RenamesPorts,
+  ids: readonly NoteId[],
+  since: number,
+): Promise<readonly Repair[]> {
+  const { index, indexOf, isCommitted } = ports
+  const { names } = index
+  await index.named()
+  const reusing = ids.flatMap((id) => names.get(id) ?? []).filter((note) => names.isReusing(note))
+  if (reusing.length === 0) return []
+  await index.read()
+  const before = names.with(reusing.map((note) => ({ ...note, name: '', title: '', aliases: [] })))
+  const repairs: Repair[] = []
+  for (const id of index.sourcesOf(reusing)) {
+    // A link in a note that was edited since may mean the new note.
+    if (indexOf(id) > since || !isCommitted(id)) continue
+    const repair = await repairOf(ports, id, { before, after: names }, { isFormerOnly: true })
+    if (repair !== null) repairs.push(repair)
+  }
+  return repairs
+}

@@ -1,0 +1,47 @@
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { fail } from '../../../src-shared/base/outcome.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
+import type { TaskPage, TasksRequest } from '../../../src-shared/ipc/daily.ts'
+import { tickEdits } from '../../core/derived/note-tasks.ts'
+import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
+import { notesWithOpenTasks } from '../../core/link-index/link-queries.ts'
+import type { NotesView } from '../../core/notes/reading/notes-view.ts'
+import type { Edit } from '../../core/notes/writes/planned-edit.ts'
+import { withTextEdits } from '../../core/notes/writes/replacements.ts'
+import { notNow } from '../../core/requests/errors.ts'
+import { TaskList } from './task-list.ts'
+
+/** What tasks need of the current membership. */
+export interface TaskParts {
+  readonly view: Pick<NotesView, 'summary'>
+  readonly links: IndexedNotes
+}
+
+/** One for each membership, because log indexes start again in another group. */
+const lists = new WeakMap<TaskParts, TaskList>()
+
+export function listTasks(member: TaskParts, request: TasksRequest): Promise<TaskPage> {
+  const { view, links } = member
+  const list = lists.get(member) ?? new TaskList()
+  lists.set(member, list)
+  const ports = {
+    candidates: () => notesWithOpenTasks(links.index),
+    note: (id: NoteId) => view.summary(id),
+    tasks: async (id: NoteId) => (await links.notes.facts(id))?.tasks ?? null,
+    text: async (id: NoteId) => links.notes.text(id),
+    pause: links.slices(),
+  }
+  return list.page(ports, request)
+}
+
+/** Fails if the task was reworded or removed since it was listed. */
+export function tickEdit(key: string, done: boolean): Edit {
+  return (document, at) => {
+    const edits = tickEdits(document.text, key, done)
+    return edits === null ? fail(taskChanged) : withTextEdits(document, edits, at)
+  }
+}
+
+const taskChanged = notNow(
+  message('task.changed', 'This task was changed or removed, so it wasn’t updated.'),
+)

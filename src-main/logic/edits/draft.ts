@@ -1,0 +1,112 @@
+/** A note as its device shows it: what the group has committed, with the commands that are still pending here on top. */
+
+import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
+import { type FieldMap, withField } from '../../../src-shared/notes/replicated/field-map.ts'
+import type { Note, Origin } from '../../../src-shared/notes/replicated/note.ts'
+import { splice } from '../../../src-shared/notes/replicated/splice.ts'
+import { editedTags, sortedTags } from '../replicated/apply.ts'
+import type { PendingNote } from './pending.ts'
+import { isMove, usesNames } from './preconditions.ts'
+
+export interface NoteDraft {
+  readonly title: string | null
+  readonly text: string
+  readonly tags: readonly string[]
+  readonly fields: FieldMap
+  readonly trashed: boolean
+  readonly origin: Origin | null
+  /** A purge is pending, so this device treats the note as deleted. */
+  readonly purged: boolean
+  readonly createdAt: string
+  readonly updatedAt: string
+}
+
+/**
+ * Null if there is neither a note nor a pending creation. Pass `displayText`, the text with all pending changes, if it is known:
+ * computing it is slow for a long note.
+ */
+export function draftOf(
+  note: Note | null,
+  pending: PendingNote | null,
+  displayText: string | null = null,
+): NoteDraft | null {
+  const text = pending?.baseText ?? note?.body ?? ''
+  let draft: NoteDraft | null = note === null ? null : unedited(note, text)
+  // The member lost its cache and has not replayed this note yet: show the text from the outbox.
+  if (note === null && pending !== null && pending.base > 0) draft = bare(pending)
+  for (const command of pending?.commands ?? []) draft = after(draft, command, displayText)
+  return draft
+}
+
+/** Runs several times for each edit, so it spreads no object. */
+function unedited(note: Note, text: string): NoteDraft {
+  const { title, tags, fields, trashed, origin, createdAt, updatedAt } = note
+  return { title, text, tags, fields, trashed, origin, purged: false, createdAt, updatedAt }
+}
+
+function bare({ baseText: text, commands }: PendingNote): NoteDraft {
+  const at = commands[0]?.at ?? ''
+  const times = { createdAt: at, updatedAt: at }
+  return {
+    title: null,
+    text,
+    tags: [],
+    fields: {},
+    trashed: false,
+    origin: null,
+    purged: false,
+    ...times,
+  }
+}
+
+function after(
+  draft: NoteDraft | null,
+  command: NoteCommand,
+  displayText: string | null,
+): NoteDraft | null {
+  if (command.kind === 'note.create') {
+    const { title, body: text, tags, fields, origin, at } = command
+    const { createdAt = at, updatedAt = at } = command
+    return {
+      title,
+      text,
+      tags: sortedTags(tags),
+      fields,
+      trashed: false,
+      origin,
+      purged: false,
+      createdAt,
+      updatedAt,
+    }
+  }
+  if (draft === null) return null
+  const updatedAt = command.at
+  switch (command.kind) {
+    case 'note.change':
+      return { ...draft, text: displayText ?? splice(draft.text, command.changes), updatedAt }
+    case 'note.title':
+      return { ...draft, title: command.title, updatedAt }
+    case 'note.tags':
+      // A rename is no edit of the note, and neither is the no-op that replaces a withdrawn command.
+      if (isMove(command) || !usesNames(command))
+        return { ...draft, tags: editedTags(draft.tags, command) }
+      return { ...draft, tags: editedTags(draft.tags, command), updatedAt }
+    case 'note.resolve':
+    case 'note.forget':
+      return draft
+    case 'note.origin':
+      return { ...draft, origin: command.origin }
+    case 'note.dates': {
+      const { createdAt = draft.createdAt, updatedAt: edited = draft.updatedAt } = command
+      return { ...draft, createdAt, updatedAt: edited }
+    }
+    case 'note.set':
+      return { ...draft, fields: withField(draft.fields, command) }
+    case 'note.trash':
+      return { ...draft, trashed: true }
+    case 'note.restore':
+      return { ...draft, trashed: false }
+    case 'note.purge':
+      return { ...draft, purged: true }
+  }
+}

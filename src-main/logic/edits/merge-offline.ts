@@ -1,0 +1,307 @@
+/** Merges this device's offline edits, as one edit, with remote changes: by words and whole segments (see merging/). */
+
+import { diff } from '../../../src-shared/merging/diff.ts'
+import { merge } from '../../../src-shared/merging/merge.ts'
+import type { MergedText } from '../../../src-shared/merging/merged-text.ts'
+import type {
+  ChangeNote,
+  MergedFrom,
+  NoteCommand,
+} from '../../../src-shared/notes/replicated/command.ts'
+import { conflictRecordLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
+import {
+  type Changes,
+  isIdle,
+  lengthAfter,
+  replacing,
+  splice,
+  weightOf,
+} from '../../../src-shared/notes/replicated/splice.ts'
+import { garblesBase } from './live-bases.ts'
+import { collide } from './mapping.ts'
+import { mapOver, splitSectionsMax, textAfter } from './queue.ts'
+import { followingRewrites, type Texts } from './rewrites/follow.ts'
+import type { Rewrite } from './rewrites/records.ts'
+import { compose, composeAll } from './text.ts'
+
+/** A remote change that pending commands must be rebased on. */
+export interface RemoteChange {
+  /** The committed text, and its revision, that both start from. */
+  readonly text: string
+  readonly base: number
+  readonly foreign: Changes
+  readonly over: readonly [number, number]
+  /** `text` differs from the text at `base`: it includes some of our changes. */
+  readonly isGuess: boolean
+  /** Commands up to this seq were made offline. */
+  readonly offlineUpTo: number
+  readonly rewrites: readonly Rewrite[]
+}
+
+/**
+ * The inputs of a merge whose result is still pending. If more remote changes arrive, the merge is redone from these inputs,
+ * because merging a merge result can give text that no user wrote.
+ */
+export interface EarlierMerge {
+  readonly base: number
+  /** The first remote revision in the merge. */
+  readonly from: number
+  /** The local text before and after this command, as originally written. */
+  readonly before: string
+  readonly after: string
+  /** The change from the text at `base` to `after`; null if its original form is unknown. */
+  readonly edit: Changes | null
+  /** The merged change. The command holds the same object and is found by identity. */
+  readonly result: Changes
+}
+
+export interface RebasedQueue {
+  readonly commands: readonly NoteCommand[]
+  /** The remote change, transformed to apply after `commands`. */
+  readonly foreign: Changes
+  readonly offlineMerges: readonly EarlierMerge[]
+}
+
+/**
+ * Rebases the commands on the remote change; the first `sentCount` may have been sent. Offline commands are merged, and the
+ * others are mapped by characters.
+ */
+export function rebaseOnRemote(
+  commands: readonly NoteCommand[],
+  sentCount: number,
+  remote: RemoteChange,
+  known: readonly EarlierMerge[],
+): RebasedQueue {
+  const rebased: NoteCommand[] = []
+  const offlineMerges: EarlierMerge[] = []
+  let { text, foreign, isGuess } = remote
+  const upTo = needsMerge(commands, remote) ? Number.POSITIVE_INFINITY : remote.offlineUpTo
+  for (let at = 0; at < commands.length; ) {
+    const spell = spellAt(commands, at, upTo)
+    const some = spell.length > 0 ? spell : commands.slice(at, at + 1)
+    const now = { ...remote, text, foreign, isGuess }
+    const mapped =
+      spell.length > 0
+        ? mergedSpell(spell, sentCount - at, now, known)
+        : { ...mapOver(some, foreign, text), offlineMerges: [] }
+    offlineMerges.push(...mapped.offlineMerges)
+    isGuess ||= some.some(({ kind }) => kind === 'note.change')
+    text = textAfter(text, some)
+    foreign = mapped.foreign
+    for (const command of mapped.commands) rebased.push(command)
+    at += some.length
+  }
+  return { commands: rebased, foreign, offlineMerges }
+}
+
+/** Mapping a live edit by characters would garble a view, or leave a rewritten name behind in the place of a deleted link. */
+function needsMerge(
+  commands: readonly NoteCommand[],
+  { text, foreign, offlineUpTo, rewrites }: RemoteChange,
+): boolean {
+  const edits = commands.filter((each) => each.kind === 'note.change')
+  const [first, ...rest] = edits.map(({ changes }) => changes)
+  if (first === undefined || edits.every(({ seq }) => seq <= offlineUpTo)) return false
+  const local = composeAll([first, ...rest])
+  if (garblesBase(text, local, foreign)) return true
+  if (rewrites.length === 0 || !collide(local, foreign)) return false
+  const texts: Texts = [text, splice(text, foreign), splice(text, local)]
+  return followingRewrites(texts, rewrites) !== texts
+}
+
+/**
+ * A spell: the consecutive offline commands from `at` on. They count as one edit, because the user did not choose the boundaries
+ * between them. A review choice ends a spell, because it may be undone. Empty if none changes the text.
+ */
+function spellAt(
+  commands: readonly NoteCommand[],
+  at: number,
+  upTo: number,
+): readonly NoteCommand[] {
+  let to = at
+  let end = at
+  for (; to < commands.length; to++) {
+    const command = commands[to] as NoteCommand
+    if (command.kind !== 'note.change') continue
+    if (command.seq > upTo || command.resolves !== undefined) break
+    end = to + 1
+  }
+  return commands.slice(at, end)
+}
+
+/** A command of a spell and its share of the edit. */
+interface Part extends Omit<EarlierMerge, 'result'> {
+  readonly command: ChangeNote
+  /** Time of the last edit in this part. */
+  readonly at: string
+}
+
+/**
+ * The text is merged as if the spell were one edit. But a command that may have been sent keeps its own share of the edit: the
+ * group may already have applied it, in a form that this device lost in a crash.
+ */
+function mergedSpell(
+  spell: readonly NoteCommand[],
+  sentCount: number,
+  remote: RemoteChange,
+  known: readonly EarlierMerge[],
+): RebasedQueue {
+  const { text, foreign, over, rewrites } = remote
+  const sent = new Set(spell.slice(0, sentCount))
+  const edits = spell.filter((each) => each.kind === 'note.change')
+  const remaining = edits.filter((each) => sent.has(each) || !isIdle(each.changes))
+  const before = knownParts(remaining, known)
+  const parts = before ?? partsOf(remaining, sent, remote)
+  const theirs = splice(text, foreign)
+  let merged: MergedText = { text: theirs, conflicts: [] }
+  const results = new Map<NoteCommand, Part & EarlierMerge>()
+  /** For each part, our versions in the conflicts so far. */
+  const conflicting: string[] = []
+  for (const part of parts) {
+    const earlier = merged.text
+    const texts = followingRewrites([parts[0]?.before ?? text, theirs, part.after], rewrites)
+    merged = merge(...texts)
+    const versions = merged.conflicts.map(({ ours }) => texts[2].slice(ours.from, ours.to))
+    conflicting.push(JSON.stringify(versions))
+    if (results.size > 0)
+      merged = { ...merged, text: inOrderOf(earlier, { ...part, theirs }, merged.text) }
+    results.set(part.command, { ...part, result: between(earlier, merged.text) })
+  }
+  const recording = edits.findLast((each) => each.receipt)
+  const recorded = recording?.receipt
+  // Only a merge from the same base can tell that a recorded conflict is gone.
+  const isRedone = before !== null && recorded?.base === before[0]?.base
+  // The record goes with the first part that has the conflicts complete, because this device may be lost before the rest is applied.
+  const completeAt = conflicting.findLastIndex((each) => each !== conflicting.at(-1)) + 1
+  const isNew = recording === undefined || (isRedone && merged.conflicts.length > 0)
+  const recordAt = isNew ? completeAt : Math.max(completeAt, partIndexOf(recording, parts))
+  const receipt =
+    (isRedone ? null : extended(recorded, over)) ??
+    (merged.conflicts.length > 0 ? conflictRecordOf(parts[recordAt], over) : null) ??
+    // The part that met the conflict may be applied by now, and its record travels with a later one.
+    (isRest(parts, known) ? recorded : null) ??
+    null
+  // An unsent command that became empty will be dropped, so it cannot carry the conflict record.
+  const carrier = [...results.values()]
+    .slice(0, recordAt + 1)
+    .findLast(({ command, result }) => sent.has(command) || !isIdle(result))?.command
+  let length = theirs.length
+  const commands = spell.map((command) => {
+    if (command.kind !== 'note.change') return command
+    const { receipt: _moved, ...plain } = command
+    const { at, result } = results.get(command) ?? { at: command.at, result: retain(length) }
+    length = lengthAfter(result)
+    const carried = command === carrier && receipt !== null ? { receipt } : {}
+    return { ...plain, at, changes: result, ...carried }
+  })
+  const displayChanges = between(textAfter(text, spell), merged.text)
+  return { commands, foreign: displayChanges, offlineMerges: [...results.values()] }
+}
+
+/**
+ * Two merges may order the same lines differently. The later command would then delete a line and insert it elsewhere, and so
+ * undo another device's deletion of it. Returns `merged`, in the order of `earlier` if adding the part to that gives the same lines.
+ */
+function inOrderOf(
+  earlier: string,
+  { before, after, theirs }: Part & { readonly theirs: string },
+  merged: string,
+): string {
+  if (!movesLines(earlier, merged)) return merged
+  const { text } = merge(before, earlier, after)
+  const sorted = (whole: string) => whole.split('\n').sort().join('\n')
+  const keepsOrder = [earlier, after, theirs].every((each) => !movesLines(each, text))
+  return keepsOrder && sorted(text) === sorted(merged) ? text : merged
+}
+
+function movesLines(before: string, after: string): boolean {
+  const shared = (text: string, other: string) => {
+    const others = new Set(other.split('\n').filter((line) => line.trim() !== ''))
+    return [...new Set(text.split('\n'))].filter((line) => others.has(line)).join('\n')
+  }
+  return shared(before, after) !== shared(after, before)
+}
+
+export function retain(length: number): Changes {
+  return length === 0 ? [] : [length]
+}
+
+/** An unsent command may have been joined into the last part. */
+function partIndexOf(command: ChangeNote, parts: readonly Part[]): number {
+  const at = parts.findIndex((part) => part.command === command)
+  return at < 0 ? parts.length - 1 : at
+}
+
+/** Whether the parts are what is left of a longer spell. */
+function isRest([first]: readonly Part[], known: readonly EarlierMerge[]): boolean {
+  return known.some(({ before, after }) => after === first?.before && before !== after)
+}
+
+/** Null if the text was edited since the last merge. */
+function knownParts(
+  edits: readonly ChangeNote[],
+  known: readonly EarlierMerge[],
+): readonly Part[] | null {
+  const parts: Part[] = []
+  for (const command of edits) {
+    const before = known.find(({ result }) => result === command.changes)
+    if (before === undefined) return null
+    parts.push({ ...before, command, at: command.at })
+  }
+  return parts
+}
+
+/** One part for each sent command, and one for all unsent commands. */
+function partsOf(
+  edits: readonly ChangeNote[],
+  sent: ReadonlySet<NoteCommand>,
+  { text, base, over, isGuess }: RemoteChange,
+): readonly Part[] {
+  const parts: Part[] = []
+  let after = text
+  let edit: Changes | null = null
+  for (const command of edits) {
+    const last = parts.at(-1)
+    const joined = last === undefined || sent.has(last.command) ? null : last
+    const before = joined?.before ?? after
+    after = splice(after, command.changes)
+    edit = edit === null ? command.changes : compose(edit, command.changes)
+    if (joined !== null) parts.pop()
+    const made = { base, from: over[0], before, after, edit: isGuess ? null : edit }
+    parts.push({ ...made, command: joined?.command ?? command, at: command.at })
+  }
+  return parts
+}
+
+/** A merge result that was edited since keeps its conflict record, extended to the new revisions. */
+function extended(receipt: MergedFrom | undefined, over: RemoteChange['over']): MergedFrom | null {
+  return receipt === undefined ? null : { ...receipt, over: [receipt.over[0], over[1]] }
+}
+
+function conflictRecordOf(part: Part | undefined, over: RemoteChange['over']): MergedFrom | null {
+  if (part === undefined) return null
+  return trimConflictRecord({ base: part.base, changes: part.edit, over: [part.from, over[1]] })
+}
+
+/** A diff. Above `splitSectionsMax` sections it becomes one replacement from the first difference to the last. */
+export function between(before: string, after: string): Changes {
+  const changes = diff(before, after)
+  if (changes.length <= splitSectionsMax) return changes
+  const [start, end] = [changes[0], changes.at(-1)].map((section) =>
+    typeof section === 'number' ? section : 0,
+  ) as [number, number]
+  return replacing(
+    before.length,
+    start,
+    before.length - end,
+    after.slice(start, after.length - end),
+  )
+}
+
+/** Drops the changes from a conflict record if they are too long; the revisions stay. */
+export function trimConflictRecord(merged: MergedFrom): MergedFrom {
+  const { changes } = merged
+  return changes === null || weightOf(changes) <= conflictRecordLengthMax
+    ? merged
+    : { ...merged, changes: null }
+}

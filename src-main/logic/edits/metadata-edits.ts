@@ -1,0 +1,132 @@
+/** Turns the user's metadata changes into queued commands. */
+import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { mergeRuleOf, validateField } from '../../../src-shared/notes/fields.ts'
+import type { DateNote, NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
+import { validateCommand } from '../../../src-shared/notes/replicated/command-check.ts'
+import { type FieldSetting, withField } from '../../../src-shared/notes/replicated/field-map.ts'
+import { forgetting, oldestRetainedRev } from '../../../src-shared/notes/replicated/forgetting.ts'
+import { tagsMax } from '../../../src-shared/notes/replicated/limits.ts'
+import type { Note, Origin } from '../../../src-shared/notes/replicated/note.ts'
+import { editedTags } from '../replicated/apply.ts'
+import {
+  type Document,
+  draftOfDocument,
+  type EditError,
+  isPurged,
+  nextHeader,
+  reject,
+} from './document.ts'
+import type { NoteDraft } from './draft.ts'
+import { addCommand, textOf, withCommands } from './queue.ts'
+
+type Dates = Pick<DateNote, 'createdAt' | 'updatedAt'>
+
+/** A requested change to a note, other than to its text. */
+export type MetadataEdit =
+  | { readonly kind: 'title'; readonly title: string | null }
+  | ({ readonly kind: 'set' } & FieldSetting)
+  | { readonly kind: 'origin'; readonly origin: Origin }
+  | ({ readonly kind: 'dates' } & Dates)
+  | { readonly kind: 'tags'; readonly add: readonly string[]; readonly remove: readonly string[] }
+  | { readonly kind: 'forget'; readonly before: number; readonly text: string }
+  | { readonly kind: 'trash' }
+  | { readonly kind: 'restore' }
+  | { readonly kind: 'purge' }
+
+/** Queues a command for the change. Returns the same document if the change has no effect. */
+export function applyMetadataEdit(
+  document: Document,
+  edit: MetadataEdit,
+  at: string,
+): Outcome<Document, EditError> {
+  const draft = draftOfDocument(document)
+  if (draft === null || isPurged(document)) return reject('the note was deleted')
+  if (changesNothing(draft, edit, document.note)) return ok(document)
+  const command = commandFor(document, edit, { at, title: draft.title })
+  const error = validateCommand(command) ?? misshapen(command) ?? misplaced(document, command)
+  if (error !== null) return reject(error)
+  if (edit.kind === 'tags' && isTooMany(draft, edit)) {
+    return reject(`a note holds at most ${tagsMax} tags`)
+  }
+  const { pending } = document
+  if (edit.kind === 'purge' && pending.base === 0 && pending.sentCount === 0) {
+    // The creation was never sent, so the purge need not be sent either.
+    return ok({ ...document, pending: withCommands(pending, []), text: '' })
+  }
+  const after = addCommand(pending, command)
+  return ok({ ...document, pending: after, text: textOf(after) })
+}
+
+/** Field values are validated here, because the state machine does not know their types. */
+function misshapen(command: NoteCommand): string | null {
+  if (command.kind !== 'note.set' || command.value === null) return null
+  return validateField(command.field, command.value)
+}
+
+function misplaced({ note }: Document, command: NoteCommand): string | null {
+  if (command.kind !== 'note.forget') return null
+  const patch = note === null ? 'the note has no versions yet' : forgetting(note, command)
+  return typeof patch === 'string' ? patch : null
+}
+
+function changesNothing(draft: NoteDraft, edit: MetadataEdit, note: Note | null): boolean {
+  switch (edit.kind) {
+    case 'title':
+      return draft.title === edit.title
+    case 'set':
+      return withField(draft.fields, edit) === draft.fields
+    case 'origin':
+      return JSON.stringify(draft.origin) === JSON.stringify(edit.origin)
+    case 'dates':
+      return (
+        (edit.createdAt ?? draft.createdAt) === draft.createdAt &&
+        (edit.updatedAt ?? draft.updatedAt) === draft.updatedAt
+      )
+    case 'trash':
+      return draft.trashed
+    case 'restore':
+      return !draft.trashed
+    case 'tags':
+      return editedTags(draft.tags, edit).join('\n') === draft.tags.join('\n')
+    case 'forget':
+      return note !== null && edit.before <= oldestRetainedRev(note)
+    case 'purge':
+      return false
+  }
+}
+
+function isTooMany(
+  draft: NoteDraft,
+  edit: Pick<Extract<MetadataEdit, { kind: 'tags' }>, 'add' | 'remove'>,
+) {
+  const tags = editedTags(draft.tags, edit)
+  return tags.length > tagsMax && tags.length > draft.tags.length
+}
+
+function commandFor(
+  document: Document,
+  edit: MetadataEdit,
+  seen: { readonly at: string; readonly title: string | null },
+): NoteCommand {
+  const header = { ...nextHeader(document), at: seen.at }
+  switch (edit.kind) {
+    case 'title':
+      return { kind: 'note.title', ...header, title: edit.title, before: seen.title }
+    case 'set': {
+      const { field, value } = edit
+      return { kind: 'note.set', ...header, field, value, merge: mergeRuleOf(field) }
+    }
+    case 'origin':
+      return { kind: 'note.origin', ...header, origin: edit.origin }
+    case 'dates': {
+      const { kind: _kind, ...dates } = edit
+      return { kind: 'note.dates', ...header, ...dates }
+    }
+    case 'forget':
+      return { kind: 'note.forget', ...header, before: edit.before, text: edit.text }
+    case 'tags':
+      return { kind: 'note.tags', ...header, add: edit.add, remove: edit.remove }
+    default:
+      return { kind: `note.${edit.kind}`, ...header }
+  }
+}

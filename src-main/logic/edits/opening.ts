@@ -1,0 +1,80 @@
+import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
+import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fitsInBytes } from '../../../src-shared/base/utf8.ts'
+import { validateField } from '../../../src-shared/notes/fields.ts'
+import type { CreateNote } from '../../../src-shared/notes/replicated/command.ts'
+import { validateCommand } from '../../../src-shared/notes/replicated/command-check.ts'
+import {
+  mergedBodyBytesMax,
+  mergedBodyMaxLabel,
+} from '../../../src-shared/notes/replicated/limits.ts'
+import type { Note } from '../../../src-shared/notes/replicated/note.ts'
+import { advance, noneOffline } from './advance.ts'
+import { pendingCreation } from './creation.ts'
+import { type Document, type EditError, reject } from './document.ts'
+import { withProposal } from './parcels/carrying.ts'
+import type { PendingNote } from './pending.ts'
+import { textOf } from './queue.ts'
+
+export interface Opening {
+  readonly noteId: NoteId
+  readonly client: DeviceId
+  readonly note: Note | null
+  /** The note's record in the outbox. */
+  readonly pending: PendingNote | null
+  /** The initial version [D3], e.g. the boot counter times 2^32, plus one for each opening since. */
+  readonly version: number
+}
+
+/** The result's `pending` may differ from the outbox record. The caller must then write it to the outbox [D1]. */
+export function openDocument(opening: Opening): Document {
+  const { noteId, client, note, version } = opening
+  const fresh = {
+    noteId,
+    base: note?.rev ?? 0,
+    baseText: note?.body ?? '',
+    commands: [],
+    sentCount: 0,
+  }
+  const pending = opening.pending ?? fresh
+  const document: Document = {
+    noteId,
+    client,
+    note: opening.pending === null ? note : null,
+    pending,
+    baseChange: null,
+    // Kept on the document, because the note may still be behind `pending.base` while the log is replayed.
+    offlineUpTo: pending.base > 0 ? (pending.commands.at(-1)?.seq ?? noneOffline) : noneOffline,
+    offlineMerges: [],
+    text: textOf(pending),
+    version,
+    steps: [],
+    proposedSeq: 0,
+    isSettled: false,
+  }
+  // Commands found in the outbox count as offline edits.
+  const offlineUpTo = opening.pending === null ? noneOffline : Number.POSITIVE_INFINITY
+  return note === null ? withProposal(document) : advance(document, note, [], offlineUpTo)
+}
+
+export type Creation = Omit<CreateNote, 'kind' | 'noteId' | 'client' | 'seq'>
+
+/** A document for a new note, with the creation as its first command. The text may be as long as any note. */
+export function createDocument(
+  opening: Pick<Opening, 'noteId' | 'client' | 'version'>,
+  note: Creation,
+): Outcome<Document, EditError> {
+  const { noteId, client } = opening
+  const command: CreateNote = { kind: 'note.create', noteId, client, seq: 1, ...note }
+  if (!fitsInBytes(note.body, mergedBodyBytesMax)) {
+    return reject(`the text is longer than ${mergedBodyMaxLabel}`)
+  }
+  const pending = pendingCreation(command)
+  const errors = [
+    ...pending.commands.map(validateCommand),
+    ...Object.entries(note.fields).map(([name, value]) => validateField(name, value)),
+  ]
+  const error = errors.find((each) => each !== null)
+  if (error) return reject(error)
+  return ok(openDocument({ note: null, pending, ...opening }))
+}

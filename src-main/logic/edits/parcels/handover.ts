@@ -1,0 +1,51 @@
+/**
+ * Moves a queue with parcels to a device's new id. The parcels keep their authors and seqs [G4], so they are still applied once if
+ * another holder brings them too.
+ */
+import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
+import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
+import type { PendingNote } from '../pending.ts'
+import { withCommands } from '../queue.ts'
+import { sealedQueue } from './carrying.ts'
+import type { Carried } from './parcel.ts'
+import { aliasOf, slotOf } from './slots.ts'
+
+/**
+ * Seals the rest under the former id: in an old copy of a data folder, it may be what that id has sealed since. `note`: as the new
+ * id's group has it. If that group lacks something that the parcels need [G5], their effect becomes the new id's own edit.
+ */
+export function withParcelsUnder(now: DeviceId, left: PendingNote, note: Note | null): PendingNote {
+  const lastSeq = note?.seqs[now]?.seq ?? 0
+  const { commands, carried } = sealedQueue(left)
+  if (carried === undefined || !fits(carried, left.base, note)) {
+    const own = left.commands.map((command) => ({ ...command, client: now }))
+    return withCommands(withoutParcels(left), own, lastSeq + 1)
+  }
+  const moved = commands.map((command) => ({ ...command, client: now, seq: lastSeq }))
+  const queue = { ...left, sentCount: carried.shownCount, carried: { ...carried, holders: [] } }
+  return withCommands(queue, moved)
+}
+
+/** The commands that show the parcels become ordinary ones. Only for where no other holder can bring the parcels. */
+export function withoutParcels({ carried, ...pending }: PendingNote): PendingNote {
+  return carried === undefined ? pending : { ...pending, sentCount: 0 }
+}
+
+/** What was really done, by whom: the parcels' commands, then the unsealed ones. Their text changes do not add up. */
+export function authoredCommands({ carried, commands }: PendingNote): readonly NoteCommand[] {
+  if (carried === undefined) return commands
+  return [...carried.parcels.map(({ command }) => command), ...commands.slice(carried.shownCount)]
+}
+
+/** False if a parcel would wait for a revision or a seq that will never come. */
+function fits({ parcels }: Carried, base: number, note: Note | null): boolean {
+  if (note === null) return true
+  const firsts = parcels.filter(({ isDisplaced }) => !isDisplaced).toReversed()
+  const byAuthor = new Map(firsts.map((parcel) => [parcel.command.client, parcel]))
+  const isNext = [...byAuthor].every(([author, parcel]) => {
+    const { client, seq } = slotOf(parcel, note, aliasOf(author) in note.seqs)
+    return seq <= (note.seqs[client]?.seq ?? 0) + 1
+  })
+  return isNext && note.rev >= base
+}

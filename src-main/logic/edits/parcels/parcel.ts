@@ -1,0 +1,104 @@
+/** A parcel is a pending command that was sealed, so that other devices can hold it, show it and propose it. See README.md. */
+import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import type { Span } from '../../../../src-shared/markdown/span.ts'
+import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
+import type { Changes } from '../../../../src-shared/notes/replicated/splice.ts'
+
+export interface Parcel {
+  /** Never changes [G4]. A text change fits the text that it was typed on; its `base` means nothing. */
+  readonly command: NoteCommand
+  /** Orders it behind every parcel that its author held, and tells where a run begins (runs.ts). */
+  readonly clock: number
+  /** The committed revision that it was typed on; absent if that text had other pending edits. */
+  readonly rev?: number
+  /** Another command took its seq, as after a data folder was restored. */
+  readonly isDisplaced?: true
+  /** Leads from the text that the list has reached to the text that this one was typed on. Absent: they are equal. */
+  readonly from?: Changes
+}
+
+/** In the order of `byOrder`. Only the first text is stored whole. */
+export interface ParcelList {
+  readonly start: string
+  readonly parcels: readonly Parcel[]
+}
+
+/** The parcels of a pending note. There is at least one. */
+export interface Carried extends ParcelList {
+  /** This many leading commands of the queue only show the parcels' effect. They are never sent. */
+  readonly shownCount: number
+  /** The other devices that have confirmed all of these parcels. */
+  readonly holders: readonly DeviceId[]
+}
+
+/** Identifies a command, also if its seq was used twice. */
+export type Stamp = Pick<NoteCommand, 'client' | 'seq' | 'at'>
+
+export function keyOf({ client, seq, at }: Stamp): string {
+  return `${client}/${seq}/${at}`
+}
+
+export function byOrder(one: Parcel, other: Parcel): number {
+  const first = one.command
+  const second = other.command
+  return (
+    one.clock - other.clock ||
+    Number(first.client) - Number(second.client) ||
+    first.seq - second.seq ||
+    Number(first.at > second.at) - Number(first.at < second.at)
+  )
+}
+
+/** A command that may have to be withdrawn is never sealed. */
+export function staysHome({ kind, replaces }: NoteCommand): boolean {
+  return kind === 'note.purge' || kind === 'note.forget' || replaces !== undefined
+}
+
+/** A merge of the parcels before `at` with the committed text, from which a replay can go on. */
+export interface Checkpoint {
+  readonly at: number
+  readonly parcel: Parcel
+  /** The text that `parcel` was typed on. */
+  readonly before: string
+  readonly text: string
+  readonly conflicts: readonly Span[]
+}
+
+/** The inputs of the merge of a run, whose parcels are being committed one by one. */
+export interface RunMerge {
+  readonly base: string
+  /** The committed text that a conflict is shown from; null: none is known. */
+  readonly origin: { readonly rev: number; readonly text: string } | null
+  readonly theirs: string
+  readonly theirsRev: number
+  /** The merged text after the parcels so far. */
+  readonly merged: string
+  /** The revision whose conflict record stands for the run until its end; null: none was needed. */
+  readonly reportedRev: number | null
+}
+
+/** The first parcel as a command for the committed note. */
+export interface Proposal {
+  readonly parcel: Parcel
+  readonly command: NoteCommand
+  /** Holds once the command is applied. */
+  readonly run: RunMerge | null
+}
+
+/** What replaying the parcels has found, besides the text. */
+export interface Findings {
+  readonly checkpoints: readonly Checkpoint[]
+  /** What the merges have listed, in the text that the committed note and the parcels give together. */
+  readonly conflicts: readonly Span[]
+  /** The last run met edits that it was not typed on. */
+  readonly endsInMerge: boolean
+}
+
+/** What a document has worked out from its parcels. It is never stored. */
+export interface Replay extends Findings {
+  /** The screen has kept its text where a replay might give another, as while parcels are being applied. */
+  readonly isKept: boolean
+  readonly next: Proposal | null
+  /** The run that the first parcel goes on with; null: it begins one. */
+  readonly run: RunMerge | null
+}

@@ -1,0 +1,98 @@
+/** Works out the text that the committed text and the parcels give together. */
+
+import type { Span } from '../../../../src-shared/markdown/span.ts'
+import { diff } from '../../../../src-shared/merging/diff.ts'
+import { merge } from '../../../../src-shared/merging/merge.ts'
+import type { CreateNote } from '../../../../src-shared/notes/replicated/command.ts'
+import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
+import type { Note, Origin } from '../../../../src-shared/notes/replicated/note.ts'
+import { splice } from '../../../../src-shared/notes/replicated/splice.ts'
+import { mapRange } from '../map-range.ts'
+import { followingRewrites } from '../rewrites/follow.ts'
+import { type Rewrite, rewritesIn } from '../rewrites/records.ts'
+import { isBareTemplate } from '../template-creation.ts'
+import { union } from '../union.ts'
+import type { Checkpoint, Findings, Parcel, ParcelList } from './parcel.ts'
+import { textAfterParcels } from './parcel-list.ts'
+import { runEnd } from './runs.ts'
+
+/** Parcels that arrive are nearly always ordered among the last few runs. */
+export const checkpointsMax = 8
+
+const noSpans: readonly Span[] = []
+
+export function rewritesAmong(note: Note | null, { parcels }: ParcelList): readonly Rewrite[] {
+  return rewritesIn(
+    note?.fields,
+    parcels.map(({ command }) => command),
+  )
+}
+
+/** The text of a note that was created twice. A template or a file gives way; any other text has no base, so both are kept. */
+export function createdAgain(text: string, origin: Origin | null, create: CreateNote): string {
+  const hash = origin?.imported.text
+  const isSameFile = hash !== undefined && create.origin !== null && hash === textHash(create.body)
+  if (isSameFile || isBareTemplate(create)) return text
+  return splice(text, union(text, create.body).fromTheirs)
+}
+
+/** The result depends on the note and the parcels alone [G11]. `earlier` must be checkpoints of this committed note. */
+export function replayed(
+  note: Note | null,
+  list: ParcelList,
+  earlier: readonly Checkpoint[] = [],
+): Findings & { readonly text: string } {
+  const { parcels } = list
+  const checkpoints = earlier.filter(({ at, parcel }) => parcels[at] === parcel)
+  const rewrites = rewritesAmong(note, list)
+  const from = checkpoints.pop()
+  const first = parcels[0]?.command
+  const origin = note === null && first?.kind === 'note.create' ? first.origin : note?.origin
+  const choices = new Set(note?.conflicts.map(({ index }) => index))
+  let text = from?.text ?? note?.body ?? ''
+  let conflicts = from?.conflicts ?? []
+  let reached = list.start
+  let endsInMerge = false
+  for (let at = from?.at ?? 0; at < parcels.length; ) {
+    const parcel = parcels[at] as Parcel
+    const { command, from: lead } = parcel
+    const typedOn = () => (lead === undefined ? reached : splice(reached, lead))
+    const before = at === from?.at ? from.before : typedOn()
+    checkpoints.push({ at, parcel, before, text, conflicts })
+    if (checkpoints.length > checkpointsMax) checkpoints.shift()
+    const end = runEnd(parcels, at)
+    const rest = [{ command, clock: 0 }, ...parcels.slice(at + 1, end)]
+    reached = textAfterParcels({ start: before, parcels: rest })
+    const choice = command.kind === 'note.change' ? command.resolves : undefined
+    let next = { text, spans: noSpans }
+    if (command.kind === 'note.create') {
+      const isFirst = note === null && at === 0
+      next = isFirst ? { ...next, text: reached } : createdBeside(text, origin ?? null, command)
+    } else if (choice === undefined || choices.has(choice.receipt)) {
+      const merged = merge(...followingRewrites([before, text, reached], rewrites))
+      next = { text: merged.text, spans: merged.conflicts.map((each) => each.merged) }
+    }
+    endsInMerge = before !== text
+    conflicts = [...movedSpans(conflicts, text, next.text), ...next.spans]
+    text = next.text
+    at = end
+  }
+  return { text, checkpoints, conflicts, endsInMerge }
+}
+
+/** Two texts without a base are one conflict as a whole. */
+function createdBeside(
+  text: string,
+  origin: Origin | null,
+  create: CreateNote,
+): { readonly text: string; readonly spans: readonly Span[] } {
+  const both = createdAgain(text, origin, create)
+  const isConflict = both !== text && text !== ''
+  return { text: both, spans: isConflict ? [{ from: 0, to: both.length }] : noSpans }
+}
+
+export function movedSpans(spans: readonly Span[], before: string, after: string): readonly Span[] {
+  if (spans.length === 0 || before === after) return spans
+  const changes = diff(before, after)
+  return spans.map((span) => mapRange(span, changes))
+}

@@ -1,0 +1,69 @@
+/**
+ * [G13] Parcels are rescued once. The new note names the last rescued parcel of each author in its field `rescued`, and so does its
+ * tombstone. A holder that returns later then adds nothing, whatever has become of that note.
+ */
+import type { NoteCommand, SetField } from '../../../../src-shared/notes/replicated/command.ts'
+import type { FieldValue } from '../../../../src-shared/notes/replicated/field-map.ts'
+
+type Mark = Pick<NoteCommand, 'noteId' | 'client' | 'seq' | 'at'>
+
+export const rescuedField = 'rescued'
+
+/** So many fit a field. The oldest are dropped, and a late holder of their parcels rescues them again. */
+export const rescueMarksMax = 40
+
+/** The field's value once `commands` are rescued too. */
+export function withMarks(value: FieldValue | undefined, commands: readonly Mark[]): string {
+  const marks = new Map<string, Mark>()
+  for (const mark of [...marksIn(value), ...commands].sort((a, b) => a.seq - b.seq)) {
+    marks.set(`${mark.noteId}/${mark.client}`, mark)
+  }
+  return [...marks.values()]
+    .sort((a, b) => Number(a.at > b.at) - Number(a.at < b.at))
+    .slice(-rescueMarksMax)
+    .map(({ noteId, client, seq, at }) => `${noteId}/${client}/${seq}/${at}`)
+    .join(' ')
+}
+
+/** Those of `commands` that a note with this value does not hold. */
+export function unmarked<T extends Mark>(
+  commands: readonly T[],
+  value: FieldValue | undefined,
+): readonly T[] {
+  const times = new Set(commands.map(({ at }) => at))
+  const marks = marksIn(value)
+  const holds = (mark: Mark, { noteId, client, seq, at }: Mark) =>
+    mark.noteId === noteId &&
+    mark.client === client &&
+    (seq === mark.seq ? at === mark.at : seq < mark.seq && isEarlier(at, mark.at, times))
+  return commands.filter((command) => !marks.some((mark) => holds(mark, command)))
+}
+
+/**
+ * Whether a command of this time came before one of the same device with a higher seq. If not, a restored folder has used its seq
+ * again. `heldTimes`: of the commands that are held with it; if the later one is among them, the device's clock does not matter.
+ */
+export function isEarlier(at: string, laterAt: string, heldTimes: ReadonlySet<string>): boolean {
+  return at <= laterAt || heldTimes.has(laterAt)
+}
+
+export function isMarking(command: NoteCommand): command is SetField {
+  return command.kind === 'note.set' && command.field === rescuedField
+}
+
+/** Whether the creation before these commands is a rescue, of parcels that a note with this value holds already. */
+export function repeatsRescue(
+  commands: readonly NoteCommand[],
+  value: FieldValue | undefined,
+): boolean {
+  const marks = commands.filter(isMarking).flatMap((command) => marksIn(command.value))
+  return marks.length > 0 && unmarked(marks, value).length === 0
+}
+
+function marksIn(value: FieldValue | null | undefined): Mark[] {
+  if (typeof value !== 'string') return []
+  return value.split(' ').flatMap((mark) => {
+    const [noteId, client, seq, at] = mark.split('/')
+    return noteId && client && at ? [{ noteId, client, seq: Number(seq), at }] : []
+  })
+}

@@ -1,0 +1,46 @@
+/**
+ * A run is a series of parcels, each typed on the plain result of the one before. It is merged as one edit, because nobody chose the
+ * boundaries within it.
+ *
+ * Equal texts do not prove that. If two people add the same line and one then deletes it, the deletion fits the text of one addition,
+ * and a run of the two would change nothing. So a parcel says that it was typed on a merge, and says it in its clock, which every
+ * release passes on unchanged: it jumps to a multiple of `mergeClockStep`, where a parcel that goes on with a run adds one at most.
+ */
+import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import type { Parcel } from './parcel.ts'
+
+/** What a device's screen holds, compared with the text that the last parcel leads to. */
+export type Screen = 'last-run' | 'merge-with-equal-text' | 'merge'
+
+const mergeClockStep = 1_024
+
+/** The clock of the parcels that `client` seals behind these. */
+export function clockAfter(parcels: readonly Parcel[], client: DeviceId, screen: Screen): number {
+  const last = parcels.at(-1)
+  if (last === undefined) return 1
+  // Keeping the clock keeps one device's typing together in the order.
+  if (last.command.client === client && screen !== 'merge-with-equal-text') return last.clock
+  // Once `last` is committed, another device's parcel with its clock would pass for it.
+  const rival = parcels.findLast((each) => each.command.client !== last.command.client)
+  if (screen === 'last-run' && rival?.clock !== last.clock) return last.clock + 1
+  return (Math.floor(last.clock / mergeClockStep) + 1) * mergeClockStep
+}
+
+/** The end of the run that begins with the parcel `at`. */
+export function runEnd(parcels: readonly Parcel[], at: number): number {
+  let end = at + 1
+  while (continuesRun(parcels[end - 1] as Parcel, parcels[end])) end++
+  return end
+}
+
+export function continuesRun(last: Parcel, next: Parcel | undefined): boolean {
+  if (next === undefined) return false
+  if (next.from !== undefined || standsAlone(last) || standsAlone(next)) return false
+  if (next.clock === last.clock) return next.command.client === last.command.client
+  return next.clock === last.clock + 1 && next.clock % mergeClockStep !== 0
+}
+
+/** A creation and a review choice may have no effect. */
+function standsAlone({ command }: Parcel): boolean {
+  return command.kind === 'note.create' || (command.kind === 'note.change' && 'resolves' in command)
+}

@@ -1,0 +1,27 @@
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
+import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'
+import type { Carried } from './parcels/parcel.ts'
+
+/**
+ * This device's unconfirmed commands for one note. The screen shows `baseText` with `commands` applied. The outbox replaces the
+ * record in one atomic write, so that base and commands always match.
+ */
+export interface PendingNote {
+  readonly noteId: NoteId
+  /** The rev that `baseText` is the text of; 0 (and "") while the note is not created yet. */
+  readonly base: number
+  readonly baseText: string
+  /** In seq order. A change's `base` is the note's rev after all earlier commands are applied. */
+  readonly commands: readonly NoteCommand[]
+  /** This many leading commands may have been sent. They are only mapped, never composed or renumbered. */
+  readonly sentCount: number
+  /** Sealed commands, of any device. Absent: there are none. */
+  readonly carried?: Carried
+}
+
+/** How a pending note's base text came about: the committed `changes`, applied in order to the earlier base text `from`. */
+export interface BaseChange {
+  readonly from: string
+  readonly changes: readonly Changes[]
+}

@@ -1,0 +1,47 @@
+import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
+import type { Note } from '../../../src-shared/notes/replicated/note.ts'
+import { touchedAt } from '../replicated/purging.ts'
+import { foreignParcelCount } from './parcels/covering.ts'
+import type { PendingNote } from './pending.ts'
+
+/** Whether the command names a notebook or a tag, so that a rename may concern it. */
+export function usesNames(command: NoteCommand): boolean {
+  switch (command.kind) {
+    case 'note.create':
+      return command.tags.length > 0 || command.fields.notebook !== undefined
+    case 'note.set':
+      return command.field === 'notebook' && command.value !== null
+    case 'note.tags':
+      return command.add.length + command.remove.length > 0
+    default:
+      return false
+  }
+}
+
+export function isMove(command: NoteCommand): boolean {
+  return command.replaces !== undefined
+}
+
+/** Records in new commands what this device sees now. `lastRename`: the log index of the newest rename that it knows. */
+export function withSeen(pending: PendingNote, note: Note | null, lastRename: number): PendingNote {
+  const isNew = (command: NoteCommand) =>
+    command.seen === undefined && (command.kind === 'note.purge' || usesNames(command))
+  if (!pending.commands.some(isNew)) return pending
+  const commands = pending.commands.map((command): NoteCommand => {
+    if (!isNew(command)) return command
+    if (command.kind !== 'note.purge') return { ...command, seen: lastRename }
+    const covers = pending.carried && { covers: foreignParcelCount(pending, command.client) }
+    if (note?.rev !== pending.base) return { ...command, ...covers, seen: 0 }
+    return { ...command, ...covers, seen: touchedAt(note), chain: note.chain }
+  })
+  return { ...pending, commands }
+}
+
+/** For commands that move to another log, whose indices mean something else: a purge holds only for the very same note. */
+export function inOtherLog(pending: PendingNote, note: Note): PendingNote {
+  const commands = pending.commands.map((command) => {
+    if (command.kind !== 'note.purge') return command
+    return { ...command, seen: command.chain === note.chain ? touchedAt(note) : 0 }
+  })
+  return { ...pending, commands }
+}

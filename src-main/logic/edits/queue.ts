@@ -1,0 +1,214 @@
+/**
+ * Pure operations on the command queue of a PendingNote.
+ *
+ * [Q1] Seqs are consecutive. A change's base is the note's rev after all earlier commands are applied.
+ * [Q2] Only unsent commands are composed, dropped or renumbered; sent commands are only mapped.
+ */
+import { assert } from '../../../src-shared/base/assert.ts'
+import { fitsInBytes } from '../../../src-shared/base/utf8.ts'
+import type {
+  ChangeNote,
+  MergedFrom,
+  NoteCommand,
+} from '../../../src-shared/notes/replicated/command.ts'
+import { bodyBytesMax, sectionsMax } from '../../../src-shared/notes/replicated/limits.ts'
+import {
+  type Changes,
+  isIdle,
+  lengthAfter,
+  splice,
+  split,
+  weightOf,
+} from '../../../src-shared/notes/replicated/splice.ts'
+import { mapBoth } from './mapping.ts'
+import type { PendingNote } from './pending.ts'
+import { isBareTemplate } from './template-creation.ts'
+import { compose, spliceAll } from './text.ts'
+
+/** Above this `weightOf`, a new command is started, because each keystroke maps and saves the whole last command. */
+export const composedWeightMax = 4_000
+
+/** A change with more sections is cut in two or more: mapping may add some, and none may exceed `sectionsMax`. */
+export const splitSectionsMax = sectionsMax / 2
+
+/** `lastSeq` is this device's last applied seq for the note. */
+export function nextSeq(pending: PendingNote, lastSeq: number): number {
+  return (pending.commands.at(-1)?.seq ?? lastSeq) + 1
+}
+
+/** Adds a text edit. It is composed into the last command if that is unsent text and the edit has no conflict record. */
+export function addChanges(
+  pending: PendingNote,
+  header: Pick<ChangeNote, 'noteId' | 'client' | 'seq' | 'at'>,
+  changes: Changes,
+  merged?: MergedFrom,
+): PendingNote {
+  if (isIdle(changes)) return pending
+  const last = pending.commands.at(-1)
+  const mayJoin = merged === undefined && last !== undefined
+  if (mayJoin && pending.commands.length > pending.sentCount) {
+    const joined = joinedTo(last, changes, header.at)
+    if (joined !== null) return withCommands(pending, [...pending.commands.slice(0, -1), joined])
+  }
+  const chunks = split(changes, splitSectionsMax)
+  const added = chunks.map((chunk, position): ChangeNote => {
+    const command: ChangeNote = { kind: 'note.change', ...header, base: 0, changes: chunk }
+    return merged === undefined || position < chunks.length - 1
+      ? command
+      : { ...command, receipt: merged }
+  })
+  return withCommands(pending, [...pending.commands, ...added])
+}
+
+function joinedTo(last: NoteCommand, changes: Changes, at: string): NoteCommand | null {
+  if (last.kind === 'note.create') {
+    // Another device may create the same note, and then the template or the file is the base of both.
+    if (isBareTemplate(last) || last.origin !== null) return null
+    const body = splice(last.body, changes)
+    return fitsInBytes(body, bodyBytesMax) ? { ...last, body } : null
+  }
+  if (last.kind !== 'note.change' || last.resolves !== undefined) return null
+  const both = compose(last.changes, changes)
+  return weightOf(both) > composedWeightMax ? null : { ...last, at, changes: both }
+}
+
+/** Adds a metadata command, and drops unsent commands that it supersedes. */
+export function addCommand(pending: PendingNote, command: NoteCommand): PendingNote {
+  assert(command.kind !== 'note.change', 'text is added as changes')
+  const sent = pending.commands.slice(0, pending.sentCount)
+  const waiting = pending.commands.slice(pending.sentCount)
+  if (command.kind === 'note.purge') return withCommands(pending, [...sent, command])
+  const last = waiting.at(-1)
+  const isReplaced = last !== undefined && isSuperseded(last, command)
+  const remaining = isReplaced ? waiting.slice(0, -1) : waiting
+  return withCommands(pending, [
+    ...sent,
+    ...remaining,
+    isReplaced ? following(last, command) : command,
+  ])
+}
+
+function isSuperseded(last: NoteCommand, command: NoteCommand): boolean {
+  if (last.kind === 'note.set' && command.kind === 'note.set') return last.field === command.field
+  return last.kind === 'note.title' && command.kind === 'note.title'
+}
+
+/** No other device saw the superseded title, so the new command inherits its `before`. */
+function following(last: NoteCommand, command: NoteCommand): NoteCommand {
+  if (last.kind !== 'note.title' || command.kind !== 'note.title') return command
+  return { ...command, before: last.before }
+}
+
+/** Transforms the commands and a remote change over each other. Both start from `text`. */
+export function mapOver(
+  commands: readonly NoteCommand[],
+  foreign: Changes,
+  text: string,
+): { readonly commands: readonly NoteCommand[]; readonly foreign: Changes } {
+  let over = foreign
+  let before = text
+  const mapped = commands.map((command, at) => {
+    if (command.kind !== 'note.change') return command
+    const both = mapBoth(before, command.changes, over)
+    over = both.foreign
+    if (at < commands.length - 1) before = splice(before, command.changes)
+    return { ...command, changes: both.local }
+  })
+  return { commands: mapped, foreign: over }
+}
+
+/** Restores [Q1]: drops unsent changes that became empty, and renumbers from `firstSeq`. */
+export function withCommands(
+  pending: PendingNote,
+  commands: readonly NoteCommand[],
+  firstSeq: number | undefined = pending.commands[0]?.seq ?? commands[0]?.seq,
+): PendingNote {
+  const remaining = commands.filter(
+    (command, at) =>
+      at < pending.sentCount ||
+      command.kind !== 'note.change' ||
+      command.resolves !== undefined ||
+      !isIdle(command.changes),
+  )
+  let seq = firstSeq ?? 1
+  let base = pending.base
+  const shownCount = pending.carried?.shownCount ?? 0
+  const numbered = remaining.map((command, at) => {
+    const before = base
+    if (raisesRev(command)) base++
+    // Commands that show parcels all have the last seq that this device has used.
+    if (at < shownCount) seq = command.seq
+    return renumbered(command, seq++, before)
+  })
+  return {
+    ...pending,
+    commands: numbered,
+    sentCount: Math.min(pending.sentCount, remaining.length),
+  }
+}
+
+/** This device's commands that are no parcels. */
+export function unsealedOf({ commands, carried }: PendingNote): readonly NoteCommand[] {
+  return carried === undefined ? commands : commands.slice(carried.shownCount)
+}
+
+/** How many commands the group has yet to apply. */
+export function pendingCount({ commands, carried }: PendingNote): number {
+  return commands.length + (carried === undefined ? 0 : carried.parcels.length - carried.shownCount)
+}
+
+export function raisesRev(command: NoteCommand): boolean {
+  return command.kind === 'note.create' || command.kind === 'note.change'
+}
+
+function renumbered(command: NoteCommand, seq: number, base: number): NoteCommand {
+  if (command.kind !== 'note.change') return command.seq === seq ? command : { ...command, seq }
+  const over = command.receipt?.over
+  // A merge with pending changes names the revisions that they were to get, and a rebase may give them others.
+  if (over !== undefined && (over[0] > over[1] || over[1] > base)) {
+    return { ...command, seq, base, receipt: withoutSides(base) }
+  }
+  return command.seq === seq && command.base === base ? command : { ...command, seq, base }
+}
+
+/** The record of a conflict with the text at `rev`, whose two sides cannot be shown. */
+export function withoutSides(rev: number): MergedFrom {
+  return { base: rev - 1, changes: null, over: [rev, rev] }
+}
+
+/** The note's revision after all pending commands are applied. */
+export function revAfter(pending: PendingNote): number {
+  const sealed = pending.carried?.parcels.map(({ command }) => command) ?? []
+  return pending.base + [...sealed, ...unsealedOf(pending)].filter(raisesRev).length
+}
+
+/** The text with all pending commands applied. */
+export function textOf(pending: PendingNote): string {
+  return textAfter(pending.baseText, pending.commands)
+}
+
+export function textAfter(text: string, commands: readonly NoteCommand[]): string {
+  const [first] = commands
+  const changes = commands.flatMap((each) => (each.kind === 'note.change' ? [each.changes] : []))
+  return spliceAll(first?.kind === 'note.create' ? first.body : text, changes)
+}
+
+/** The length of `textOf(pending)`, without building the text. */
+export function pendingTextLength(pending: PendingNote): number {
+  let length = pending.baseText.length
+  for (const command of pending.commands) {
+    if (command.kind === 'note.create') length = command.body.length
+    else if (command.kind === 'note.change') length = lengthAfter(command.changes)
+  }
+  return length
+}
+
+export function hasText(pending: PendingNote): boolean {
+  return pending.commands.some(writesText)
+}
+
+export function writesText(command: NoteCommand): boolean {
+  return (
+    command.kind === 'note.create' || (command.kind === 'note.change' && !isIdle(command.changes))
+  )
+}

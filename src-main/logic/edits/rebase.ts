@@ -1,0 +1,94 @@
+/** Turns an edit that was made outside the editor into a change of the screen. Slow for long texts, so any thread may run it. */
+
+import { diff } from '../../../src-shared/merging/diff.ts'
+import { merge } from '../../../src-shared/merging/merge.ts'
+import type { MergedFrom } from '../../../src-shared/notes/replicated/command.ts'
+import { importChangesLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
+import { type Changes, splice, weightOf } from '../../../src-shared/notes/replicated/splice.ts'
+import { mapBoth } from './mapping.ts'
+import { trimConflictRecord } from './merge-offline.ts'
+import { followingRewrites, type Texts } from './rewrites/follow.ts'
+import type { Rewrite } from './rewrites/records.ts'
+import { composeAll } from './text.ts'
+
+/** What lies between an edit's base and the screen. */
+export interface SinceBase {
+  /** The text that the edit was made for. */
+  readonly base: string
+  /** They lead from `base` to the screen: the committed ones, then the pending ones. */
+  readonly changes: readonly [Changes, ...Changes[]]
+  /** own: only pending edits of this device. apart: an edit of another device that was not live typing. live: all else. */
+  readonly kind: 'own' | 'live' | 'apart'
+  readonly revs: Pick<MergedFrom, 'base' | 'over'>
+  readonly rewrites: readonly Rewrite[]
+}
+
+export interface Rebased {
+  /** A change of the screen. */
+  readonly changes: Changes
+  /** The conflict record, if a merge kept both sides somewhere. */
+  readonly merged?: MergedFrom | undefined
+}
+
+/**
+ * The edit counts as later than everything in `since`.
+ *
+ * @param edit The whole new text, or changes that fit the base.
+ * @param since Null: the edit was made for the screen.
+ */
+export function rebased(screen: string, edit: string | Changes, since: SinceBase | null): Rebased {
+  const changesOf = (text: string) => (typeof edit === 'string' ? diff(text, edit) : edit)
+  if (since === null) return { changes: changesOf(screen) }
+  const { base, kind, revs, rewrites } = since
+  if (kind === 'own' && typeof edit === 'string' && addsOnly(diff(base, screen))) {
+    // A script that got a 202 has no newer revision, so its next text names the old base but includes its pending edit. If the
+    // pending edits only insert, and the new text contains them all, taking that text as it is loses and duplicates nothing.
+    const onScreen = changesOf(screen)
+    if (addsOnly(onScreen)) return { changes: onScreen }
+  }
+  const changes = changesOf(base)
+  const mapped = () => ({ changes: mapBoth(base, composeAll(since.changes), changes).foreign })
+  if (kind !== 'apart' && rewrites.length === 0) return mapped()
+  const given: Texts = [base, screen, splice(base, changes)]
+  const texts = followingRewrites(given, rewrites)
+  if (kind !== 'apart')
+    return texts === given ? mapped() : { changes: diff(screen, mappedText(texts)) }
+  const { text, conflicts } = merge(...texts)
+  const merged = conflicts.length > 0 ? trimConflictRecord({ ...revs, changes }) : undefined
+  return { changes: diff(screen, text), merged }
+}
+
+function mappedText([base, screen, edited]: Texts): string {
+  return splice(screen, mapBoth(base, diff(base, screen), diff(base, edited)).foreign)
+}
+
+export interface RebasedFile {
+  /** A change of the screen. */
+  readonly changes: Changes
+  /** The change from the base to the file's text, if the merge kept both sides somewhere. */
+  readonly conflicting: Changes | null
+  /** Lead from the committed text to the file's. Null if they are too long to keep, or if the screen becomes the file's text. */
+  readonly toFile: Changes | null
+}
+
+/**
+ * Merges what changed in an imported file since `base` into the screen.
+ *
+ * @param committed The note's committed text, unless it is the screen's.
+ */
+export function rebasedFile(
+  screen: string,
+  file: { readonly base: string; readonly text: string },
+  rewrites: readonly Rewrite[],
+  committed = screen,
+): RebasedFile {
+  const { text, conflicts } = merge(...followingRewrites([file.base, screen, file.text], rewrites))
+  const toFile = text === file.text ? null : diff(committed, file.text)
+  const isSmallEnough = toFile !== null && weightOf(toFile) <= importChangesLengthMax
+  const conflicting = conflicts.length > 0 ? diff(file.base, file.text) : null
+  return { changes: diff(screen, text), conflicting, toFile: isSmallEnough ? toFile : null }
+}
+
+function addsOnly(changes: Changes): boolean {
+  return changes.every((section) => typeof section === 'number' || section[0] === 0)
+}

@@ -1,0 +1,32 @@
+/** A conflict that holds what a change removed, for a writer that may not have seen those words. */
+import { countsOf } from '../../../src-shared/base/collections.ts'
+import type { Span } from '../../../src-shared/markdown/span.ts'
+import { diffLines } from '../../../src-shared/merging/diff.ts'
+import type { MergedFrom } from '../../../src-shared/notes/replicated/command.ts'
+
+export interface RemovedPassage extends Span {
+  /** What stands there after the change, and what stood there before. */
+  readonly mine: string
+  readonly theirs: string
+}
+
+/** The record of a change to revision `rev`. No merge has it: it says that the empty text was left as it is. */
+export function removalFrom(rev: number): MergedFrom {
+  return { base: 0, changes: [], over: [rev, rev] }
+}
+
+export function isRemoval({ base, changes }: MergedFrom): boolean {
+  return base === 0 && changes?.length === 0
+}
+
+/** The runs of lines that lose a word, with their ranges in `after`. */
+export function removedPassages(before: string, after: string): readonly RemovedPassage[] {
+  const wordsOf = (text: string) => text.match(/[\p{L}\p{N}\p{Extended_Pictographic}]+/gu) ?? []
+  return diffLines(before, after).flatMap(({ from, to, otherFrom, otherTo }) => {
+    const theirs = before.slice(from, to)
+    const mine = after.slice(otherFrom, otherTo)
+    const left = countsOf(wordsOf(mine))
+    const isLost = (word: string) => (left.set(word, (left.get(word) ?? 0) - 1).get(word) ?? 0) < 0
+    return wordsOf(theirs).some(isLost) ? [{ from: otherFrom, to: otherTo, mine, theirs }] : []
+  })
+}

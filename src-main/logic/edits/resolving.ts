@@ -1,0 +1,81 @@
+/** Queues the result of a review: the user's choice and the matching text change. */
+
+import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import type {
+  ChangeNote,
+  NoteCommand,
+  ReviewChoice,
+} from '../../../src-shared/notes/replicated/command.ts'
+import {
+  type Changes,
+  invert,
+  isIdle,
+  misfit,
+  removedBy,
+  splice,
+} from '../../../src-shared/notes/replicated/splice.ts'
+import { reviewedAlready } from '../replicated/apply.ts'
+import { type Document, type EditError, isPurged, nextHeader, withSteps } from './document.ts'
+import { emptyCommand } from './empty-command.ts'
+import { addCommand, mapOver, withCommands } from './queue.ts'
+
+export interface Resolving {
+  /** Log index of the conflict record. */
+  readonly receipt: number
+  readonly as: ReviewChoice
+  /** Relative to the text on screen; null: the text is unchanged. */
+  readonly changes: Changes | null
+}
+
+export function resolve(
+  document: Document,
+  { receipt, as, changes }: Resolving,
+  at: string,
+): Outcome<Document, EditError> {
+  if (isPurged(document)) return fail({ kind: 'refused', reason: 'the note was deleted' })
+  const { note, pending, text } = document
+  const isOpen = note?.conflicts.some(({ index }) => index === receipt) === true
+  if (!isOpen || pending.commands.some((command) => resolvedBy(command) === receipt)) {
+    return fail({ kind: 'refused', reason: reviewedAlready })
+  }
+  const header = { ...nextHeader(document), at }
+  if (changes === null || isIdle(changes)) {
+    const after = addCommand(pending, { kind: 'note.resolve', ...header, receipt, as })
+    return ok({ ...document, pending: after })
+  }
+  const error = misfit(changes, text)
+  if (error !== null) return fail({ kind: 'refused', reason: error })
+  // A separate command: it is undone if another device resolves the conflict record first, and typed text must survive that.
+  const resolves = { receipt, as }
+  const command: ChangeNote = { kind: 'note.change', ...header, base: 0, changes, resolves }
+  return ok({
+    ...withSteps(document, [{ author: document.client, changes }]),
+    pending: withCommands(pending, [...pending.commands, command]),
+    text: splice(text, changes),
+  })
+}
+
+/** Log index of the conflict record whose review the command ends; null: it ends none. */
+export function resolvedBy(command: NoteCommand): number | null {
+  if (command.kind === 'note.resolve') return command.receipt
+  return command.kind === 'note.change' ? (command.resolves?.receipt ?? null) : null
+}
+
+/** Another device resolved the conflict record first. Undoes the choice at the head of the queue and keeps later edits. */
+export function withoutChoice(document: Document, first: ChangeNote): Document {
+  const { pending, client } = document
+  const back = invert(first.changes, removedBy(pending.baseText, first.changes))
+  const { commands, foreign } = mapOver(
+    pending.commands.slice(1),
+    back,
+    splice(pending.baseText, first.changes),
+  )
+  const isSent = pending.sentCount > 0
+  const remaining = isSent ? [emptyCommand(first), ...commands] : commands
+  return {
+    ...withSteps(document, [{ author: client, changes: foreign }]),
+    pending: withCommands(pending, remaining, first.seq),
+    text: splice(document.text, foreign),
+    proposedSeq: 0,
+  }
+}

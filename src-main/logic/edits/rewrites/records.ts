@@ -1,0 +1,102 @@
+/**
+ * What Quire has rewritten in a note by itself, so that a merge can tell it from what a person wrote. The records are note fields,
+ * which every release stores and replicates without knowing them.
+ */
+import { pushTo } from '../../../../src-shared/base/collections.ts'
+import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
+import type { FieldMap, FieldSetting } from '../../../../src-shared/notes/replicated/field-map.ts'
+import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
+import { folded } from '../../../../src-shared/notes/scope.ts'
+
+/** The `markOf` a link's path, a label or a `#tag`, and that of what replaced it. */
+export type Rewrite = readonly [before: string, after: string]
+
+/** For one note and device, so that the field stays within `fieldLengthMax`. The oldest are dropped. */
+export const rewritesMax = 300
+
+/** A collision is harmless by itself: a rewrite counts only where the texts show that it took place. */
+const markLength = 6
+const prefix = 'rewrites'
+const record = new RegExp(`([0-9a-f]{${markLength}})([0-9a-f]{${markLength}})`, 'g')
+
+/** A hash, so that no text outlives the versions that held it. */
+export function markOf(source: string): string {
+  return textHash(folded(source)).slice(0, markLength)
+}
+
+/** The rewrites of all devices, with those in commands that are still pending. */
+export function rewritesIn(
+  fields: FieldMap = {},
+  pending: readonly NoteCommand[] = [],
+): readonly Rewrite[] {
+  const values = new Map(Object.entries(fields))
+  for (const command of pending) {
+    if (command.kind === 'note.set') values.set(command.field, command.value ?? '')
+  }
+  return [...values].flatMap(([field, value]) => (field.startsWith(prefix) ? decoded(value) : []))
+}
+
+/** The setting that adds these replacements. Each device has its own field, so that concurrent rewrites keep all their records. */
+export function recording(
+  fields: FieldMap,
+  device: DeviceId,
+  replaced: readonly (readonly [before: string, after: string])[],
+): FieldSetting {
+  // Field names hold letters only.
+  const letters = textHash(device).replace(/\d/g, (digit) => 'ABCDEFGHIJ'.charAt(Number(digit)))
+  const field = prefix + letters.slice(0, 8)
+  const added = replaced.map(([before, after]) => markOf(before) + markOf(after))
+  const earlier = decoded(fields[field] ?? '').map((marks) => marks.join(''))
+  return { field, value: [...new Set([...added, ...earlier])].slice(0, rewritesMax).join('') }
+}
+
+function decoded(value: FieldMap[string]): readonly Rewrite[] {
+  return Array.from(String(value).matchAll(record), ([, before = '', after = '']) => [
+    before,
+    after,
+  ])
+}
+
+/** The records as a graph of marks. */
+export class RewriteGraph {
+  readonly #next = new Map<string, string[]>()
+  readonly #families = new Map<string, string>()
+  readonly #marks = new Map<string, string>()
+
+  constructor(rewrites: readonly Rewrite[]) {
+    const neighbours = new Map<string, string[]>()
+    for (const [before, after] of rewrites) {
+      pushTo(this.#next, before, after)
+      pushTo(neighbours, before, after)
+      pushTo(neighbours, after, before)
+    }
+    for (const mark of neighbours.keys()) {
+      if (this.#families.has(mark)) continue
+      for (const member of reached(neighbours, mark)) this.#families.set(member, mark)
+    }
+  }
+
+  /** The same for all sources that rewrites connect; undefined for one that none has touched. */
+  familyOf(source: string): string | undefined {
+    return this.#families.get(this.#markOf(source))
+  }
+
+  /** Whether one rewrite, or several in a row, turn `before` into `after`. */
+  leads(before: string, after: string): boolean {
+    return before !== after && reached(this.#next, this.#markOf(before)).has(this.#markOf(after))
+  }
+
+  #markOf(source: string): string {
+    const mark = this.#marks.get(source) ?? markOf(source)
+    this.#marks.set(source, mark)
+    return mark
+  }
+}
+
+/** In one step or more. */
+function reached(edges: ReadonlyMap<string, readonly string[]>, start: string): Set<string> {
+  const marks = new Set(edges.get(start))
+  for (const mark of marks) for (const next of edges.get(mark) ?? []) marks.add(next)
+  return marks
+}

@@ -1,0 +1,100 @@
+/** The places in a text that a rewrite may have changed, and which of them are the same in two versions. */
+import { linksOf } from '../../../../src-shared/markdown/links.ts'
+import { parseOnce } from '../../../../src-shared/markdown/parse.ts'
+import type { Span } from '../../../../src-shared/markdown/span.ts'
+import { tagsOf } from '../../../../src-shared/markdown/tags.ts'
+import { diff } from '../../../../src-shared/merging/diff.ts'
+import { insertedLength } from '../../../../src-shared/notes/replicated/splice.ts'
+import { folded } from '../../../../src-shared/notes/scope.ts'
+import type { RewriteGraph } from './records.ts'
+
+/** A link's path or label, or a tag with its `#`. */
+export interface Site extends Span {
+  readonly source: string
+  /** Equal for sites that a rename rewrites alike. */
+  readonly key: string
+  /** For a label, the path of its link. */
+  readonly path?: string
+  readonly family: string
+  /** Where it begins in `masked`. */
+  readonly maskedAt: number
+}
+
+export interface Version {
+  readonly text: string
+  readonly sites: readonly Site[]
+  /** The text with each site replaced by its family, so that versions which differ only by rewrites are equal. */
+  readonly masked: string
+}
+
+type Place = Span & Pick<Site, 'key' | 'path'>
+
+export function tagKey(tag: string): string {
+  return folded(`#${tag}`)
+}
+
+export function versionOf(text: string, graph: RewriteGraph): Version {
+  const sites: Site[] = []
+  let masked = ''
+  let end = 0
+  for (const place of placesIn(text).sort((a, b) => a.from - b.from)) {
+    const source = text.slice(place.from, place.to)
+    const family = graph.familyOf(source)
+    // Reference links share the path of their definition, and a label may hold an image.
+    if (family === undefined || place.from < end) continue
+    masked += text.slice(end, place.from)
+    sites.push({ ...place, source, family, maskedAt: masked.length })
+    masked += family
+    end = place.to
+  }
+  return { text, sites, masked: masked + text.slice(end) }
+}
+
+function placesIn(text: string): Place[] {
+  const parse = parseOnce()
+  const places: Place[] = tagsOf(text, parse).map((tag) => ({ ...tag, key: tagKey(tag.name) }))
+  for (const { kind, quote, isAngled, pathSpan, labelSpan, to } of linksOf(text, parse)) {
+    const path = text.slice(pathSpan.from, pathSpan.to)
+    // Each of these forms escapes a name in its own way.
+    const key = JSON.stringify([kind, quote, isAngled, folded(path)])
+    places.push({ ...pathSpan, key })
+    // In `[Plan]` and `[Plan][]` the label is what finds the definition.
+    if (labelSpan === null || (kind === 'reference' && to - labelSpan.to <= '][]'.length)) continue
+    places.push({ ...labelSpan, key: key + text.slice(labelSpan.from, labelSpan.to), path })
+  }
+  return places
+}
+
+/** For the sites of `base`, those that stand in their place in `side`, or in their line where that was moved. */
+export function counterparts(base: Version, side: Version): ReadonlyMap<Site, Site> {
+  const pairs = new Map<Site, Site>()
+  if (base.sites.length === 0 || side.sites.length === 0) return pairs
+  const unpaired = new Map(side.sites.map((site) => [site.maskedAt, site]))
+  const pair = (site: Site, other: Site | undefined) => {
+    if (other?.family === site.family && unpaired.delete(other.maskedAt)) pairs.set(site, other)
+  }
+  let before = 0
+  let after = 0
+  let next = 0
+  for (const section of diff(base.masked, side.masked)) {
+    const isKept = typeof section === 'number'
+    const end = before + (isKept ? section : section[0])
+    for (let site = base.sites[next]; site && site.maskedAt < end; site = base.sites[++next]) {
+      if (isKept) pair(site, unpaired.get(site.maskedAt - before + after))
+    }
+    after += isKept ? section : insertedLength(section)
+    before = end
+  }
+  const moved = new Map(Array.from(unpaired.values(), (site) => [lineOf(side, site), site]))
+  for (const site of base.sites) if (!pairs.has(site)) pair(site, moved.get(lineOf(base, site)))
+  return pairs
+}
+
+/** On each side of a site, in UTF-16 units. */
+const lineLengthMax = 200
+
+function lineOf({ masked }: Version, { maskedAt }: Site): string {
+  const before = masked.slice(Math.max(0, maskedAt - lineLengthMax), maskedAt)
+  const [after] = masked.slice(maskedAt, maskedAt + lineLengthMax).split(/[\r\n]/, 1)
+  return `${before.slice(before.lastIndexOf('\n') + 1)}\n${after}`
+}

@@ -1,0 +1,37 @@
+import { diffLines } from '../../../src-shared/merging/diff.ts'
+import {
+  type Changes,
+  normalise,
+  type Section,
+} from '../../../src-shared/notes/replicated/splice.ts'
+
+/** The changes from each of two texts to a text with the lines of both. */
+export interface Union {
+  readonly fromTheirs: Changes
+  readonly fromMine: Changes
+}
+
+/**
+ * Combines two texts that have no known base: where they differ, their lines and then mine. No line is dropped, because a
+ * deletion on one side cannot be distinguished from an addition on the other.
+ */
+export function union(theirs: string, mine: string): Union {
+  const fromTheirs: Section[] = []
+  const fromMine: Section[] = []
+  let at = 0
+  let mineAt = 0
+  for (const { from, to, otherFrom, otherTo } of diffLines(theirs, mine)) {
+    const their = theirs.slice(from, to)
+    const my = mine.slice(otherFrom, otherTo)
+    // Their last line may lack a line break, and my lines now follow it.
+    const seam = their !== '' && my !== '' && !their.endsWith('\n') ? '\n' : ''
+    fromTheirs.push(to - at, [0, seam + my])
+    fromMine.push(otherFrom - mineAt, [0, their + seam], otherTo - otherFrom)
+    at = to
+    mineAt = otherTo
+  }
+  return {
+    fromTheirs: normalise([...fromTheirs, theirs.length - at]),
+    fromMine: normalise([...fromMine, mine.length - mineAt]),
+  }
+}

@@ -1,0 +1,92 @@
+/**
+ * Windows are collaborative editing clients of their device: they send steps made at a version and receive the steps they missed.
+ */
+import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fitsInBytes, isWellFormed } from '../../../src-shared/base/utf8.ts'
+import { type TextStep } from '../../../src-shared/ipc/steps.ts'
+import type { MergedFrom } from '../../../src-shared/notes/replicated/command.ts'
+import { bodyBytesMax, mergedBodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
+import {
+  insertedBy,
+  insertsWithin,
+  isIdle,
+  lengthAfter,
+  lengthBefore,
+  misfit,
+  readChanges,
+  type Section,
+  splice,
+} from '../../../src-shared/notes/replicated/splice.ts'
+import {
+  type Document,
+  type EditError,
+  isPurged,
+  nextHeader,
+  reject,
+  withSteps,
+} from './document.ts'
+import { addChanges } from './queue.ts'
+import { composeAll } from './text.ts'
+
+export type PushError =
+  | EditError
+  /** The edit or the resulting text exceeds its size limit. */
+  | { readonly kind: 'too-large' }
+  /** The window must apply `missed` and retry. Its own steps among them were accepted already. */
+  | { readonly kind: 'behind'; readonly missed: readonly TextStep[] }
+  /** The version is not known here (any more): open the note again. */
+  | { readonly kind: 'reopen' }
+
+/**
+ * Applies the steps that a window made at `version`. A retry after a lost response gets `behind`, with the window's own steps in
+ * `missed`. `merged` is the conflict record for steps that were made on an older text and conflicted with later changes.
+ */
+export function push(
+  document: Document,
+  version: number,
+  given: readonly { readonly author: string; readonly changes: unknown }[],
+  at: string,
+  merged?: MergedFrom,
+): Outcome<Document, PushError> {
+  if (version !== document.version) {
+    const missed = missedSince(document, version)
+    return fail(missed === null ? { kind: 'reopen' } : { kind: 'behind', missed })
+  }
+  if (isPurged(document)) return reject('the note was deleted')
+  let { length } = document.text
+  const steps: TextStep[] = []
+  for (const { author, changes: value } of given) {
+    const changes = readChanges(value)
+    if (changes === null) return reject('the change set is malformed')
+    if (lengthBefore(changes) !== length) return reject('the lengths do not add up to the text')
+    length = lengthAfter(changes)
+    steps.push({ author, changes })
+  }
+  const updated = withSteps(document, steps)
+  const [first, ...rest] = steps.map((step) => step.changes).filter((changes) => !isIdle(changes))
+  if (first === undefined) return ok(updated)
+  // Only the sum of the steps meets the text, because each splice copies all of it.
+  const edit = composeAll([first, ...rest])
+  const error = misfit(edit, document.text)
+  if (error !== null) return reject(error)
+  if (rest.length > 0 && !edit.every(isWhole)) return reject('a boundary splits a surrogate pair')
+  if (!insertsWithin(edit, bodyBytesMax)) return fail(tooLarge)
+  const text = splice(document.text, edit)
+  if (length > document.text.length && !fitsInBytes(text, mergedBodyBytesMax)) return fail(tooLarge)
+  const pending = addChanges(document.pending, { at, ...nextHeader(document) }, edit, merged)
+  return ok({ ...updated, pending, text })
+}
+
+/** A step may have cut into a character that an earlier one inserted. */
+function isWhole(section: Section): boolean {
+  return typeof section === 'number' || isWellFormed(insertedBy(section))
+}
+
+const tooLarge = { kind: 'too-large' } as const
+
+/** The steps after `version`, in order; null if that version is unknown or too old. */
+export function missedSince(document: Document, version: number): readonly TextStep[] | null {
+  const behind = document.version - version
+  if (behind < 0 || behind > document.steps.length) return null
+  return behind === 0 ? [] : document.steps.slice(-behind)
+}

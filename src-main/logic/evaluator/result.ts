@@ -1,0 +1,144 @@
+/** A view as the window gets it. */
+import type { ViewColumn, ViewRequest, ViewResult, ViewRow } from '../../../src-shared/ipc/views.ts'
+import { type Base, type ColumnName, optionsOf, readBase } from '../../../src-shared/views/base.ts'
+import { Fault } from '../../../src-shared/views/faults.ts'
+import { cellOf, mapRows, pictureOf, writtenForm } from './cells.ts'
+import { findView, noSuchView, type Plan, planView } from './plan.ts'
+import { problemOf } from './problems.ts'
+import { fewValuesOf, propertyType } from './properties.ts'
+import { Run, type Work } from './run.ts'
+import type { Environment } from './scope.ts'
+import { type Rows, type Selection, select } from './select.ts'
+import type { VaultFile } from './values.ts'
+
+/** Everything but the cells, which are evaluated for the rows that are looked at. */
+export interface OpenView {
+  readonly source: string
+  readonly environment: Environment
+  readonly head: ViewResult
+  /** Null: the view has failed. */
+  readonly found: { plan: Plan; selection: Selection; faults: readonly Fault[] } | null
+}
+
+const nothing: ViewResult = {
+  views: [],
+  index: -1,
+  layout: 'table',
+  options: optionsOf(),
+  columns: [],
+  groupBy: null,
+  groups: [],
+  sort: [],
+  rows: [],
+  total: 0,
+  matching: 0,
+  summaries: [],
+  summaryNames: [],
+  failure: null,
+  problems: [],
+}
+
+export function* openView(
+  { source, view: wanted, search }: Omit<ViewRequest, 'this'>,
+  environment: Environment,
+): Work<OpenView> {
+  const { vault } = environment
+  let head = nothing
+  try {
+    const read = readBase(source)
+    if (!read.ok) throw read.error
+    const base = read.value
+    const index = findView(base, wanted)
+    head = { ...head, index, views: base.views.map(({ name, type }) => ({ name, type })) }
+    const view = base.views[index]
+    if (view === undefined) throw noSuchView(wanted)
+    const sort = view.sort.map(({ id, isDescending }) => ({ id, isDescending }))
+    head = { ...head, layout: view.layout, options: view.options, sort }
+    head = { ...head, summaryNames: [...base.summaries.keys()] }
+    const plan = planView(base, view)
+    const run = new Run(environment, plan.faults)
+    const selection = yield* select(plan, run, search)
+    const describe = (name: ColumnName) =>
+      describeColumn(base, name, view.widths.get(name.id) ?? null, [selection.files, vault.files])
+    const summariesOf = ({ summaries }: Rows) =>
+      plan.summaries.map(
+        (each, at) => each && { name: each.name, value: cellOf(vault, summaries[at] ?? null) },
+      )
+    const groupBy = view.groupBy && describe(view.groupBy)
+    let end = 0
+    const groups = selection.groups.map((group) => {
+      const written = groupBy?.property === null ? undefined : writtenForm(group.value)
+      const count = group.files.length
+      end += count
+      const place = { offset: end - count, count, summaries: summariesOf(group) }
+      return {
+        value: cellOf(vault, group.value),
+        ...place,
+        ...(written !== undefined && { written }),
+      }
+    })
+    const counts = { total: selection.files.length, matching: selection.matching }
+    const columns = view.columns.map(describe)
+    head = { ...head, ...counts, columns, groupBy, groups, summaries: summariesOf(selection) }
+    return { source, environment, head, found: { plan, selection, faults: run.faults } }
+  } catch (error) {
+    return { source, environment, head: failed(source, head, error), found: null }
+  }
+}
+
+function failed(source: string, head: ViewResult, error: unknown): ViewResult {
+  if (!(error instanceof Fault)) throw error
+  return { ...head, total: 0, matching: 0, groups: [], failure: problemOf(source, error) }
+}
+
+export function* pageOf(view: OpenView, offset: number, limit: number): Work<ViewResult> {
+  const { source, environment, head, found } = view
+  if (found === null) return head
+  const { columns, image } = found.plan
+  const run = new Run(environment, found.faults)
+  const files = found.selection.files.slice(offset, offset + limit)
+  try {
+    const all = image === null ? columns : [...columns, image]
+    const rows = yield* mapRows(run, all, files, (file, values): ViewRow => {
+      const { path, name, target } = file
+      const cells = columns.map(({ id }, at) =>
+        cellOf(environment.vault, id === 'file.name' ? file : (values[at] ?? null)),
+      )
+      return {
+        path,
+        name,
+        target,
+        cells,
+        image: pictureOf(run.scope, values[columns.length] ?? null),
+      }
+    })
+    return { ...head, rows, problems: run.faults.map((fault) => problemOf(source, fault)) }
+  } catch (error) {
+    return failed(source, head, error)
+  }
+}
+
+const fileTypes = new Map<string, ViewColumn['type']>([
+  ['file.size', 'number'],
+  ['file.ctime', 'datetime'],
+  ['file.mtime', 'datetime'],
+  ...['tags', 'links', 'embeds', 'backlinks'].map((name) => [`file.${name}`, 'list'] as const),
+])
+
+/** The type is that in the first of `samples` in which a note has the property. */
+function describeColumn(
+  { titles }: Base,
+  { key, id }: ColumnName,
+  width: number | null,
+  samples: readonly (readonly VaultFile[])[],
+): ViewColumn {
+  const name = id.slice(id.indexOf('.') + 1)
+  const property = id.startsWith('note.') ? name : null
+  let type = fileTypes.get(id) ?? null
+  for (const files of property === null ? [] : samples) type ??= propertyType(files, name)
+  const title = titles.get(id) || (id.startsWith('file.') ? `file ${name}` : name)
+  const column = { key, id, title, property, type: type ?? 'text', width }
+  if (property === null || column.type !== 'text') return column
+  const fewValues = type === null ? 0 : fewValuesOf(samples.at(-1) ?? [], name)
+  return fewValues === null ? column : { ...column, fewValues }
+}

@@ -1,0 +1,24 @@
+/** Which command format a group uses. See "Formats" in README.md. */
+import { currentMembers } from './members/table.ts'
+import type { NotesState } from './state.ts'
+
+/** With no other member nothing can race, so format 1 is enough. */
+export function isSoleMember({ members }: Pick<NotesState, 'members'>): boolean {
+  return currentMembers(members).length <= 1
+}
+
+/** Whether a purge or a rename is proposed in format 2. The first such entry switches the group, for good. */
+export function usesFormat2(state: Pick<NotesState, 'members' | 'format'>): boolean {
+  if (state.format >= 2) return true
+  return !isSoleMember(state) && currentMembers(state.members).every(({ reads = 1 }) => reads >= 2)
+}
+
+/** Whether a purge is proposed in format 4. The first such entry switches the group, for good. */
+export function usesFormat4(state: Pick<NotesState, 'members' | 'format'>): boolean {
+  return state.format >= 4 || (!isSoleMember(state) && membersBehind(state, 4).length === 0)
+}
+
+/** The members that have not announced that they read this format. A replacement waits for them, even once the group has switched. */
+export function membersBehind({ members }: Pick<NotesState, 'members'>, format: number) {
+  return currentMembers(members).filter(({ reads = 1 }) => reads < format)
+}

@@ -1,0 +1,33 @@
+/** [A7] A purge holds only for the note as its author saw it. */
+import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { Note, Purged } from '../../../src-shared/notes/replicated/note.ts'
+
+export const changedSinceSeen = 'the note was changed on another device meanwhile'
+
+/** Whether another device has changed the note after log index `seen`. Once true, it stays true. */
+export function isChangedByOthers(note: Note, client: DeviceId, seen: number): boolean {
+  if (note.index <= seen) return false
+  return Object.entries(note.seqs).some(([other, last]) => other !== client && last.index > seen)
+}
+
+/** Index of the note's last command. A command that changed nothing shows only in `seqs`. */
+export function touchedAt(note: Pick<Note, 'index' | 'seqs'>): number {
+  let index = note.index
+  for (const last of Object.values(note.seqs)) index = Math.max(index, last.index)
+  return index
+}
+
+/** What a tombstone of format 4 keeps of its note. */
+export function remainsOf({ seqs, fields }: Note): Pick<Purged, 'seqs' | 'rescued'> {
+  const { rescued } = fields
+  return typeof rescued === 'string' ? { seqs, rescued } : { seqs }
+}
+
+/** As snapshots and the digest hold it. Device ids are too long to be ordered as an object's keys. */
+export function purgedToTuple({ id, index, client, seq, seqs, rescued }: Purged): unknown[] {
+  if (seqs === undefined) return [id, index, client, seq]
+  const lasts = Object.entries(seqs)
+    .sort(([a], [b]) => Number(a) - Number(b))
+    .map(([author, last]) => [author, last.seq, last.at, last.rev, last.index])
+  return [id, index, client, seq, lasts, rescued ?? null]
+}

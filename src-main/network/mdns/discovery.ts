@@ -1,0 +1,323 @@
+/**
+ * Finds other devices on the local network. Multicast responses can be forged, so they are only hints: a name to show and an
+ * address to dial; the handshake identifies the peer. The table of found devices is bounded, and its entries expire.
+ */
+import { z } from 'zod'
+import { assert } from '../../../src-shared/base/assert.ts'
+import { toHex } from '../../../src-shared/base/bytes.ts'
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import { pushTo } from '../../../src-shared/base/collections.ts'
+import type { ClusterId } from '../../../src-shared/base/ids.ts'
+import type { Random } from '../../../src-shared/base/random.ts'
+import type { Log } from '../../consensus/replica/ports.ts'
+import { cleanName } from '../identity/name.ts'
+import { clusterIdSchema, lenient } from '../identity/schemas.ts'
+import { formatAddress, isLinkLocal, isLoopback, parseAddress } from '../transport/address.ts'
+import type { Multicast, MulticastFailure, MulticastSession, Seen } from './multicast.ts'
+
+export const foundMax = 64
+export const foundPerSourceMax = 4
+export const txtBytesMax = 256
+/** Query interval. A device that misses three queries is forgotten. */
+export const questionMs = 10_000
+export const forgetMs = 35_000
+/** A goodbye can be forged, so the device gets this long to answer a new query. */
+export const goodbyeMs = 3_000
+/** Sockets are reopened at this interval, to join the multicast group on new interfaces and announce new addresses. */
+export const sessionMs = 60_000
+/** Seconds after which a new session queries again: a network that was just joined loses the first packets (RFC 6762 §5.2). */
+const requeryAfterSeconds: readonly number[] = [1, 3]
+
+/** An announcement's TXT record: version, cluster id, state, name, and the host if that is a loopback address. */
+const txtSchema = z.object({
+  v: z.literal('1'),
+  c: clusterIdSchema,
+  s: z.enum(['waiting', 'host', 'other']),
+  n: z.string().transform(cleanName).pipe(z.string().min(1)),
+  a: lenient(z.string()),
+})
+
+type AnnouncedState = z.infer<typeof txtSchema>['s']
+
+/** What we say about ourselves. */
+export interface Announcement {
+  readonly clusterId: ClusterId
+  /** waiting: shows a code in order to join; host: shows a code so that others can join. */
+  readonly state: AnnouncedState
+  readonly name: string
+  /** Host of the peer listener. Only devices on this machine use a loopback host. */
+  readonly host: string
+  readonly port: number
+}
+
+export interface FoundDevice {
+  /** Identifies the device until its entry expires. */
+  readonly ref: string
+  readonly name: string
+  readonly clusterId: ClusterId
+  readonly state: AnnouncedState
+  /** "HOST:PORT", the likeliest first, at least one. */
+  readonly addresses: readonly string[]
+}
+
+export interface DiscoveryOptions {
+  readonly multicast: Multicast
+  readonly clock: Clock
+  readonly random: Random
+  readonly log: Log
+  /** Called when a device is new or its announcement has changed. */
+  readonly found: (found: FoundDevice) => void
+  /** Called when the result of `list()` has changed. */
+  readonly changed: () => void
+}
+
+/**
+ * Whether a found device may be added to our group: it is in another group, or it is waiting to join. Members never wait; a
+ * removed device does, and still announces its old group. `mayJoin`: this device is out of its group, so a member that offers to let
+ * one in counts too.
+ */
+export function isJoinable(found: FoundDevice, local: ClusterId, mayJoin: boolean): boolean {
+  const { clusterId, state } = found
+  return clusterId !== local || state === 'waiting' || (state === 'host' && mayJoin)
+}
+
+/** One device as it was seen from one address. */
+interface Entry {
+  readonly found: FoundDevice
+  readonly instance: string
+  readonly source: string
+  forgetAt: number
+}
+
+export class Discovery {
+  readonly #options: DiscoveryOptions
+  /** Random, so that it reveals no host name or user name. */
+  readonly #instance: string
+  /** Keyed by source and instance, so that one sender cannot overwrite another's entry. */
+  readonly #entries = new Map<string, Entry>()
+  readonly #stops: (() => void)[] = []
+  /** Source addresses of our own announcements, that is, this machine's addresses. */
+  readonly #localSources = new Set<string>()
+  #announcement: Announcement | null = null
+  #session: MulticastSession | null = null
+  #nextRef = 1
+  #secondsQueried = 0
+  /** Keyed by interface and error code: IPv4 and IPv6 may fail for different reasons. */
+  readonly #failures = new Map<string, MulticastFailure>()
+  /** A goodbye has arrived. One query follows within a second, however many goodbyes arrive. */
+  #hasGoodbye = false
+
+  constructor(options: DiscoveryOptions) {
+    this.#options = options
+    this.#instance = toHex(options.random.bytes(8))
+  }
+
+  start(): void {
+    const { clock } = this.#options
+    this.#renew()
+    this.#stops.push(
+      clock.every(questionMs, () => this.#query()),
+      clock.every(sessionMs, () => this.#renew()),
+      clock.every(1_000, () => this.#requery()),
+    )
+  }
+
+  /** Null stops the announcement. */
+  announce(announcement: Announcement | null): void {
+    if (same(this.#announcement, announcement)) return
+    this.#announcement = announcement
+    this.#advertise()
+  }
+
+  /** Recently seen devices in order of discovery. A device seen from several addresses is listed once. */
+  list(): readonly FoundDevice[] {
+    const byRef = new Map<string, Entry[]>()
+    for (const entry of this.#entries.values()) pushTo(byRef, entry.found.ref, entry)
+    return [...byRef.values()].map((entries) => this.#merged(entries))
+  }
+
+  /** Whether we have received one of our own announcements since the start. */
+  get receivesOwnPackets(): boolean {
+    return this.#localSources.size > 0
+  }
+
+  /** Socket errors since the sockets were last reopened. */
+  get failures(): readonly MulticastFailure[] {
+    return [...this.#failures.values()]
+  }
+
+  /** The network has changed, or the machine woke. */
+  renew(): void {
+    if (this.#session !== null) this.#renew()
+  }
+
+  /** Sends an mDNS goodbye. */
+  async close(): Promise<void> {
+    for (const stop of this.#stops.splice(0)) stop()
+    const session = this.#session
+    this.#session = null
+    await session?.close(true)
+  }
+
+  #renew(): void {
+    const { multicast, log } = this.#options
+    const before = this.#session
+    this.#failures.clear()
+    this.#secondsQueried = 0
+    this.#session = multicast.open((failure) => this.#failed(failure))
+    before?.close(false).catch((error: unknown) => log.info(`net: multicast: ${String(error)}`))
+    this.#advertise()
+    this.#query()
+  }
+
+  #failed(failure: MulticastFailure): void {
+    const { on, code } = failure
+    const key = `${on} ${code}`
+    if (this.#failures.has(key)) return
+    this.#failures.set(key, failure)
+    this.#options.log.info(`net: multicast on ${on}: ${code}`)
+  }
+
+  #advertise(): void {
+    const announced = this.#announcement
+    if (announced === null) return this.#session?.advertise(null)
+    const txt = { v: '1', c: announced.clusterId, s: announced.state, n: shortName(announced.name) }
+    this.#session?.advertise({
+      instance: this.#instance,
+      port: announced.port,
+      txt: isLoopback(announced.host) ? { ...txt, a: announced.host } : txt,
+    })
+  }
+
+  #query(): void {
+    this.#hasGoodbye = false
+    this.#session?.browse({
+      seen: (seen) => this.#seen(seen),
+      onGoodbye: (instance) => this.#onGoodbye(instance),
+    })
+  }
+
+  #seen(seen: Seen): void {
+    if (seen.instance === this.#instance) return this.#onLocalAnnouncement(seen.source)
+    const read = readSeen(seen, this.#localSources.has(seen.source))
+    if (read === null) return
+    const key = `${seen.source} ${seen.instance}`
+    const forgetAt = this.#options.clock.now() + forgetMs
+    const before = this.#entries.get(key)
+    if (before === undefined && !this.#hasRoomFor(seen.source)) return
+    const ref = before?.found.ref ?? this.#refOf(seen.instance, read) ?? `found-${this.#nextRef++}`
+    const found: FoundDevice = { ref, ...read }
+    this.#entries.set(key, { found, instance: seen.instance, source: seen.source, forgetAt })
+    if (before !== undefined && same(before.found, found)) return
+    this.#options.found(found)
+    this.#options.changed()
+  }
+
+  /** The ref of the same device seen from another address; null if there is none. */
+  #refOf(instance: string, { name, clusterId }: Omit<FoundDevice, 'ref'>): string | null {
+    for (const { instance: known, found } of this.#entries.values()) {
+      const isSame = found.name === name && found.clusterId === clusterId
+      if (known === instance && isSame) return found.ref
+    }
+    return null
+  }
+
+  /** Takes the fields of the first fresh entry and the addresses of all entries, source addresses first. */
+  #merged(entries: readonly Entry[]): FoundDevice {
+    const now = this.#options.clock.now()
+    // An entry that missed the last query may be unreachable now.
+    const isLate = ({ forgetAt }: Entry) => Number(forgetAt - now < forgetMs - 1.5 * questionMs)
+    const sorted = [...entries].sort((a, b) => isLate(a) - isLate(b)).map(({ found }) => found)
+    const [first, ...others] = sorted
+    assert(first !== undefined, 'a device that is listed has an entry')
+    if (others.length === 0) return first
+    const nearby = sorted.flatMap(({ addresses }) => addresses.slice(0, 1))
+    const announced = sorted.flatMap(({ addresses }) => addresses.slice(1))
+    const isSix = (text: string) => Number(text.startsWith('['))
+    const all = [...nearby.sort((a, b) => isSix(a) - isSix(b)), ...announced]
+    return { ...first, addresses: [...new Set(all)] }
+  }
+
+  #onLocalAnnouncement(source: string): void {
+    if (this.#localSources.size >= localSourcesMax) this.#localSources.clear()
+    this.#localSources.add(source)
+  }
+
+  /** Only shortens the expiry: a device that is still there will answer the next query. */
+  #onGoodbye(instance: string): void {
+    const soon = this.#options.clock.now() + goodbyeMs
+    for (const entry of this.#entries.values()) {
+      if (entry.instance !== instance) continue
+      entry.forgetAt = Math.min(entry.forgetAt, soon)
+      this.#hasGoodbye = true
+    }
+  }
+
+  #requery(): void {
+    this.#forget()
+    this.#secondsQueried += 1
+    if (this.#hasGoodbye || requeryAfterSeconds.includes(this.#secondsQueried)) this.#query()
+  }
+
+  #forget(): void {
+    const now = this.#options.clock.now()
+    const before = this.#entries.size
+    for (const [key, { forgetAt }] of this.#entries) {
+      if (forgetAt <= now) this.#entries.delete(key)
+    }
+    if (this.#entries.size !== before) this.#options.changed()
+  }
+
+  #hasRoomFor(source: string): boolean {
+    if (this.#entries.size >= foundMax) return false
+    const ofSource = [...this.#entries.values()].filter((entry) => entry.source === source)
+    return ofSource.length < foundPerSourceMax
+  }
+}
+
+const instancePattern = /^[0-9a-f]{16}$/
+
+/** Null if the response is not a valid Quire announcement or is too large. */
+function readSeen(seen: Seen, isLocalMachine: boolean): Omit<FoundDevice, 'ref'> | null {
+  if (!instancePattern.test(seen.instance) || seen.txtBytes > txtBytesMax) return null
+  const txt = txtSchema.safeParse(seen.txt)
+  if (!txt.success) return null
+  const { c: clusterId, s: state, n: name, a: loopback } = txt.data
+  // Another machine's loopback is not ours.
+  if (loopback !== undefined && !(isLocalMachine && isLoopback(loopback))) return null
+  const addresses = loopback === undefined ? addressesOf(seen) : usable([loopback], seen.port)
+  return addresses.length === 0 ? null : { name, clusterId, state, addresses }
+}
+
+/** Addresses to dial. The packet's source comes first, because it is known to be connected to our network. */
+function addressesOf({ source, addresses, port }: Seen): readonly string[] {
+  // A link-local address means the link on which the packet came.
+  const [, zone = ''] = /^fe[89ab][^%]*(%.+)$/i.exec(source) ?? []
+  const hosts = addresses.map((host) => (isLinkLocal(host) ? `${host}${zone}` : host))
+  const rest = hosts.filter((host) => host !== source && !isLoopback(host))
+  return usable(hosts.includes(source) ? [source, ...rest] : rest, port)
+}
+
+function usable(hosts: readonly string[], port: number): readonly string[] {
+  const texts = hosts.map((host) => formatAddress({ host, port }))
+  // A link-local address received over IPv4 has no zone, so it cannot be dialled.
+  const isScopeless = (text: string) => /^\[fe[89ab][^%]*$/i.test(text)
+  return texts.filter((text) => parseAddress(text).ok && !isScopeless(text)).slice(0, addressesMax)
+}
+
+const addressesMax = 4
+const localSourcesMax = 16
+
+/** A TXT string holds at most 255 bytes, and the name is the only long field. */
+function shortName(name: string): string {
+  let short = cleanName(name)
+  while (new TextEncoder().encode(short).length > nameBytesMax)
+    short = [...short].slice(0, -1).join('')
+  return short
+}
+
+const nameBytesMax = 96
+
+function same(a: unknown, b: unknown): boolean {
+  return JSON.stringify(a) === JSON.stringify(b)
+}

@@ -1,0 +1,61 @@
+import type { Disk } from '../disk/disk.ts'
+import { removeIfThere, writeAll } from '../disk/durable.ts'
+import type { NewFile } from './new-file.ts'
+
+interface ArrivingPorts {
+  readonly disk: Disk
+  readonly temporary: string
+  readonly hash: string
+  readonly size: number
+  begun(): NewFile
+  commit(): Promise<void>
+  release(): void
+}
+
+/** A content that is being fetched from another device. The partial file survives a crash. */
+export class Arriving {
+  readonly #ports: ArrivingPorts
+  #file: NewFile
+
+  constructor(ports: ArrivingPorts, file: NewFile) {
+    this.#ports = ports
+    this.#file = file
+  }
+
+  /** Bytes received so far. */
+  get at(): number {
+    return this.#file.size
+  }
+
+  get isWhole(): boolean {
+    return this.at >= this.#ports.size
+  }
+
+  append(bytes: Uint8Array, isSynced = false): Promise<void> {
+    return this.#file.append(bytes, isSynced)
+  }
+
+  /** Returns false and discards the bytes if size or hash is wrong. */
+  async finish(): Promise<boolean> {
+    const { disk, temporary, hash, size, commit } = this.#ports
+    if (size === 0) await writeAll(disk, temporary, 0, new Uint8Array(0))
+    if (this.at !== size || this.#file.hash() !== hash) {
+      await this.forget()
+      return false
+    }
+    await commit()
+    return true
+  }
+
+  /** Deletes the partial file. The transfer may then restart from zero. */
+  async forget(): Promise<void> {
+    const { disk, temporary, begun } = this.#ports
+    this.#file = begun()
+    await removeIfThere(disk, temporary)
+  }
+
+  /** Releases the transfer. The partial file stays for the next attempt. */
+  release(): void {
+    this.#ports.release()
+  }
+}

@@ -1,0 +1,74 @@
+/** Trims a note's history file when a command forgets its older versions. */
+
+import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
+import type { HistoryStart, Note } from '../../../src-shared/notes/replicated/note.ts'
+import { raisesRev } from '../../logic/edits/queue.ts'
+import {
+  type HistoryFrame,
+  type HistoryMark,
+  headerBytes,
+  readFrame,
+  type StepFrame,
+  versionIn,
+} from './frames.ts'
+import { historyOf, textAt } from './note-history.ts'
+import { after, beginning, type Walk } from './walk.ts'
+
+/** Enough bytes to hold a file's first frame, if that is a `start` or `gap` frame. */
+export const firstFrameBytes = 512
+
+/** Whether a file that starts with `bytes` holds no version before `historyStart`. An unreadable file holds none. */
+export function beginsAt(bytes: Uint8Array, historyStart: HistoryStart): boolean {
+  if (versionIn(bytes) === null) return true
+  const read = readFrame(bytes, headerBytes)
+  if (read.kind !== 'frame') return read.kind === 'torn'
+  const { frame } = read
+  return frame.kind === 'start'
+    ? frame.rev >= historyStart.rev - 1
+    : frame.kind === 'gap' && frame.rev >= historyStart.rev
+}
+
+/** The first frames of a trimmed file. `step` made the first kept version, and `text` is that version's verified text. */
+export function beginningWith(
+  before: HistoryMark,
+  step: StepFrame,
+  text: string,
+): readonly HistoryFrame[] {
+  const { rev, index, chain } = before
+  return [
+    { kind: 'start', rev, index, chain },
+    // The removed text would reveal the forgotten version.
+    { ...step, removed: '' },
+    { kind: 'text', rev: rev + 1, body: text },
+  ]
+}
+
+/**
+ * Drops the versions before `historyStart`. If the kept version is missing or has the wrong hash, the result starts with a gap, to be
+ * filled from another device. Empty if all frames are older.
+ */
+export function without(
+  frames: readonly HistoryFrame[],
+  note: Note,
+  historyStart: HistoryStart,
+): readonly HistoryFrame[] {
+  let walk: Walk = beginning
+  for (const [at, frame] of frames.entries()) {
+    const next = after(walk, frame)
+    if (next === null) return []
+    if (next.rev >= historyStart.rev) {
+      const rest = frames.slice(at + 1)
+      if (frame.kind !== 'step' || !raisesRev(frame.command)) return [frame, ...rest]
+      const text = textAt(historyOf(note, [gapAt(walk), frame, ...rest]), historyStart.rev)
+      if (text === null || textHash(text) !== historyStart.text) return [gapAt(next), ...rest]
+      const later = rest.filter((each) => each.kind !== 'text' || each.rev !== historyStart.rev)
+      return [...beginningWith(walk, frame, text), ...later]
+    }
+    walk = next
+  }
+  return []
+}
+
+function gapAt({ rev, index, chain }: HistoryMark): HistoryFrame {
+  return { kind: 'gap', rev, index, chain }
+}

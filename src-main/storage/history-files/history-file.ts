@@ -1,0 +1,76 @@
+import { joined } from '../../../src-shared/base/bytes.ts'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { noOffload, offloadFor } from '../../logic/scheduling/offload.ts'
+import type { Disk } from '../disk/disk.ts'
+import { readIfThere } from '../disk/durable.ts'
+import {
+  encodeFrames,
+  encodeHeader,
+  formatVersion,
+  type HistoryFrame,
+  headerBytes,
+  versionIn,
+} from './frames.ts'
+import { beginning, type Walk, walked } from './walk.ts'
+
+/** Size of one read. Other tasks run between reads. */
+export const chunkBytes = 128 * 1024
+
+export interface FileState {
+  /** Null if the note has no file. */
+  readonly name: string | null
+  /** Length of the valid prefix. The next write truncates the rest. */
+  readonly size: number
+  readonly isTorn: boolean
+  readonly walk: Walk
+}
+
+export const noFile: FileState = { name: null, size: 0, isTorn: false, walk: beginning }
+
+/** The file has a newer format version and is left unchanged. */
+export class NewerHistory extends Error {
+  override readonly name = 'NewerHistory'
+}
+
+export function completeName(dir: string, id: NoteId): string {
+  return `${dir}/${id}.hist`
+}
+
+export function partName(dir: string, id: NoteId): string {
+  return `${dir}/${id}.part`
+}
+
+export function noteIdIn(name: string): NoteId {
+  return name.slice(0, name.lastIndexOf('.'))
+}
+
+/** Reads the first of `names` that exists, from its beginning; `onFrame` gets every sound frame. */
+export async function readHistory(
+  disk: Disk,
+  names: readonly string[],
+  onFrame: (frame: HistoryFrame) => void,
+  offload = noOffload,
+): Promise<FileState> {
+  const [name, ...others] = names
+  if (name === undefined) return noFile
+  const head = await readIfThere(disk, name, 0, headerBytes)
+  if (head === null) return readHistory(disk, others, onFrame, offload)
+  const version = versionIn(head)
+  if (version !== null && version > formatVersion) throw new NewerHistory(name)
+  if (version === null) return { name, size: 0, isTorn: true, walk: beginning }
+  for (let [walk, size, requested] = [beginning, headerBytes, chunkBytes]; ; ) {
+    const bytes = await disk.read(name, size, size + requested)
+    const chunk = await offloadFor(offload, bytes.length).run(walked, walk, bytes)
+    for (const frame of chunk.frames) onFrame(frame)
+    walk = chunk.walk
+    size += chunk.length
+    if (chunk.next === null || bytes.length < requested) {
+      return { name, size, isTorn: chunk.length < bytes.length, walk }
+    }
+    requested = Math.max(chunkBytes, chunk.next)
+  }
+}
+
+export function encodeFile(frames: readonly HistoryFrame[]): Uint8Array {
+  return joined([encodeHeader(), encodeFrames(frames)])
+}

@@ -1,0 +1,196 @@
+import { z } from 'zod'
+import { joined } from '../../../src-shared/base/bytes.ts'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { parseJson, writeJson } from '../../../src-shared/base/json.ts'
+import type { HistoryStart } from '../../../src-shared/notes/replicated/note.ts'
+import type { Offload } from '../../logic/scheduling/offload.ts'
+import type { Disk } from '../disk/disk.ts'
+import {
+  ifThere,
+  makeDurableDir,
+  readIfThere,
+  removeIfThere,
+  syncDirOrFail,
+  syncOrFail,
+  writeAll,
+  writeAtomically,
+} from '../disk/durable.ts'
+import { beginsAt, firstFrameBytes } from './forgotten.ts'
+import { encodeHeader, frameBytesMax, type HistoryFrame } from './frames.ts'
+import {
+  completeName,
+  encodeFile,
+  type FileState,
+  noFile,
+  noteIdIn,
+  partName,
+  readHistory,
+} from './history-file.ts'
+import type { Walk } from './walk.ts'
+
+/** `mark.json`: only a hint, written without fsync. It is trusted until a note's next command does not continue its file's chain. */
+const markVersion = 1
+const markBytesMax = 128
+const markSchema = z.object({ version: z.literal(markVersion), index: z.int().min(0) })
+
+/** Reads and writes the history directory, and caches the state of its files. One caller at a time. */
+export class HistoryFiles {
+  readonly #disk: Disk
+  readonly #dir: string
+  readonly #offload: Offload
+  readonly #files = new Map<NoteId, FileState>()
+  /** Written, and not durable yet. */
+  readonly #dirty = new Set<string>()
+  /** Notes that may have a file; null: the directory was not listed yet. */
+  #listed: Set<NoteId> | null = null
+  #hasDir = false
+  /** A name, or the removal of one, is not durable yet. */
+  #isDirDirty = false
+
+  constructor(disk: Disk, dir: string, offload: Offload) {
+    this.#offload = offload
+    this.#disk = disk
+    this.#dir = dir
+  }
+
+  get hasDirty(): boolean {
+    return this.#dirty.size > 0 || this.#isDirDirty
+  }
+
+  get dirtyCount(): number {
+    return this.#dirty.size
+  }
+
+  async state(id: NoteId): Promise<FileState> {
+    const known = this.#files.get(id)
+    if (known !== undefined) return known
+    // One directory listing saves two failed opens for each new note of an import.
+    this.#listed ??= new Set((await this.#disk.names(this.#dir)).map(noteIdIn))
+    return this.#listed.has(id) ? this.#scan(id, () => undefined) : noFile
+  }
+
+  /** The sound frames of the note's file, and the state after them. */
+  async readAll(id: NoteId): Promise<{ frames: readonly HistoryFrame[]; walk: Walk }> {
+    const frames: HistoryFrame[] = []
+    const { walk } = await this.#scan(id, (frame) => frames.push(frame))
+    return { frames, walk }
+  }
+
+  async #scan(id: NoteId, onFrame: (frame: HistoryFrame) => void): Promise<FileState> {
+    const state = await readHistory(this.#disk, this.#namesOf(id), onFrame, this.#offload)
+    this.#files.set(id, state)
+    return state
+  }
+
+  /** Whether the note's files hold no version before `historyStart`. Reads only their first frames. */
+  async isWithoutOlder(id: NoteId, historyStart: HistoryStart): Promise<boolean> {
+    for (const name of this.#namesOf(id)) {
+      const bytes = await readIfThere(this.#disk, name, 0, firstFrameBytes)
+      if (bytes !== null && !beginsAt(bytes, historyStart)) return false
+    }
+    return true
+  }
+
+  /** Bytes of a file; fewer at its end. */
+  read(name: string, from: number, to: number): Promise<Uint8Array> {
+    return this.#disk.read(name, from, to)
+  }
+
+  /** Notes that have a file without a gap. */
+  async complete(): Promise<ReadonlySet<NoteId>> {
+    const names = await this.#disk.names(this.#dir)
+    return new Set(names.filter((name) => name.endsWith('.hist')).map(noteIdIn))
+  }
+
+  async append(
+    id: NoteId,
+    state: FileState,
+    more: { readonly bytes: Uint8Array; readonly walk: Walk },
+  ): Promise<void> {
+    const { bytes } = more
+    if (bytes.length === 0) return
+    await this.#makeDir()
+    this.#listed?.add(id)
+    const name = (more.walk.isComplete ? completeName : partName)(this.#dir, id)
+    const isNew = state.size === 0
+    if (state.isTorn && state.name !== null) await this.#cut(id, state.name, state.size)
+    if (state.name !== null && state.name !== name) await this.#disk.rename(state.name, name)
+    const head = isNew ? encodeHeader() : new Uint8Array(0)
+    this.#files.delete(id) // if the write fails, the file must be scanned again
+    await writeAll(this.#disk, name, state.size, isNew ? joined([head, bytes]) : bytes)
+    const size = state.size + head.length + bytes.length
+    this.#files.set(id, { name, size, isTorn: false, walk: more.walk })
+    this.#dirty.add(name)
+    if (state.name !== null && state.name !== name) this.#dirty.delete(state.name)
+  }
+
+  /** Replaces the whole file atomically. */
+  async replace(id: NoteId, frames: readonly HistoryFrame[]): Promise<void> {
+    await this.#makeDir()
+    this.#listed?.add(id)
+    const [complete, part] = this.#namesOf(id)
+    const [name, other] = frames.some(({ kind }) => kind === 'gap')
+      ? [part, complete]
+      : [complete, part]
+    this.#files.delete(id)
+    await writeAtomically(this.#disk, name, encodeFile(frames))
+    await removeIfThere(this.#disk, other)
+    this.#dirty.delete(other)
+    await syncDirOrFail(this.#disk, this.#dir)
+  }
+
+  async remove(id: NoteId): Promise<void> {
+    this.#files.delete(id)
+    this.#isDirDirty = true
+    for (const name of this.#namesOf(id)) {
+      this.#dirty.delete(name)
+      await removeIfThere(this.#disk, name)
+    }
+  }
+
+  /** Makes all that was written durable, unless `isHurried` ends it early. */
+  async sync(isHurried = (): boolean => false): Promise<void> {
+    this.#isDirDirty = true
+    for (const name of [...this.#dirty]) {
+      if (isHurried()) return
+      await ifThere(syncOrFail(this.#disk, name))
+      this.#dirty.delete(name)
+    }
+    await this.#makeDir()
+    await syncDirOrFail(this.#disk, this.#dir)
+    this.#isDirDirty = false
+  }
+
+  /** The last recorded log index up to which all commands were written; 0: not known. */
+  async mark(): Promise<number> {
+    const bytes = await readIfThere(this.#disk, `${this.#dir}/mark.json`, 0, markBytesMax)
+    return parseJson(bytes, markSchema)?.index ?? 0
+  }
+
+  async setMark(index: number): Promise<void> {
+    const name = `${this.#dir}/mark.json`
+    await this.#makeDir()
+    await removeIfThere(this.#disk, name)
+    await writeAll(this.#disk, name, 0, writeJson({ version: markVersion, index }))
+  }
+
+  /** Truncates the file to its valid prefix. The rest is copied to aside/ for the user to inspect. */
+  async #cut(id: NoteId, name: string, size: number): Promise<void> {
+    const behind = await this.#disk.read(name, size, size + frameBytesMax)
+    if (behind.length > 0) {
+      await this.#disk.makeDir(`${this.#dir}/aside`)
+      await writeAll(this.#disk, `${this.#dir}/aside/${id}-${size}`, 0, behind)
+    }
+    await this.#disk.truncate(name, size)
+  }
+
+  async #makeDir(): Promise<void> {
+    if (this.#hasDir) return
+    await makeDurableDir(this.#disk, this.#dir)
+    this.#hasDir = true
+  }
+
+  #namesOf(id: NoteId): readonly [string, string] {
+    return [completeName(this.#dir, id), partName(this.#dir, id)]
+  }
+}

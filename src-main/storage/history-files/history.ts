@@ -1,0 +1,204 @@
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { sleep } from '../../../src-shared/base/time-slices.ts'
+import { type HeldNote, isLoaded } from '../../../src-shared/notes/evicted-text.ts'
+import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
+import type {
+  AppliedChange,
+  HistoryStart,
+  Note,
+} from '../../../src-shared/notes/replicated/note.ts'
+import type { LogPosition } from '../../logic/replicated/chain.ts'
+import { noOffload } from '../../logic/scheduling/offload.ts'
+import { type Disk, DiskFailed } from '../disk/disk.ts'
+import type { HistoryFrame, HistoryMark, StepFrame } from './frames.ts'
+import { NewerHistory } from './history-file.ts'
+import { HistoryFiles } from './history-files.ts'
+import { type HistoryOptions, HistoryWriter } from './history-writer.ts'
+import { historyOf, type NoteHistory } from './note-history.ts'
+import { verified } from './verified.ts'
+import { beginning } from './walk.ts'
+
+/** Largest history file that is sent to another device. */
+export const fetchedBytesMax = 64 * 1024 * 1024
+
+export interface AppliedStep {
+  readonly command: NoteCommand
+  /** The note afterwards. */
+  readonly note: Note
+  readonly change: AppliedChange | null
+}
+
+/**
+ * Stores every command that changed a note, in one file per note. Write-behind: no acknowledgement waits for it, and it is not
+ * part of the replicated state. Commands missing after a crash or a snapshot are recorded as a gap, fetched from another
+ * device, and verified against the chain in the note's record.
+ */
+export class History {
+  readonly #files: HistoryFiles
+  readonly #clock: Clock
+  readonly #writer: HistoryWriter
+  readonly #authorOf: HistoryOptions['authorOf']
+  /** Each note's state after its last reported command. */
+  readonly #known = new Map<NoteId, HistoryMark>()
+  /** The first kept version of each note whose older versions were forgotten. */
+  readonly #historyStarts = new Map<NoteId, HistoryStart>()
+  /** Notes that a snapshot has changed, so their files lack commands. */
+  readonly #behind = new Set<NoteId>()
+
+  constructor(disk: Disk, options: HistoryOptions) {
+    this.#files = new HistoryFiles(disk, options.dir, options.offload ?? noOffload)
+    this.#clock = options.clock
+    this.#authorOf = options.authorOf
+    this.#writer = new HistoryWriter(this.#files, options)
+  }
+
+  get hasBacklog(): boolean {
+    return this.#writer.hasBacklog
+  }
+
+  get isDurable(): boolean {
+    return this.#writer.isDurable
+  }
+
+  /** Call at startup with all notes. Their files are assumed to hold the commands reported so far. */
+  begin(notes: Iterable<HeldNote>): void {
+    for (const note of notes) this.#track(note)
+  }
+
+  /** Call with all notes after the whole state was replaced. The commands in between were never reported here. */
+  replaced(notes: Iterable<Note>): void {
+    const before = new Map(this.#known)
+    this.#known.clear()
+    for (const note of notes) {
+      this.#track(note)
+      if (before.get(note.id)?.chain !== note.chain) this.#behind.add(note.id)
+      before.delete(note.id)
+    }
+    for (const id of before.keys()) this.purged(id)
+  }
+
+  /** A command was applied. Returns at once. */
+  applied({ command, note, change }: AppliedStep, { index, term }: LogPosition): void {
+    const before = this.#known.get(note.id) ?? beginning
+    if (before.chain === note.chain) return // the command had no effect
+    const mark = { rev: note.rev, index, chain: note.chain }
+    this.#known.set(note.id, mark)
+    if (command.kind === 'note.forget') this.#forgetOlder(note)
+    const step: StepFrame = { kind: 'step', index, term, command, removed: change?.removed ?? '' }
+    this.#writer.add(note, { before, step, after: mark })
+  }
+
+  /** The note was deleted permanently, and so is its history. */
+  purged(id: NoteId): void {
+    this.#known.delete(id)
+    this.#behind.delete(id)
+    this.#historyStarts.delete(id)
+    this.#writer.remove(id)
+  }
+
+  /** The note's history, as far as this device has it. */
+  async read(note: Note): Promise<NoteHistory> {
+    return historyOf(note, await this.frames(note.id), this.#authorOf)
+  }
+
+  /** The commands that changed the note, oldest first, as far as this device has them. */
+  async commands(id: NoteId): Promise<readonly NoteCommand[]> {
+    return (await this.frames(id)).flatMap((frame) => (frame.kind === 'step' ? frame.command : []))
+  }
+
+  /** The note's file, as far as it is readable. */
+  async frames(id: NoteId): Promise<readonly HistoryFrame[]> {
+    await this.flush()
+    try {
+      return (await this.#writer.inTurn(() => this.#files.readAll(id))).frames
+    } catch (error) {
+      if (!(error instanceof DiskFailed) && !(error instanceof NewerHistory)) throw error
+      return [] // the note's record still has the recent versions
+    }
+  }
+
+  /** A chunk of the note's file for another device; null when it is not complete here. */
+  async readChunk(
+    id: NoteId,
+    from: number,
+    bytesMax: number,
+  ): Promise<{ readonly bytes: Uint8Array; readonly size: number } | null> {
+    await this.flush()
+    return this.#writer.inTurn(async () => {
+      const { name, size, walk } = await this.#files.state(id)
+      if (this.#writer.isTrimming(id)) return null // the file still holds forgotten versions
+      if (name === null || !walk.isComplete || size > fetchedBytesMax) return null
+      const bytes = await this.#files.read(name, from, Math.min(size, from + bytesMax))
+      return { bytes, size }
+    })
+  }
+
+  /** Imports another device's file. Returns false and changes nothing if the file does not match the note's chain. */
+  async adopt(id: NoteId, bytes: Uint8Array): Promise<boolean> {
+    await this.flush()
+    return this.#writer.inTurn(async () => {
+      const { frames: local, walk } = await this.#files.readAll(id)
+      const known = this.#known.get(id)
+      if (known === undefined) return false
+      const isBehind = walk.chain !== known.chain
+      if (!isBehind && walk.isComplete) return this.#markComplete(id)
+      // If our frames after the last gap reach the note's current state, only the part before the gap is needed.
+      const historyStart = this.#historyStarts.get(id) ?? null
+      const gap = isBehind ? -1 : local.findLastIndex((frame) => isGapAfter(frame, historyStart))
+      const mark = gap < 0 ? known : (local[gap] as HistoryMark & HistoryFrame)
+      const found = await verified(bytes, { mark, historyStart }, () => sleep(this.#clock))
+      if (found === null) return false
+      await this.#files.replace(id, gap < 0 ? found : [...found, ...local.slice(gap + 1)])
+      return this.#markComplete(id)
+    })
+  }
+
+  /** True if no history was written yet, so all existing notes lack theirs. */
+  async isFresh(): Promise<boolean> {
+    return (await this.#files.mark()) === 0
+  }
+
+  /** Notes whose history is incomplete on this device. */
+  async lacking(countMax: number): Promise<readonly NoteId[]> {
+    await this.flush()
+    const complete = await this.#files.complete()
+    const lacking: NoteId[] = []
+    for (const id of this.#known.keys()) {
+      if (lacking.length === countMax) break
+      if (!complete.has(id) || this.#behind.has(id)) lacking.push(id)
+    }
+    return lacking
+  }
+
+  flush(): Promise<void> {
+    return this.#writer.flush()
+  }
+
+  close(withinMs: number): Promise<void> {
+    return this.#writer.close(withinMs)
+  }
+
+  #track(note: HeldNote): void {
+    const { id, rev, index, chain } = note
+    this.#known.set(id, { rev, index, chain })
+    this.#forgetOlder(note)
+  }
+
+  #forgetOlder(note: HeldNote): void {
+    if (note.historyStart === undefined) return
+    this.#historyStarts.set(note.id, note.historyStart)
+    // A start finds a note without its text only in a state that was stored after the trimming.
+    if (isLoaded(note)) this.#writer.trim(note)
+  }
+
+  #markComplete(id: NoteId): true {
+    this.#behind.delete(id)
+    return true
+  }
+}
+
+/** A gap at the first kept version does not count, because that version's text must be fetched as well. */
+function isGapAfter(frame: HistoryFrame, historyStart: HistoryStart | null): boolean {
+  return frame.kind === 'gap' && (historyStart === null || frame.rev > historyStart.rev)
+}

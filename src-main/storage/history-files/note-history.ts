@@ -1,0 +1,200 @@
+/** Queries on a note's history: the author and the text of each revision. */
+
+import { oldestRetainedRev } from '../../../src-shared/notes/replicated/forgetting.ts'
+import type { Note } from '../../../src-shared/notes/replicated/note.ts'
+import {
+  type Changes,
+  invert,
+  lengthAfter,
+  lengthBefore,
+  splice,
+} from '../../../src-shared/notes/replicated/splice.ts'
+import type { AuthorOf } from '../../logic/edits/parcels/authors.ts'
+import { raisesRev } from '../../logic/edits/queue.ts'
+import { spliceAll } from '../../logic/edits/text.ts'
+import { type Author, Authors } from './authors.ts'
+import type { HistoryFrame } from './frames.ts'
+
+export interface HistoryVersion extends Author {
+  readonly rev: number
+  readonly index: number
+  readonly term: number
+  /** Its author's wall clock. */
+  readonly at: string
+  /** How much shorter this revision made the text, in UTF-16 units; otherwise 0. */
+  readonly shrank: number
+}
+
+interface Rename {
+  readonly index: number
+  readonly at: string
+  readonly title: string | null
+  readonly deviceId: Author['deviceId']
+}
+
+/** The change that made a revision. `changes` is null for the note's creation. */
+interface Known {
+  readonly version: HistoryVersion
+  readonly changes: Changes | null
+  readonly removed: string
+}
+
+/** Everything that is known of one note's revisions, from its file and from the ring in its record. */
+export interface NoteHistory {
+  readonly note: Note
+  readonly known: ReadonlyMap<number, Known>
+  /** Full texts, by revision. */
+  readonly texts: ReadonlyMap<number, string>
+  /** Every revision that is kept is known. */
+  readonly isComplete: boolean
+  /** Names the device behind an alias. */
+  readonly authorOf?: AuthorOf | undefined
+  /** The first version is an imported file. */
+  readonly isImported?: boolean
+  /** By the revision that the note had then. */
+  readonly renames?: ReadonlyMap<number, readonly Rename[]>
+}
+
+/** `frames` are in file order. Revisions newer than `note` are left out. */
+export function historyOf(
+  note: Note,
+  frames: readonly HistoryFrame[],
+  authorOf?: AuthorOf,
+): NoteHistory {
+  const known = new Map<number, Known>()
+  const texts = new Map<number, string>([[note.rev, note.body]])
+  const renames = new Map<number, Rename[]>()
+  const authors = new Authors(authorOf)
+  let rev = 0
+  let isImported = false
+  for (const frame of frames) {
+    if (frame.kind === 'gap' || frame.kind === 'start') rev = frame.rev
+    else if (frame.kind === 'text') texts.set(frame.rev, frame.body)
+    else {
+      const author = authors.of(frame.command)
+      if (frame.command.kind === 'note.title') {
+        const { at, title } = frame.command
+        const earlier = renames.get(rev) ?? []
+        earlier.push({ index: frame.index, at, title, deviceId: author.deviceId })
+        renames.set(rev, earlier)
+      }
+      if (!raisesRev(frame.command)) continue
+      rev++
+      if (rev > note.rev) break
+      const { index, term, command, removed } = frame
+      const changes = command.kind === 'note.change' ? command.changes : null
+      const version = {
+        rev,
+        index,
+        term,
+        ...author,
+        at: command.at,
+        shrank: shrinkOf(changes ?? []),
+      }
+      known.set(rev, { version, changes, removed })
+      if (command.kind !== 'note.create') continue
+      texts.set(rev, command.body)
+      isImported = command.origin !== null
+    }
+  }
+  return historyWith({ note, known, texts, isComplete: false, isImported, renames, authorOf }, note)
+}
+
+/** Adds the recent changes from the note's record, which may be newer than `history`. */
+export function historyWith(history: NoteHistory, note: Note): NoteHistory {
+  const known = new Map(history.known)
+  for (const { rev, index, term, client, at, changes, removed } of note.recent) {
+    if (known.get(rev)?.version.index === index && rev > oldestRetainedRev(note)) continue // the file also knows a replayed version's author
+    const deviceId = history.authorOf?.({ client, at }) ?? client
+    const version = { rev, index, term, deviceId, at, shrank: shrinkOf(changes) }
+    known.set(rev, { version, changes, removed })
+  }
+  const texts = new Map(history.texts).set(note.rev, note.body)
+  const from = oldestRetainedRev(note)
+  for (const rev of known.keys()) if (rev < from) known.delete(rev)
+  for (const rev of texts.keys()) if (rev < from) texts.delete(rev)
+  return { ...history, note, known, texts, isComplete: known.size === note.rev - from + 1 }
+}
+
+function shrinkOf(changes: Changes): number {
+  return Math.max(0, lengthBefore(changes) - lengthAfter(changes))
+}
+
+/** Newest first. */
+export function versionsOf({ known }: NoteHistory): readonly HistoryVersion[] {
+  return [...known.values()].map(({ version }) => version).sort((a, b) => b.rev - a.rev)
+}
+
+/** Null: not known here, or forgotten. */
+export function textAt(history: NoteHistory, rev: number): string | null {
+  const reverse = reverseChangesTo(history, rev)
+  return reverse && spliceAll(reverse.text, reverse.undoing)
+}
+
+/** Each try rebuilds a text, so only this many versions of the right length are compared. */
+const revisionTriesMax = 16
+
+/** The newest revision that has this text; null: none was found. */
+export function revisionOf(history: NoteHistory, text: string): number | null {
+  const candidates = [...history.known]
+    .filter(([, { changes }]) => changes !== null && lengthBefore(changes) === text.length)
+    .map(([rev]) => rev - 1)
+    .sort((a, b) => b - a)
+  const revs = [history.note.rev, ...candidates.slice(0, revisionTriesMax)]
+  return revs.find((rev) => textAt(history, rev) === text) ?? null
+}
+
+export function hasTextAt(history: NoteHistory, rev: number): boolean {
+  return reverseChangesTo(history, rev) !== null
+}
+
+/** The nearest later text that is known in full, and the changes that lead from it to `rev`. */
+function reverseChangesTo(
+  history: NoteHistory,
+  rev: number,
+): { text: string; undoing: Changes[] } | null {
+  if (rev === 0) return { text: '', undoing: [] }
+  if (rev < oldestRetainedRev(history.note)) return null
+  const undoing: Changes[] = []
+  for (let at = rev; ; at++) {
+    const text = history.texts.get(at)
+    if (text !== undefined) return { text, undoing: undoing.reverse() }
+    const step = history.known.get(at + 1)
+    if (at >= history.note.rev || step === undefined || step.changes === null) return null
+    undoing.push(invert(step.changes, step.removed))
+  }
+}
+
+/** Every older text that is known, newest first: each undone from the one after it. */
+export function* textsBefore(history: NoteHistory): Iterable<string> {
+  let text: string | null = history.note.body
+  for (let rev = history.note.rev; rev > oldestRetainedRev(history.note); rev--) {
+    const { changes = null, removed = '' }: Partial<Known> = history.known.get(rev) ?? {}
+    const undone: string | null =
+      text === null || changes === null ? null : splice(text, invert(changes, removed))
+    text = history.texts.get(rev - 1) ?? undone
+    if (text !== null) yield text
+  }
+}
+
+/** The changes that lead from one revision to a later one; null where one of them is not known here. */
+export function changesBetween(
+  history: NoteHistory,
+  from: number,
+  to: number,
+): readonly Changes[] | null {
+  const found: Changes[] = []
+  for (let rev = from + 1; rev <= to; rev++) {
+    const step = history.known.get(rev)
+    if (step === undefined) return null
+    const first = history.texts.get(1)
+    // A review treats the creation as a change that inserts the whole text.
+    if (step.changes === null && first === undefined) return null
+    found.push(step.changes ?? creationOf(first as string))
+  }
+  return found
+}
+
+function creationOf(text: string): Changes {
+  return text === '' ? [] : [[0, ...text.split('\n')]]
+}

@@ -1,0 +1,67 @@
+import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import type { Disk, DiskEntry } from '../disk/disk.ts'
+import { damaged, type JournalError, newerFormat } from '../framing/errors.ts'
+import { type Chain, type RecordSink, readChain, type SnapshotFile } from './chain.ts'
+import { SnapshotDamaged } from './frame-reader.ts'
+import { parseSnapshotName, type SnapshotPointers, snapshotName } from './snapshot-set.ts'
+
+/** Called once per snapshot tried, until one is intact. Each call must discard the records of the previous attempt. Null: only verify. */
+export type Restore = () => RecordSink | null
+
+export interface SnapshotsRead {
+  /** The usable snapshots, newest first; the state begins with the first. */
+  readonly chains: readonly Chain[]
+  readonly damagedSnapshots: readonly SnapshotDamaged[]
+  /** Snapshot files that the log does not name: a step that was interrupted. */
+  readonly orphans: readonly string[]
+  /** The snapshot behind the newest was left for later, and so were the orphans: see `checkSpare`. */
+  readonly isSpareUnread: boolean
+}
+
+export interface SnapshotSetToRead {
+  /** The snapshots that the log references. */
+  readonly snapshotSet: SnapshotPointers
+  /** The index before the first entry of the log. */
+  readonly base: number
+  /** The listing of snap/. */
+  readonly snap: readonly DiskEntry[]
+  readonly restore: Restore | null
+  /** Files that are already verified and are not read again. */
+  readonly known?: readonly SnapshotFile[]
+}
+
+/** Finds the newest snapshot that is whole. An older one serves as long as the log reaches back to it. */
+export async function readSnapshotSet(
+  disk: Disk,
+  { snapshotSet, base, snap, restore, known = [] }: SnapshotSetToRead,
+): Promise<Outcome<SnapshotsRead, JournalError>> {
+  const sizes = new Map(snap.map((entry) => [`snap/${entry.name}`, entry.size]))
+  const files = new Map(known.map((file) => [file.name, file]))
+  const chains: Chain[] = []
+  const damagedSnapshots: SnapshotDamaged[] = []
+  for (const pointer of snapshotSet) {
+    const isSpare = chains.length > 0 && !files.has(snapshotName(pointer))
+    // Until the spare is read, its parent files cannot be distinguished from orphans.
+    if (isSpare && restore !== null)
+      return ok({ chains, damagedSnapshots, orphans: [], isSpareUnread: true })
+    const onRecord = chains.length === 0 && restore !== null ? restore() : null
+    try {
+      chains.push(await readChain(disk, pointer, { sizes, files }, onRecord))
+    } catch (cause) {
+      if (!(cause instanceof SnapshotDamaged)) throw cause
+      if (cause.kind === 'newer-format') return fail(newerFormat(cause))
+      if (!damagedSnapshots.some(({ file }) => file === cause.file)) damagedSnapshots.push(cause)
+    }
+  }
+  const begin = chains[0]?.[0]?.pointer.index ?? 0
+  const [first] = damagedSnapshots
+  if (first !== undefined && base > begin) {
+    const message = `The snapshot is damaged: ${first.message}. The log alone does not reach back far enough to do without it.`
+    return damaged(first, message)
+  }
+  const needed = new Set([...files.keys(), ...damagedSnapshots.map((one) => one.file)])
+  const orphans = [...sizes.keys()].filter(
+    (name) => parseSnapshotName(name.slice('snap/'.length)) !== null && !needed.has(name),
+  )
+  return ok({ chains, damagedSnapshots, orphans, isSpareUnread: false })
+}

@@ -1,0 +1,219 @@
+/**
+ * Lists what stands twice without a conflict. Mostly it is a segment that one side moved and reworded: it looks deleted there and
+ * new elsewhere, so the other side's edit of it stays too. The texts do not say whether the two are one, so both stay in place.
+ */
+import { countsOf, pushTo } from '../../base/collections.ts'
+import type { Span } from '../../markdown/span.ts'
+import { itemFor, match } from '../matching.ts'
+import type { MergeConflict, MergedText } from '../merged-text.ts'
+import type { Outline } from '../outline.ts'
+import { type Segment, segmentsOf, unnumberedText } from '../segments.ts'
+import { wordsOf } from '../structures/pairing.ts'
+import { mapThree, type Three } from '../three.ts'
+
+/** Fewer doubled letters than this are chance, unless they are a third of their segment. */
+const doubledLettersMin = 4
+
+/** So many doubled words are looked into, the longest first. One conflict accounts for all words of its segment. */
+export const doubledWordsMax = 100
+
+interface Line extends Span {
+  readonly words: ReadonlySet<string>
+  /** In how many of the texts that it was compared with it is changed or moved. */
+  readonly changes: number
+}
+
+type Lines = Readonly<Record<keyof MergeConflict, Set<Line>>>
+
+type Segments = Readonly<Record<keyof MergeConflict, readonly Segment[]>>
+
+export function withDoublesListed(
+  merged: Outline,
+  listed: readonly MergeConflict[],
+  versions: Three<Outline>,
+): MergedText {
+  // A view merges by key, and one of its lines cannot be chosen without the others.
+  const segmentsIn = ({ text, bases }: Outline) => outside(segmentsOf(text), bases)
+  const [base, committed, ours] = mapThree(versions, segmentsIn)
+  const result = segmentsIn(merged)
+  let conflicts = listed
+  const spansIn = (name: keyof MergeConflict) => conflicts.map((conflict) => conflict[name])
+  for (const find of [editedTwice, addedTwice]) {
+    const found = find({
+      base: outside(base, spansIn('base')),
+      committed: outside(committed, spansIn('committed')),
+      ours: outside(ours, spansIn('ours')),
+      merged: outside(result, spansIn('merged')),
+    })
+    conflicts = [...conflicts, ...found].sort((a, b) => a.merged.from - b.merged.from)
+  }
+  return { text: merged.text, conflicts }
+}
+
+/** New segments that both sides put between the same old ones, and that other changes nearby made look like two additions. */
+function addedTwice({ base, committed, ours, merged }: Segments): readonly MergeConflict[] {
+  const old = new Set(['', ...base.map(unnumberedText)])
+  const newOnes = (segments: readonly Segment[]) => {
+    const texts = ['', ...segments.map(unnumberedText), '']
+    const found = new Map<string, { segment: Segment; place: string }[]>()
+    segments.forEach((segment, at) => {
+      const [before, text, after] = texts.slice(at, at + 3) as [string, string, string]
+      if (old.has(text)) return
+      const place = old.has(before) && old.has(after) ? `${before}\n${after}` : ''
+      pushTo(found, text, { segment, place })
+    })
+    return found
+  }
+  const theirs = newOnes(committed)
+  const mine = newOnes(ours)
+  return [...newOnes(merged)].flatMap(([text, copies]) => {
+    const [one, ...more] = theirs.get(text) ?? []
+    const [other, ...others] = mine.get(text) ?? []
+    if (!one?.place || one.place !== other?.place) return []
+    if (copies.length <= 1 + Math.max(more.length, others.length)) return []
+    const extra = copies.findLast(({ place }) => place !== one.place) ?? copies[1]
+    return {
+      base: { from: 0, to: 0 },
+      committed: spanOf(one.segment),
+      ours: spanOf(other.segment),
+      merged: spanOf(extra?.segment as Segment),
+    }
+  })
+}
+
+/** Segments of the base that stand in both sides' versions. They are found by their words. */
+function editedTwice({ base, committed, ours, merged }: Segments): readonly MergeConflict[] {
+  const surplus = surplusOf(merged, [base, committed, ours])
+  if (surplus.size === 0) return []
+  const known = new Map<string, ReadonlySet<string>>()
+  const wordsIn = (text: string) => {
+    if (!known.has(text)) known.set(text, new Set(partsOf(text)))
+    return known.get(text) as ReadonlySet<string>
+  }
+  const lines = {
+    base: linesOf(base, [committed, ours], wordsIn),
+    committed: linesOf(committed, [base], wordsIn),
+    ours: linesOf(ours, [base], wordsIn),
+    merged: linesOf(merged, [committed], wordsIn),
+  }
+  const conflicts: MergeConflict[] = []
+  const words = [...surplus].flatMap(([word, count]) => Array<string>(count).fill(word))
+  let tries = 0
+  for (const word of words.sort((a, b) => b.length - a.length)) {
+    if (!surplus.has(word)) continue
+    if (++tries > doubledWordsMax) break
+    const conflict = takeConflict(word, lines, surplus)
+    if (conflict !== null) conflicts.push(conflict)
+  }
+  return conflicts
+}
+
+/** The segment that doubled the word, or null. Its lines and words are taken out of `lines` and `surplus`. */
+function takeConflict(
+  word: string,
+  lines: Lines,
+  surplus: Map<string, number>,
+): MergeConflict | null {
+  const base = closestTo(surplus, word, lines.base)
+  const committed = base && closestTo(base.words, word, lines.committed)
+  const ours = base && closestTo(base.words, word, lines.ours)
+  const merged = ours && closestTo(ours.words, word, lines.merged)
+  if (!base || !committed || !ours || !merged) return null
+  const doubled = [...base.words].filter(
+    (each) => surplus.has(each) && committed.words.has(each) && ours.words.has(each),
+  )
+  const letters = [...base.words].join('').length
+  if (doubled.join('').length < Math.min(doubledLettersMin, letters / 3)) return null
+  for (const each of doubled) {
+    const left = (surplus.get(each) as number) - 1
+    if (left > 0) surplus.set(each, left)
+    else surplus.delete(each)
+  }
+  const take = (name: keyof Lines, line: Line): Span => {
+    lines[name].delete(line)
+    return spanOf(line)
+  }
+  return {
+    base: take('base', base),
+    committed: take('committed', committed),
+    ours: take('ours', ours),
+    merged: take('merged', merged),
+  }
+}
+
+/** Of the most changed lines that have the word, the one with most of `words`. */
+function closestTo(
+  words: Pick<ReadonlySet<string>, 'has'>,
+  word: string,
+  lines: ReadonlySet<Line>,
+): Line | undefined {
+  const candidates = [...lines]
+    .filter((line) => line.words.has(word))
+    .map((line) => ({ line, shared: [...line.words].filter((each) => words.has(each)).length }))
+  return candidates.sort((a, b) => b.line.changes - a.line.changes || b.shared - a.shared)[0]?.line
+}
+
+function spanOf({ from, to }: Span): Span {
+  return { from, to }
+}
+
+function outside(segments: readonly Segment[], spans: readonly Span[]): readonly Segment[] {
+  const sorted = spans.filter(({ from, to }) => from < to).sort((a, b) => a.from - b.from)
+  let next = 0
+  return segments.filter(({ from, to }) => {
+    while ((sorted[next]?.to ?? Infinity) <= from) next++
+    return (sorted[next]?.from ?? to) >= to
+  })
+}
+
+/** The words that the result has more often than the base and both sides' additions together, and by how much. */
+function surplusOf(
+  result: readonly Segment[],
+  versions: Three<readonly Segment[]>,
+): Map<string, number> {
+  const texts = [result, ...versions].map((segments) => countsOf(segments.map(unnumberedText)))
+  // Most segments are in all four texts. They add the same to each count, so they need not be split.
+  const [after, before, ...sides] = texts.map((counts) => {
+    const words = new Map<string, number>()
+    for (const [text, count] of counts) {
+      const times = count - Math.min(...texts.map((each) => each.get(text) ?? 0))
+      if (times === 0) continue
+      for (const word of partsOf(text)) words.set(word, (words.get(word) ?? 0) + times)
+    }
+    return words
+  })
+  const surplus = new Map<string, number>()
+  for (const [word, count] of after ?? []) {
+    const old = before?.get(word) ?? 0
+    const most = sides.reduce((sum, side) => sum + Math.max(0, (side.get(word) ?? 0) - old), old)
+    if (count > most) surplus.set(word, count - most)
+  }
+  return surplus
+}
+
+/** The words of a text, with those inside links and compounds: `plan.md` and `plan.txt` have one in common. */
+function partsOf(text: string): readonly string[] {
+  return wordsOf(text).flatMap((word) =>
+    /\p{L}/u.test(word)
+      ? (word.match(/(?:[\p{L}\p{M}\p{N}]|(?<=\d)[.,:/-](?=\d))+/gu) ?? [])
+      : word,
+  )
+}
+
+function linesOf(
+  segments: readonly Segment[],
+  others: readonly (readonly Segment[])[],
+  wordsIn: (text: string) => ReadonlySet<string>,
+): Set<Line> {
+  const names = new Map<string, number>()
+  const itemsOf = (all: readonly Segment[]) =>
+    all.map(unnumberedText).map((text) => itemFor(names, text, text.length))
+  const items = itemsOf(segments)
+  const unchanged = others.map((other) => new Set(match(items, itemsOf(other)).map(([at]) => at)))
+  const lines = segments.map((segment, at) => ({
+    ...spanOf(segment),
+    words: wordsIn(unnumberedText(segment)),
+    changes: unchanged.filter((positions) => !positions.has(at)).length,
+  }))
+  return new Set(lines)
+}

@@ -1,0 +1,63 @@
+/**
+ * A word can be matched in a neighbour that begins or ends alike: "Call Ann" then looks split into "Call Bob" and "Call Ann
+ * today", and the other side's change of that word would land in the wrong line.
+ */
+
+import { countsOf } from '../base/collections.ts'
+import type { Segment } from './segments.ts'
+import { isWord, lettersOf, tokensOf } from './tokens.ts'
+
+/** What an old segment and a new one have in common. */
+export interface SharedWords {
+  readonly segment: number
+  readonly other: number
+  letters: number
+  /** In lower case. */
+  readonly words: string[]
+}
+
+/**
+ * Where a segment of `side` is paired with several `parts`, and one of them also has most of what was matched in the others, keeps
+ * only that pair. `pairs` are in order.
+ */
+export function withoutStrays(
+  pairs: readonly SharedWords[],
+  side: 'segment' | 'other',
+  parts: readonly Segment[],
+): readonly SharedWords[] {
+  const groups: SharedWords[][] = []
+  for (const both of pairs) {
+    const last = groups.at(-1)
+    if (last?.[0]?.[side] === both[side]) last.push(both)
+    else groups.push([both])
+  }
+  return groups.flatMap((group) => {
+    if (group.length === 1) return group
+    const matched = countsOf(group.flatMap(({ words }) => words))
+    const all = group.reduce((sum, { letters }) => sum + letters, 0)
+    const alone = group.map((both) => {
+      const held = heldBy(parts[side === 'segment' ? both.other : both.segment] as Segment, matched)
+      return { ...both, ...held, isWhole: 2 * (held.letters - both.letters) > all - both.letters }
+    })
+    const best = alone.reduce((one, next) => (next.letters > one.letters ? next : one))
+    return best.isWhole ? [best] : group
+  })
+}
+
+/** The matched words that the segment has, each at most as often as it was matched. */
+function heldBy(
+  segment: Segment,
+  matched: ReadonlyMap<string, number>,
+): Pick<SharedWords, 'letters' | 'words'> {
+  const held = { letters: 0, words: [] as string[] }
+  const seen = new Map<string, number>()
+  for (const token of tokensOf(segment.text).filter(isWord)) {
+    const word = token.text.toLowerCase()
+    const times = seen.get(word) ?? 0
+    if (times === (matched.get(word) ?? 0)) continue
+    seen.set(word, times + 1)
+    held.letters += lettersOf(token)
+    held.words.push(word)
+  }
+  return held
+}

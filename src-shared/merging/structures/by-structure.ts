@@ -1,0 +1,195 @@
+/**
+ * Merges tables, lists and `base` fences on their own. In the three texts each is then replaced by the same single line, a placeholder, so that the
+ * merge of the rest decides only where it stands.
+ */
+import type { Span } from '../../markdown/span.ts'
+import { fenceLengthMax, mergeBase } from '../bases/merge-base.ts'
+import type { MergeConflict, MergedText } from '../merged-text.ts'
+import { type Outline, prefixAt, type Structure } from '../outline.ts'
+import { inOriginals, type Replacement, replaced } from '../replacements.ts'
+import { changed, mapThree, type Three } from '../three.ts'
+import { counterpartsOf, crossingsIn } from './counterparts.ts'
+import { nameOf } from './list-readings.ts'
+import { isWrittenAs, type List, listOf } from './list-text.ts'
+import { mergeList } from './lists.ts'
+import type { LineRange, MergedLines } from './merged-lines.ts'
+import { mergeRelatedLists } from './related-lists.ts'
+import { mergeTable } from './tables.ts'
+
+type MergeRest = (texts: Three<string>) => MergedText
+
+interface Merged extends MergedLines {
+  readonly versions: Three<Structure>
+  readonly placeholder: string
+}
+
+/** Of all fences that one merge parses, in UTF-16 units. The others merge by lines. */
+export const basesLengthMax = 3 * fenceLengthMax
+
+export function withBases(outlines: Three<Outline>, mergeRest: MergeRest): MergedText {
+  const texts = mapThree(outlines, ({ text }) => text)
+  const all = counterpartsOf(
+    texts,
+    mapThree(outlines, ({ bases }) => bases),
+  )
+  let length = 0
+  const merged = all.flatMap((versions, at) => {
+    if (!versions.every(({ isRegular }) => isRegular)) return []
+    let result = oneSided(versions)
+    if (result === null) length += Math.max(...versions.map(({ from, to }) => to - from))
+    if (length <= basesLengthMax) result ??= mergeBase(mapThree(versions, ({ lines }) => lines))
+    return result === null ? [] : { ...result, versions, placeholder: `| ${nameFor('base', at)} |` }
+  })
+  return withPlaceholders(texts, merged, mergeRest)
+}
+
+export function withTables(outlines: Three<Outline>, mergeRest: MergeRest): MergedText {
+  const texts = mapThree(outlines, ({ text }) => text)
+  const all = counterpartsOf(
+    texts,
+    mapThree(outlines, ({ tables }) => tables),
+  )
+  if (all.length === 0) return mergeRest(texts)
+  const crossings = crossingsIn(texts)
+  const merged = all.flatMap((versions, at) => {
+    if (crossings(versions).some(({ isContested }) => isContested)) return []
+    const lines = mapThree(versions, (each) => each.lines)
+    const result = oneSided(versions) ?? mergeTable(lines)
+    return result === null
+      ? []
+      : { ...result, versions, placeholder: `| ${nameFor('table', at)} |` }
+  })
+  return withPlaceholders(texts, merged, mergeRest)
+}
+
+/** A flat list without equal items is left to the merge of lines, which also follows items that are split or joined. */
+export function withLists(outlines: Three<Outline>, mergeRest: MergeRest): MergedText {
+  const texts = mapThree(outlines, ({ text }) => text)
+  const all = counterpartsOf(
+    texts,
+    mapThree(outlines, ({ lists }) => lists),
+  )
+  if (all.length === 0) return mergeRest(texts)
+  const crossings = crossingsIn(texts)
+  const readable = all.flatMap((versions, at) => {
+    const lists = mapThree(versions, ({ lines, items }) => listOf(lines, items))
+    const isReadable = versions.every(
+      ({ isRegular, lines }, side) => isRegular && isWrittenAs(lists[side] as List, lines),
+    )
+    const isRelated = crossings(versions).length > 0
+    return isReadable ? { versions, lists, isRelated, placeholder: `- ${nameFor('list', at)}` } : []
+  })
+  const single = readable
+    .filter(({ lists, isRelated }) => !isRelated && lists.some(isTree))
+    .map((each) => ({
+      ...each,
+      ...(oneSided(each.versions) ?? mergeList(each.lists) ?? bothOf(each.versions)),
+    }))
+  const related = readable.filter(({ isRelated }) => isRelated)
+  const together = mapThree(texts, (_, side) => ({
+    lines: related.flatMap(({ versions }) => versions[side].lines),
+  }))
+  const areClosed =
+    related.some(({ lists }) => lists.some(isTree)) && crossings(together).length === 0
+  const results =
+    (areClosed ? mergeRelatedLists(related.map(({ versions }) => versions)) : null) ?? []
+  const joint = results.map((result, at) => ({
+    ...(related[at] as (typeof related)[number]),
+    ...result,
+  }))
+  return withPlaceholders(texts, [...single, ...joint], mergeRest)
+}
+
+function isTree([, ...items]: List): boolean {
+  return items.some(({ parent }) => parent > 0) || new Set(items.map(nameOf)).size < items.length
+}
+
+function bothOf([, committed, ours]: Three<Structure>): MergedLines {
+  return { lines: [...committed.lines, '', ...ours.lines], conflicts: [], isAmbiguous: true }
+}
+
+/** One word, and a long one: the merge of lines takes the shorter of two parts for the one that moved. */
+function nameFor(kind: string, at: number): string {
+  return `${kind}${at}${'placeholder'.repeat(8)}`
+}
+
+function oneSided(versions: Three<Structure>): MergedLines | null {
+  const contents = mapThree(versions, ({ lines }) => lines.join('\n'))
+  return new Set(contents).size < 3 ? { lines: changed(contents).split('\n'), conflicts: [] } : null
+}
+
+function withPlaceholders(
+  texts: Three<string>,
+  all: readonly Merged[],
+  mergeRest: MergeRest,
+): MergedText {
+  if (all.length === 0) return mergeRest(texts)
+  const short = mapThree(texts, (text, side) =>
+    replaced(
+      text,
+      all.map(({ versions, placeholder }) => ({ ...versions[side], text: placeholder })),
+    ),
+  )
+  const rest = mergeRest(mapThree(short, ({ text }) => text))
+  const lineEnd = changed(mapThree(texts, (text) => /\r?\n/.exec(text)?.[0] ?? '\n'))
+  const placed = all.map((each) => placedIn(rest.text, each, lineEnd))
+  if (!placed.every((each) => each !== null)) return mergeRest(texts)
+  const whole = replaced(rest.text, placed)
+  const outer = rest.conflicts.map((each) => ({
+    ...inOriginals(each, short),
+    merged: whole.forwards(each.merged),
+  }))
+  const inner = placed
+    .flatMap((each) => conflictsOf(each, whole.forwards(each).from))
+    .filter(
+      ({ merged }) =>
+        !outer.some((each) => each.merged.from < merged.to && merged.from < each.merged.to),
+    )
+  return {
+    text: whole.text,
+    conflicts: [...outer, ...inner].sort((a, b) => a.merged.from - b.merged.from),
+  }
+}
+
+interface Placed extends Merged, Replacement {
+  /** Of each line in `text`. */
+  readonly spans: readonly Span[]
+}
+
+/** Null unless the placeholder stands once, at the end of a line. */
+function placedIn(text: string, merged: Merged, lineEnd: string): Placed | null {
+  const from = text.indexOf(merged.placeholder)
+  const to = from + merged.placeholder.length
+  if (from < 0 || text.includes(merged.placeholder, to) || /[^\r\n]/.test(text.charAt(to)))
+    return null
+  const prefix = prefixAt(text, from)
+  let written = ''
+  const spans = merged.lines.map((line, at) => {
+    if (at > 0) written += lineEnd + (line === '' ? prefix.trimEnd() : prefix)
+    written += line
+    return { from: written.length - line.length, to: written.length }
+  })
+  return { ...merged, from, to, text: written, spans }
+}
+
+function conflictsOf(placed: Placed, start: number): readonly MergeConflict[] {
+  const { versions, lines } = placed
+  const sides = mapThree(versions, (each): LineRange => [0, each.lines.length])
+  const conflicts = placed.isAmbiguous
+    ? [{ sides, merged: [0, lines.length] as const }]
+    : placed.conflicts
+  return conflicts.map(({ sides, merged }) => {
+    const [base, committed, ours] = mapThree(versions, (each, side) => spanOf(each, sides[side], 0))
+    return { base, committed, ours, merged: spanOf(placed, merged, start) }
+  })
+}
+
+/** Without the first line's indentation, so that one side's item can replace the merged one at any depth. */
+function spanOf(
+  { lines, spans }: Pick<Structure, 'lines' | 'spans'>,
+  [from, to]: LineRange,
+  start: number,
+): Span {
+  const first = start + (spans[from]?.from ?? 0) + (lines[from]?.search(/\S|$/) ?? 0)
+  return { from: first, to: to > from ? start + (spans[to - 1] as Span).to : first }
+}

@@ -1,0 +1,71 @@
+/** The order of keys, items, rows and columns, once each has an id. */
+import { firstWhere } from '../../base/collections.ts'
+import type { Three } from '../three.ts'
+
+/** The longest ascending subsequence of distinct numbers. */
+export function ascending(numbers: readonly number[]): ReadonlySet<number> {
+  const ends: number[] = []
+  const before = new Map<number, number | undefined>()
+  for (const number of numbers) {
+    const low = firstWhere(ends, (end) => end >= number)
+    before.set(number, ends[low - 1])
+    ends[low] = number
+  }
+  const found = new Set<number>()
+  for (let last = ends.at(-1); last !== undefined; last = before.get(last)) found.add(last)
+  return found
+}
+
+/** The fewest ids whose moves explain the side's order. */
+export function movedIn<Id>(base: readonly Id[], side: readonly Id[]): ReadonlySet<Id> {
+  const positions = new Map(base.map((id, at) => [id, at]))
+  const old = side.flatMap((id) => positions.get(id) ?? [])
+  const staying = ascending(old)
+  return new Set(old.flatMap((at) => (staying.has(at) ? [] : [base[at] as Id])))
+}
+
+/** The side's ids and those that it deleted, which stand before what replaced them. */
+function withDeleted<Id>(base: readonly Id[], side: readonly Id[], moved: ReadonlySet<Id>): Id[] {
+  const isLeft = new Set(side)
+  const first: Id[] = []
+  const deleted = new Map<Id, Id[]>()
+  let run = first
+  for (const id of base) {
+    if (!isLeft.has(id)) run.push(id)
+    else if (!moved.has(id)) {
+      run = []
+      deleted.set(id, run)
+    }
+  }
+  return [...first, ...side.flatMap((id) => [id, ...(deleted.get(id) ?? [])])]
+}
+
+/** The ids of all versions, each once. Both sides' moves apply; at one place, and for one id, the committed side comes first. */
+export function orderOf<Id>([base, committed, ours]: Three<readonly Id[]>): readonly Id[] {
+  const movedThere = movedIn(base, committed)
+  const movedHere = movedIn(base, ours)
+  const stays = (id: Id) => movedThere.has(id) || !movedHere.has(id)
+  const fixed = withDeleted(base, committed, movedThere).filter(stays)
+  const isFixed = new Set(fixed)
+  const isOld = new Set(base)
+  const isOurs = new Set(ours)
+  let run: Id[] = []
+  let waiting = run
+  const followers = new Map<Id, Id[]>()
+  for (const id of ours) {
+    if (!isFixed.has(id)) run.push(id)
+    else if (!movedThere.has(id)) {
+      run = []
+      followers.set(id, run)
+    }
+  }
+  const runs: (readonly Id[])[] = []
+  for (const id of fixed) {
+    if ((isOld.has(id) || isOurs.has(id)) && !movedThere.has(id)) {
+      runs.push(waiting)
+      waiting = followers.get(id) ?? []
+    }
+    runs.push([id])
+  }
+  return [...runs, waiting].flat()
+}

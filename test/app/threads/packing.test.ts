@@ -1,0 +1,27 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { packed, unpacked } from '../../../src-main/app/threads/packing.ts'
+
+const lines = Array.from({ length: 2_000 }, (_, at) => (at % 7 === 0 ? '' : `Line ${at}\r`))
+const sent = <T>(value: T): T => unpacked(structuredClone(packed(value)))
+
+test('a long insertion travels as one text, and arrives as the one object that it was', () => {
+  const changes = [3, [2, ...lines]]
+  const value = { commands: [{ changes }], result: changes, bytes: Uint8Array.of(1, 2) }
+  const before = structuredClone(value)
+  expect(packed(value).value.result).toEqual([3, [2, lines.join('\n')]])
+  const arrived = sent(value)
+  expect([value, arrived]).toEqual([before, before])
+  expect(arrived.commands[0]?.changes).toBe(arrived.result)
+})
+
+test('a long list that is no insertion arrives as it was', () => {
+  for (const list of [lines, [0, ...lines, 'two\nlines'], [0, ...lines, 1]]) {
+    expect(sent(list)).toEqual(list)
+  }
+})
+
+test('anything else arrives as a structured clone does', () => {
+  const values = fc.anything({ withMap: true, withSet: true, withTypedArray: true })
+  fc.assert(fc.property(values, (value) => void expect(sent(value)).toEqual(value)))
+})

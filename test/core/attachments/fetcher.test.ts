@@ -1,0 +1,244 @@
+import { expect, test } from 'vitest'
+import {
+  chunkRequest,
+  chunksAhead,
+  Fetcher,
+  rangeBytesMax,
+  rangeRequest,
+  restMs,
+  scanDebounceMs,
+  throttleMs,
+} from '../../../src-main/core/attachments/fetcher.ts'
+import { Peers } from '../../../src-main/network/transport/peer-requests.ts'
+import type { PipeIn, PipeOut } from '../../../src-main/network/transport/pipes.ts'
+import { chunkBytes } from '../../../src-main/storage/contents/content-file.ts'
+import { Contents } from '../../../src-main/storage/contents/contents.ts'
+import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import type { FileRecord } from '../../../src-shared/files/file.ts'
+import { turns } from '../../app/support/desk.ts'
+import { ManualClock } from '../../network/transport/manual-clock.ts'
+import { LyingDisk } from '../../support/lying-disk.ts'
+
+const log = { debug() {}, info() {}, warn() {}, error() {} }
+const film = Buffer.alloc(100 * chunkBytes, 'film')
+
+test('fetching is throttled to one chunk at a time during typing, and speeds up afterwards', async () => {
+  const clock = new ManualClock()
+  const there = new Contents({ disk: new LyingDisk(), warn: () => undefined })
+  const added = await there.add('film', [film])
+  if (!added.ok) throw new Error(added.error.kind)
+  const { hash, size } = added.value
+  /** Questions that nobody has answered yet. */
+  const open: (() => void)[] = []
+  const peers = new Peers({
+    online: () => ['1'],
+    request: async (_to, name, body) => {
+      expect(name).toBe(chunkRequest)
+      const { from } = body as { from: number }
+      await new Promise<void>((response) => open.push(response))
+      return ok(await there.read(hash, from, from + chunkBytes))
+    },
+  })
+  const contents = new Contents({ disk: new LyingDisk(), warn: () => undefined })
+  const record = { hash, size, state: 'active' } as FileRecord
+  const pipes = { pipeFrom: async () => null, pipeTo: () => null }
+  const records = () => [record]
+  const ports = { contents, clock, log, peers, pipes, records, arrived: () => undefined }
+  const fetcher = new Fetcher(ports)
+  const respondToAll = async (): Promise<void> => {
+    for (const response of open.splice(0)) response()
+    await turns()
+  }
+  fetcher.start()
+  clock.advance(1_000)
+  await turns()
+  expect(open).toHaveLength(chunksAhead)
+
+  fetcher.throttle()
+  await respondToAll()
+  for (let n = 0; n < 5; n++) {
+    clock.advance(restMs)
+    await turns()
+    expect(open.length).toBeLessThanOrEqual(1)
+    await respondToAll()
+    expect(open).toHaveLength(0)
+  }
+  clock.advance(throttleMs)
+  await turns()
+  await respondToAll()
+  expect(open).toHaveLength(chunksAhead)
+  fetcher.close()
+})
+
+test('a frozen peer does not hold up a file that another has', async () => {
+  const clock = new ManualClock()
+  const there = new Contents({ disk: new LyingDisk(), warn: () => undefined })
+  const added = await there.add('map', [Buffer.alloc(5_000, 'map')])
+  if (!added.ok) throw new Error(added.error.kind)
+  const { hash, size } = added.value
+  const peers = new Peers({
+    online: () => ['frozen', 'awake'],
+    request: async (to) =>
+      to === 'frozen' ? new Promise(() => undefined) : ok(await there.read(hash, 0, size)),
+  })
+  const contents = new Contents({ disk: new LyingDisk(), warn: () => undefined })
+  const pipes = { pipeFrom: async () => null, pipeTo: () => null }
+  const records = () => [{ hash, size, state: 'active' } as FileRecord]
+  const arriving = new Promise<string>((arrived) => {
+    new Fetcher({ contents, clock, log, peers, pipes, records, arrived }).start()
+  })
+  clock.advance(scanDebounceMs)
+  expect(await arriving).toBe(hash)
+})
+
+/**
+ * A device that has the film and one that lacks it, with a pipe from the one to the other that carries so many bytes. `ranges`
+ * are those asked for; what comes over the link is counted.
+ */
+async function piped({ bytesMax }: { readonly bytesMax: number }) {
+  const clock = new ManualClock()
+  const there = new Contents({ disk: new LyingDisk(), warn: () => undefined })
+  const here = new Contents({ disk: new LyingDisk(), warn: () => undefined })
+  const added = await there.add('film', [film])
+  if (!added.ok) throw new Error(added.error.kind)
+  there.named(added.value.hash)
+  const record = { ...added.value, state: 'active' } as unknown as FileRecord
+  const records = [record]
+  const addPicture = async (): Promise<string> => {
+    const picture = await there.add('picture', [Buffer.from('a picture')])
+    if (!picture.ok) throw new Error(picture.error.kind)
+    records.push({ ...record, ...picture.value })
+    return picture.value.hash
+  }
+  let into: Uint8Array = new Uint8Array(0)
+  let filled = 0
+  let left = bytesMax
+  let settle = (_isFull: boolean): void => undefined
+  const pipeFrom = async (): Promise<PipeIn> => ({
+    fill: (bytes) => {
+      into = bytes
+      filled = 0
+      return new Promise((resolve) => {
+        settle = resolve
+      })
+    },
+    close: () => settle(false),
+  })
+  const pipeTo = (): PipeOut => async (bytes) => {
+    left -= bytes.length
+    if (left < 0) return false
+    into.set(bytes, filled)
+    filled += bytes.length
+    if (filled === into.length) settle(true)
+    return true
+  }
+  const seen = { ranges: [] as number[], chunks: 0, arrived: 0 }
+  const nobody = new Peers({ online: () => [], request: async () => fail({ kind: 'lost' }) })
+  new Fetcher({
+    contents: there,
+    clock,
+    log,
+    peers: nobody,
+    records: () => [record],
+    arrived: () => undefined,
+    pipes: { pipeFrom: async () => null, pipeTo },
+  })
+  const peers = new Peers({
+    online: () => ['1'],
+    request: async (_to, name, body) => {
+      const { from, to } = body as { from: number; to: number }
+      if (name === rangeRequest) seen.ranges.push(to - from)
+      else seen.chunks += 1
+      const response = await nobody.handle('2', name, body)
+      return response.ok ? response : fail({ kind: 'rejected', error: response.error })
+    },
+  })
+  const fetcher = new Fetcher({
+    contents: here,
+    clock,
+    log,
+    peers,
+    records: () => records,
+    arrived: () => seen.arrived++,
+    pipes: { pipeFrom, pipeTo: () => null },
+  })
+  const isHere = async (): Promise<boolean> => {
+    const bytes = await here.read(record.hash, 0, film.length)
+    return bytes !== null && Buffer.compare(bytes, film) === 0
+  }
+  return { clock, fetcher, seen, isHere, addPicture, forget: () => there.remove(record.hash) }
+}
+
+test('a large file is fetched through a pipe in ranges that grow on a fast connection', async () => {
+  const { clock, fetcher, seen, isHere } = await piped({ bytesMax: film.length })
+  fetcher.start()
+  clock.advance(1_000)
+  for (let n = 0; n < 100 && seen.arrived === 0; n++) await turns()
+  expect(await isHere()).toBe(true)
+  expect(seen.chunks).toBe(0)
+  expect(Math.max(...seen.ranges)).toBe(rangeBytesMax)
+  fetcher.close()
+})
+
+test('after a pipe breaks, the rest of the file is fetched over the peer link', async () => {
+  const { clock, fetcher, seen, isHere } = await piped({ bytesMax: film.length / 2 })
+  fetcher.start()
+  clock.advance(1_000)
+  for (let n = 0; n < 100 && seen.arrived === 0; n++) await turns()
+  expect(await isHere()).toBe(true)
+  expect(seen.chunks).toBeGreaterThan(0)
+  expect(seen.chunks).toBeLessThan(film.length / chunkBytes)
+  fetcher.close()
+})
+
+test('deleting a file during its fetch through a pipe rejects it without a failure', async () => {
+  const { clock, fetcher, seen, forget } = await piped({ bytesMax: film.length })
+  fetcher.start()
+  fetcher.throttle()
+  clock.advance(scanDebounceMs)
+  for (let n = 0; n < 5; n++) {
+    await turns()
+    if (n === 2) await forget()
+    clock.advance(restMs)
+  }
+  await turns()
+  expect(seen).toMatchObject({ ranges: { length: 3 }, chunks: 1, arrived: 0 })
+  fetcher.close()
+})
+
+test('a pipe fetches one chunk at a time, with pauses, during typing', async () => {
+  const { clock, fetcher, seen } = await piped({ bytesMax: film.length })
+  fetcher.start()
+  fetcher.throttle()
+  clock.advance(scanDebounceMs)
+  await turns()
+  expect(seen.ranges).toHaveLength(0)
+  for (let n = 1; n <= 10; n++) {
+    fetcher.throttle()
+    clock.advance(restMs)
+    await turns()
+    expect(seen.ranges).toHaveLength(n)
+  }
+  expect(Math.max(...seen.ranges)).toBe(chunkBytes)
+  fetcher.close()
+})
+
+test('an image requested by a window is fetched ahead of a video, which then resumes', async () => {
+  const { clock, fetcher, seen, isHere, addPicture } = await piped({ bytesMax: film.length })
+  const pass = async (rests: number): Promise<void> => {
+    for (let n = 0; n < rests; n++) {
+      fetcher.throttle()
+      clock.advance(restMs)
+      await turns()
+    }
+  }
+  fetcher.start()
+  await pass(5)
+  fetcher.prioritize([await addPicture()])
+  await pass(5)
+  expect([seen.arrived, await isHere()]).toEqual([1, false])
+  await pass(film.length / chunkBytes + 5)
+  expect([seen.arrived, await isHere()]).toEqual([2, true])
+  expect(seen.ranges.reduce((sum, bytes) => sum + bytes)).toBe(film.length)
+  fetcher.close()
+})

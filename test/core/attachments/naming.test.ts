@@ -1,0 +1,112 @@
+import { expect, test } from 'vitest'
+import { Naming } from '../../../src-main/core/attachments/naming.ts'
+import { ConditionWaiter } from '../../../src-main/logic/scheduling/condition-waiter.ts'
+import { type FileRecord, fileKey, type NamedFile } from '../../../src-shared/files/file.ts'
+import { ManualClock } from '../../network/transport/manual-clock.ts'
+import { LyingDisk } from '../../support/lying-disk.ts'
+import { quiet } from '../../support/replica-world.ts'
+
+const soup: NamedFile = {
+  source: '',
+  path: 'soup.png',
+  hash: 'a'.repeat(64),
+  size: 3,
+  type: 'image/png',
+}
+
+/** A device that can agree with nobody; the names are what others gave meanwhile. */
+function alone(
+  disk: LyingDisk,
+  files = new Map<string, FileRecord>(),
+  saved = { commit: 0 },
+): Naming {
+  const clock = new ManualClock()
+  return new Naming({
+    disk,
+    clock,
+    selfId: '1',
+    log: quiet,
+    conditions: new ConditionWaiter(clock),
+    state: () => ({ files, members: new Map() }),
+    applied: () => saved.commit,
+    savedCommit: () => saved.commit,
+    isLed: () => false,
+    isClosed: () => false,
+    changed: () => undefined,
+    propose: () => {
+      throw new Error('nobody leads')
+    },
+  })
+}
+
+test('an uncommitted file name is proposed again after a restart', async () => {
+  const disk = new LyingDisk()
+  await alone(disk).assignAll([soup])
+  const next = alone(disk.crash(() => false))
+  await next.open()
+  expect(next.pending).toEqual([soup])
+})
+
+test('a committed name stays on disk until the local log records the commit', async () => {
+  const disk = new LyingDisk()
+  const files = new Map<string, FileRecord>()
+  const saved = { commit: 6 }
+  const naming = alone(disk, files, saved)
+  const afterTickAndCrash = async () => {
+    naming.tick()
+    await new Promise(setImmediate)
+    const next = alone(disk.crash(() => false))
+    await next.open()
+    return next.pending
+  }
+  await naming.assignAll([soup])
+  files.set(fileKey(soup), { ...soup, state: 'active', client: '1', at: '', changedAt: 7 })
+  expect(await afterTickAndCrash()).toEqual([soup])
+  saved.commit = 7
+  expect(await afterTickAndCrash()).toEqual([])
+})
+
+test('a file whose name was taken meanwhile gets the next free name', async () => {
+  const files = new Map<string, FileRecord>()
+  const naming = alone(new LyingDisk(), files)
+  await naming.assignAll([soup])
+  const theirs = {
+    ...soup,
+    hash: 'b'.repeat(64),
+    state: 'active',
+    client: '2',
+    at: '',
+    changedAt: 7,
+  }
+  files.set(fileKey(soup), theirs as FileRecord)
+  naming.tick()
+  // Also while the new name is being written.
+  expect(naming.hasPending).toBe(true)
+  await expect.poll(() => naming.pending.map(({ path }) => path)).toEqual(['soup-2.png'])
+})
+
+test('purging an image does not purge another image that now has its name', async () => {
+  const theirs = {
+    ...soup,
+    hash: 'b'.repeat(64),
+    state: 'active',
+    client: '2',
+    at: '',
+    changedAt: 7,
+  }
+  const naming = alone(new LyingDisk(), new Map([[fileKey(soup), theirs as FileRecord]]))
+  expect(await naming.mark(soup, 'purged')).toBe(false)
+})
+
+test('a content that was replaced right after its addition gets no second name', async () => {
+  const files = new Map<string, FileRecord>()
+  const naming = alone(new LyingDisk(), files)
+  await naming.assignAll([soup])
+  const [added] = naming.records
+  const former = { ...added, path: 'soup (replaced).png', state: 'trashed', changedAt: 8 } as const
+  files.set(fileKey(former), former)
+  files.set(fileKey(soup), { ...added, hash: 'b'.repeat(64), client: '2', changedAt: 8 })
+  naming.tick()
+  await new Promise(setImmediate)
+  expect(naming.pending).toEqual([])
+})

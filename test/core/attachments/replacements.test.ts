@@ -1,0 +1,131 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { Naming } from '../../../src-main/core/attachments/naming.ts'
+import { proposeAgainMs } from '../../../src-main/core/attachments/naming-ports.ts'
+import { applyEntry } from '../../../src-main/logic/replicated/apply-entry.ts'
+import { newState, putFile } from '../../../src-main/logic/replicated/state.ts'
+import { LyingDisk } from '../../support/lying-disk.ts'
+import { quiet } from '../../support/replica-world.ts'
+
+const key = 'board.canvas'
+const fileWith = (content: number) => ({
+  source: '',
+  path: key,
+  hash: String(content).padStart(64, '0'),
+  size: 1,
+  type: 'text/plain',
+})
+
+/** Devices around one log. Each applies it at its own pace, and proposals arrive late, twice or never. */
+function newWorld() {
+  const world = { log: [] as Uint8Array[], sent: [] as Uint8Array[], now: 0 }
+  const clock = { now: () => world.now, wall: () => new Date(world.now).toISOString() }
+  const newDevice = (selfId: string) => {
+    const state = newState()
+    putFile(state, { ...fileWith(0), state: 'active', client: '9', at: '', changedAt: 1 })
+    const device = {
+      state,
+      index: 1,
+      /** Entries that are saved as committed, and not yet applied. */
+      unapplied: 0,
+      disk: new LyingDisk(),
+      saved: [] as string[],
+      replacements: null,
+      async restart() {
+        device.disk = device.disk.crash(() => false)
+        const naming = new Naming({
+          disk: device.disk,
+          clock,
+          selfId,
+          log: quiet,
+          state: () => state,
+          applied: () => device.index,
+          savedCommit: () => device.index + device.unapplied,
+          isLed: () => true,
+          isClosed: () => false,
+          changed: () => undefined,
+          propose: (entry) => world.sent.push(entry),
+        })
+        await naming.open()
+        device.replacements = naming.replacements
+      },
+      catchUp() {
+        for (const entry of world.log.slice(device.index - 1))
+          applyEntry(state, entry, { index: ++device.index, term: 1 })
+        world.now += proposeAgainMs
+        device.replacements.tick()
+      },
+      async save(content: number) {
+        const shown = device.replacements.latestAt(key) ?? state.files.get(key)
+        if (shown.hash === fileWith(content).hash) return
+        await device.replacements.add(fileWith(content), shown.hash)
+        device.saved.push(fileWith(content).hash)
+      },
+    }
+    return device
+  }
+  return { world, devices: [newDevice('1'), newDevice('2')] }
+}
+
+const step = fc.record({
+  action: fc.constantFrom('save', 'save', 'catchUp', 'catchUp', 'commit', 'commit', 'restart'),
+  device: fc.nat(1),
+  number: fc.nat(5),
+})
+
+test('[F4] [P5] whatever is delayed, repeated or restarted, every saved content is kept, once and in order', async () => {
+  const property = fc.asyncProperty(
+    fc.array(step, { maxLength: 40, size: 'max' }),
+    fc.boolean(),
+    async (steps, isAlone) => {
+      const { world, devices } = newWorld()
+      for (const device of devices) await device.restart()
+      for (const { action, device, number } of steps) {
+        if (action !== 'commit') await devices[isAlone ? 0 : device][action](number)
+        else if (world.sent.length > 0)
+          world.log.push(world.sent.at(-1 - (number % world.sent.length)))
+      }
+      for (let round = 0; round <= 2 * steps.length; round++) {
+        world.log.push(...world.sent.splice(0))
+        for (const device of devices) device.catchUp()
+      }
+      const [one, two] = devices
+      expect(devices.map(({ replacements }) => replacements.pending)).toEqual([[], []])
+      expect(two.state.files).toEqual(one.state.files)
+      const records = [...one.state.files.values()]
+      const saved = [fileWith(0).hash, ...one.saved, ...two.saved]
+      expect(new Set(records.map(({ hash }) => hash))).toEqual(new Set(saved))
+      expect(records.length).toBeLessThanOrEqual(saved.length)
+      const [present, ...former] = records
+      expect([one.saved.at(-1) ?? saved[0], two.saved.at(-1)]).toContain(present.hash)
+      if (!isAlone) return
+      expect([...former, present].map(({ hash }) => hash)).toEqual(saved)
+      expect(former.filter(({ state }) => state !== 'trashed')).toEqual([])
+    },
+  )
+  await fc.assert(property, { seed: 44, numRuns: 300 })
+})
+
+test('a replacement stops waiting when it is applied, although later entries are committed already', async () => {
+  const { world, devices } = newWorld()
+  const [device] = devices
+  await device.restart()
+  await device.save(1)
+  world.log.push(...world.sent.splice(0))
+  device.unapplied = 1
+  device.catchUp()
+  expect(device.state.files.get(key).hash).toBe(fileWith(1).hash)
+  expect(device.replacements.pending).toEqual([])
+})
+
+test('nothing is proposed until a start has replayed its log', async () => {
+  const { world, devices } = newWorld()
+  const [device] = devices
+  device.unapplied = 1
+  await device.restart()
+  await device.save(1)
+  expect(world.sent).toHaveLength(0)
+  device.unapplied = 0
+  device.catchUp()
+  expect(world.sent).toHaveLength(1)
+})

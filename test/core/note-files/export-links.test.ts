@@ -1,0 +1,83 @@
+import { expect, test } from 'vitest'
+import { exportFiles } from '../../../src-main/core/note-files/export-files.ts'
+import { ExportLinks, withOriginalLinks } from '../../../src-main/core/note-files/export-links.ts'
+import type { ExportedNote } from '../../../src-main/core/note-files/export-paths.ts'
+import type { FileRecord } from '../../../src-shared/files/file.ts'
+import { noteId } from '../../logic/replicated/commands.ts'
+
+const address = `quire-note:${noteId}`
+
+/** The text of `Journal/Monday.md` in an export, after checking that an import changes it back. */
+function exported(
+  body: string,
+  path = 'Work/Café plan (1).md',
+  files: FileRecord[] = [],
+  title = 'Plan',
+) {
+  const monday = {
+    path: 'Journal/Monday.md',
+    note: { id: 'b', body, origin: null, title: 'Monday', notebook: 'Journal' } as ExportedNote,
+  }
+  const notes = [
+    monday,
+    {
+      path,
+      note: {
+        id: noteId,
+        body: '',
+        origin: null,
+        title,
+        notebook: path.split('/').at(-2) ?? null,
+      } as ExportedNote,
+    },
+  ]
+  const { text, links } = new ExportLinks(notes, exportFiles(notes, files)).textOf(monday)
+  expect(withOriginalLinks(text, links)).toBe(body)
+  expect(withOriginalLinks(`New words.\n\n${text}`, links)).toBe(`New words.\n\n${body}`)
+  return text
+}
+
+test.each([
+  [`[a](${address})`, '[a](../Work/Café%20plan%20%281%29.md)'],
+  [`[a](<${address}#Next steps> "t")`, '[a](<../Work/Café plan (1).md#Next steps> "t")'],
+  [`[a] [b][a]\n\n[a]: ${address}`, '[a] [b][a]\n\n[a]: ../Work/Café%20plan%20%281%29.md'],
+  [`<a href="${address}">a</a>`, '<a href="../Work/Café%20plan%20%281%29.md">a</a>'],
+  [`<${address}>`, '[Café plan (1)](../Work/Café%20plan%20%281%29.md)'],
+])('an export writes %j with a relative path, and an import changes it back', (body, text) => {
+  expect(exported(body)).toBe(text)
+})
+
+test('links that an export writes alike each get their own form back', () => {
+  const body = `[Plan](Plan.md) <${address}> [Plan](${address}) [b](Plan.md) [Plan](Plan.md)`
+  expect(exported(body, 'Journal/Plan.md')).toBe(
+    '[Plan](Plan.md) [Plan](Plan.md) [Plan](Plan.md) [b](Plan.md) [Plan](Plan.md)',
+  )
+})
+
+test('an address in code, or of a note outside the export, stays', () => {
+  const body = `\`[a](${address})\` [b](quire-note:${'f'.repeat(noteId.length)})`
+  expect(exported(body)).toBe(body)
+})
+
+test('a copied link to an imported picture gets its path, and code is left alone', () => {
+  const file = { source: 'Vault', path: 'img/a.png', hash: 'a', state: 'active' } as FileRecord
+  expect(exported('![](../../x/a.png) `![](../../x/a.png)`', 'Plan.md', [file])).toBe(
+    '![](../img/a.png) `![](../../x/a.png)`',
+  )
+})
+
+test('a link to a note whose title is no file name gets the name of the file', () => {
+  const body =
+    '[[Plan: May?#Costs|plan]] [a](../Work/Plan:%20May?.md#Costs) [[Plan May]] [[Nothing]]'
+  expect(exported(body, 'Work/Plan May.md', [], 'Plan: May?')).toBe(
+    '[[Work/Plan May#Costs|plan]] [a](../Work/Plan%20May.md#Costs) [[Plan May]] [[Nothing]]',
+  )
+})
+
+test('a wiki link to the only imported file of its name stays, and the file is not copied', () => {
+  const file = { source: 'Vault', path: 'Bases/Map.base', hash: 'a', state: 'active' } as FileRecord
+  const body = '![[Map.base]] [[map.base#Places|map]]'
+  expect(exported(body, 'Plan.md', [file])).toBe(body)
+  const notes = [{ path: 'Journal/Monday.md', note: { body, origin: null } as ExportedNote }]
+  expect(exportFiles(notes, [file]).map(({ path }) => path)).toEqual(['Bases/Map.base'])
+})

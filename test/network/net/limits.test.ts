@@ -1,7 +1,0 @@
-import { expect, test } from 'vitest'
-import { queueBytesMax } from '../../../src-main/network/net/limits.ts'
-import { commandBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
-
-test('a member’s send queue holds twice the longest command', () => {
-  expect(queueBytesMax).toBeGreaterThan(commandBytesMax + 4 * 1024 * 1024)
-})

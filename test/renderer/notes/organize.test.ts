@@ -1,0 +1,247 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { renamedSearch } from '../../../src-renderer/features/list/renamed-search.ts'
+import { createSavedSearches } from '../../../src-renderer/features/list/saved-searches.ts'
+import type { BrowseStore } from '../../../src-renderer/notes/browse-store.ts'
+import type { NotesStore } from '../../../src-renderer/notes/notes-store.ts'
+import { createOrganise } from '../../../src-renderer/notes/organize.ts'
+import { createNotices } from '../../../src-renderer/ui/announce.ts'
+import type { NoteEdit, NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import { fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
+import { type NameChange, renamedName } from '../../../src-shared/notes/replicated/renaming.ts'
+
+beforeEach(() => vi.stubGlobal('localStorage', { getItem: () => null, setItem: () => undefined }))
+afterEach(() => vi.unstubAllGlobals())
+
+/** The services over notes in memory, which are named a, b, c, … */
+function organising(...parts: Partial<NoteSummary>[]) {
+  const blank = { ...fieldsWithDefaults({}), tags: [], trashed: false, updatedAt: '1' }
+  const byId = new Map(
+    parts.map((part, at) => ['abc'[at], { ...blank, id: 'abc'[at], ...part } as NoteSummary]),
+  )
+  const note = (id: string) => byId.get(id) as NoteSummary
+  const set = (id: string, part: Partial<NoteSummary>) => byId.set(id, { ...note(id), ...part })
+  const each = async <T>(items: Iterable<T>, run: (item: T) => unknown) => {
+    for (const item of [...items]) run(item)
+    return null
+  }
+  const edit = ({ id, tags = { add: [], remove: [] }, ...fields }: NoteEdit) => {
+    const kept = note(id).tags.filter((tag) => !tags.remove.includes(tag))
+    set(id, { ...fields, tags: [...new Set([...kept, ...tags.add])] })
+  }
+  const restoreInlineTags = vi.fn(async () => null)
+  const store = {
+    get: () => ({ byId }),
+    latest: async () => new Map(byId),
+    editAll: (edits: NoteEdit[]) => each(edits, edit),
+    trash: (ids: string[]) => each(ids, (id) => set(id, { trashed: true })),
+    restore: (ids: string[]) => each(ids, (id) => set(id, { trashed: false })),
+    restoreInlineTags,
+    restoreViews: async () => null,
+    renameAll: (change: NameChange) =>
+      each(byId.values(), ({ id, notebook, tags, inlineTags }) => {
+        const renamed = (name: string) => renamedName(name, change)
+        if (change.what === 'notebook') set(id, { notebook: notebook && renamed(notebook) })
+        else set(id, { tags: tags.map(renamed), inlineTags: inlineTags?.map(renamed) })
+      }),
+  } as unknown as NotesStore
+  const shown = { filter: { kind: 'all' }, query: '' }
+  const browse = {
+    get: () => shown,
+    show: (filter: object) => Object.assign(shown, { filter }),
+    search: (query: string) => Object.assign(shown, { query }),
+  } as unknown as BrowseStore
+  const notices = createNotices()
+  const organise = createOrganise(store, browse, notices)
+  const searches = createSavedSearches(browse, notices)
+  organise.onRename(searches.follow)
+  const saveIn = (notebook: string) => {
+    Object.assign(shown, { filter: { kind: 'notebook', notebook }, query: 'plum' })
+    searches.save(notebook)
+  }
+  const searched = () => searches.get().map(({ filter }) => 'notebook' in filter && filter.notebook)
+  const said = () => notices.get()?.text
+  return {
+    browse,
+    searches,
+    organise,
+    note,
+    set,
+    said,
+    undo: notices.undo,
+    saveIn,
+    searched,
+    restoreInlineTags,
+  }
+}
+
+test('undo leaves a note that was moved again', async () => {
+  const { organise, note, set, said, undo } = organising({}, {})
+  await organise.file(['a', 'b'], 'Work')
+  set('b', { notebook: 'Later' })
+  await undo()
+  expect([note('a').notebook, note('b').notebook]).toEqual([null, 'Later'])
+  expect(said()).toBe('Undone, except for 1 note that has changed since.')
+})
+
+test('undo keeps a notebook that was created since', async () => {
+  const { organise, undo } = organising({})
+  organise.addNotebook('Old')
+  await organise.removeNotebook('Old')
+  await organise.pin(['a'])
+  organise.addNotebook('New')
+  await undo()
+  await undo()
+  expect(organise.empty.get()).toEqual(['New', 'Old'])
+})
+
+test('a drop restores, unarchives and moves as one step', async () => {
+  const { organise, note, said, undo } = organising({ trashed: true }, { archived: true })
+  const before = [note('a'), note('b')]
+  await organise.bring(['a', 'b'], { kind: 'notebook', notebook: 'Work' })
+  for (const id of 'ab')
+    expect(note(id)).toMatchObject({ trashed: false, archived: false, notebook: 'Work' })
+  expect(said()).toBe('Restored. Unarchived. Moved 2 notes to “Work”.')
+  await undo()
+  expect([note('a'), note('b')]).toEqual(before)
+})
+
+test('a restored note that was written in does not go back to Trash', async () => {
+  const { organise, note, set, said, undo } = organising({ trashed: true })
+  await organise.bring(['a'], { kind: 'all' })
+  set('a', { updatedAt: '2' })
+  await undo()
+  expect(note('a').trashed).toBe(false)
+  expect(said()).toMatch(/changed since/)
+})
+
+test('a drop on Pinned never unpins, and pinning counts the notes', async () => {
+  const { organise, note, said } = organising({ pinned: true }, {}, {})
+  await organise.bring(['a'], { kind: 'pinned' })
+  expect([note('a').pinned, said()]).toEqual([true, 'Already in “Pinned”.'])
+  await organise.pin(['a', 'b', 'c'])
+  expect(said()).toBe('Pinned 3 notes to the top.')
+})
+
+test('saved searches follow a move, a merge, a removal and their undo', async () => {
+  const { organise, note, said, undo, saveIn, searched } = organising(
+    { notebook: 'Work/Q1' },
+    { notebook: 'Home' },
+  )
+  saveIn('Work/Q1')
+  saveIn('Home')
+  await organise.renameNotebook('Work', 'Home/Work')
+  expect([said(), ...searched()]).toEqual(['Moved “Work” into “Home”.', 'Home/Work/Q1', 'Home'])
+  await organise.removeNotebook('Home/Work')
+  expect(searched()).toEqual(['Home/Q1', 'Home'])
+  await organise.renameNotebook('Home/Q1', 'Home')
+  expect([said(), ...searched()]).toEqual(['Merged “Home/Q1” into “Home”.', 'Home', 'Home'])
+  for (let step = 0; step < 3; step++) await undo()
+  expect(searched()).toEqual(['Work/Q1', 'Home'])
+  expect([note('a').notebook, note('b').notebook]).toEqual(['Work/Q1', 'Home'])
+})
+
+test.each(['meals', 'zest'])(
+  'undoing a rename to “%s” keeps the list, and the query and its name follow',
+  async (to) => {
+    const { organise, browse, searches, undo } = organising({ tags: ['food'] }, { tags: ['zest'] })
+    browse.search('tag:food')
+    searches.save('tag:food')
+    await organise.renameTag('food', to)
+    expect(searches.get()).toMatchObject([{ name: `tag:${to}`, query: `tag:${to}` }])
+    browse.show({ kind: 'all' })
+    expect(browse.get().query).toBe(`tag:${to}`)
+    await undo()
+    expect(browse.get()).toEqual({ filter: { kind: 'all' }, query: 'tag:food' })
+    expect(searches.get()).toMatchObject([{ name: 'tag:food', query: 'tag:food' }])
+    await organise.renameTag('food', to)
+    await undo()
+    expect(browse.get().filter).toEqual({ kind: 'tag', tag: 'food' })
+  },
+)
+
+test('undoing the removal of a notebook keeps another list, and says what is back', async () => {
+  const { organise, browse, said, undo } = organising({ notebook: 'Home' })
+  await organise.removeNotebook('Home')
+  browse.show({ kind: 'pinned' })
+  await undo()
+  expect(browse.get().filter).toEqual({ kind: 'pinned' })
+  expect(said()).toBe('Undone: The notebook “Home” is back.')
+})
+
+test('only a name that is in use outside Trash is a merge', () => {
+  const { organise } = organising(
+    { notebook: 'Work' },
+    { notebook: 'Home' },
+    { notebook: 'Gone', trashed: true },
+  )
+  organise.addNotebook('Empty')
+  const merges = (to: string) => organise.merges({ what: 'notebook', from: 'Work', to })
+  expect(['home', 'Empty', 'WORK', 'Work/In', 'Gone'].filter(merges)).toEqual(['home', 'Empty'])
+})
+
+test('an older merge of tags is not undone with the texts of a later rename', async () => {
+  const { organise, said, undo, restoreInlineTags } = organising({ inlineTags: ['x', 'y', 'z'] })
+  await organise.renameTag('x', 'y')
+  await organise.renameTag('z', 'w')
+  await undo()
+  await undo()
+  expect(restoreInlineTags).toHaveBeenCalledTimes(1)
+  expect(said()).toBe('This can no longer be undone.')
+})
+
+test('removing a tag covers nested tags, and counts the texts that keep it', async () => {
+  const { organise, note, said } = organising(
+    { tags: ['food/salty', 'foods'] },
+    { inlineTags: ['food'] },
+    { inlineTags: ['food/sweet'] },
+  )
+  expect(organise.isOnlyInTexts('food')).toBe(false)
+  await organise.removeTag('food')
+  expect(note('a').tags).toEqual(['foods'])
+  expect(organise.isOnlyInTexts('food')).toBe(true)
+  expect(said()).toBe('Removed “food” from 1 note. “#food” stays in the text of 2 notes.')
+  await organise.removeTag('food')
+  expect(said()).toBe('Nothing was removed. “#food” stays in the text of 2 notes.')
+})
+
+test.each([
+  ['tag', 'meal', 'food -tag:Food/sweet #food tag:foods', 'food -tag:meal/sweet #meal tag:foods'],
+  ['tag', 'my meal', '(#x OR tag:food) "a tag:food"', '(#x OR tag:"my meal") "a tag:food"'],
+  ['notebook', 'A/food', 'notebook:"food" tag:food #food', 'notebook:A/food tag:food #food'],
+] as const)('a query follows the %s to “%s”', (what, to, query, expected) => {
+  const renamed = (name: string) => renamedName(name, { from: 'food', to })
+  expect(renamedSearch({ query, filter: { kind: 'tag', tag: 'food' } }, what, renamed)).toEqual({
+    query: expected,
+    filter: { kind: 'tag', tag: what === 'tag' ? to : 'food' },
+  })
+})
+
+test('renaming there and back gives the same query', () => {
+  const words = [
+    'tag:food',
+    '-tag:food/x',
+    '#food',
+    'food',
+    '"a #food"',
+    'notebook:food',
+    'OR',
+    'é',
+  ]
+  let seed = 7
+  const word = () => {
+    seed = (seed * 48_271) % 2_147_483_647
+    return words[seed % words.length]
+  }
+  for (let run = 0; run < 200; run++) {
+    const search = {
+      query: Array.from({ length: 5 }, word).join(' '),
+      filter: { kind: 'all' } as const,
+    }
+    const there = renamedSearch(search, 'tag', (name) =>
+      renamedName(name, { from: 'food', to: 'a/b' }),
+    )
+    expect(
+      renamedSearch(there, 'tag', (name) => renamedName(name, { from: 'a/b', to: 'food' })),
+    ).toEqual(search)
+  }
+})
