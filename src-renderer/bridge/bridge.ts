@@ -250,7 +250,7 @@ function saveToken(token: string): void {
 }
 
 /** From `http://127.0.0.1:4810/#token=…`, `#token=…` or the bare token. */
-export function tokenIn(text: string): string | null {
+function tokenIn(text: string): string | null {
   const inAddress = /#(?:.*&)?token=([A-Za-z0-9_-]+)/.exec(text)
   const bare = /^\s*([A-Za-z0-9_-]{16,})\s*$/.exec(text)
   return inAddress?.[1] ?? bare?.[1] ?? null

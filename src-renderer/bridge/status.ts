@@ -13,7 +13,7 @@ export interface StatusStore extends Readable<Status | null> {
 }
 
 /** Minimum interval between updates in which only counters differ, in ms. Every key changes those. */
-export const progressGapMs = 1_000
+const progressGapMs = 1_000
 
 /** The status as text, without what each edit changes. */
 function withoutProgress(status: Status | null): string {

@@ -3,7 +3,7 @@ import { Decoration, EditorView } from '@codemirror/view'
 import { byLine, visibleDecorations } from './visible-decorations.ts'
 
 /** A word of this many UTF-16 units is assumed to be machine-generated. */
-export const wordLengthMax = 256
+const wordLengthMax = 256
 const longWord = new RegExp(`\\S{${wordLengthMax}}`)
 const mark = Decoration.line({ class: 'cm-longWords' })
 

@@ -38,9 +38,9 @@ export const otherCursors = StateField.define<readonly OtherCursor[]>({
 })
 
 /** How many colours there are; the same device has the same one in every window. */
-export const colourCount = 4
+const colourCount = 4
 
-export function colourOf(id: string): number {
+function colourOf(id: string): number {
   return [...id].reduce((sum, digit) => sum + digit.charCodeAt(0), 0) % colourCount
 }
 

@@ -90,7 +90,7 @@ function isBlank(state: EditorState, { from, to }: SelectionRange): boolean {
 }
 
 /** The third backtick of a line also writes the closing fence, or steps over it. */
-export function fencing(state: EditorState, typed: string): TransactionSpec | null {
+function fencing(state: EditorState, typed: string): TransactionSpec | null {
   const { ranges, main } = state.selection
   const line = state.doc.lineAt(main.head)
   if (typed !== '`' || ranges.length > 1 || !main.empty || main.head !== line.to) return null

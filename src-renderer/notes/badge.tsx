@@ -10,10 +10,10 @@ import { settledMs } from '../ui/use-settled.ts'
 import './badge.css'
 
 /** How long an edit may be on this device alone before the badge says for how long, in ms. */
-export const longWaitMs = 10 * 60_000
+const longWaitMs = 10 * 60_000
 
 /** The badge names at most this many devices; its explanation names all. */
-export const carriersNamedMax = 2
+const carriersNamedMax = 2
 
 const noNames: NameOf = () => null
 

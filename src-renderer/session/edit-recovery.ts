@@ -10,7 +10,7 @@ import type { EditStorage, StoredEdits } from './stored-edits.ts'
 import { ageOf, nothingUnsent } from './unconfirmed.ts'
 
 /** Edits that stay unconfirmed this long are written to the tab's storage. Also the polling interval, in ms. */
-export const saveAfterMs = 400
+const saveAfterMs = 400
 
 export interface EditRecovery {
   /** Stores all unconfirmed edits immediately, because the page may be about to unload. False if some could not be stored. */

@@ -14,7 +14,7 @@ export interface PresenceStore extends Readable<Presence> {
 }
 
 /** Throttles reports to the main process, in ms: the cursor moves with every key, and a delay is harmless. */
-export const reportGapMs = 100
+const reportGapMs = 100
 /** A longer interval while typing: other devices already move the cursor along with the typed text. */
 export const typingReportGapMs = 1_500
 

@@ -5,7 +5,7 @@ import { createService } from './service.ts'
 import { createStore, type Readable } from './store.ts'
 
 /** A short message at the bottom of the window, also announced to screen readers. It has at most one action. */
-export interface Notice {
+interface Notice {
   readonly id: number
   readonly text: string
   readonly action: NoticeAction | null

@@ -3,7 +3,7 @@ import { fieldsOf, parseJson, tryToStore } from '../ui/storage.ts'
 import { createStore, type Readable } from '../ui/store.ts'
 
 /** `wide`: three panes side by side. `middle`: the sidebar slides over. `narrow`: one pane at a time. */
-export type LayoutMode = 'wide' | 'middle' | 'narrow'
+type LayoutMode = 'wide' | 'middle' | 'narrow'
 export type Pane = 'sidebar' | 'list' | 'main'
 
 export interface LayoutState {

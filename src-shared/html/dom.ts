@@ -28,7 +28,7 @@ export interface HtmlElement extends HtmlNode {
   removeChild(child: HtmlNode): unknown
 }
 
-export interface HtmlDocument {
+interface HtmlDocument {
   readonly implementation: { createHTMLDocument(title: string): HtmlDocument }
   readonly documentElement: HtmlElement
   createElement(name: string): HtmlElement

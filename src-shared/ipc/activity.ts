@@ -9,7 +9,7 @@ export const activityNotesMax = 50
 export const activityPageSize = 100
 
 /** Kinds whose `count` is the number of different notes. */
-export const noteKinds = [
+const noteKinds = [
   'arrived',
   'arrived-directly',
   'merged',

@@ -87,7 +87,7 @@ export interface PickedFile {
 /** The most that one call reads of a picked file. */
 export const pickedBytesMax = 4 * 1024 * 1024
 
-export interface PickedPart {
+interface PickedPart {
   readonly key: string
   readonly from: number
   readonly length: number

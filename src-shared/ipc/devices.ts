@@ -79,7 +79,6 @@ export const destructiveAction = named('Consequences', () => ({
 }))
 
 /** A note with `pending` edits that only this device holds. */
-export type Unsent = Public<typeof unsent>
 export const unsent = object(() => ({
   id: string,
   title: string,

@@ -27,7 +27,7 @@ export interface NoteVersion extends Public<typeof noteVersion> {
 }
 
 /** A title is not part of the text, so a rename makes no version. */
-export interface Rename {
+interface Rename {
   readonly index: number
   readonly at: string
   /** Null: the note's own title was removed. */

@@ -25,7 +25,7 @@ import { linkNameOf } from './note-links.ts'
 import { type NoteNames, pathOf } from './note-names.ts'
 
 /** The parts of a link that a repair may change, as source text. A tag's path is its name. */
-export type Written = readonly [form: LinkName['form'] | 'tag', path: string, label: string | null]
+type Written = readonly [form: LinkName['form'] | 'tag', path: string, label: string | null]
 
 /** One link of a text. If `after` equals `before`, it only keeps the place of a link that looks like a rewritten one. */
 export interface LinkRewrite {
@@ -38,7 +38,7 @@ export interface LinkRewrite {
 }
 
 /** The names, and the place of the linking note, before or after the rename. */
-export interface LinkView {
+interface LinkView {
   readonly names: NameTable
   readonly from: LinkBase
 }

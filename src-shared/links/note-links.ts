@@ -39,7 +39,7 @@ export function anchorOf(
 }
 
 /** A link name as one short string: the index holds a hundred thousand. */
-export function packLink({ form, name }: LinkName): string {
+function packLink({ form, name }: LinkName): string {
   return (form === 'wiki' ? 'w' : 'm') + name
 }
 

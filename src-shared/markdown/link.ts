@@ -8,7 +8,7 @@ import {
 import { decodeEntities } from './entities.ts'
 import type { Span } from './span.ts'
 
-export type LinkKind = 'wiki' | 'markdown' | 'reference' | 'html'
+type LinkKind = 'wiki' | 'markdown' | 'reference' | 'html'
 
 /** `from` and `to` enclose the whole source, with the `!`. */
 export interface MarkdownLink extends Span {

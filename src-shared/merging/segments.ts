@@ -5,7 +5,7 @@
 import { frontMatterOf } from '../markdown/front-matter.ts'
 import { nameAt } from '../markdown/yaml/entries.ts'
 
-export type Form = 'sentence' | 'line' | 'item' | 'task' | 'heading' | 'row' | 'code' | 'field'
+type Form = 'sentence' | 'line' | 'item' | 'task' | 'heading' | 'row' | 'code' | 'field'
 
 export interface Segment {
   readonly form: Form

@@ -1,6 +1,6 @@
 /** Splits text into tokens that a reader sees as one thing: a word, a date, a price, a URL, a checkbox. */
 
-export type Kind = 'line-end' | 'space' | 'box' | 'address' | 'mark' | 'picture' | 'sign' | 'word'
+type Kind = 'line-end' | 'space' | 'box' | 'address' | 'mark' | 'picture' | 'sign' | 'word'
 
 export interface Token {
   readonly kind: Kind
@@ -64,7 +64,7 @@ export function runTogether(one: Token | undefined, next: Token | undefined): bo
   return isWord(one) && isWord(next) && !isAloneWord.test(one.text) && !isAloneWord.test(next.text)
 }
 
-export function isBlank({ kind }: Token): boolean {
+function isBlank({ kind }: Token): boolean {
   return kind === 'space' || kind === 'line-end'
 }
 

@@ -13,7 +13,7 @@ import { propertyTagsOf } from './tags-property.ts'
 import { type Head, headOf } from './title.ts'
 
 /** The part of an evicted text that the list and the digest need. */
-export interface EvictedText {
+interface EvictedText {
   /** In UTF-16 units. */
   readonly length: number
   readonly head: Head

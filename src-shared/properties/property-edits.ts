@@ -29,7 +29,7 @@ export function styleOf({ value }: Property): Style {
   return style === 'plain' && value.type !== 'text' ? 'loose' : style
 }
 
-export function encode(text: string, style: Style, isInFlow = false): string {
+function encode(text: string, style: Style, isInFlow = false): string {
   if (style === 'single' && !unprintable.test(text)) return `'${text.replaceAll("'", "''")}'`
   const isLiteral = number.test(text) || otherLiteral.test(text)
   const isMeant = style === 'loose' && (number.test(text) || /^(?:true|false)$/.test(text))

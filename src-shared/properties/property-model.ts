@@ -13,7 +13,7 @@ export interface Scalar extends Span {
   readonly style: 'plain' | 'single' | 'double' | 'block'
 }
 
-export type Value =
+type Value =
   | { readonly kind: 'empty' }
   | {
       readonly kind: 'scalar'

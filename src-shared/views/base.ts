@@ -22,7 +22,7 @@ export interface ColumnName {
   readonly offset: number
 }
 
-export interface Sort extends ColumnName {
+interface Sort extends ColumnName {
   readonly isDescending: boolean
 }
 

@@ -8,7 +8,7 @@ export interface Fault {
   begin(at: Situation): Promise<() => Promise<unknown>>
 }
 
-export interface Situation {
+interface Situation {
   readonly machines: readonly Machine[]
   readonly leader: Machine
   /** Not the leader. */

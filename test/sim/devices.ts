@@ -6,7 +6,7 @@ import type { Identity } from '../../src-main/network/identity/identity.ts'
 import type { ClusterId } from '../../src-shared/base/ids.ts'
 import type { MemberRecord } from '../../src-shared/members/member.ts'
 
-export const clusterId: ClusterId = 'c'.repeat(32)
+const clusterId: ClusterId = 'c'.repeat(32)
 
 /** Made once: a signature takes as long as a hundred events. */
 const credentials = new Map<number, Credential>()

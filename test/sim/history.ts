@@ -16,7 +16,7 @@ export interface Word {
 
 /** The first of the characters: CJK ideographs, one unit each. */
 const firstCharacter = 0x4e00
-export const wordsMax = 20_000
+const wordsMax = 20_000
 
 export class History {
   readonly #words: Word[] = []

@@ -3,7 +3,7 @@ import type { Member } from './member.ts'
 import type { World } from './world.ts'
 
 /** A pause, and then a request that was lost in it, can take this long together. */
-export const levelMsMax = 70_000
+const levelMsMax = 70_000
 
 /** From now on only members that share a circle reach each other. */
 export function meet(world: World, ...circles: readonly (readonly Member[])[]): void {

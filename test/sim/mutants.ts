@@ -61,7 +61,7 @@ async function isSound(chosen: readonly Mutant[]): Promise<boolean> {
   }
 }
 
-export async function attempt(directory: string, mutant: Mutant, seeds: number): Promise<Row> {
+async function attempt(directory: string, mutant: Mutant, seeds: number): Promise<Row> {
   const started = performance.now()
   const restore = plant(directory, mutant)
   try {

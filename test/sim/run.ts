@@ -35,7 +35,7 @@ export interface Report {
 }
 
 /** After all is healed the group must have come to rest within this, in ms of virtual time. */
-export const restMsMax = 90_000
+const restMsMax = 90_000
 
 /** One world from its seed to its end. */
 export async function runSeed(

@@ -4,7 +4,7 @@ import { chromium } from '@playwright/test'
 import { testBrowsers } from '../e2e/support/chromium.ts'
 import { playwright } from './programs.ts'
 
-export const downloadMsMax = 120_000
+const downloadMsMax = 120_000
 
 export type BrowserSearch = { path: string } | { path: null; reason: string }
 

@@ -42,7 +42,7 @@ function describeSoftState({ lead, raftState }: SoftState): string {
   return `Lead:${lead} State:${raftState}\n`
 }
 
-export function describeHardState({ term, vote, commit }: HardState): string {
+function describeHardState({ term, vote, commit }: HardState): string {
   const voted = vote === 0n ? '' : ` Vote:${vote}`
   return `HardState Term:${term}${voted} Commit:${commit}\n`
 }
@@ -58,7 +58,7 @@ export function describeEntries(entries: readonly Entry[]): string {
   return entries.map((entry) => `${describeEntry(entry)}\n`).join('')
 }
 
-export function describeEntry(entry: Entry): string {
+function describeEntry(entry: Entry): string {
   const { type, term, index } = entry
   const payload = describePayload(entry)
   return `${term}/${index} ${type}${payload === '' ? '' : ` ${payload}`}`
@@ -106,7 +106,7 @@ function describeSnapshot(snapshot: Snapshot): string {
   return `Index:${index} Term:${term} ConfState:${describeConfState(confState)}`
 }
 
-export function describeConfState(state: ConfState): string {
+function describeConfState(state: ConfState): string {
   return (
     `Voters:[${state.voters.join(' ')}] VotersOutgoing:[${state.votersOutgoing.join(' ')}] ` +
     `Learners:[${state.learners.join(' ')}] LearnersNext:[${state.learnersNext.join(' ')}] ` +

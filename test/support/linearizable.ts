@@ -9,7 +9,7 @@
 import { type Prepared, Search, type Step, type Verdict } from './linearizable-search.ts'
 
 /** write: these tokens and nothing else. append: one more; where it stands among the others does not count. */
-export type Action =
+type Action =
   | { readonly kind: 'write'; readonly tokens: readonly string[] }
   | { readonly kind: 'append'; readonly token: string }
   | { readonly kind: 'read' }
@@ -26,7 +26,7 @@ export interface Operation {
   readonly name?: string
 }
 
-export const stepsMaxDefault = 2_000_000
+const stepsMaxDefault = 2_000_000
 
 /** Judges one object, which held `initial` before the first call. */
 export function judge(

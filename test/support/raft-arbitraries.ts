@@ -20,14 +20,14 @@ import {
 /**
  * Every width that a number on the wire can have, its edges more often than chance would give them.
  */
-export const counts: fc.Arbitrary<number> = fc.oneof(
+const counts: fc.Arbitrary<number> = fc.oneof(
   fc.nat({ max: 300 }),
   fc.maxSafeNat(),
   fc.integer({ min: 0, max: 53 }).map((bits) => 2 ** bits - 1),
   fc.integer({ min: 0, max: 52 }).map((bits) => 2 ** bits),
 )
 
-export const ids: fc.Arbitrary<bigint> = fc.oneof(
+const ids: fc.Arbitrary<bigint> = fc.oneof(
   fc.bigInt({ min: 0n, max: 300n }),
   fc.bigInt({ min: 0n, max: 2n ** 64n - 1n }),
   fc.integer({ min: 0, max: 64 }).map((bits) => 2n ** BigInt(bits) - 1n),

@@ -32,7 +32,7 @@ interface Codec {
   readonly run: (bytes: Uint8Array) => Outcome<Reading, WireError>
 }
 
-export interface Reading {
+interface Reading {
   readonly shown: json.VectorJson
   readonly encoded: string
   /** The same without the empty snapshot that old members put into every message. */

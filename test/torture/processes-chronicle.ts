@@ -25,7 +25,7 @@ export interface Note {
 }
 
 /** A note is left in peace after so many calls, so that its history stays short enough to be judged. */
-export const callsPerNoteMax = 250
+const callsPerNoteMax = 250
 
 /** Every line of a text, with nothing else on it. A blank line or two marks on one are what nobody wrote. */
 export function marksIn(text: string): readonly string[] {

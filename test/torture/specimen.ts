@@ -23,7 +23,7 @@ export interface Specimen {
 }
 
 /** The state machine of the specimens: each entry writes one of seven keys. */
-export function stateAt(index: number): Record<string, string> {
+function stateAt(index: number): Record<string, string> {
   const state: Record<string, string> = {}
   for (let n = Math.max(1, index - 6); n <= index; n++) state[`key-${n % 7}`] = `written by ${n}`
   return state

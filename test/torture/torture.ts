@@ -1,4 +1,4 @@
-export type Effort = 'short' | 'full' | 'long'
+type Effort = 'short' | 'full' | 'long'
 
 /** What every torture gets and gives. */
 export interface TortureOptions {
@@ -19,7 +19,7 @@ export interface TortureResult {
   readonly failures: readonly string[]
 }
 
-export const failuresListedMax = 20
+const failuresListedMax = 20
 
 /** Collects failures without filling the memory with them. */
 export class Failures {

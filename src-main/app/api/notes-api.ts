@@ -27,7 +27,7 @@ import { sortedTags } from '../../logic/replicated/apply.ts'
 import { type EditingMember, loadText } from './notes-member.ts'
 
 /** How long a linearizable read waits for a majority, in ticks of 100 ms. */
-export const readTicks = 30
+const readTicks = 30
 
 export interface NotesPorts {
   readonly clock: Clock

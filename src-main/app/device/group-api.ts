@@ -16,7 +16,7 @@ import type { Membership } from '../membership/membership.ts'
 import { eraseDevice, recoverGroup } from '../membership/start-over.ts'
 
 /** Before a recovery, the device waits this long in case the old group still elects a leader. */
-export const recoveryWaitMs = 3_000
+const recoveryWaitMs = 3_000
 
 export interface GroupApiPorts {
   readonly clock: Clock

@@ -6,7 +6,7 @@ import type { EditingParts } from './editing-parts.ts'
 import type { GroupParts } from './group-parts.ts'
 
 /** How long a leader that closes waits for its successor. */
-export const handOverMs = 1_000
+const handOverMs = 1_000
 
 type Parts = EditingParts & Pick<GroupParts, 'comparison'>
 

@@ -11,9 +11,9 @@ import type { Leadership } from './leadership.ts'
 /** How long a start waits for the committed log to be replayed, before it shows the state reached so far. */
 export const replayMs = 30_000
 /** How long a close writes notes to their files; what is left is rebuilt at the next start. */
-export const storeCloseMs = 300
+const storeCloseMs = 300
 /** The same for the state, which saves the next start seconds. */
-export const stateCloseMs = 2_000
+const stateCloseMs = 2_000
 
 type Parts = FeatureParts & GroupParts
 

@@ -9,7 +9,7 @@ import { isStorageThread } from './message.ts'
  * How a leader makes sure that it still leads before it answers a read. `safe`: it asks a quorum
  * (thesis §6.4). `lease-based`: it trusts that ticks pass equally fast everywhere (§6.4.1).
  */
-export type ReadOnlyOption = 'safe' | 'lease-based'
+type ReadOnlyOption = 'safe' | 'lease-based'
 
 /** Sizes and counts may be Infinity: no limit. */
 export interface Config {

@@ -42,7 +42,7 @@ export interface Raft {
   postponedReads: ReadRequest[]
 }
 
-export interface Restored {
+interface Restored {
   readonly index: number
   /** The configuration at the state machine's position, which may still be before `index`. */
   readonly replaced: Configuration

@@ -33,7 +33,7 @@ const chunkTimeoutMs = 30_000
 
 export const rangeRequest = 'files/range'
 /** From this size on, a dedicated connection (a pipe) is worth its setup cost. */
-export const pipedBytesMin = 4 * 1024 * 1024
+const pipedBytesMin = 4 * 1024 * 1024
 /** Size of one range request on a pipe. It adapts to the bandwidth, so that a range does not delay heartbeats too long. */
 const rangeBytesStart = 64 * 1024
 const rangeBytesMin = 16 * 1024
@@ -45,7 +45,7 @@ export const restMs = 160
 /** Debounce delay, so that a snapshot or a burst of new names causes only one scan for missing contents. */
 export const scanDebounceMs = 200
 /** Retry interval while a content is still missing. */
-export const retryMs = 15_000
+const retryMs = 15_000
 
 const requestSchema = z.strictObject({
   hash: z.string().refine(isHash),

@@ -23,7 +23,7 @@ const lackingRequest = 'files/lacking'
 const lossRequest = 'files/lost'
 const lackingMs = 10_000
 /** Most hashes in one reply. A device that lacks more counts as holding nothing. */
-export const lackingMax = 5_000
+const lackingMax = 5_000
 /** Poll interval for a peer that lacks contents. Other peers are polled only after a file command, a new link or a loss. */
 export const repollMs = 2_000
 

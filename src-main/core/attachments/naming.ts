@@ -25,7 +25,7 @@ import { type NamingPorts, namesPerCommand, proposeAgainMs } from './naming-port
 import { Replacements } from './replacements.ts'
 
 /** How long to wait for a name to commit before falling back to a name with a hash suffix, which cannot collide. */
-export const commitWaitMs = 1_500
+const commitWaitMs = 1_500
 /** Attempts at a free name: another device may take a name between the check and the commit. */
 const namesTried = 5
 

@@ -14,7 +14,7 @@ import { homeOfNote } from '../notes/note-home.ts'
 export const eagerScanLengthMax = 65_536
 
 /** How much text, in UTF-16 units, one call of `settle` scans. The text that crosses this limit is scanned whole. */
-export const settleLengthMax = 65_536
+const settleLengthMax = 65_536
 
 interface Links {
   readonly home: LinkHome

@@ -51,12 +51,12 @@ export interface GroupChangesPorts extends GroupAccess {
 }
 
 /** How long a majority may take to confirm that a change can commit, in ticks. */
-export const confirmTicks = 20
+const confirmTicks = 20
 /** Timeout from proposing a change until it is applied. */
 export const changeMs = 5_000
 export const transferMs = 3_000
 /** Attempts at a leadership transfer, and the wait for each. The wait exceeds the leader's election timeout. */
-export const transferTries = 3
+const transferTries = 3
 export const transferTryMs = 1_200
 /** A learner that was chosen to vote, and seems not ready, is looked at again so often, after so long. */
 const readinessChecksMax = 4

@@ -30,12 +30,12 @@ export interface GroupPorts extends GroupAccess {
 }
 
 /** Timeout of one request to the leader; long enough to include a leadership transfer. */
-export const requestTimeoutMs = 12_000
+const requestTimeoutMs = 12_000
 /** How long a leaving member that got no reply waits to see its removal in the log. */
-export const removedMs = 1_000
+const removedMs = 1_000
 /** Attempts to propose a rename or a voter limit, and the wait for each. */
-export const renameTries = 4
-export const renameMs = 2_000
+const renameTries = 4
+const renameMs = 2_000
 /** Most leaders that one request is sent to. */
 const leadersTried = 4
 

@@ -7,7 +7,7 @@ import type { Peers } from '../../network/transport/peer-requests.ts'
 import { commitRepeatTicks, commitRequestTimeoutMs } from './commit-exchange.ts'
 
 /** Request for a peer's member table, as its hello would give it now. Earlier releases refuse it. */
-export const membersRequest = 'group/members'
+const membersRequest = 'group/members'
 
 export interface MemberExchangePorts {
   readonly peers: Peers

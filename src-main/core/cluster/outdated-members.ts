@@ -5,9 +5,9 @@ import type { ConditionWaiter } from '../../logic/scheduling/condition-waiter.ts
 import type { Peers } from '../../network/transport/peer-requests.ts'
 
 /** Retry interval for a removal that failed. */
-export const removalRetryMs = 10_000
+const removalRetryMs = 10_000
 /** A dead link is detected within this time. */
-export const deadLinkMs = 60_000
+const deadLinkMs = 60_000
 
 /** Request that a member answers for as long as it runs. */
 export const aliveRequest = 'group/alive'

@@ -197,7 +197,7 @@ export async function copyFiles(disk: Disk, from: string, to: string): Promise<v
 }
 
 /** Path of an archived membership, relative to the data directory. */
-export function archiveDir(archiveName: string): string {
+function archiveDir(archiveName: string): string {
   return `${oldDir}/${archiveName}`
 }
 

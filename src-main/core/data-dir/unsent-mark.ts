@@ -18,7 +18,7 @@ import { commandCount } from '../../storage/outbox/update.ts'
  *
  * {"version": 1, "commands": 3}
  */
-export const unsentMarkFile = 'identity/unsent.json'
+const unsentMarkFile = 'identity/unsent.json'
 const version = 1
 const schema = z.object({ version: z.literal(version), commands: z.int().min(0) })
 

@@ -36,7 +36,7 @@ export interface TextFacts extends TextInfo {
   readonly tasks: readonly TextTask[] | null
 }
 
-export interface SignedText {
+interface SignedText {
   /** The signature of the source and of the plain text, joined by line ends. */
   readonly words: string
   /** What `TextMemo` needs to get the plain text without a parse. */

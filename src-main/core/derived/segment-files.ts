@@ -4,7 +4,7 @@ import type { Segment } from './segment.ts'
 import { decodeSegment, encodeSegment } from './segment-codec.ts'
 
 /** A larger file is none of ours, or not worth its memory. */
-export const segmentFileBytesMax = 256 * 1024 * 1024
+const segmentFileBytesMax = 256 * 1024 * 1024
 
 const fileName = /^([1-9]\d{0,14})\.seg$/
 

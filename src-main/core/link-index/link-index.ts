@@ -20,10 +20,10 @@ import { UnreadLinks } from './unread-links.ts'
 import { sliceMs, WorkQueue } from './work-queue.ts'
 
 /** The first reading waits this long, so that the list is drawn before. In ms. */
-export const startDelayMs = 1_500
+const startDelayMs = 1_500
 /** Changes are read after this long without another, or after `busyMsMax` if they do not stop. */
-export const quietMs = 300
-export const busyMsMax = 5_000
+const quietMs = 300
+const busyMsMax = 5_000
 
 export interface LinkIndexPorts {
   readonly notes: NoteReader

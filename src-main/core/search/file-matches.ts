@@ -193,7 +193,7 @@ function termsOf(conditions: readonly Condition[], onlyWanted: boolean): readonl
 }
 
 /** The conditions that are left if the note has these terms. Null: they cannot be met. */
-export function assuming(
+function assuming(
   conditions: readonly Condition[],
   terms: ReadonlySet<string>,
 ): readonly Condition[] | null {

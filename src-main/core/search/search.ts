@@ -18,7 +18,7 @@ import { excerptOf, excerptOfTask } from './search-excerpts.ts'
 /** A search returns partial results after this long, in ms, unless all hits are wanted. Waiting for the disk does not count. */
 export const searchBudgetMs = 2_000
 
-export const foundNothing: SearchResult = { hits: [], total: 0, elsewhere: 0, isComplete: true }
+const foundNothing: SearchResult = { hits: [], total: 0, elsewhere: 0, isComplete: true }
 
 export interface SearchRequest {
   readonly query: string

@@ -5,7 +5,7 @@ import { runSlice } from '../../../src-shared/base/time-slices.ts'
 export const firstRecountMs = 60_000
 export const recountEveryMs = 6 * 3_600_000
 /** Other work gets a turn this often, in ms. */
-export const recountSliceMs = 5
+const recountSliceMs = 5
 
 export interface DigestRecountPorts {
   readonly clock: Clock

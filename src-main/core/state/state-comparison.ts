@@ -20,7 +20,7 @@ export const compareEveryTicks = 36_000
 const responseTimeoutMs = 2_000
 
 export const hashesRequest = 'state/hashes'
-export const differsRequest = 'state/differs'
+const differsRequest = 'state/differs'
 
 export interface StateComparisonPorts {
   readonly selfId: DeviceId

@@ -8,7 +8,7 @@ import type { PeerReply, Peers } from '../../network/transport/peer-requests.ts'
 
 export const sendRequest = 'state/send'
 /** Request timeout: the leader must first commit an entry and take a snapshot. */
-export const sendMs = 60_000
+const sendMs = 60_000
 /** The wait for a snapshot ends when none is on its way after this long. Nobody sends it again, and appends are held meanwhile. */
 export const arrivalMs = 60_000
 /** Long enough for a working group to commit an entry. */

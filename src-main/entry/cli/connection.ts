@@ -16,7 +16,7 @@ export interface Connection {
 }
 
 /** How long a command waits for one process that has the directory but does not respond. */
-export const busyMsMax = 60_000
+const busyMsMax = 60_000
 const noticeAfterMs = 5_000
 const retryMs = 200
 /** After this time a write is reported as saved on this device only. */

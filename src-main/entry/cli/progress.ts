@@ -34,7 +34,7 @@ export async function withProgress<T>(
   }
 }
 
-export function progressLine({ label, fraction, detail }: Progress, frame: number): string {
+function progressLine({ label, fraction, detail }: Progress, frame: number): string {
   if (fraction === null) {
     const range = barColumns - sliderColumns
     const start = range - Math.abs((frame % (2 * range)) - range)

@@ -8,8 +8,8 @@ export interface NamedNote {
 }
 
 /** A shorter start of an id is too likely to be a word or a number. */
-export const idPrefixLengthMin = 6
-export const similarNotesMax = 5
+const idPrefixLengthMin = 6
+const similarNotesMax = 5
 
 /** The notes that match best: by id, then by title or `Notebook/Title`, exactly and then ignoring case. The Trash comes last. */
 export function matchNotes<T extends NamedNote>(notes: readonly T[], name: string): readonly T[] {

@@ -11,7 +11,7 @@ import type { ApiError } from '../../core/requests/errors.ts'
 import type { Wait } from '../../core/requests/wait.ts'
 import type { Parameter } from './parameters.ts'
 
-export interface Caller {
+interface Caller {
   /** All HTTP requests share one id. */
   readonly window: WindowId
   /** A route's `wait` parameter. Otherwise a write does not wait for the group, only until it is saved here. */

@@ -25,8 +25,8 @@ export interface ChannelAddress {
 }
 
 /** The `version` field of each file. Readers reject a newer version. */
-export const apiFileVersion = 1
-export const channelFileVersion = 1
+const apiFileVersion = 1
+const channelFileVersion = 1
 
 export function writeApiFile(dataDir: string, content: ApiFile): Promise<void> {
   return write(dataDir, 'api.json', { version: apiFileVersion, ...content })

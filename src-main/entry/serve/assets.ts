@@ -5,7 +5,7 @@ import { percentDecodedOrNull } from '../../../src-shared/base/utf8.ts'
 import { problemResponse } from '../operations/problem.ts'
 
 /** Replaced in the page by the nonce of the content security policy. */
-export const noncePlaceholder = '__CSP_NONCE__'
+const noncePlaceholder = '__CSP_NONCE__'
 
 const htmlType = 'text/html; charset=utf-8'
 const types: Readonly<Record<string, string>> = {

@@ -5,7 +5,7 @@ import { problem } from '../operations/problem.ts'
 /** Concurrent connections, including WebSockets and event streams. With the open files they fit a limit of 1,024 descriptors. */
 export const connectionsMax = 768
 /** Above this many connections each is closed after its response, so that idle ones never use up the limit. */
-export const keptAliveMax = 256
+const keptAliveMax = 256
 /** Rejected connections that stay open until their client has read the 503. Closing at once would reset them instead. */
 const lingeringMax = 64
 

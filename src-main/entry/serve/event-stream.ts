@@ -4,9 +4,9 @@ import { publicMember, publicStatus } from '../operations/tables/status.ts'
 import { publicFields } from './responses.ts'
 
 /** Interval of the comment lines that keep an idle stream from being closed, in ms. */
-export const keepAliveMs = 15_000
+const keepAliveMs = 15_000
 /** Buffer limit for a slow client. Beyond it the stream ends, and the client must reconnect. */
-export const eventBytesWaitingMax = 1024 * 1024
+const eventBytesWaitingMax = 1024 * 1024
 
 const streamedEvents = ['applied', 'status', 'member'] as const
 

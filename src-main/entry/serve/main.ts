@@ -15,7 +15,7 @@ const tokenBytes = 32
 /** Retry delay after a failed write of api.json, in ms. */
 const retryMs = 1_000
 
-export interface ServeMain {
+interface ServeMain {
   readonly options: ServeOptions
   /** The built window's folder. */
   readonly assets: string

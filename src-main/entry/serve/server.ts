@@ -15,8 +15,8 @@ import { type Api, addRoutes } from './routes.ts'
 import { windowSockets } from './window-socket.ts'
 
 /** Timeouts for the headers and for the whole request, in ms. The longest request is an import of 512 MiB. */
-export const headersTimeoutMs = 5_000
-export const requestTimeoutMs = 600_000
+const headersTimeoutMs = 5_000
+const requestTimeoutMs = 600_000
 /**
  * Keep-alive timeout. After a suspension, Node closes expired connections before it reads the requests that arrived on them
  * meanwhile, so this is longer than most suspensions.

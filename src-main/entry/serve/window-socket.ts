@@ -20,12 +20,12 @@ export const windowProtocol = 'quire.window.v1'
 /** The token is sent as a subprotocol: browsers cannot set WebSocket headers, and URLs are easily logged and shared. */
 export const tokenProtocolPrefix = 'quire.token.'
 /** Fits the largest request: a maximal edit with every unit escaped, or several files of an import in base64. */
-export const windowFrameBytesMax = jsonBytesMax + 16 * 1024 * 1024
+const windowFrameBytesMax = jsonBytesMax + 16 * 1024 * 1024
 /** Send buffer limit. A page that exceeds it is disconnected; it then reconnects and asks for the state again. */
-export const windowBytesWaitingMax = 64 * 1024 * 1024
+const windowBytesWaitingMax = 64 * 1024 * 1024
 /** Concurrent requests per page. */
-export const windowRequestsMax = 256
-export const windowsMax = 64
+const windowRequestsMax = 256
+const windowsMax = 64
 const pingMs = 20_000
 const tooManyRequests = userError(
   'not-now',

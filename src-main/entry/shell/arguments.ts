@@ -16,7 +16,7 @@ export interface StartRequest {
   readonly isAdding: boolean
 }
 
-export const quickNoteFlag = '--quick-note'
+const quickNoteFlag = '--quick-note'
 export const backgroundFlag = '--background'
 const addVerb = 'add'
 

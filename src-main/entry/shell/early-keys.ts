@@ -2,7 +2,7 @@
 import type { BrowserWindow, Event, Input } from 'electron'
 
 /** A window manager may refuse the focus to a new window. The old one gets its keys back after this long. */
-export const focusMsMax = 2_000
+const focusMsMax = 2_000
 
 const editingKeys = ['Enter', 'Backspace', 'Escape']
 

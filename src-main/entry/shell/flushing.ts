@@ -5,7 +5,7 @@ import { channels } from './channels.ts'
 import type { Question } from './question.ts'
 
 /** A page normally replies within a second. After this timeout it counts as hung, and its edits as unsaved. */
-export const responseMsMax = 5_000
+const responseMsMax = 5_000
 
 const stuck = (): Unconfirmed => ({ notes: 1, why: t('The window isn’t responding.') })
 

@@ -12,7 +12,7 @@ export interface TrayActions {
 }
 
 /** The tray menu. Its first line is the status sentence. */
-export function trayTemplate(sentence: string, actions: TrayActions): MenuItemConstructorOptions[] {
+function trayTemplate(sentence: string, actions: TrayActions): MenuItemConstructorOptions[] {
   return [
     { label: sentence, enabled: false },
     { type: 'separator' },

@@ -2,7 +2,7 @@ import type { BrowserWindowConstructorOptions, Rectangle } from 'electron'
 import { z } from 'zod'
 import { isNoteId } from '../../../src-shared/base/ids.ts'
 
-export const smallest = { width: 400, height: 420 } as const
+const smallest = { width: 400, height: 420 } as const
 const usual = { width: 1240, height: 820 } as const
 /** For a window with a single note: below 620 pixels the page shows one pane at a time. */
 export const noteSize = { width: 600, height: 760 } as const

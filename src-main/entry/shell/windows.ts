@@ -26,10 +26,10 @@ export interface WindowsPorts {
 }
 
 /** A page that crashes more than `deathsMax` times within `deathsWithinMs` is not reloaded again. */
-export const deathsMax = 3
-export const deathsWithinMs = 60_000
+const deathsMax = 3
+const deathsWithinMs = 60_000
 /** A loaded page that has not said by then that it takes keys is shown as it is. */
-export const readyMsMax = 10_000
+const readyMsMax = 10_000
 
 interface Opening {
   readonly note?: NoteId | null

@@ -16,7 +16,7 @@ export const runGapMs = 30 * 60_000
 export const runMsMax = 4 * 3_600_000
 
 /** A place in the replicated log, as one membership of this device has it. */
-export interface LogPlace {
+interface LogPlace {
   readonly member: DeviceId
   readonly index: number
 }

@@ -40,7 +40,7 @@ export const overdueMs = 2 * intervalMs
 /** How often the schedule is checked, and so how soon a failed backup is tried again. */
 export const checkMs = hourMs / 4
 /** The first check waits, so that it does not slow the start. */
-export const afterStartMs = 60_000
+const afterStartMs = 60_000
 const rememberedMax = 20
 const scratchDir = 'backup-trial'
 

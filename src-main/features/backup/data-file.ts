@@ -14,8 +14,8 @@ import type { ReadData } from './records.ts'
 
 export const dataFile = 'data'
 /** The largest piece still fits into one cluster of exFAT. */
-export const pieceBytesMax = 120 * 1024
-export const pieceBytesMin = 2 * 1024
+const pieceBytesMax = 120 * 1024
+const pieceBytesMin = 2 * 1024
 const piecesWanted = 32
 /** Larger than any piece with age's header and tags. */
 const pieceFileBytesMax = pieceBytesMax + 1024

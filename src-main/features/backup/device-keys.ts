@@ -14,7 +14,7 @@ import { decodeChecked, encodeChecked } from './checked-json.ts'
 
 const file = `${backupKeysDir}/keys.json`
 /** As in `age` itself: about a second and 256 MiB for each guess. */
-export const workFactorDefault = 18
+const workFactorDefault = 18
 
 export const loadAge = () => import('./age.ts')
 

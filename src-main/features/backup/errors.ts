@@ -49,7 +49,7 @@ export class DamagedAttachment extends BackupError {
 }
 
 /** A message names this many missing parts, and counts the others. */
-export const namedPartsMax = 5
+const namedPartsMax = 5
 
 /** A partial restore would succeed, without `missing`. */
 export class PartlyDamaged extends BackupError {

@@ -17,7 +17,7 @@ import {
 } from './manifest.ts'
 import { indexFileOf, readIndex } from './record-index.ts'
 
-export const identityFile = 'identity.age'
+const identityFile = 'identity.age'
 /** Each differing copy costs one run of scrypt. */
 const copiesTriedMax = 4
 

@@ -1,5 +1,5 @@
 /** How many days, weeks and months keep their newest scheduled backup. Periods without a backup do not count. */
-export const retentionPeriods = { days: 7, weeks: 4, months: 12 } as const
+const retentionPeriods = { days: 7, weeks: 4, months: 12 } as const
 
 const dayMs = 86_400_000
 /** 1 January 1970 was a Thursday, and weeks begin on Monday. */

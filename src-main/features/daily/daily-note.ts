@@ -33,7 +33,7 @@ export interface OpenedDay extends DailyNote {
   readonly written: Written | null
 }
 
-export const dailyNotebook = 'Daily'
+const dailyNotebook = 'Daily'
 
 /** Every device derives the same id, so this must never change. `attempt` counts the ids of that date that were purged. */
 export function dailyNoteId(date: string, attempt: number): NoteId {

@@ -70,7 +70,7 @@ export interface AttachmentChunk extends UploadChunk {
 }
 
 /** Concurrent uploads, across all windows. */
-export const uploadsMax = 64
+const uploadsMax = 64
 
 export class FileApi {
   #proxyFor: ProxyResolver = async () => null

@@ -17,7 +17,7 @@ export interface HistoryFetcherPorts {
 export const historyRequest = 'history/read'
 /** Bytes of a history file per response. As base64 they fit well within a frame. */
 export const chunkBytesMax = 256 * 1024
-export const chunkTimeoutMs = 10_000
+const chunkTimeoutMs = 10_000
 /** Delay of the first scan: after a start, and after a snapshot was installed. */
 export const firstScanMs = 30_000
 export const snapshotScanMs = 1_000

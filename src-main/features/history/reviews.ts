@@ -40,10 +40,10 @@ export interface ResolveReview {
 }
 
 /** Context shown on each side of a conflict, within its line, in UTF-16 units. */
-export const contextLengthMax = 60
+const contextLengthMax = 60
 
 /** The revision that the merge made, or 'title': a note has at most one title conflict. */
-export function reviewId(record: ConflictRecord): string {
+function reviewId(record: ConflictRecord): string {
   return record.kind === 'title' ? 'title' : String(record.rev)
 }
 

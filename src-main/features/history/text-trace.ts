@@ -6,7 +6,7 @@ import { type Replacement, replacementsOf } from './replacements.ts'
 
 /** Shorter text may equal deleted text by chance, so it does not count as moved, unless it is a whole line that was added at once. In UTF-16 units. */
 export const movedLengthMin = 16
-export const movedLineLengthMin = 3
+const movedLineLengthMin = 3
 /** Bounds on the added parts that are still looked for in older versions: their number, and the length of their texts. */
 const candidatesMax = 1_000
 const comparedLengthMax = 16 * 2 ** 20

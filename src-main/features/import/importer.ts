@@ -57,7 +57,7 @@ export interface SourceAttachment {
 export type ImportItem = Traced & Item
 
 /** The files that an item is made from or reports on. A file that no item names gets a line in the report. */
-export interface Traced {
+interface Traced {
   readonly from?: readonly SourceEntry[]
 }
 

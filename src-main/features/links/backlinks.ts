@@ -18,7 +18,7 @@ import { isInTable, mentionPattern, mentionsIn } from '../../logic/text/mentions
 import { contextOf } from '../../logic/text/sentences.ts'
 
 /** Sentences shown for each note. */
-export const contextsMax = 5
+const contextsMax = 5
 
 export interface BacklinkPorts extends IndexedNotes {
   readonly offload: Offload

@@ -14,7 +14,7 @@ export type FileStats = Pick<
   Stats,
   'size' | 'mtimeMs' | 'birthtimeMs' | 'ino' | 'dev' | 'isFile' | 'isDirectory'
 >
-export type FolderEntry = Pick<Dirent, 'name' | 'isFile' | 'isDirectory' | 'isSymbolicLink'>
+type FolderEntry = Pick<Dirent, 'name' | 'isFile' | 'isDirectory' | 'isSymbolicLink'>
 export type Bytes = Uint8Array | AsyncIterable<Uint8Array>
 
 export interface FileSystem {

@@ -8,7 +8,7 @@ import { type Content, keyOf } from './record-codec.ts'
 export const keptMs = 24 * 60 * 60_000
 /** For each path: the oldest, which a program that never reopens its file has, and the latest. */
 export const keptNotesMax = 64
-export const keptAttachmentsMax = 4
+const keptAttachmentsMax = 4
 
 /** All of it is in the file's name, so no crash can part the two. */
 export interface KeptFile {

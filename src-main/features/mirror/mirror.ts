@@ -21,15 +21,15 @@ import type { MirrorSettings } from './settings.ts'
 import { foldTwins } from './twins.ts'
 
 /** From an edit to its file, and between two checks of a file that is changing. */
-export const settleMs = 500
+const settleMs = 500
 /** The folder is scanned this often, or more seldom if that would take over a fiftieth of the time. */
-export const scanMs = 1_500
+const scanMs = 1_500
 const scanMsMax = 15_000
 const scanShare = 50
 const retryMs = 3_000
 /** After a start or a join, the notes of the records get this long to arrive. Otherwise their files become new notes. */
-export const foreignNotesMs = 30_000
-export const skippedListedMax = 1_000
+const foreignNotesMs = 30_000
+const skippedListedMax = 1_000
 
 const gitBusy = message(
   'mirror.git-busy',

@@ -9,7 +9,7 @@ import type { NewEntry } from './records.ts'
 import type { Session } from './session.ts'
 
 /** Writes of one round. Between rounds, fresh edits and changes in the folder get their turn. */
-export const roundWritesMax = 200
+const roundWritesMax = 200
 
 /** `isInDoubt`: another program has changed the file, and that is not taken in yet. Returns whether more is to write at once. */
 export async function writeChanges(

@@ -6,7 +6,7 @@ import { commonEnd, commonStart } from '../../../src-shared/merging/common-ends.
 import type { ChangedLink } from '../../core/note-files/export-links.ts'
 import { sha256 } from '../../storage/contents/content-file.ts'
 
-export const recordVersion = 2
+const recordVersion = 2
 
 export interface Content {
   /** SHA-256 of the file's bytes. */

@@ -25,9 +25,9 @@ import {
 /** How long a replaced text can be a merge base, and a save at a former path can edit its note. */
 export const pastMs = 7 * 24 * 60 * 60_000
 /** For each path: the oldest, which an editor that never reloads has, and the latest. */
-export const pastTextsMax = 64
+const pastTextsMax = 64
 /** Of the past texts of one path, in UTF-16 units. Two are always kept. */
-export const pastLengthMax = 4_000_000
+const pastLengthMax = 4_000_000
 
 export type NewEntry = Omit<Entry, 'at'>
 

@@ -14,7 +14,7 @@ import type { OwnedPath } from './note-paths.ts'
 import type { Records } from './records.ts'
 
 /** How long a file that could not be read or written is left alone, unless it changes. */
-export const skipMs = 30_000
+const skipMs = 30_000
 /** How long no other note is given a path that a note has left. */
 export const reservedMs = 24 * 60 * 60_000
 const sliceMs = 8

@@ -53,9 +53,9 @@ export interface Inviting {
 }
 
 /** Without a leader a join cannot progress; the user is told so after this time. */
-export const leaderlessMs = 10_000
+const leaderlessMs = 10_000
 /** How long to wait for the joiner to switch memberships, so that it is ready when the user sees success. */
-export const movedInMs = 60_000
+const movedInMs = 60_000
 
 /**
  * Adds a joiner; runs on any member. Checks the code, then the consent to bring the joiner's notes, then that the group can

@@ -11,7 +11,7 @@ import { VarintReader, VarintWriter } from '../../core/derived/varints.ts'
 import { WordTable } from '../../core/derived/word-table.ts'
 import { rulesVersion } from './page-text.ts'
 
-export const formatVersion = 1
+const formatVersion = 1
 export const headBytesMax = 512
 
 export interface Summary {

@@ -3,7 +3,7 @@
  * note and the parcels give together. Devices that hold the same parcels have that text in common, and a hash tells whether they do.
  */
 
-import { type Cursor } from '../../../src-shared/ipc/steps.ts'
+import type { Cursor } from '../../../src-shared/ipc/steps.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import { changesOf, eachEnd } from './cursors.ts'
 import type { Document } from './document.ts'

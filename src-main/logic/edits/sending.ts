@@ -8,7 +8,7 @@ import type { PendingNote } from './pending.ts'
 
 /** The versions of a note that is migrated to a group make a queue longer than this. It is sent in larger batches. */
 export const longQueueMin = 256
-export const longQueueInFlightMax = 64
+const longQueueInFlightMax = 64
 
 function inFlightOf({ pending }: Document): number {
   return pending.commands.length > longQueueMin ? longQueueInFlightMax : inFlightMax

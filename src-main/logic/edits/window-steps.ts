@@ -3,7 +3,7 @@
  */
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { fitsInBytes, isWellFormed } from '../../../src-shared/base/utf8.ts'
-import { type TextStep } from '../../../src-shared/ipc/steps.ts'
+import type { TextStep } from '../../../src-shared/ipc/steps.ts'
 import type { MergedFrom } from '../../../src-shared/notes/replicated/command.ts'
 import { bodyBytesMax, mergedBodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import {

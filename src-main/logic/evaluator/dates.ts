@@ -8,7 +8,7 @@ const monthMs = (146_097 / 4_800) * dayMs
 const firstMs = Date.parse('0001-01-01T00:00Z')
 const lastMs = Date.parse('9999-12-31T23:59:59.999Z')
 
-export function dateAt(ms: number, hasTime: boolean): DateValue {
+function dateAt(ms: number, hasTime: boolean): DateValue {
   if (!(ms >= firstMs && ms <= lastMs)) throw unreadable(String(ms), 'date')
   return { kind: 'date', ms: Math.round(ms), hasTime }
 }

@@ -8,7 +8,7 @@ import { attempt, Fault, overLimit, shortened } from '../../../src-shared/views/
 import { expressionDepthMax, expressionLengthMax } from '../../../src-shared/views/limits.ts'
 
 const operators = ['||', '&&', '==', '!=', '<', '<=', '>', '>=', '+', '-', '*', '/', '%'] as const
-export type Operator = (typeof operators)[number]
+type Operator = (typeof operators)[number]
 
 export type Expression = { readonly at: number } & (
   | { readonly kind: 'literal'; readonly value: null | boolean | number | string }

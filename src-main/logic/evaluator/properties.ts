@@ -58,7 +58,7 @@ function fromText(text: string, file: VaultFile | null): Value {
 }
 
 /** Null for an empty value or a template's placeholder, which say nothing of the type. */
-export function valueTypeOf(value: Value): ValueType | null {
+function valueTypeOf(value: Value): ValueType | null {
   if (value === null || (typeof value === 'string' && /^(?:$|\{\{|<%)/.test(value))) return null
   if (isList(value)) return 'list'
   if (is(value, 'date')) return value.hasTime ? 'datetime' : 'date'

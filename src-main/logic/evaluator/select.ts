@@ -15,7 +15,7 @@ export interface Rows {
   readonly summaries: readonly (Value | Fault)[]
 }
 
-export interface Group extends Rows {
+interface Group extends Rows {
   readonly value: Value
 }
 

@@ -198,7 +198,7 @@ function mergedFrom(value: unknown): MergedFrom | null {
 
 const choices: readonly unknown[] = ['mine', 'theirs', 'both', 'done'] satisfies ReviewChoice[]
 
-export function isChoice(value: unknown): value is ReviewChoice {
+function isChoice(value: unknown): value is ReviewChoice {
   return choices.includes(value)
 }
 

@@ -6,7 +6,7 @@ import { isInsidePair } from '../../../src-shared/notes/replicated/splice.ts'
 import { plainLine } from '../../../src-shared/notes/title.ts'
 
 /** How much of a sentence is shown on each side, in UTF-16 units. */
-export const contextLengthMax = 200
+const contextLengthMax = 200
 
 /** Skips links, whose names may hold full stops. */
 const sentenceEnd = /\[\[[^\]\n]*\]\]|\]\([^)\n]*\)|([.!?]["'”’)*_]*[ \t]+(?!\p{Ll})|[。！？])/gu

@@ -4,7 +4,7 @@ import type { PairingLink } from './pairing.ts'
 import { decodePairing, encodePairing, type PairingMessage } from './pairing-message.ts'
 
 /** Limit on buffered messages. More is a protocol violation. */
-export const unreadMax = 4
+const unreadMax = 4
 
 export type Silence = 'closed' | 'timed-out' | 'malformed'
 

@@ -100,7 +100,7 @@ export interface Binding {
   exported(label: string, length: number): Uint8Array
 }
 
-export interface TypedCode {
+interface TypedCode {
   readonly share: Uint8Array
   /** Takes B's share and returns A's proof; null if the share is invalid. */
   prove(share: Uint8Array): Uint8Array | null
@@ -108,7 +108,7 @@ export interface TypedCode {
   accepts(proof: Uint8Array): boolean
 }
 
-export interface CodeResponder {
+interface CodeResponder {
   /** Takes A's share and returns B's; null if the share is invalid. */
   respond(share: Uint8Array): Uint8Array | null
   /** B's own proof, if A's was right. */
@@ -207,7 +207,7 @@ export interface JoinRequest {
   readonly bring: boolean
 }
 
-export type JoinResult =
+type JoinResult =
   | { readonly kind: 'invitation'; readonly invitation: Invitation }
   /** We are in its group already. */
   | { readonly kind: 'linked'; readonly host: Host }

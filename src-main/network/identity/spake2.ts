@@ -35,7 +35,7 @@ export interface Context {
   readonly associated: Uint8Array
 }
 
-export interface Confirmations {
+interface Confirmations {
   readonly a: Uint8Array
   readonly b: Uint8Array
 }

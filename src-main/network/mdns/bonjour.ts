@@ -14,7 +14,7 @@ import { type DnsPacket, type DnsRecord, packetBudget, trimmed } from './multica
 /** RFC 6763 §7: one name for the protocol, at most 15 characters. */
 const serviceType = 'quire'
 /** Limits the responses handled per query, against a flood of forged ones. */
-export const seenPerQuestionMax = 256
+const seenPerQuestionMax = 256
 
 export interface NetworkInterface {
   readonly name: string

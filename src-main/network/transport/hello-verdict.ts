@@ -12,7 +12,7 @@ import { type Bye, type ByeReason, type Hello, plainBye } from './hello.ts'
 import { logIndexMax, termLeapMax } from './limits.ts'
 
 /** One run of a device's program, as its hello names it. */
-export interface Incarnation {
+interface Incarnation {
   readonly boot: number
   readonly session: string
 }

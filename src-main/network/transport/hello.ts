@@ -16,7 +16,7 @@ import {
 } from '../identity/schemas.ts'
 import { byeBytesMax, helloBytesMax } from './limits.ts'
 
-export const byeReasons = [
+const byeReasons = [
   'closing',
   'superseded',
   'foreign-cluster',

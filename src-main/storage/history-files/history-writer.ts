@@ -24,9 +24,9 @@ export const backlogNotesMax = 200
 /** Interval between fsyncs, in ms. Until then the log or another device has the commands. */
 export const syncMs = 30_000
 /** A close syncs at most this many files. More would hold it up, and the log has their commands. */
-export const closeSyncsMax = 32
+const closeSyncsMax = 32
 /** Retry delay after a full or read-only disk, in ms. */
-export const retryMs = 5_000
+const retryMs = 5_000
 /** While the disk is not writable, all queued steps are dropped above this many UTF-16 units, to be fetched from other devices. */
 export const waitingLengthMax = 32 * 1024 * 1024
 

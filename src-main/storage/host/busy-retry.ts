@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises'
 
 /** How long a busy file is tried again, in ms. Virus scanners and backup programs hold a file open for moments. */
-export const busyMsMax = 5_000
+const busyMsMax = 5_000
 const firstPauseMs = 10
 const pauseMsMax = 400
 

@@ -11,7 +11,7 @@ export const truncate = promisify(fs.ftruncate)
 const writeInPool = promisify(fs.write)
 
 /** Writes up to this size are synchronous: a copy into the page cache costs a tenth of a trip through the thread pool. */
-export const directBytesMax = 16 * 1024
+const directBytesMax = 16 * 1024
 
 export async function write(fd: number, bytes: Uint8Array, at: number): Promise<number> {
   if (bytes.length <= directBytesMax) return fs.writeSync(fd, bytes, 0, bytes.length, at)

@@ -4,7 +4,7 @@ import { retryWhileBusy } from './busy-retry.ts'
 import * as calls from './file-calls.ts'
 
 /** Held until it is released or the process ends, however it ends. */
-export interface FileLock {
+interface FileLock {
   release(): Promise<void>
 }
 

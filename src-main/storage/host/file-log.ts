@@ -3,8 +3,8 @@ import { join } from 'node:path'
 import type { Log } from '../../consensus/replica/ports.ts'
 
 /** The log file is rotated at this size; `logFilesRetained` older files are kept. */
-export const logBytesMax = 5 * 1024 * 1024
-export const logFilesRetained = 2
+const logBytesMax = 5 * 1024 * 1024
+const logFilesRetained = 2
 /** Lines queued for a slow disk. Further lines are dropped and counted, because logging must never block the app. */
 export const linesWaitingMax = 10_000
 

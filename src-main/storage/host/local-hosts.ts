@@ -19,7 +19,7 @@ export interface LocalNetwork {
 }
 
 /** tunnel: a VPN. inner: a bridge to this machine's containers or virtual machines. */
-export type NetworkKind = 'lan' | 'inner' | 'tunnel'
+type NetworkKind = 'lan' | 'inner' | 'tunnel'
 
 /** One interface, and its addresses. */
 export interface LocalInterface {

@@ -7,7 +7,7 @@ export const signMsMax = 10_000
 /** Interval at which the owner reads its record, and checks for heartbeat requests. */
 const pollMs = 1_000
 /** An owner that was suspended for longer may have been presumed dead. */
-export const pausedMsMax = 2_000
+const pausedMsMax = 2_000
 /** Two processes that start together have both written their record after this time; the later write wins. */
 const settleMs = 500
 

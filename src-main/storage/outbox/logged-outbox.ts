@@ -21,7 +21,7 @@ import {
 import { toStoredUpdate } from './update-codec.ts'
 
 /** Garbage allowed before compaction, in a file with few pending notes. */
-export const garbageBytesMax = 4 * 1024 * 1024
+const garbageBytesMax = 4 * 1024 * 1024
 /** Approximate size limit of a batch. Further notes wait for the next batch. */
 export const batchLengthMax = 4 * 1024 * 1024
 /** File bytes per UTF-16 unit before compaction. Above six, because a JSON escape takes six bytes. */

@@ -27,7 +27,7 @@ export interface OutboxOpened {
 }
 
 /** torn: the last write before a crash did not arrive whole. damaged: records that were once acknowledged are unreadable. */
-export interface OutboxNotice {
+interface OutboxNotice {
   readonly kind: 'torn' | 'damaged'
   readonly file: string
   /** Offset of the first unreadable byte. */

@@ -120,7 +120,7 @@ function onlyLive(onRecord: RecordSink): RecordSink {
   }
 }
 
-export function isSame(a: Pointer | null, b: Pointer | null): boolean {
+function isSame(a: Pointer | null, b: Pointer | null): boolean {
   if (a === null || b === null) return a === b
   return a.index === b.index && a.term === b.term && a.checksum === b.checksum
 }

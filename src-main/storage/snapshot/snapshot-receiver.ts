@@ -14,7 +14,7 @@ import { type Chain, readSnapshotFile } from './chain.ts'
 import { snapshotName } from './snapshot-set.ts'
 
 /** A snapshot from another member cannot be used. The local data is not affected. */
-export class SnapshotUnusable extends Error {
+class SnapshotUnusable extends Error {
   override readonly name = 'SnapshotUnusable'
 }
 

@@ -12,7 +12,7 @@ import { type Pointer, snapshotName } from './snapshot-set.ts'
 /** A chain never grows longer than this: each file in it costs a start one more open. */
 export const chainFilesMax = 16
 /** An older file up to this many times as large as what is being written is folded into it. */
-export const foldFactor = 2
+const foldFactor = 2
 
 type FrozenRecords = ReturnType<FrozenState['records']>
 

@@ -27,7 +27,7 @@ export interface Scan {
 }
 
 /** Files that are read at a time. */
-export const readersMax = 8
+const readersMax = 8
 
 /** Reads every note's file. Rejects only when the directory cannot be listed. After `isStopped`, the result is incomplete. */
 export async function scan(disk: Disk, dir: string, isStopped = () => false): Promise<Scan> {

@@ -23,9 +23,9 @@ import {
   readFrames,
 } from './state-frames.ts'
 
-export const stateFileName = 'state.db'
+const stateFileName = 'state.db'
 /** A file of another version is rebuilt, as is one of another release, whose titles and previews may differ. */
-export const stateFileVersion = 2
+const stateFileVersion = 2
 /** The file is written anew when it has grown by half since the last time, and by at least this many bytes. */
 export const growthBytesMin = 256 * 1024
 const chunkBytes = 256 * 1024

@@ -10,7 +10,7 @@ import type { Disk } from '../disk/disk.ts'
 
 /** These numbers are stored: never reuse one. */
 export const frameKinds = { header: 1, rows: 2, record: 3, commit: 4 } as const
-export type FrameKind = (typeof frameKinds)[keyof typeof frameKinds]
+type FrameKind = (typeof frameKinds)[keyof typeof frameKinds]
 
 export interface Frame {
   readonly kind: FrameKind

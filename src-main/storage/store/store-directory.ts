@@ -16,7 +16,7 @@ import { type Fingerprint, noteNameOf, quarantineDir, type StoredNote } from './
 import { asLoadedNote, type DamagedFile, inParallel, readNote, type Scan } from './scan.ts'
 
 /** Files that are written at a time. */
-export const writersMax = 4
+const writersMax = 4
 /** In UTF-16 units. Longer notes are written one at a time, because encoding them blocks the event loop noticeably. */
 const longTextLengthMin = 256 * 1024
 

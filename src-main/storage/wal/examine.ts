@@ -11,7 +11,7 @@ import { reserveName } from './reserve.ts'
 import { type JournalScan, scanDirectory } from './scan.ts'
 import { parseSegmentName } from './segment.ts'
 
-export type JournalVerdict = 'sound' | 'repairable' | 'damaged'
+type JournalVerdict = 'sound' | 'repairable' | 'damaged'
 
 export interface JournalFinding {
   /** note: for information only. repairable: the next start repairs it without loss. */

@@ -7,7 +7,7 @@ import { scopedPlugin } from '../scoped-plugin.ts'
 export const markdownType = 'text/markdown'
 
 /** A longer copy is plain text only: rendering cannot be interrupted. UTF-16 units. */
-export const copiedLengthMax = 262_144
+const copiedLengthMax = 262_144
 
 function htmlOf(markdown: string, isCode: boolean): string {
   if (isCode) return element('pre', '', element('code', '', markdown)).outerHTML

@@ -7,7 +7,7 @@ import { isPatternMode, isSelected, patternResultOf } from './pattern-search.ts'
 import { replacedCount } from './replaced-count.ts'
 
 /** Counting stops here: users do not step through more matches. */
-export const countedMatchesMax = 999
+const countedMatchesMax = 999
 
 export function patternProblem(view: EditorView): string | null {
   const result = patternResultOf(view)

@@ -16,7 +16,7 @@ export function levelOf({ name }: Pick<SyntaxNode, 'name'>): number | null {
   return /^(?:ATX|Setext)Heading/.test(name) ? Number(name.at(-1)) : null
 }
 
-export function wholeTree(state: EditorState): Tree {
+function wholeTree(state: EditorState): Tree {
   return ensureSyntaxTree(state, state.doc.length, parseMsMax) ?? syntaxTree(state)
 }
 
@@ -40,7 +40,7 @@ export function foldableOn(tree: Tree, line: Line): SyntaxNode | null {
 }
 
 /** What folding the node hides: a list item's further lines, or all up to the next heading of the same or a higher level. */
-export function hiddenBy({ doc }: EditorState, node: SyntaxNode): Span {
+function hiddenBy({ doc }: EditorState, node: SyntaxNode): Span {
   const level = levelOf(node)
   let last = node
   while (level !== null && last.nextSibling !== null && (levelOf(last.nextSibling) ?? 7) > level) {

@@ -8,7 +8,7 @@ import type { FilesView } from './file-store.ts'
 import { button, card } from './file-widget.ts'
 import { limitHeight } from './picture-sizes.ts'
 
-export interface WebPicturePorts {
+interface WebPicturePorts {
   readonly store: Pick<FilesView, 'webUrl' | 'requested'>
   saveFromWeb(address: string): void
 }

@@ -15,7 +15,7 @@ function isBare({ parent, prevSibling }: SyntaxNode): boolean {
 }
 
 /** As GitHub reads `www.example.org` and `ann@example.org`. Null for a path. */
-export function completeAddress(address: string): string | null {
+function completeAddress(address: string): string | null {
   if (/^[a-z][a-z0-9+.-]+:/i.test(address)) return address
   if (/^www\./i.test(address)) return `https://${address}`
   return /^[^\s/]+@[^\s/]+$/.test(address) ? `mailto:${address}` : null

@@ -21,7 +21,7 @@ const markLength = 2
 const emojiLength = 2
 
 /** The colour that a highlight with this text has chosen. */
-export function colorOf(text: string): (typeof colors)[number] | undefined {
+function colorOf(text: string): (typeof colors)[number] | undefined {
   return colors.find(({ emoji }) => text.startsWith(emoji))
 }
 

@@ -30,7 +30,7 @@ export function emptyLayout(line: Line): LineLayout {
 }
 
 /** Deeper content is not indented further: it would leave no room for the text. */
-export const indentMax = 14
+const indentMax = 14
 
 export function ems(count: number): string {
   return `calc(${Math.min(count, indentMax).toFixed(2)} * var(--em))`

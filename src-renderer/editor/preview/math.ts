@@ -19,7 +19,7 @@ const displayed: Renderer = {
   render: (box, tex) => renderMaths(box, tex, true),
 }
 
-export function texOf(node: SyntaxNode, read: Read): string {
+function texOf(node: SyntaxNode, read: Read): string {
   const tex = node
     .getChildren('MathText')
     .map(({ from, to }) => read(from, to))

@@ -115,7 +115,7 @@ const cursorGuard = scopedPlugin((view, signal) => {
 })
 
 /** Opens the row for a new property. A note without front matter gets some, unless that would hide a block such as TOML. */
-export const startProperty: Command = (view) => {
+const startProperty: Command = (view) => {
   const { state } = view
   if (state.readOnly) return false
   const { properties } = state.field(propertiesField)

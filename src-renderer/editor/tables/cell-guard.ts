@@ -48,7 +48,7 @@ function withCursorInCell(transaction: Transaction): TransactionSpec | readonly 
 }
 
 /** Where a cursor that has moved from `before` to `at` comes to rest. */
-export function cursorPosition(table: Table, at: number, before: number): number {
+function cursorPosition(table: Table, at: number, before: number): number {
   const index = rowIndexAt(table, at)
   const isForward = at > before
   const firstOf = (row: number) => rowOf(table, row).cells[0]?.start ?? at

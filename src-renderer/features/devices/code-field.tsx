@@ -33,7 +33,7 @@ export function CodeField({ value, isBusy, onChange }: CodeFieldProps) {
 }
 
 /** People copy codes with spaces and dashes. */
-export function digitsOf(text: string): string {
+function digitsOf(text: string): string {
   return text
     .normalize('NFKC')
     .replaceAll(/[^0-9]/g, '')

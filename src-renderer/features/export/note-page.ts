@@ -35,8 +35,8 @@ export interface NotePage {
 }
 
 /** Deeper embeds, and those beyond the count, are shown as links. */
-export const embedDepthMax = 4
-export const embeddedNotesMax = 200
+const embedDepthMax = 4
+const embeddedNotesMax = 200
 
 export async function notePage(note: NoteText, title: string, ports: PagePorts): Promise<NotePage> {
   const missing: string[] = []

@@ -18,13 +18,13 @@ import './page-views.css'
 
 export type PaperFormat = 'print' | 'pdf' | 'html'
 
-export interface PaperPorts extends Pick<PagePorts, 'embedderOf' | 'printBase'> {
+interface PaperPorts extends Pick<PagePorts, 'embedderOf' | 'printBase'> {
   readonly bridge: Pick<WindowBridge, 'call' | 'filesAt' | 'readFile' | 'saveHtml' | 'savePdf'>
   readonly notices: Notices
 }
 
 /** Pictures beyond this many bytes are left out of an HTML file, which is built as one string. */
-export const inlinedBytesMax = 100 * 1024 * 1024
+const inlinedBytesMax = 100 * 1024 * 1024
 const namedMax = 3
 
 function pagePorts({ bridge, embedderOf, printBase }: PaperPorts, format: PaperFormat): PagePorts {

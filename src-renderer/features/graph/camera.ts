@@ -10,7 +10,7 @@ export interface Size {
   readonly height: number
 }
 
-export const scales = { min: 0.01, max: 6, fittedMax: 1.7 } as const
+const scales = { min: 0.01, max: 6, fittedMax: 1.7 } as const
 /** Leaves room for the labels at the edge. */
 const margin = 56
 

@@ -31,7 +31,7 @@ import type { Notices } from '../../ui/announce.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
 import type { LinkStore } from './link-store.ts'
 
-export const optionsMax = 50
+const optionsMax = 50
 /** How much of a paragraph its option shows. */
 const labelLengthMax = 90
 

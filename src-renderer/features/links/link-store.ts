@@ -20,7 +20,7 @@ export interface LinkStore {
 }
 
 /** The cache is emptied when it holds more. */
-export const knownLinksMax = 5_000
+const knownLinksMax = 5_000
 
 export function createLinkStore(bridge: WindowBridge): LinkStore {
   const { client, options } = queriesOf(bridge)

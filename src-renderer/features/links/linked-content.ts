@@ -28,10 +28,10 @@ import type { Following, Gesture } from './following.ts'
 import type { LinkStore } from './link-store.ts'
 
 /** Embeds inside embeds become links beyond this depth, and beyond this number in one note. */
-export const embedDepthMax = 3
-export const nestedEmbedsMax = 20
+const embedDepthMax = 3
+const nestedEmbedsMax = 20
 /** More of a text is not shown, in UTF-16 units. */
-export const visibleLengthMax = 50_000
+const visibleLengthMax = 50_000
 
 export interface ContentPorts {
   readonly store: LinkStore

@@ -8,7 +8,7 @@ import type { Readable } from '../../ui/store.ts'
 import { createStoredList } from '../../ui/stored.ts'
 import { renamedSearch } from './renamed-search.ts'
 
-export interface SavedSearch {
+interface SavedSearch {
   readonly name: string
   readonly query: string
   readonly filter: Filter

@@ -24,7 +24,7 @@ interface Entry {
 }
 
 /** Further headings are not listed. */
-export const headingsMax = 2_000
+const headingsMax = 2_000
 const sliceMs = 10
 
 function entriesOf(state: EditorState, tree: Tree): readonly Entry[] {

@@ -22,7 +22,7 @@ export const pageRows = 100
 
 type Pages = ReadonlyMap<number, readonly ViewRow[]>
 
-export interface Loaded {
+interface Loaded {
   /** What `result` answers. */
   readonly request: ViewRequest | null
   /** Its `rows` are those of the first page. Null until the first response. */

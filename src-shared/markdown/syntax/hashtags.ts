@@ -3,7 +3,7 @@ import type { MarkdownConfig } from '@lezer/markdown'
 import { isSpaceAt, matchAt } from './matching.ts'
 
 /** One character of a tag's name, for a pattern with the `u` flag. Emoji are made of several kinds of code points. */
-export const tagCharacter = String.raw`[\p{L}\p{M}\p{N}\p{Extended_Pictographic}\p{Emoji_Modifier}\p{Regional_Indicator}\u200c\u200d\u{e0020}-\u{e007f}_/-]`
+const tagCharacter = String.raw`[\p{L}\p{M}\p{N}\p{Extended_Pictographic}\p{Emoji_Modifier}\p{Regional_Indicator}\u200c\u200d\u{e0020}-\u{e007f}_/-]`
 
 /** The keycap emoji begins with `#` too. */
 const hashtag = new RegExp(String.raw`#(?!\p{M})(${tagCharacter}+)`, 'uy')

@@ -20,7 +20,7 @@ export interface YamlList extends Written {
   readonly items: readonly YamlValue[]
 }
 
-export interface YamlMap extends Written {
+interface YamlMap extends Written {
   readonly kind: 'map'
   readonly fields: readonly Field[]
 }

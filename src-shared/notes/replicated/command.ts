@@ -34,7 +34,7 @@ export interface CreateNote extends CommandHeader {
 }
 
 /** The note's file was imported again. */
-export interface SetOrigin extends CommandHeader {
+interface SetOrigin extends CommandHeader {
   readonly kind: 'note.origin'
   readonly origin: Origin
 }
@@ -97,11 +97,11 @@ export interface EditTags extends CommandHeader {
   readonly remove: readonly string[]
 }
 
-export interface TrashNote extends CommandHeader {
+interface TrashNote extends CommandHeader {
   readonly kind: 'note.trash'
 }
 
-export interface RestoreNote extends CommandHeader {
+interface RestoreNote extends CommandHeader {
   readonly kind: 'note.restore'
 }
 

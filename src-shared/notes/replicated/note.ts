@@ -47,7 +47,7 @@ export interface TextConflictRecord {
 }
 
 /** Records a title that was overwritten by a device that had not seen it. A note keeps only the newest such record. */
-export interface TitleConflictRecord {
+interface TitleConflictRecord {
   readonly kind: 'title'
   /** The note's revision at that time; a title does not raise it. */
   readonly rev: number

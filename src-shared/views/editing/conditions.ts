@@ -48,7 +48,7 @@ export const wholeFile = 'file'
 export type SubjectType = ValueType | 'file'
 
 /** A text in the form `[[Name]]` is a link. */
-export interface Operand {
+interface Operand {
   readonly kind: 'text' | 'number' | 'date'
   readonly text: string
 }
@@ -154,7 +154,7 @@ const quote = (text: string): string => `"${text.replace(/["\\]/g, '\\$&')}"`
 const unquote = (text: string): string => text.slice(1, -1).replace(/\\(.)/g, '$1')
 
 /** How an expression names a column. */
-export function referenceTo(id: string): string {
+function referenceTo(id: string): string {
   const scope = id.slice(0, id.indexOf('.'))
   const key = id.slice(id.indexOf('.') + 1)
   if (!isName.test(key)) return `${scope}[${quote(key)}]`

@@ -6,7 +6,7 @@ import { unassignedPort } from '../../support/tcp-proxy.ts'
 import { applied, type Household, textOf, until, value, wait } from './devices.ts'
 
 export const saved = { ms: 0 }
-export const packing = 'Packing\n- socks\n- socks\n- tent\n'
+const packing = 'Packing\n- socks\n- socks\n- tent\n'
 export const packed = 'Packing\n- socks\n- socks\n- tent\n- stove\n'
 export const route = 'Route\n- [ ] book the ferry\nSee [[Packing]] #trip\n'
 

@@ -21,7 +21,7 @@ export interface Device {
   start(): Promise<void>
 }
 
-export interface DeviceStatus {
+interface DeviceStatus {
   readonly device: { readonly id: string; readonly name: string; readonly role: string }
   readonly cluster: { readonly leaderId: string | null; readonly commitIndex: string }
   readonly members: readonly { readonly id: string; readonly name: string; readonly role: string }[]

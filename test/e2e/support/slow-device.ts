@@ -5,7 +5,7 @@ import type { Delivery } from './window-proxy.ts'
 
 export const seed = Number(process.env.SEED ?? 1)
 
-export const delayMsMax = 1_000
+const delayMsMax = 1_000
 
 export interface SlowDevice {
   /** Ends the delays. Resolves when all that was delayed has been delivered. */

@@ -9,7 +9,7 @@ export interface StoredFolder {
   readonly modifiedUs: Readonly<Record<string, number>>
 }
 
-export interface StoredAttachment {
+interface StoredAttachment {
   readonly path: string
   readonly hash: string
   readonly trashed: boolean

@@ -6,7 +6,7 @@ import type {
   StagedSnapshot,
 } from '../../../src-main/consensus/replica/ports.ts'
 
-export const metadata: SnapshotMetadata = {
+const metadata: SnapshotMetadata = {
   index: 40,
   term: 3,
   confState: {

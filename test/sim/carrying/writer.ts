@@ -8,7 +8,7 @@ import { plansId, shoppingId } from './people.ts'
 import type { Fact, Promises } from './promises.ts'
 
 export const diaryId = 'd'.repeat(32)
-export const dailyId = 'a'.repeat(32)
+const dailyId = 'a'.repeat(32)
 export const entryLines = ['- [ ] pills', '- [ ] walk', '', 'Slept well.', 'Rain all day.']
 const template = '# Today\n\n## Tasks\n'
 const prose = ['The sea was calm and', 'We took the train to', '- buy', '- [ ] call', 'Thanks,']

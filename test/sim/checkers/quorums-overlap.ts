@@ -22,7 +22,7 @@ export function quorumsOverlap(accuse: Accuse): Checker {
 }
 
 /** No set of members can decide by one while the rest decides by the other. */
-export function overlap(one: ConfState, other: ConfState): boolean {
+function overlap(one: ConfState, other: ConfState): boolean {
   const ids = [...new Set([one, other].flatMap((c) => [...c.voters, ...c.votersOutgoing]))]
   for (let set = 0; set < 2 ** ids.length; set++) {
     const isIn = (id: bigint): boolean => ((set >> ids.indexOf(id)) & 1) === 1

@@ -2,11 +2,7 @@ import { applyNote } from '../../../src-main/logic/replicated/apply.ts'
 import { loadedNote, type NotesState, newState } from '../../../src-main/logic/replicated/state.ts'
 import { noOffload } from '../../../src-main/logic/scheduling/offload.ts'
 import { History } from '../../../src-main/storage/history-files/history.ts'
-import {
-  completeName,
-  encodeFile,
-  readHistory,
-} from '../../../src-main/storage/history-files/history-file.ts'
+import { completeName, readHistory } from '../../../src-main/storage/history-files/history-file.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
@@ -15,7 +11,7 @@ import { at, create, noteId, one } from '../../logic/replicated/commands.ts'
 import { ManualClock } from '../../network/transport/manual-clock.ts'
 import type { LyingDisk } from '../../support/lying-disk.ts'
 
-export { completeName, encodeFile, noteId, readHistory }
+export { completeName, noteId, readHistory }
 
 /** A note that is edited, with every text it ever had, and the histories that hear of it. */
 export class Author {
@@ -97,7 +93,7 @@ export function createAll(history: History, bodies: readonly string[], first: nu
 }
 
 /** Time passes where somebody waits for it: `after(0)` is the next turn. */
-export class TurningClock extends ManualClock {
+class TurningClock extends ManualClock {
   override after(ms: number, call: () => void): () => void {
     if (ms > 0) return super.after(ms, call)
     const timer = setImmediate(call)

@@ -17,7 +17,7 @@ export const confChangeTransitions = [
 ] as const
 
 /** An unknown enum value, in decimal. `decode` returns it only with `unknownTypes: 'keep'`. */
-export type Unnamed = `${number}`
+type Unnamed = `${number}`
 
 export type AnyEntryType = EntryType | Unnamed
 export type AnyMessageType = MessageType | Unnamed

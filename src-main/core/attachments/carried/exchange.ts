@@ -33,9 +33,9 @@ interface Files {
 export const offerRequest = 'files/offer'
 const offerTimeoutMs = 10_000
 /** Pause between two rounds of offers to one peer. */
-export const offerAgainMs = 1_000
+const offerAgainMs = 1_000
 /** The same after a round that failed. */
-export const refusedPauseMs = 5_000
+const refusedPauseMs = 5_000
 /** A device that holds this many additions takes no more from others. */
 export const carriedMax = 20_000
 

@@ -13,14 +13,14 @@ import { logRequest } from './log-server.ts'
 import { SnapshotFetcher } from './snapshot-fetcher.ts'
 
 /** Ticks between two rounds of requests. A peer that has a leader keeps committing, and does not report it. */
-export const pollTicks = 10
+const pollTicks = 10
 /** A request can be lost when a link is replaced, so the wait is short. After a timeout it is long, until the two are level. */
-export const logRequestMs = 2_000
-export const slowRequestMs = 30_000
+const logRequestMs = 2_000
+const slowRequestMs = 30_000
 /** The wait for one response to be applied. After it, the next round continues. */
-export const appliedMs = 5_000
+const appliedMs = 5_000
 /** How long a peer is left alone after an unusable response, unless it reconnects. */
-export const backOffMs = 30_000
+const backOffMs = 30_000
 
 export interface LogFetcherPorts {
   readonly selfId: DeviceId

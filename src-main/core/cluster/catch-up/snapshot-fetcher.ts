@@ -11,7 +11,7 @@ import type { PeersPorts } from '../../../network/transport/peer-requests.ts'
 import { snapshotRequest } from './log-server.ts'
 
 /** Chunk requests in flight: enough to hide the round trip, and a bound on memory. */
-export const chunksAhead = 4
+const chunksAhead = 4
 
 export interface SnapshotFetcherPorts {
   readonly journal: Pick<Journal, 'receiveSnapshot'>

@@ -24,7 +24,7 @@ import { watchNetworks } from './network-watcher.ts'
 import { UnreachedMembers } from './unreached-members.ts'
 
 /** What discovery needs of the current membership. */
-export interface DiscoveringMember {
+interface DiscoveringMember {
   readonly identity: Pick<Identity, 'clusterId'>
   readonly roster: Pick<Roster, 'otherRecords'>
   readonly network: Pick<PeerNetwork, 'isOnline' | 'moved' | 'hint'>

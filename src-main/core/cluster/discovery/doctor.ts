@@ -39,7 +39,7 @@ export interface FirewallInfo {
   readonly command: string
 }
 
-export interface MulticastInfo {
+interface MulticastInfo {
   readonly isOn: boolean
   /** This device has received one of its own multicast packets. */
   readonly receivesOwnPackets: boolean

@@ -15,10 +15,10 @@ import { type ApiError, failWith } from '../../requests/errors.ts'
 import type { AddressHints } from './address-hints.ts'
 
 /** Request by which a member tells a peer the addresses of a third member. */
-export const addressesRequest = 'group/where'
+const addressesRequest = 'group/where'
 const addressesTimeoutMs = 5_000
 /** How long to wait for a link after learning an address. */
-export const linkedMs = 5_000
+const linkedMs = 5_000
 
 const addressesSchema = z.strictObject({
   id: deviceIdSchema,

@@ -18,7 +18,7 @@ export interface DiagnosedMember {
 }
 
 /** Most addresses probed per member. The probes run in parallel; each takes up to a few seconds. */
-export const triedMax = 8
+const triedMax = 8
 
 export interface DiagnosisInput
   extends Pick<DoctorInput, 'port' | 'firewall' | 'multicast' | 'notices'> {

@@ -6,9 +6,9 @@ import type { NotesByIndex } from './notes-by-index.ts'
 import type { ReplicationStatus } from './replication-status.ts'
 
 /** A leader reports progress on every change, and at least this often, in ticks. */
-export const statusTicks = 5
+const statusTicks = 5
 /** Other members report their uptime on every change, and at least this often. */
-export const hoursTicks = 50
+const hoursTicks = 50
 
 export interface ProgressReportsPorts {
   readonly selfId: DeviceId

@@ -1,11 +1,11 @@
 import { electionTicks } from './raft-settings.ts'
 
 /** A tick is late if it comes this many ticks after its time: every second one sends a heartbeat, so followers then time out. */
-export const lateTicksMin = electionTicks / 2 - 1
+const lateTicksMin = electionTicks / 2 - 1
 /** Timers run late once two or more ticks in a row were late, by this many ticks in all. One stall, or a busy moment, is not that. */
-export const lateRunTicksMin = 10 * electionTicks
+const lateRunTicksMin = 10 * electionTicks
 /** If all members run late, leadership moves at most this often, in ticks. */
-export const transferPauseTicks = 30 * electionTicks
+const transferPauseTicks = 30 * electionTicks
 
 /** Notices that the system delays this process's timers while its sockets stay quick, as App Nap does on macOS. */
 export class LateTimers {

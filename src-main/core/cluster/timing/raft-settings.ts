@@ -11,11 +11,11 @@ export const electionTicks = 10
 export const heartbeatTicks = 2
 /** Encoded size of the entries in one append message. */
 export const appendBytesMax = 256 * 1024
-export const committedBytesMax = 1024 * 1024
+const committedBytesMax = 1024 * 1024
 /** Limit of a leader's uncommitted entries: enough for the largest command from several devices at once. */
-export const uncommittedBytesMax = 64 * 1024 * 1024
-export const appendsInFlightMax = 256
-export const bytesInFlightMax = 4 * 1024 * 1024
+const uncommittedBytesMax = 64 * 1024 * 1024
+const appendsInFlightMax = 256
+const bytesInFlightMax = 4 * 1024 * 1024
 
 /**
  * Raft logs this when a write completes whose entries a later write already covered. With asynchronous storage writes that is

@@ -3,9 +3,9 @@ import { LateTimers } from './late-timers.ts'
 import { electionTicks, heartbeatTicks } from './raft-settings.ts'
 
 /** In an idle group a tick is this many times longer, which gives a heartbeat every 2 s. */
-export const restSlowdown = 10
+const restSlowdown = 10
 /** Ticks without work after which a leader lets its group idle. */
-export const quietTicks = 30
+const quietTicks = 30
 /** Lower than the leader's: a follower starts counting later, and its clock may be slower. */
 const followerQuietTicks = quietTicks / 2
 /** An idle follower wakes after this many missed heartbeats, and uses the normal election timeout again. */

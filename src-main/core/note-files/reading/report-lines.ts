@@ -33,7 +33,7 @@ export function displayPath(path: string): string {
 }
 
 /** How many names one line of a report lists. */
-export const listedNamesMax = 20
+const listedNamesMax = 20
 
 /** `“a”, “b” and 3 more`. */
 export function listed(names: readonly string[]): Text {

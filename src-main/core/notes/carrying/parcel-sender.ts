@@ -17,14 +17,14 @@ export const putRequest = 'parcels/put'
 
 /** One offer names at most this many parcels, and stops at about this much of their text, in UTF-16 units. */
 export const offerKeysMax = 1_000
-export const offerLengthMax = 1024 * 1024
+const offerLengthMax = 1024 * 1024
 /** Fits a frame, also if every unit must be escaped. */
 export const partLengthMax = 128 * 1024
 /** One parcel may bring a whole note as its base, and another as its change. */
 export const shipmentsLengthMax = 4 * mergedBodyBytesMax
-export const requestTimeoutMs = 20_000
+const requestTimeoutMs = 20_000
 /** The pause after a round in which the peer did not take everything. */
-export const retryMs = 500
+const retryMs = 500
 
 export interface SenderPorts {
   readonly clock: Clock

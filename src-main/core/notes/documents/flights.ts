@@ -2,7 +2,7 @@ import type { NoteId } from '../../../../src-shared/base/ids.ts'
 
 /** Limits of notes and bytes in flight, so that the link to the leader drops nothing. */
 export const flyingNotesMax = 256
-export const flyingBytesMax = 4 * 1024 * 1024
+const flyingBytesMax = 4 * 1024 * 1024
 
 /** Counts the proposed bytes that are not applied yet, by note. */
 export class Flights {

@@ -8,9 +8,9 @@ export const sleptMs = 1_000
 /** For this long after contact returns, incoming changes count as backlog. */
 export const catchingUpMs = 1_000
 /** Without a leader for this long, a device is cut off from its group. An election takes less. */
-export const cutOffMs = 3_000
+const cutOffMs = 3_000
 /** How many arrivals are remembered; older ones count as not live. */
-export const arrivalsMax = 4_096
+const arrivalsMax = 4_096
 
 interface Arrival {
   readonly noteId: NoteId

@@ -48,7 +48,7 @@ export interface OpenNote {
   stopBurst: (() => void) | null
 }
 
-export interface Made {
+interface Made {
   readonly seq: number
   readonly at: number
 }

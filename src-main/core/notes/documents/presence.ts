@@ -23,7 +23,7 @@ import {
   toCommitted,
   toScreen,
 } from '../../../logic/edits/cursors.ts'
-import { type Document } from '../../../logic/edits/document.ts'
+import type { Document } from '../../../logic/edits/document.ts'
 import { Coalesced } from '../../../logic/scheduling/coalesce.ts'
 import type { PeerReply, Peers } from '../../../network/transport/peer-requests.ts'
 

@@ -3,7 +3,7 @@ import type { NotesState } from '../../../logic/replicated/state.ts'
 import type { Outbox } from '../../../storage/outbox/outbox.ts'
 
 /** A scrub rewrites the whole outbox, so the deletions of this time share one. */
-export const scrubEveryMs = 2_000
+const scrubEveryMs = 2_000
 
 /** Takes text that was deleted for good out of the outbox [O5]. */
 export class Scrubber {

@@ -82,7 +82,7 @@ function serveArgs(options: ServeOptions): readonly string[] {
   ]
 }
 
-export function unitText(command: readonly string[]): string {
+function unitText(command: readonly string[]): string {
   return `[Unit]
 Description=Quire notes
 StartLimitIntervalSec=0

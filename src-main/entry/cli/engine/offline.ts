@@ -8,7 +8,7 @@ import { importInbox } from '../../serve/inbox.ts'
 import { openChannel } from '../../serve/private-channel.ts'
 import { exitOnSignal } from '../interruption.ts'
 
-export interface OfflineDevice {
+interface OfflineDevice {
   readonly address: ChannelAddress
   /** The group has no other member, so writes are committed at once. */
   readonly isAlone: boolean

@@ -54,7 +54,7 @@ const briefNotes = z.array(named('BriefNote', () => brief))
 const fileHits = z.array(named('FileHit', () => ({ path: string, page: int, excerpt: string })))
 
 /** How long a search with `files` waits for PDFs that are not read yet, in ms. */
-export const filesWaitMsDefault = 30_000
+const filesWaitMsDefault = 30_000
 
 export const searchOperations = [
   call('notes/search', search, async ({ files, ...request }, device) =>

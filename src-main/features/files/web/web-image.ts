@@ -21,7 +21,7 @@ import {
   systemTrust,
 } from './proxy.ts'
 
-export const webPictureBytesMax = 100 * 1024 * 1024
+const webPictureBytesMax = 100 * 1024 * 1024
 const redirectsMax = 5
 
 export interface WebImageOptions {

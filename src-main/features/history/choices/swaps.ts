@@ -26,7 +26,7 @@ export interface Swap {
 }
 
 /** A conflict's range in one of the texts of a merge. */
-export interface Part {
+interface Part {
   readonly whole: SplitText
   readonly range: Span
 }

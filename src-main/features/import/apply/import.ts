@@ -41,7 +41,7 @@ export interface UploadFrom {
 }
 
 /** How many of the latest imports can be undone. They are remembered until the device stops. */
-export const undoableImportsMax = 16
+const undoableImportsMax = 16
 
 /** Imports into whichever group this device is in. */
 export class Importing {

@@ -33,7 +33,7 @@ export interface WriterPorts extends NoteTexts {
 }
 
 /** Total time that an import waits for commits, in ms. Later writes are saved locally and replicated afterwards. */
-export const importWaitMs = 15_000
+const importWaitMs = 15_000
 
 export class NoteWriter {
   /** What was written so far, for undo. */

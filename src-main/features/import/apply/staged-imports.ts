@@ -56,7 +56,7 @@ interface Staged extends ImportControl {
 }
 
 /** Limit for the files that a window hands over at once. */
-export const stagedFilesMax = 500_000
+const stagedFilesMax = 500_000
 
 /** What windows have chosen to import. It waits in a scratch file while the user looks at the preview; each window has one. */
 export class StagedImports {

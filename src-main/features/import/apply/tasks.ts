@@ -1,5 +1,5 @@
 /** Files imported concurrently: enough to share fsyncs, few enough to fit in memory. */
-export const importConcurrencyMax = 256
+const importConcurrencyMax = 256
 
 /** Runs at most `importConcurrencyMax` tasks at once. */
 export class Tasks {

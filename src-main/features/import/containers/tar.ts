@@ -6,7 +6,7 @@ import { asDamage, Unreadable } from '../importer.ts'
 import { type ListedEntry, notAFile, storedEntry } from './listing.ts'
 import { type ByteRange, chunksOf } from './scratch.ts'
 
-export const cutOff = message(
+const cutOff = message(
   'import.archive-cut-off',
   'It is incomplete or damaged, so only the first part was imported. Export it again for the rest.',
 )

@@ -17,7 +17,7 @@ import { declaredEncoding } from '../text/html-note.ts'
 /** The texts of an element's descendants, by their names. */
 export type EnexFields = Map<string, string>
 
-export interface EnexResource {
+interface EnexResource {
   readonly fields: EnexFields
   /** MD5 in hex, by which the note refers to it. */
   readonly hash: string

@@ -21,7 +21,7 @@ export function dayOf(title: string): string | null {
 }
 
 /** The id as Markdown writes it after `^`. */
-export function blockId(id: string): string {
+function blockId(id: string): string {
   return id.replace(/[^a-zA-Z0-9-]/g, '-')
 }
 

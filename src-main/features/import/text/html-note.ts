@@ -54,7 +54,7 @@ export function* convertHtml(
 }
 
 /** Turns a `data:` address into an attachment, and returns the link to it. */
-export function* extractData(address: string, from: string): Generator<ImportItem, string> {
+function* extractData(address: string, from: string): Generator<ImportItem, string> {
   const comma = address.indexOf(',')
   const type = address.slice('data:'.length, comma)
   const data = percentDecoded(address.slice(comma + 1))

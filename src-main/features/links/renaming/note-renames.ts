@@ -6,7 +6,7 @@ import { message } from '../../../../src-shared/i18n/message.ts'
 import type { Renamed } from '../../../../src-shared/ipc/links.ts'
 import { type NotePath, namesOf } from '../../../../src-shared/links/note-names.ts'
 import { validateTitle } from '../../../../src-shared/notes/replicated/command-check.ts'
-import { type NameRequest } from '../../../core/link-index/name-changes.ts'
+import type { NameRequest } from '../../../core/link-index/name-changes.ts'
 import { doesNotFit } from '../../../core/notes/writes/metadata-edit.ts'
 import { type ApiError, noSuchNote, notNow } from '../../../core/requests/errors.ts'
 import {

@@ -15,7 +15,7 @@ import {
 } from '../../../storage/disk/durable.ts'
 import type { RenamePlan } from './rename-plan.ts'
 
-export const renamesDir = 'renames'
+const renamesDir = 'renames'
 /** Version 1 had no tags. */
 const version = 2
 

@@ -94,7 +94,7 @@ interface Step {
 }
 
 /** A larger move records the new path only where it is taken: each record is one more command. */
-export const recordedMovesMax = 20
+const recordedMovesMax = 20
 
 /** The index must be current. `undo` holds the requests that reverse the plan. */
 export async function planRename(

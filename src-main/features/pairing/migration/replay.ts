@@ -36,7 +36,7 @@ export interface CommonVersion {
 }
 
 /** Each comparison rebuilds two texts. Versions with equal times nearly always have equal texts. */
-export const comparisonsMax = 32
+const comparisonsMax = 32
 
 /** Compares times and texts, because the numbers and authors of replayed versions differ between groups. */
 export function commonVersion(

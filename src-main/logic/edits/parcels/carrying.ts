@@ -169,7 +169,7 @@ export function withProposal(document: Document): Document {
   return replayAll(document)
 }
 
-export function withoutApplied(
+function withoutApplied(
   list: ParcelList,
   note: Note,
   stamps: readonly Stamp[],

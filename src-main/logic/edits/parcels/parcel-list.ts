@@ -63,7 +63,7 @@ function repacked(start: string, items: Iterable<Unpacked>): Parcel[] {
 }
 
 /** The list from its parcel `at` on. */
-export function listFrom(list: ParcelList, at: number): ParcelList {
+function listFrom(list: ParcelList, at: number): ParcelList {
   return { start: textAfterParcels(list, at), parcels: list.parcels.slice(at) }
 }
 

@@ -149,7 +149,7 @@ function newRun(note: Note, { rev }: Parcel, base: string): RunMerge {
 }
 
 /** How many earlier revisions are merged with a run, to find one that its conflict can be shown from. */
-export const originTriesMax = 8
+const originTriesMax = 8
 
 /**
  * A review needs a committed text that both sides started from. A run that was typed on pending edits has none, so the newest

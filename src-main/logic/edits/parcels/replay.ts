@@ -17,7 +17,7 @@ import { textAfterParcels } from './parcel-list.ts'
 import { runEnd } from './runs.ts'
 
 /** Parcels that arrive are nearly always ordered among the last few runs. */
-export const checkpointsMax = 8
+const checkpointsMax = 8
 
 const noSpans: readonly Span[] = []
 

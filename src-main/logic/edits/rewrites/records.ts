@@ -21,7 +21,7 @@ const prefix = 'rewrites'
 const record = new RegExp(`([0-9a-f]{${markLength}})([0-9a-f]{${markLength}})`, 'g')
 
 /** A hash, so that no text outlives the versions that held it. */
-export function markOf(source: string): string {
+function markOf(source: string): string {
   return textHash(folded(source)).slice(0, markLength)
 }
 

@@ -18,7 +18,7 @@ export interface RenameDevice extends DeviceCommandHeader {
 }
 
 /** Announces the command format version that its proposer reads. A newer format is not used until every member reads it. */
-export interface DeviceReads extends DeviceCommandHeader {
+interface DeviceReads extends DeviceCommandHeader {
   readonly kind: 'device.reads'
   readonly reads: number
 }

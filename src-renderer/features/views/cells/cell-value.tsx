@@ -141,7 +141,7 @@ interface NoteLinkProps {
   readonly isMissing?: boolean
 }
 
-export function NoteLink({ label, written, target, from, isMissing = false }: NoteLinkProps) {
+function NoteLink({ label, written, target, from, isMissing = false }: NoteLinkProps) {
   const { follow } = useCellPorts()
   return (
     <Link

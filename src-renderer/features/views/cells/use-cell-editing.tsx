@@ -17,7 +17,7 @@ import {
   type Write,
 } from './cell-writes.ts'
 
-export interface EditorPlace extends Pick<Editing, 'within' | 'anchor' | 'paste'> {
+interface EditorPlace extends Pick<Editing, 'within' | 'anchor' | 'paste'> {
   /** Called when the editor has gone. */
   left(leaving: Leaving): void
 }

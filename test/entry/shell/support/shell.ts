@@ -16,7 +16,7 @@ export interface SeenQuestion {
 }
 
 /** What `probe.cjs` gives to a function that runs in the main process. */
-export interface Tools {
+interface Tools {
   readonly electron: typeof Electron
   readonly app: Electron.App
   readonly seen: {
