@@ -1,8 +1,10 @@
+import { execFileSync } from 'node:child_process'
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import AxeBuilder from '@axe-core/playwright'
 import { chromium, type Page } from '@playwright/test'
+import { type Picture, pictures } from './manual-pictures.ts'
 import { reveal, type State } from './state-actions.ts'
 import { states } from './states.ts'
 import { buildWindow } from './support/build.ts'
@@ -12,20 +14,24 @@ import { TestDevice } from './support/test-device.ts'
 /**
  * Photographs every designed state in three sizes, light and dark, and asks axe about each.
  * `tsx test/e2e/screenshots.ts [name, or beginning* …]`
+ * With `--manual`, it takes the pictures in docs/ instead, which needs ImageMagick.
  */
 
-const folder = join(fileURLToPath(new URL('../..', import.meta.url)), 'screenshots')
+const root = fileURLToPath(new URL('../..', import.meta.url))
+const folder = join(root, 'screenshots')
 /** From the narrowest on, where each pane is gone to by itself. */
 const sizes = [
   { width: 420, height: 800 },
   { width: 900, height: 700 },
   { width: 1440, height: 900 },
 ]
+const manualSize = { width: 1200, height: 760 }
 
 const everyRule = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice']
 
-const requested = process.argv.slice(2)
-const chosen = states.filter(
+const isForManual = process.argv.includes('--manual')
+const requested = process.argv.slice(2).filter((word) => word !== '--manual')
+const chosen = (isForManual ? pictures : states).filter(
   ({ name }) =>
     requested.length === 0 ||
     requested.some((part) =>
@@ -38,6 +44,10 @@ await mkdir(folder, { recursive: true })
 buildWindow()
 const browser = await chromium.launch({ executablePath: findTestBrowser(), args: ['--no-sandbox'] })
 for (const state of chosen) {
+  if (isForManual) {
+    await illustrate(state)
+    continue
+  }
   const rounds = state.isBrief === true ? sizes.map((size) => [size]) : [sizes]
   for (const round of rounds) violations += await photograph(state, round)
 }
@@ -90,6 +100,23 @@ async function photograph(state: State, round: typeof sizes): Promise<number> {
   await context.close()
   await device.close()
   return complaints.length
+}
+
+async function illustrate(picture: Picture): Promise<void> {
+  const device = await TestDevice.start()
+  const page = await browser.newPage({ viewport: manualSize, locale: 'en-US' })
+  try {
+    await prepare(device, picture)
+    await show(page, device, picture)
+    const subject = picture.part === undefined ? page : page.locator(picture.part)
+    const input = await subject.screenshot({ animations: 'disabled' })
+    // A palette of 256 colors makes the file much smaller.
+    const file = join(root, 'docs', `${picture.name}.png`)
+    execFileSync('convert', ['-', '-strip', '+dither', '-colors', '256', `PNG8:${file}`], { input })
+  } finally {
+    await page.close()
+    await device.close()
+  }
 }
 
 async function prepare(device: TestDevice, state: State): Promise<void> {
