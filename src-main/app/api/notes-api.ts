@@ -2,6 +2,7 @@ import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import { fitsInBytes } from '../../../src-shared/base/utf8.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
 import type {
   FirstRow,
   NewNote,
@@ -9,14 +10,21 @@ import type {
   NoteSummary,
   SearchResult,
 } from '../../../src-shared/ipc/contract.ts'
+import { bulkConfirmMin } from '../../../src-shared/ipc/contract.ts'
 import { toStoredFields } from '../../../src-shared/notes/fields.ts'
 import { bodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import type { ListNotes, NoteDetail, NotePage } from '../../core/notes/reading/note-list.ts'
 import { tooLarge } from '../../core/notes/writes/based-edit.ts'
 import { withPropertyTags } from '../../core/notes/writes/tag-edits.ts'
-import type { EditNote, PutText, Written } from '../../core/notes/writes/write-requests.ts'
+import type { TextMerge } from '../../core/notes/writes/text-edits.ts'
+import type {
+  ChangeText,
+  EditNote,
+  PutText,
+  Written,
+} from '../../core/notes/writes/write-requests.ts'
 import type { Writes } from '../../core/notes/writes/writes.ts'
-import { type ApiError, noSuchNote, type Result } from '../../core/requests/errors.ts'
+import { type ApiError, failWith, noSuchNote, type Result } from '../../core/requests/errors.ts'
 import type { Wait } from '../../core/requests/wait.ts'
 import type { SearchRequest } from '../../core/search/search.ts'
 import { type SuggestionRequest, suggest } from '../../core/search/suggestion.ts'
@@ -24,19 +32,25 @@ import type { FileApi } from '../../features/files/file-api.ts'
 import { namesTag, withInlineTags } from '../../features/links/inline-tags.ts'
 import { movesAmong, withLinksRepaired } from '../../features/links/renaming/moving.ts'
 import { sortedTags } from '../../logic/replicated/apply.ts'
-import { type EditingMember, loadText } from './notes-member.ts'
+import { loadText, type NotesMember } from './notes-member.ts'
 
 /** How long a linearizable read waits for a majority, in ticks of 100 ms. */
 const readTicks = 30
 
 export interface NotesPorts {
   readonly clock: Clock
-  member(): Promise<EditingMember>
+  member(): Promise<NotesMember>
   readonly files: FileApi
   isStarting(): boolean
 }
 
 type Writing = Result<Written>
+type Mark = 'trash' | 'restore' | 'purge'
+
+interface Selection {
+  readonly ids: readonly NoteId[]
+  readonly confirmed?: boolean | undefined
+}
 
 /** The API for reading and writing current notes. */
 export class NotesApi {
@@ -165,6 +179,34 @@ export class NotesApi {
     }
     const written = await withLinksRepaired(member.links, movesAmong(member.links, edits), write)
     return error === undefined ? written : fail(error)
+  }
+
+  async changeText(id: NoteId, request: ChangeText, wait: Wait): Writing {
+    return (await this.#writes()).changeText(id, request, wait)
+  }
+
+  async mergeText(id: NoteId, merge: TextMerge, wait: Wait): Writing {
+    return (await this.#writes()).mergeText(id, merge, wait)
+  }
+
+  async mark(kind: Mark, id: NoteId, wait: Wait): Writing {
+    return (await this.#writes()).editMetadata(id, { kind }, wait)
+  }
+
+  /** Tries every note, and returns the first error. Deleting many needs `confirmed`: the window has asked the user. */
+  async markAll(kind: Mark, { ids, confirmed }: Selection): Result<unknown> {
+    if (kind !== 'restore' && ids.length > bulkConfirmMin && confirmed !== true) {
+      return failWith(
+        'not-now',
+        message(
+          'note.confirm-many',
+          'Confirm that you want to delete {notes, plural, one {# note} other {# notes}}.',
+          { notes: ids.length },
+        ),
+      )
+    }
+    const results = await Promise.all(ids.map((id) => this.mark(kind, id, { ms: 0 })))
+    return results.find((result) => !result.ok) ?? ok(null)
   }
 
   /** A write that moves the note to another notebook repairs the links that this breaks. */

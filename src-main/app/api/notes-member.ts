@@ -10,8 +10,8 @@ import type { StateMachine } from '../../core/state/machine.ts'
 import type { TextEviction } from '../../core/state/text-eviction.ts'
 import type { Links } from '../../features/links/links.ts'
 
-/** What editing needs of the current membership. */
-export interface EditingMember {
+/** What the APIs for notes and windows need of the current membership. */
+export interface NotesMember {
   readonly self: Pick<LocalMember, 'writeBlocker'>
   readonly machine: Pick<StateMachine, 'state'>
   readonly replica: Pick<Replica, 'read'>
@@ -24,7 +24,7 @@ export interface EditingMember {
 }
 
 /** Loads a note's text. Returns null synchronously if it is already in memory. */
-export function loadText(member: EditingMember, id: NoteId): Promise<ApiError | null> | null {
+export function loadText(member: NotesMember, id: NoteId): Promise<ApiError | null> | null {
   const load = (requested: NoteId) => member.texts.load(requested)
   return ensureLoaded({ load, writeBlocker: () => member.self.writeBlocker() }, id)
 }

@@ -8,7 +8,7 @@ import { tooLarge } from '../../core/notes/writes/based-edit.ts'
 import { droppedTags, withoutDroppedTags } from '../../core/notes/writes/tag-edits.ts'
 import { type ApiError, failWith, noSuchNote, type Result } from '../../core/requests/errors.ts'
 import { validationMessage } from '../../core/requests/validation-message.ts'
-import { type EditingMember, loadText } from './notes-member.ts'
+import { loadText, type NotesMember } from './notes-member.ts'
 
 /** The window's steps are based on an older version: it must first apply the steps that it missed. */
 export interface Behind {
@@ -17,9 +17,9 @@ export interface Behind {
 }
 
 export interface WindowsApiPorts {
-  member(): Promise<EditingMember>
+  member(): Promise<NotesMember>
   /** The membership as it is, without waiting. */
-  current(): EditingMember
+  current(): NotesMember
   /** Identifies this run of the process: a window's document versions are valid for one run only. */
   readonly epoch: string
   isPresenceOn(): boolean
@@ -131,7 +131,7 @@ export class WindowsApi {
   }
 }
 
-function waitUntilDurable(member: EditingMember, id: NoteId): Result<null> {
+function waitUntilDurable(member: NotesMember, id: NoteId): Result<null> {
   return member.documents.whenDurable(id).then(
     () => ok(null),
     () => fail(member.self.writeBlocker() ?? openAgain),

@@ -70,8 +70,8 @@ export interface WindowCall {
   readonly input: z.ZodType
   /** True: the response is an `Outcome`, also for a malformed request. False: a malformed request is a bug in the window. */
   readonly mayFail: boolean
-  /** The window gets null in place of the value. */
-  readonly hidesValue: boolean
+  /** What the window gets of a successful `Outcome`'s value; absent: all of it. */
+  readonly toWindow?: (value: never) => unknown
   readonly run: Handler<never, unknown>
 }
 
@@ -151,7 +151,7 @@ export function call<const Name extends string, Input extends z.ZodType, Result>
   run: Handler<z.output<Input>, Result>,
   // biome-ignore lint/suspicious/noConfusingVoidType: matches a handler that returns nothing
 ): CallRow<Name, Input, [Result] extends [void] ? null : Result> & Routable<Input, Result> {
-  return row({ name, input, run, mayFail: false, hidesValue: false })
+  return row({ name, input, run, mayFail: false })
 }
 
 /** A window call that responds with an `Outcome`. On a route, its error becomes a problem document. */
@@ -160,16 +160,17 @@ export function fallible<const Name extends string, Input extends z.ZodType, Val
   input: Input,
   run: Handler<z.output<Input>, Outcome<Value, Failure>>,
 ): CallRow<Name, Input, Outcome<Value, Failure>> & Routable<Input, Value> {
-  return row({ name, input, run, mayFail: true, hidesValue: false })
+  return row({ name, input, run, mayFail: true })
 }
 
-/** Like `fallible`, but the window learns only whether it succeeded. */
-export function write<const Name extends string, Input extends z.ZodType, Value>(
+/** Like `fallible`, but the window learns only whether it succeeded, or what `toWindow` picks. A route gets the whole value. */
+export function write<const Name extends string, Input extends z.ZodType, Value, Picked = null>(
   name: Name,
   input: Input,
   run: Handler<z.output<Input>, Outcome<Value, ApiError>>,
-): CallRow<Name, Input, Outcome<null, ApiError>> & Routable<Input, Value> {
-  return row({ name, input, run, mayFail: true, hidesValue: true })
+  toWindow?: (value: Value) => Picked,
+): CallRow<Name, Input, Outcome<NoInfer<Picked>, ApiError>> & Routable<Input, Value> {
+  return row({ name, input, run, mayFail: true, toWindow: toWindow ?? (() => null) })
 }
 
 /** A route without a window call. The handler returns the response, or an `Outcome` of it. */

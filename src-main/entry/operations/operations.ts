@@ -3,13 +3,13 @@ import { activityOperations } from './tables/activity.ts'
 import { backupOperations } from './tables/backups.ts'
 import { dailyOperations } from './tables/daily.ts'
 import { deviceOperations } from './tables/devices.ts'
-import { editingOperations } from './tables/editing.ts'
 import { fileOperations } from './tables/files.ts'
 import { historyOperations } from './tables/history.ts'
 import { historySearchOperations } from './tables/history-search.ts'
 import { importOperations } from './tables/imports.ts'
 import { linkOperations } from './tables/links.ts'
 import { noteOperations } from './tables/notes.ts'
+import { openNoteOperations } from './tables/open-notes.ts'
 import { pairingOperations } from './tables/pairing.ts'
 import { propertyOperations } from './tables/properties.ts'
 import { searchOperations } from './tables/search.ts'
@@ -18,7 +18,7 @@ import { viewOperations } from './tables/views.ts'
 
 export const operations = [
   ...noteOperations,
-  ...editingOperations,
+  ...openNoteOperations,
   ...propertyOperations,
   ...searchOperations,
   ...linkOperations,

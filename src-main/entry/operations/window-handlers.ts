@@ -29,7 +29,7 @@ export type Handlers = {
 /** One handler per call: validates the request, then runs the operation. */
 export function handlers(device: Device): Handlers {
   const handler =
-    ({ name, input, mayFail, hidesValue, run }: WindowCall) =>
+    ({ name, input, mayFail, toWindow, run }: WindowCall) =>
     async (request: unknown, window: WindowId): Promise<unknown> => {
       const opening = early.has(name) ? null : device.whenOpen()
       if (opening !== null) await opening
@@ -40,7 +40,9 @@ export function handlers(device: Device): Handlers {
         throw new MalformedRequest(`${name}: ${message}`)
       }
       const result = await run(parsed.data as never, device, { window, wait: { ms: 0 } })
-      return hidesValue && (result as Outcome<unknown, unknown>).ok ? ok(null) : (result ?? null)
+      if (toWindow === undefined) return result ?? null
+      const outcome = result as Outcome<never, unknown>
+      return outcome.ok ? ok(toWindow(outcome.value)) : outcome
     }
   return Object.fromEntries(calls.map((call) => [call.name, handler(call)])) as Handlers
 }

@@ -1,14 +1,8 @@
 /** Listing, reading and writing notes, and renaming notebooks and tags. */
 
 import { z } from 'zod'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { ok } from '../../../../src-shared/base/outcome.ts'
-import { message } from '../../../../src-shared/i18n/message.ts'
-import {
-  bulkConfirmMin,
-  type NoteSummary,
-  summariesPerRequestMax,
-} from '../../../../src-shared/ipc/contract.ts'
+import { type NoteSummary, summariesPerRequestMax } from '../../../../src-shared/ipc/contract.ts'
 import type { FileInfo } from '../../../../src-shared/ipc/files.ts'
 import {
   newNote,
@@ -34,12 +28,9 @@ import {
   mergedBodyBytesMax,
   notebookLengthMax,
 } from '../../../../src-shared/notes/replicated/limits.ts'
-import type { Device } from '../../../app/device/open-device.ts'
 import { listLimitDefault, listLimitMax } from '../../../core/notes/reading/note-list.ts'
 import type { EditNote } from '../../../core/notes/writes/write-requests.ts'
-import { failWith, type Result } from '../../../core/requests/errors.ts'
-import type { Wait } from '../../../core/requests/wait.ts'
-import { call, fallible, nothing, route, write } from '../operation.ts'
+import { call, nothing, route, write } from '../operation.ts'
 import { flag, integer, note, noteWrite, oneOf, text, wait } from '../parameters.ts'
 import { file, isPending, oneNote, publicFile, saved, written } from '../shared-schemas.ts'
 
@@ -80,10 +71,6 @@ const wholeNote = named('Note', () => ({
   draft: string.optional(),
   pending: int.optional(),
 }))
-
-const writesOf = async (device: Device) => (await device.member()).writes()
-const mark = async (device: Device, id: NoteId, kind: 'trash' | 'restore' | 'purge', wait: Wait) =>
-  (await writesOf(device)).editMetadata(id, { kind }, wait)
 
 /** In the window, only a new title counts as an edit. Tags do not, unlike in the API. */
 function organizing<Edit extends EditNote>(edit: Edit): Edit {
@@ -128,16 +115,18 @@ export const noteOperations = [
     },
   }),
 
-  fallible('notes/create', newNote, async (request, { notes }, { wait }) => {
-    const created = await notes.create(request, wait)
-    return created.ok ? ok({ id: created.value.id }) : created
-  }),
-  route('POST /v1/notes', 'Create a note', {
+  write(
+    'notes/create',
+    newNote,
+    (note, { notes }, { wait }) => notes.create(note, wait),
+    ({ id }) => ({ id }),
+  ).route('POST /v1/notes', 'Create a note', {
     params: { wait },
-    body: newNote.extend({ body: body.optional(), title }),
+    body: newNote.extend({
+      body: body.optional(),
+      title: title.transform((title) => title ?? undefined).optional(),
+    }),
     ...written,
-    run: ({ title, ...note }, { notes }, { wait }) =>
-      notes.create({ ...note, title: title ?? undefined }, wait),
     isCreated: (write) => write.state === 'applied' && !write.isRepeat,
   }),
   route('PUT /v1/notes/{id}', 'Replace the text of a note', {
@@ -157,18 +146,17 @@ export const noteOperations = [
     params: noteWrite,
     body: z.strictObject({ base: string, body: string }),
     ...written,
-    run: async ({ id, ...merge }, device, { wait }) =>
-      (await writesOf(device)).mergeText(id, merge, wait),
+    run: ({ id, ...merge }, { notes }, { wait }) => notes.mergeText(id, merge, wait),
   }),
   route('PATCH /v1/notes/{id}', 'Apply a change set to a note, or set its fields', {
     params: noteWrite,
     body: patch,
     documentedBody: z.union([textChange, fieldChange]),
     ...written,
-    run: async ({ id, ...edit }, device, { wait }) =>
+    run: ({ id, ...edit }, { notes }, { wait }) =>
       'changes' in edit
-        ? (await writesOf(device)).changeText(id, edit, wait)
-        : device.notes.edit(id, { ...edit, isPatch: true }, wait),
+        ? notes.changeText(id, edit, wait)
+        : notes.edit(id, { ...edit, isPatch: true }, wait),
   }),
   write('notes/edit', noteEdit, ({ id, ...edit }, { notes }, { wait }) =>
     notes.edit(id, organizing(edit), wait),
@@ -178,24 +166,19 @@ export const noteOperations = [
     notes.editAll(edits.map(organizing)),
   ),
 
-  write('notes/trash', deletion, (request, device, { wait }) =>
-    deleteEach(request, (id) => mark(device, id, 'trash', wait)),
-  ),
-  write('notes/purge', deletion, (request, device, { wait }) =>
-    deleteEach(request, (id) => mark(device, id, 'purge', wait)),
-  ),
+  // A window names several notes at once, and a route one.
+  write('notes/trash', deletion, (request, { notes }) => notes.markAll('trash', request)),
+  write('notes/purge', deletion, (request, { notes }) => notes.markAll('purge', request)),
+  write('notes/restore', noteIds, (request, { notes }) => notes.markAll('restore', request)),
   route('DELETE /v1/notes/{id}', 'Move a note to the trash, or delete it permanently', {
     params: { ...noteWrite, purge: flag },
     ...written,
-    run: ({ id, purge }, device, { wait }) => mark(device, id, purge ? 'purge' : 'trash', wait),
+    run: ({ id, purge }, { notes }, { wait }) => notes.mark(purge ? 'purge' : 'trash', id, wait),
   }),
-  write('notes/restore', noteIds, ({ ids }, device, { wait }) =>
-    each(ids, (id) => mark(device, id, 'restore', wait)),
-  ),
   route('POST /v1/notes/{id}/restore', 'Restore a note from the trash', {
     params: noteWrite,
     ...written,
-    run: ({ id }, device, { wait }) => mark(device, id, 'restore', wait),
+    run: ({ id }, { notes }, { wait }) => notes.mark('restore', id, wait),
   }),
 
   // Renames a notebook or a tag, and those nested in it, also in notes that arrive later.
@@ -236,28 +219,4 @@ function renameRoute<What extends 'notebook' | 'tag'>(what: What) {
 
 function listed(note: NoteSummary, files: readonly FileInfo[]) {
   return { ...note, inlineTags: note.inlineTags ?? [], files: files.map(publicFile) }
-}
-
-type Write = (id: NoteId) => Result<unknown>
-
-/** Tries all writes, and returns the first error. */
-async function each(ids: readonly NoteId[], write: Write): Result<unknown> {
-  const results = await Promise.all(ids.map(write))
-  return results.find((result) => !result.ok) ?? ok(null)
-}
-
-/** Like `each`, but many notes need `confirmed`: the window has asked the user. */
-async function deleteEach(
-  { ids, confirmed }: z.output<typeof deletion>,
-  write: Write,
-): Result<unknown> {
-  if (ids.length <= bulkConfirmMin || confirmed === true) return each(ids, write)
-  return failWith(
-    'not-now',
-    message(
-      'note.confirm-many',
-      'Confirm that you want to delete {notes, plural, one {# note} other {# notes}}.',
-      { notes: ids.length },
-    ),
-  )
 }

@@ -19,7 +19,7 @@ const steps = noteAt.extend({ steps: z.array(step).max(stepsPerPushMax) })
 const offset = int.min(0).max(mergedBodyBytesMax)
 const cursors = z.array(z.strictObject({ anchor: offset, head: offset })).max(cursorsPerReportMax)
 
-export const editingOperations = [
+export const openNoteOperations = [
   fallible('notes/open', oneNote, ({ id }, { windows }, { window }) => windows.open(id, window)),
   call('notes/close', oneNote, ({ id }, { windows }, { window }) => windows.close(id, window)),
   // Takes steps made at `version` and answers when they are durable; the window keeps them until then.
