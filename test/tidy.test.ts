@@ -639,6 +639,13 @@ test('the layers of src-main lie group upon group, so no group imports from a hi
   expect(order.filter((group, index) => group !== order[index - 1])).toEqual(groups)
 })
 
+test('the architecture page lists every module', () => {
+  const page = read('docs/architecture.md')
+  const modules = new Set(sources.filter((file) => !lies(file, 'src-renderer')).map(moduleOf))
+  const links = (module: string) => new RegExp(`\\]\\(\\.\\./${module}(/README\\.md)?\\)`)
+  expect([...modules].filter((module) => !links(module).test(page))).toEqual([])
+})
+
 test('every import of a file of ours names its ending and exists', () => {
   const broken: string[] = []
   for (const file of tracked) {

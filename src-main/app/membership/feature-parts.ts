@@ -14,12 +14,12 @@ import { PdfTexts } from '../../features/pdf-text/pdf-texts.ts'
 import { BaseRenames } from '../../features/views/base-renames.ts'
 import { lazyViews } from '../../features/views/load-views.ts'
 import { carriedOf } from '../api/status/sharing.ts'
-import { catchUpTicks, type EditingParts } from './editing-parts.ts'
+import { catchUpTicks, type NoteParts } from './note-parts.ts'
 
 /** What is built on the notes: the list and search, versions, attachments and links. */
 export type FeatureParts = Readonly<ReturnType<typeof createFeatureParts>>
 
-export function createFeatureParts(parts: EditingParts) {
+export function createFeatureParts(parts: NoteParts) {
   const { machine, documents, texts, history, replication, peers, roster, byIndex } = parts
   const { disk, clock, log, offload, events } = parts.options
   const fetcher = new HistoryFetcher({ history, clock, log, peers })
@@ -129,7 +129,7 @@ export function createFeatureParts(parts: EditingParts) {
   }
 }
 
-function createConfirmedMemory(parts: EditingParts, { holders }: Attachments): ConfirmedMemory {
+function createConfirmedMemory(parts: NoteParts, { holders }: Attachments): ConfirmedMemory {
   const { selfId, replication, files, machine, roster, network } = parts
   return new ConfirmedMemory({
     selfId,
@@ -145,7 +145,7 @@ function createConfirmedMemory(parts: EditingParts, { holders }: Attachments): C
   })
 }
 
-function createAttachments(parts: EditingParts, changed: () => void): Attachments {
+function createAttachments(parts: NoteParts, changed: () => void): Attachments {
   const { options, machine, self, selfId, conditions, peers, replica } = parts
   const { disk, contents, clock, log, events } = options
   const attachments: Attachments = new Attachments({

@@ -15,7 +15,7 @@ import type { HashesVerdict } from '../../core/state/state-hashes.ts'
 import { StateRepair } from '../../core/state/state-repair.ts'
 import { voterLimitOf } from '../../logic/replicated/members/table.ts'
 import { quarantineNotes } from '../doctor/quarantine-notes.ts'
-import type { EditingParts } from './editing-parts.ts'
+import type { NoteParts } from './note-parts.ts'
 
 /** The parts that change who is in the group, and that check this member's state against the others'. */
 export type GroupParts = Readonly<ReturnType<typeof createGroupParts>>
@@ -29,7 +29,7 @@ export interface GroupListeners {
   halt(error: unknown): void
 }
 
-export function createGroupParts(parts: EditingParts, listeners: GroupListeners) {
+export function createGroupParts(parts: NoteParts, listeners: GroupListeners) {
   const { options, files, machine, self, selfId, conditions } = parts
   const { roster, replica, network, peers, replication } = parts
   const { clock, log, events } = options

@@ -2,13 +2,13 @@ import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { isDifference } from '../../core/cluster/failure.ts'
 import { electionTicks } from '../../core/cluster/timing/raft-settings.ts'
 import type { HashesVerdict } from '../../core/state/state-hashes.ts'
-import type { EditingParts } from './editing-parts.ts'
 import type { GroupParts } from './group-parts.ts'
+import type { NoteParts } from './note-parts.ts'
 
 /** How long a leader that closes waits for its successor. */
 const handOverMs = 1_000
 
-type Parts = EditingParts & Pick<GroupParts, 'comparison'>
+type Parts = NoteParts & Pick<GroupParts, 'comparison'>
 
 /** Follows who leads the group, and decides whether this member may propose its edits. */
 export class Leadership {

@@ -13,7 +13,6 @@ import type { NetworkEvents } from '../../network/transport/network.ts'
 import { createReports, type Reports } from '../api/status/status.ts'
 import { type Core, createCore } from './core.ts'
 import { derivedViews } from './derived-views.ts'
-import { createEditingParts, type EditingParts } from './editing-parts.ts'
 import { createFeatureParts, type FeatureParts } from './feature-parts.ts'
 import { createGroupParts, type GroupParts } from './group-parts.ts'
 import { Leadership } from './leadership.ts'
@@ -21,6 +20,7 @@ import { Lifecycle } from './lifecycle.ts'
 import { machineEvents } from './machine-events.ts'
 import type { MemberOptions } from './membership-options.ts'
 import { networkEvents } from './network-events.ts'
+import { createNoteParts, type NoteParts } from './note-parts.ts'
 import { createReplicationParts, type ReplicationParts, type Ticks } from './replication-parts.ts'
 import { createTicks } from './ticks.ts'
 
@@ -29,7 +29,7 @@ export interface Membership
   extends Pick<Core, 'selfId' | 'identity' | 'self' | 'machine' | 'files' | 'history' | 'notices'>,
     Pick<Core, 'clock' | 'offload' | 'conditions'>,
     Pick<ReplicationParts, 'replica' | 'roster' | 'network' | 'replication' | 'isAlone'>,
-    Omit<EditingParts, keyof ReplicationParts>,
+    Omit<NoteParts, keyof ReplicationParts>,
     Pick<FeatureParts, 'view' | 'links' | 'views' | 'attachments' | 'historyView' | 'fetcher'>,
     Pick<FeatureParts, 'pdfs' | 'deletedSearches' | 'derived' | 'baseRenames' | 'allRenames'>,
     Pick<GroupParts, 'group' | 'memberAddresses' | 'outdatedMembers' | 'arrivals'> {
@@ -87,7 +87,7 @@ function assemble(options: MemberOptions, { machine, files, raw }: MemberParts):
     transferLeadership: () => void leadership.handOverLate(),
     changed: () => leadership.check(),
   })
-  const editing = createEditingParts(replication, {
+  const editing = createNoteParts(replication, {
     halt,
     edited: (id) => views.changed(id, 'pending'),
     amend: (before, after, at) => withFormerName(features.links, before, after, at),

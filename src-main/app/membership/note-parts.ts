@@ -20,7 +20,7 @@ import { currentMembers, isTombstoned } from '../../logic/replicated/members/tab
 import type { ReplicationParts } from './replication-parts.ts'
 
 /** The parts that hold this device's edits, and propose them to the group. */
-export type EditingParts = Readonly<ReturnType<typeof createEditingParts>>
+export type NoteParts = Readonly<ReturnType<typeof createNoteParts>>
 
 /** None is called before the membership is complete. */
 export interface EditingListeners
@@ -34,7 +34,7 @@ export interface EditingListeners
 /** How long one attempt to catch up waits for a majority, in ticks. */
 export const catchUpTicks = 30
 
-export function createEditingParts(
+export function createNoteParts(
   parts: ReplicationParts,
   { edited, halt, history, ...hooks }: EditingListeners,
 ) {
