@@ -7,13 +7,14 @@ import { type DeviceHost, here } from '../../support/headless-device.ts'
 import { releaseProgram } from '../../support/releases.ts'
 import { rounded, statsOf } from '../editing/stats.ts'
 
-/** `NAME… [--against COMMIT|DIR] [--turns N] [--notes N,N]` */
+/** `NAME… [--against COMMIT|DIR] [--turns N] [--notes N,N] [--part NAME]` */
 export const commandLine = parseArgs({
   allowPositionals: true,
   options: {
     against: { type: 'string' },
     turns: { type: 'string', default: '5' },
     notes: { type: 'string' },
+    part: { type: 'string' },
   },
 })
 
@@ -49,6 +50,19 @@ export function noteCounts(usual: readonly number[]): readonly number[] {
 export function builds(): Named<DeviceHost> {
   if (program === null) return { quire: here }
   return { quire: here, against: { ...here, spawn: (_program, args) => here.spawn(program, args) } }
+}
+
+/** The folders of the same builds. */
+export function projects(): Named<string> {
+  const quire = resolve(import.meta.dirname, '../../..')
+  return program === null ? { quire } : { quire, against: resolve(program, '../..') }
+}
+
+/** The part that `--part` names, or else all. */
+export function chosenParts<T>(parts: Named<T>): readonly T[] {
+  const { part } = commandLine.values
+  if (part === undefined) return Object.values(parts)
+  return [parts[part] ?? usageError(`--part takes one of: ${Object.keys(parts).join(', ')}`)]
 }
 
 /** One after the other. */

@@ -1,0 +1,47 @@
+/** Loaded into Electron's main process before the app (`electron -r`). Prints what it sees as JSON lines, for `measured-app.ts`. */
+const { writeSync } = require('node:fs')
+const { join } = require('node:path')
+const { app } = require('electron')
+
+// The app expects its folder as the first argument.
+process.argv.splice(1, 2)
+
+const sampleMs = 4
+const blockMsMin = 10
+
+function report(name, fields = {}) {
+  writeSync(1, `${JSON.stringify({ name, at: Date.now(), ...fields })}\n`)
+}
+
+function threadMs() {
+  const { user, system } = process.threadCpuUsage()
+  return (user + system) / 1_000
+}
+
+report('entered')
+app.once('ready', () => report('ready'))
+app.once('session-created', (session) =>
+  session.registerPreloadScript({ type: 'frame', filePath: join(__dirname, 'page-probe.cjs') }),
+)
+app.once('browser-window-created', (_event, window) => {
+  report('window')
+  const { webContents } = window
+  const shown = new Promise((resolve) => {
+    setImmediate(() => window.isVisible() && resolve())
+    window.once('show', resolve)
+  }).then(() => report('shown'))
+  webContents.ipc.on('bench', async (_message, name, fields) => {
+    report(name, fields)
+    if (name !== 'editor') return
+    await shown
+    webContents.sendInputEvent({ type: 'char', keyCode: '§' })
+  })
+})
+
+// A block is the processor time that the thread has used between two turns of this timer. It includes Chromium's own work.
+let usedMs = threadMs()
+setInterval(() => {
+  const cpuMs = threadMs() - usedMs
+  usedMs += cpuMs
+  if (cpuMs >= blockMsMin) report('block', { cpuMs })
+}, sampleMs).unref()
