@@ -219,7 +219,7 @@ const rules: Readonly<Record<string, Rule>> = {
     packages: ['yaml'],
   },
   'src-shared/time': { modules: [], packages: ['dayjs'] },
-  'src-shared/daily/place-values.ts': {
+  'src-shared/daily/substitute-values.ts': {
     modules: ['src-shared/markdown', 'src-shared/html', 'src-shared/views/editing'],
     packages: ['@lezer/common', 'yaml'],
   },

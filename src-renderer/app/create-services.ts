@@ -2,7 +2,7 @@ import { provideBridge, type WindowBridge } from '../bridge/bridge.ts'
 import { createStatus, provideStatus } from '../bridge/status.ts'
 import { createBrowseStore, provideBrowse } from '../notes/browse-store.ts'
 import { createNotesStore, provideNoteStore } from '../notes/notes-store.ts'
-import { createOrganise, provideOrganise } from '../notes/organize.ts'
+import { createOrganize, provideOrganize } from '../notes/organize.ts'
 import { createSelection, provideSelection } from '../notes/selection.ts'
 import { preserveUnsentEdits } from '../session/edit-recovery.ts'
 import { createPresence, providePresence } from '../session/presence-store.ts'
@@ -44,7 +44,7 @@ export function createServices(bridge: WindowBridge): Services {
     unconfirmed: followUnconfirmed(base),
     editRecovery: preserveUnsentEdits({ ...base, editStorage, open: router.open }),
     presence: createPresence(bridge),
-    organise: createOrganise(store, browse, notices),
+    organize: createOrganize(store, browse, notices),
     layout,
     trash: createTrash({ ...base, workspace, router, layout }),
   }
@@ -63,7 +63,7 @@ export function providersOf(services: Services): readonly Provider[] {
     provideNoteStore(services.store),
     provideBrowse(services.browse),
     provideSelection(services.selection),
-    provideOrganise(services.organise),
+    provideOrganize(services.organize),
     provideLayout(services.layout),
     provideWorkspace(workspace),
     providePane({ ...workspace.editors, request: workspace.request }),

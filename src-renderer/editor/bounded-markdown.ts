@@ -21,7 +21,7 @@ import { withoutOpeningLines } from '../../src-shared/markdown/fragments.ts'
 import { inputOf } from '../../src-shared/markdown/syntax/internals.ts'
 import { isGrowingTable } from '../../src-shared/markdown/syntax/tables.ts'
 import { parseWhole } from '../../src-shared/markdown/syntax/whole-text.ts'
-import { colourCode } from './code-colors.ts'
+import { colorCode } from './code-colors.ts'
 
 /** All lengths are in UTF-16 units. A longer line is plain text. */
 export const lineLengthMax = 4_096
@@ -30,8 +30,8 @@ export const paragraphLengthMax = 4_096
 /** Code and HTML up to this length are parsed as one block. Longer code gets no syntax highlighting. */
 export const blockLengthMax = 65_536
 /** In a longer note, or one with more lines, no code is highlighted: finding the code blocks scans the whole tree in one step. */
-export const colouredLengthMax = 524_288
-export const colouredLinesMax = 5_000
+export const coloredLengthMax = 524_288
+export const coloredLinesMax = 5_000
 /** Maximum length of a line that closes a fence. */
 const fenceLengthMax = 256
 /**
@@ -45,7 +45,7 @@ export const nestingMax = 24
 /** Markdown, with syntax highlighting for code in common languages. */
 export function boundedMarkdown(): Extension {
   const { data, parser } = commonmarkLanguage
-  const extensions = [longFences, boundedBlocks, tagMarks, colouredCode]
+  const extensions = [longFences, boundedBlocks, tagMarks, coloredCode]
   const configured = (parser as MarkdownParser).configure(dialect).configure(extensions)
   return new Language(data, new WholeLines(configured), [], 'markdown').extension
 }
@@ -263,9 +263,9 @@ const tagMarks: MarkdownExtension = {
   props: [styleTags({ HTMLTag: tags.processingInstruction })],
 }
 
-const colouredCode: MarkdownExtension = {
+const coloredCode: MarkdownExtension = {
   wrap: (parse, input, fragments, ranges) =>
-    input.length > colouredLengthMax || hasMoreLines(input, colouredLinesMax)
+    input.length > coloredLengthMax || hasMoreLines(input, coloredLinesMax)
       ? parse
-      : colourCode(parse, input, fragments, ranges),
+      : colorCode(parse, input, fragments, ranges),
 }

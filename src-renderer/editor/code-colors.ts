@@ -13,7 +13,7 @@ export const codeLineLengthMax = 1_000
  * Some of the rarer modes in @codemirror/legacy-modes 6.5.5 hang or throw, so a language is listed only after it was tried on
  * generated text. Markdown is left out: inside a fence it would have none of the limits of `bounded-markdown.ts`.
  */
-export const colouredLanguages: readonly string[] = [
+export const coloredLanguages: readonly string[] = [
   'C, C#, C++, Clojure, Common Lisp, CSS, Dart, diff, Dockerfile, Elm, F#, Fortran, Go, Groovy, Haskell, HTML, HTTP, Java',
   'JavaScript, Jinja, JSON, JSX, Kotlin, LaTeX, LESS, Liquid, Lua, MariaDB SQL, MS SQL, MySQL, Nginx, Objective-C, OCaml, Pascal',
   'Perl, PHP, PLSQL, PostgreSQL, PowerShell, Properties files, ProtoBuf, Python, R, Ruby, Rust, Sass, Scala, SCSS, Shell, SQL',
@@ -21,7 +21,7 @@ export const colouredLanguages: readonly string[] = [
 ].flatMap((names) => names.split(', '))
 
 /** Wraps a Markdown parse, and parses the code in its fences. */
-export const colourCode = parseMixed((block, input) => {
+export const colorCode = parseMixed((block, input) => {
   const info = block.name === 'FencedCode' ? block.node.getChild('CodeInfo') : null
   const parser = info === null ? null : parserFor(input.read(info.from, info.to))
   if (parser === null) return null
@@ -39,6 +39,6 @@ function parserFor(info: string): Parser | null {
     LanguageDescription.matchLanguageName(languages, name, false) ??
     LanguageDescription.matchFilename(languages, `file.${name.toLowerCase()}`) ??
     LanguageDescription.matchLanguageName(languages, name, true)
-  if (found === null || !colouredLanguages.includes(found.name)) return null
+  if (found === null || !coloredLanguages.includes(found.name)) return null
   return found.support?.language.parser ?? ParseContext.getSkippingParser(found.load())
 }

@@ -38,17 +38,17 @@ export const otherCursors = StateField.define<readonly OtherCursor[]>({
 })
 
 /** How many colours there are; the same device has the same one in every window. */
-const colourCount = 4
+const colorCount = 4
 
-function colourOf(id: string): number {
-  return [...id].reduce((sum, digit) => sum + digit.charCodeAt(0), 0) % colourCount
+function colorOf(id: string): number {
+  return [...id].reduce((sum, digit) => sum + digit.charCodeAt(0), 0) % colorCount
 }
 
 class Caret extends RectangleMarker {
   readonly #cursor: OtherCursor
 
   constructor(at: RectangleMarker, cursor: OtherCursor) {
-    super(`cm-other-caret other-${colourOf(cursor.id)}`, at.left, at.top, null, at.height)
+    super(`cm-other-caret other-${colorOf(cursor.id)}`, at.left, at.top, null, at.height)
     this.#cursor = cursor
   }
 
@@ -79,7 +79,7 @@ function selections(view: EditorView): readonly LayerMarker[] {
   return view.state.field(otherCursors).flatMap(({ id, anchor, head }) => {
     if (anchor === head) return []
     const range = EditorSelection.range(anchor, head)
-    return RectangleMarker.forRange(view, `cm-other-selection other-${colourOf(id)}`, range)
+    return RectangleMarker.forRange(view, `cm-other-selection other-${colorOf(id)}`, range)
   })
 }
 

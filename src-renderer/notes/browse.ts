@@ -78,11 +78,11 @@ function listedRows(
   } else if (changes.length > 0) {
     const rows = last.rows.slice()
     const order = orderOf(sort, isReversed)
-    const placeOf = (note: NoteSummary) => firstWhere(rows, (row) => order(row.note, note) >= 0)
+    const indexOf = (note: NoteSummary) => firstWhere(rows, (row) => order(row.note, note) >= 0)
     for (const { before, after } of changes) {
-      if (before !== undefined && isListed(before, filter)) rows.splice(placeOf(before), 1)
+      if (before !== undefined && isListed(before, filter)) rows.splice(indexOf(before), 1)
       if (after !== undefined && isListed(after, filter))
-        rows.splice(placeOf(after), 0, { note: after, hit: null })
+        rows.splice(indexOf(after), 0, { note: after, hit: null })
     }
     last = { byId, key, rows }
   }
@@ -114,7 +114,7 @@ export function sidebarCountsOf(byId: NotesById): SidebarCounts {
     return counted.counts
   }
   const { tally } = counted
-  const moved = changes.filter(({ before, after }) => placesOf(before) !== placesOf(after))
+  const moved = changes.filter(({ before, after }) => tallyKeyOf(before) !== tallyKeyOf(after))
   for (const { before, after } of moved) {
     if (before !== undefined) tally.add(before, -1)
     if (after !== undefined) tally.add(after, 1)
@@ -124,7 +124,7 @@ export function sidebarCountsOf(byId: NotesById): SidebarCounts {
 }
 
 /** All that `Tally` reads of a note. */
-function placesOf(note: NoteSummary | undefined): string {
+function tallyKeyOf(note: NoteSummary | undefined): string {
   if (note === undefined) return ''
   const { trashed, archived, pinned, reviews, notebook } = note
   return JSON.stringify([trashed, archived, pinned, reviews > 0, notebook, tagsOf(note)])

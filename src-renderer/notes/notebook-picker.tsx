@@ -7,18 +7,18 @@ import { Picker, type PickerItem } from '../ui/picker.tsx'
 import { useStore } from '../ui/store.ts'
 import { notebookRows, sidebarCountsOf } from './browse.ts'
 import { useNoteStore } from './notes-store.ts'
-import { useOrganise } from './organize.ts'
+import { useOrganize } from './organize.ts'
 
 /** Moves the notes to an existing notebook, a new one, or none. */
 export function NotebookPicker({
   ids,
   onClose,
 }: DialogProps & { readonly ids: readonly NoteId[] }) {
-  const organise = useOrganise()
+  const organize = useOrganize()
   const { byId } = useStore(useNoteStore())
   const current = new Set(ids.map((id) => byId.get(id)?.notebook ?? null))
-  const empty = useStore(organise.empty)
-  const moveTo = (notebook: string | null) => () => organise.file(ids, notebook)
+  const empty = useStore(organize.empty)
+  const moveTo = (notebook: string | null) => () => organize.file(ids, notebook)
   const choices = (typed: string): readonly PickerItem[] => {
     const entered = typed.trim()
     const all = notebookRows(sidebarCountsOf(byId), empty)

@@ -29,17 +29,17 @@ import {
 import { undoEdits, undoOfAdding } from './undo-edits.ts'
 
 /** A row of the sidebar that notes can be moved to. */
-export type Place = Extract<Scope, { kind: 'all' | 'pinned' | 'archive' | 'notebook' }>
+export type Destination = Extract<Scope, { kind: 'all' | 'pinned' | 'archive' | 'notebook' }>
 
 /** Bulk actions on notes. Each is one operation with one Undo. */
-export interface Organise {
+export interface Organize {
   /** Notebooks that were made here and hold nothing yet. */
   readonly empty: Readable<readonly string[]>
   pin(ids: readonly NoteId[]): Promise<void>
   unarchive(ids: readonly NoteId[]): Promise<void>
   file(ids: readonly NoteId[], notebook: string | null): Promise<void>
   /** Makes the notes appear in that list, taking them out of Trash and Archive as needed. */
-  bring(ids: readonly NoteId[], to: Place): Promise<void>
+  bring(ids: readonly NoteId[], to: Destination): Promise<void>
   setIcon(id: NoteId, icon: string | null): Promise<void>
   /** Adds the tag to all the notes. With `toggles`, removes it instead if all of them have it. */
   tag(ids: readonly NoteId[], tag: string, toggles?: 'toggles'): Promise<void>
@@ -60,7 +60,7 @@ export interface Organise {
   onRename(follower: NameFollower): void
 }
 
-export const [useOrganise, provideOrganise] = createService<Organise>()
+export const [useOrganize, provideOrganize] = createService<Organize>()
 
 const key = 'quire.notebooks'
 
@@ -76,7 +76,7 @@ interface More {
   readonly undone?: string | undefined
 }
 
-export function createOrganise(store: NotesStore, browse: BrowseStore, notices: Notices): Organise {
+export function createOrganize(store: NotesStore, browse: BrowseStore, notices: Notices): Organize {
   const empty = createStored(key, { read: storedNames })
   const notesOf = (ids: readonly NoteId[]): readonly NoteSummary[] =>
     ids.flatMap((id) => store.get().byId.get(id) ?? [])

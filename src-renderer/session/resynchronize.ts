@@ -5,7 +5,7 @@ import { difference, sizeOf, undoes } from './difference.ts'
 /** Steps in one push; the rest follows in the next. */
 export const pushStepsMax = 200
 
-export interface Resynchronised {
+export interface Resynchronized {
   /** How many of the first edits are in the text already. */
   readonly arrived: number
   /** What others changed besides. */
@@ -16,13 +16,13 @@ export interface Resynchronised {
  * Edits that were sent without a reply may already be in `text`; `counts` says how many of them. The case with the smallest diff is
  * assumed, because another user is unlikely to have typed exactly the same words.
  */
-export function resynchronise(
+export function resynchronize(
   base: Text,
   edits: readonly ChangeSet[],
   counts: readonly number[],
   text: Text,
-): Resynchronised {
-  let best: Resynchronised = { arrived: 0, changes: difference(base, text) }
+): Resynchronized {
+  let best: Resynchronized = { arrived: 0, changes: difference(base, text) }
   let withSent = base
   let sent = ChangeSet.empty(base.length)
   for (const [at, edit] of edits.slice(0, Math.max(...counts)).entries()) {

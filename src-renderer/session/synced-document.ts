@@ -5,7 +5,7 @@ import type { Changes } from '../../src-shared/notes/replicated/splice.ts'
 import { createStore } from '../ui/store.ts'
 import { confirmSteps, getSyncedVersion, receiveUpdates, sendableUpdates } from './collab.ts'
 import { fromOldEnds, toOldEnds } from './difference.ts'
-import { pushStepsMax, resynchronise } from './resynchronize.ts'
+import { pushStepsMax, resynchronize } from './resynchronize.ts'
 import type { ViewLike } from './session-ports.ts'
 import { decodeSteps, encodeSteps } from './step-codec.ts'
 
@@ -97,7 +97,7 @@ export class SyncedDocument {
    */
   resyncByDiff(version: number, text: Text, counts: readonly number[]): void {
     const steps = sendableUpdates(this.state)
-    const { arrived, changes } = resynchronise(this.#base, this.unconfirmed, counts, text)
+    const { arrived, changes } = resynchronize(this.#base, this.unconfirmed, counts, text)
     if (arrived > 0) this.#dispatch(receiveUpdates(this.state, steps.slice(0, arrived)))
     if (!changes.empty) this.#dispatch(receiveUpdates(this.state, [{ changes, author: '' }]))
     this.#base = text

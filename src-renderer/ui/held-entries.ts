@@ -28,9 +28,9 @@ export interface InUse {
 export const notInUse: InUse = { pointed: null, edited: null, cursor: null }
 
 /** Equal for equal places. Null: the list lacks the entry. */
-export type PlaceOf = (key: string) => string | null
+export type PositionOf = (key: string) => string | null
 
-export function isDisturbed(use: InUse, before: PlaceOf, after: PlaceOf): boolean {
+export function isDisturbed(use: InUse, before: PositionOf, after: PositionOf): boolean {
   const isShown = (key: string | null): key is string => key !== null && before(key) !== null
   return (
     [use.pointed, use.edited].filter(isShown).some((key) => before(key) !== after(key)) ||
@@ -111,8 +111,8 @@ export interface HeldEntries<T> {
 export function useHeldEntries<T>(latest: readonly T[], options: HoldOptions<T>): HeldEntries<T> {
   const { list, asked, keyOf, headingsAbove, edited = null, cursor = null } = options
   const shown = useRef({ asked, latest, order: latest, entries: latest })
-  const placeIn =
-    (entries: readonly T[]): PlaceOf =>
+  const positionIn =
+    (entries: readonly T[]): PositionOf =>
     (key) => {
       const index = entries.findIndex((entry) => keyOf(entry) === key)
       return index < 0 ? null : `${index} ${headingsAbove?.(entries, index)}`
@@ -123,8 +123,8 @@ export function useHeldEntries<T>(latest: readonly T[], options: HoldOptions<T>)
     latest !== before.order &&
     isDisturbed(
       { pointed: pointedIn(list), edited, cursor },
-      placeIn(before.order),
-      placeIn(latest),
+      positionIn(before.order),
+      positionIn(latest),
     )
   if (!isHeld) shown.current = { asked, latest, order: latest, entries: latest }
   else if (latest !== before.latest)

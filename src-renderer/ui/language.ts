@@ -3,7 +3,7 @@ import {
   chooseLanguage,
   isLanguage,
   type LanguageSetting,
-  loadCatalogue,
+  loadCatalog,
 } from '../../src-shared/i18n/languages.ts'
 import { currentLocale, setLanguage } from '../../src-shared/i18n/translate.ts'
 import { tryToStore } from './storage.ts'
@@ -28,7 +28,7 @@ export function onLanguageStored(listener: () => void): void {
 
 export async function applyLanguage(): Promise<void> {
   const language = chooseLanguage(languageSetting(), navigator.languages)
-  setLanguage(language, await loadCatalogue(language))
+  setLanguage(language, await loadCatalog(language))
   document.documentElement.lang = language
   // The first use of Intl loads its table of locales, which is best done while the window's scripts still compile.
   Intl.NumberFormat.supportedLocalesOf(currentLocale())

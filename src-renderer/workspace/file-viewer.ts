@@ -1,12 +1,12 @@
 import type { ComponentType, ReactNode } from 'react'
 import type { FileInfo } from '../../src-shared/ipc/files.ts'
 import type { FileEmbedder } from '../editor/media/file-embedder.ts'
-import type { FilePage, FilePlace } from './tabs.ts'
+import type { FileLocation, FilePage } from './tabs.ts'
 
 /** A kind of attachment that opens in a tab and embeds in a note. `app/features.ts` lists them. */
 export interface FileViewer extends FileEmbedder {
   /** Where a link leads, by what follows its `#`. */
-  placeOf(fragment: string): FilePlace
+  locationOf(fragment: string): FileLocation
   /** It is only read: the tab names the notes that use it, and also shows it when it is deleted. */
   readonly isDocument?: boolean
   /** The content of the tab. */

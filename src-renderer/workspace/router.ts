@@ -7,7 +7,7 @@ import type { BrowseStore } from '../notes/browse-store.ts'
 import type { NotesStore } from '../notes/notes-store.ts'
 import { createService } from '../ui/service.ts'
 import type { OpenOptions, Where } from './open-options.ts'
-import { activePage, type FilePlace } from './tabs.ts'
+import { activePage, type FileLocation } from './tabs.ts'
 import type { Filing, Workspace } from './workspace.ts'
 
 /** Opens notes, drafts and attachments in the workspace. */
@@ -18,7 +18,7 @@ export interface Router {
   /** Opens a note at a heading, block or offset: here, in a new tab or beside. */
   openAt(id: NoteId, options?: OpenOptions): void
   /** Opens an attachment, such as a PDF, at a page and with words highlighted. */
-  openFile(path: FileInfo['path'], options?: FilePlace & Omit<OpenOptions, 'at'>): void
+  openFile(path: FileInfo['path'], options?: FileLocation & Omit<OpenOptions, 'at'>): void
   /** Opens a draft, with the cursor after `text`. */
   newNote(text?: string, where?: Where): void
   focusText(): void

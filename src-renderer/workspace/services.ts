@@ -2,7 +2,7 @@ import type { WindowBridge } from '../bridge/bridge.ts'
 import type { StatusStore } from '../bridge/status.ts'
 import type { BrowseStore } from '../notes/browse-store.ts'
 import type { NotesStore } from '../notes/notes-store.ts'
-import type { Organise } from '../notes/organize.ts'
+import type { Organize } from '../notes/organize.ts'
 import type { NoteSelection } from '../notes/selection.ts'
 import type { EditRecovery } from '../session/edit-recovery.ts'
 import type { PresenceStore } from '../session/presence-store.ts'
@@ -34,7 +34,7 @@ export interface Services {
   readonly store: NotesStore
   readonly browse: BrowseStore
   readonly selection: NoteSelection
-  readonly organise: Organise
+  readonly organize: Organize
   readonly layout: Layout
   readonly workspace: Workspace
   readonly router: Router

@@ -66,7 +66,7 @@ export function loadTabs(): Tabs {
 }
 
 export function saveTabs(state: Tabs): void {
-  const text = serialiseTabs(state)
+  const text = serializeTabs(state)
   tryToStore(sessionStorage, tabsKey, text)
   if (roleOfWindow() === 'main') tryToStore(localStorage, tabsKey, text)
   const open = openNoteOf(state)
@@ -104,7 +104,7 @@ function watchMainWindow(): void {
   else if (roleOfWindow() === 'extra') setTimeout(() => hold('exclusive'), takeOverMs)
 }
 
-export function serialiseTabs({ panes, active }: Tabs): string {
+export function serializeTabs({ panes, active }: Tabs): string {
   return JSON.stringify({
     // 2 added the pages of files and of the activity. Those of 1 are read unchanged.
     version: 2,

@@ -4,7 +4,7 @@ import type { FileInfo } from '../../src-shared/ipc/files.ts'
 import type { SavedPosition } from '../editor/cursor-memory.ts'
 
 /** A place in an attachment. */
-export interface FilePlace {
+export interface FileLocation {
   /** Counted from 1. */
   readonly page?: number | undefined
   /** A factor, or fitted to the width. Absent: the viewer's choice. */
@@ -15,7 +15,7 @@ export interface FilePlace {
   readonly view?: string | undefined
 }
 
-export interface FilePage extends FilePlace {
+export interface FilePage extends FileLocation {
   readonly kind: 'file'
   readonly path: FileInfo['path']
 }
@@ -137,10 +137,10 @@ export function travel(tab: Tab, step: -1 | 1, exists: (page: Page) => boolean):
 
 /** Makes the tab visible, and its pane the active one. */
 export function selectTab(state: Tabs, key: number): Tabs {
-  const holder = state.panes.find(({ tabs }) => tabs.some((tab) => tab.key === key))
-  if (holder === undefined) return state
-  const panes = state.panes.map((pane) => (pane === holder ? { ...pane, active: key } : pane))
-  return { panes, active: holder.key }
+  const owner = state.panes.find(({ tabs }) => tabs.some((tab) => tab.key === key))
+  if (owner === undefined) return state
+  const panes = state.panes.map((pane) => (pane === owner ? { ...pane, active: key } : pane))
+  return { panes, active: owner.key }
 }
 
 /** Inserts and selects the tab. `index` absent: after the pane's visible tab. */

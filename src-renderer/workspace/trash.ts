@@ -47,7 +47,7 @@ export function createTrash(ports: TrashPorts): Trash {
   const leaving = new WeakSet<NoteSummary>()
 
   /** The note to open when `removed` leave the list: the next remaining one below them, else above. */
-  const neighbour = (removed: readonly NoteId[]): NoteId | null => {
+  const neighbor = (removed: readonly NoteId[]): NoteId | null => {
     const ids = selection.inList()
     const last = ids.findLastIndex((id) => removed.includes(id))
     const stays = (id: NoteId): boolean => {
@@ -68,7 +68,7 @@ export function createTrash(ports: TrashPorts): Trash {
     const isOpen = current !== null && ids.includes(current)
     const removed = ids.flatMap((id) => store.get().byId.get(id) ?? [])
     for (const note of removed) leaving.add(note)
-    const next = isOpen ? neighbour(ids) : null
+    const next = isOpen ? neighbor(ids) : null
     // A narrow window returns to the list: the neighbour would fill it, and look like the removed note.
     const isToList = isOpen && layout.get().mode === 'narrow' && layout.get().pane === 'main'
     const isInText = !isToList && workspace.editors.editor.get()?.hasFocus === true

@@ -179,7 +179,7 @@ export function createWorkspace({ sessions, notices, exists, file }: WorkspacePo
         )
     })
   const open: Workspace['open'] = (page, { at, where = 'here', focus: isFocused = true } = {}) => {
-    change((state) => opened(state, page, where, at !== undefined || hasPlace(page)))
+    change((state) => opened(state, page, where, at !== undefined || hasLocation(page)))
     if (at !== undefined) reveal(at)
     if (isFocused) focus()
   }
@@ -266,7 +266,7 @@ export function createWorkspace({ sessions, notices, exists, file }: WorkspacePo
   }
 }
 
-function hasPlace(page: Page): boolean {
+function hasLocation(page: Page): boolean {
   if (page.kind !== 'file') return false
   const { kind: _kind, path: _path, ...place } = page
   return Object.values(place).some((part) => part !== undefined)

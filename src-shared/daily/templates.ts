@@ -4,7 +4,7 @@ import { foreignFrontMatterOf, frontMatterOf, linesOfField } from '../markdown/f
 import { folded } from '../notes/scope.ts'
 import { formatLocalTime } from '../time/format-time.ts'
 import type { LocalTime } from '../time/local-time.ts'
-import { placeValues, slot, type Value } from './place-values.ts'
+import { slot, substituteValues, type Value } from './substitute-values.ts'
 
 interface Filed {
   readonly notebook: string | null
@@ -35,7 +35,7 @@ export function fillTemplate(template: string, values: TemplateValues): string {
     const text = isWords ? values.title : formatLocalTime(values, format?.trim() || usual)
     return slot(used.push({ text: text.replace(/[\r\n]+/g, ' '), isWords }) - 1)
   })
-  return used.length === 0 ? template : placeValues(slotted, used)
+  return used.length === 0 ? template : substituteValues(slotted, used)
 }
 
 export interface Insertion {

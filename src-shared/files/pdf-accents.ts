@@ -58,7 +58,7 @@ interface Ink {
 }
 
 /** Joins the accents that are drawn over or under a letter. */
-export function withAccentsPlaced<Piece extends DrawnText>(pieces: readonly Piece[]): Piece[] {
+export function withAccentsOnLetters<Piece extends DrawnText>(pieces: readonly Piece[]): Piece[] {
   const signs = pieces.flatMap(({ str }) => str.split(''))
   const inks = inksOf(pieces)
   const wideFonts = fontsWithWideAccents(signs, inks)

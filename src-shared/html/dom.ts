@@ -126,11 +126,11 @@ export function replaceByMarkdown(
   markdown: string,
   display: 'inline' | 'block' = 'inline',
 ): void {
-  const holder = node.ownerDocument.createElement(display === 'block' ? 'p' : 'span')
-  holder.setAttribute(markdownAttribute, markdown)
+  const container = node.ownerDocument.createElement(display === 'block' ? 'p' : 'span')
+  container.setAttribute(markdownAttribute, markdown)
   // Turndown skips elements without text.
-  holder.textContent = '.'
-  replace(node, holder)
+  container.textContent = '.'
+  replace(node, container)
 }
 
 const marksInCode: Readonly<Record<string, string>> = { SUP: '^', SUB: '_' }
@@ -153,8 +153,8 @@ export function textWithLines(element: HtmlElement, keepsSpaces = true): string 
       if (node.nodeType === 3) {
         const source = node.textContent ?? ''
         const text = keepsSpaces ? source : collapsed(source, lines.at(-1) === '')
-        const neighbour = node.nextSibling ?? node.previousSibling
-        const isBetweenBlocks = /^\s*\n\s*$/.test(source) && isLine(neighbour)
+        const neighbor = node.nextSibling ?? node.previousSibling
+        const isBetweenBlocks = /^\s*\n\s*$/.test(source) && isLine(neighbor)
         if (!isBetweenBlocks) lines[lines.length - 1] += text
       } else if (node.nodeName === 'BR') lines.push('')
       else if (isLine(node)) {

@@ -32,12 +32,12 @@ function convertStacks(root: HtmlElement): void {
     const levels = Array.from(stack.querySelector('.vlist')?.children ?? [])
     const [low, high] = levels.filter((level) => /[^\s\u200b]/.test(level.textContent ?? ''))
     if (low === undefined) continue
-    const holder = stack.ownerDocument.createElement('span')
+    const container = stack.ownerDocument.createElement('span')
     const add = (level: HtmlElement, name: string, before = '', after = ''): void => {
       const part = stack.ownerDocument.createElement(name)
       for (const node of [before, level, after])
         part.appendChild(typeof node === 'string' ? stack.ownerDocument.createTextNode(node) : node)
-      holder.appendChild(part)
+      container.appendChild(part)
     }
     if (hasClass(stack, 'sqrt')) add(low, 'span', '√(', ')')
     else if (hasClass(stack, 'mfrac')) {
@@ -47,7 +47,7 @@ function convertStacks(root: HtmlElement): void {
       add(low, high || hasClass(stack.children[0] ?? stack, 'vlist-t2') ? 'sub' : 'sup')
       if (high) add(high, 'sup')
     }
-    replace(stack, holder)
+    replace(stack, container)
   }
   for (const part of selectAll(root, '.katex-html span')) {
     for (const name of ['style', 'data-style']) part.removeAttribute(name)

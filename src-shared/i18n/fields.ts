@@ -25,10 +25,10 @@ export function textField<Field extends string, Value extends Text | null>(
   return fields as Record<Field, string | Extract<Value, null>> & Translatable<Field>
 }
 
-type Holder<Field extends string> = { readonly [Name in Field]?: string | null }
+type WithField<Field extends string> = { readonly [Name in Field]?: string | null }
 
 /** The inverse of `textField`. */
-export function readField<Field extends string, From extends Holder<Field>>(
+export function readField<Field extends string, From extends WithField<Field>>(
   from: From,
   field: Field,
 ): Message | From[Field] {
@@ -36,7 +36,7 @@ export function readField<Field extends string, From extends Holder<Field>>(
 }
 
 /** A field's text in the language of this process. */
-export function fieldText<Field extends string, From extends Holder<Field>>(
+export function fieldText<Field extends string, From extends WithField<Field>>(
   from: From,
   field: Field,
 ): string | From[Field] {

@@ -1,4 +1,4 @@
-export type Catalogue = Readonly<Record<string, string>>
+export type Catalog = Readonly<Record<string, string>>
 /** The languages of the interface. */
 
 /** Each by its own name, as a picker shows it. */
@@ -28,7 +28,7 @@ export function chooseLanguage(setting: unknown, preferred: readonly string[]): 
   return 'en'
 }
 
-export async function loadCatalogue(language: Language): Promise<Catalogue> {
+export async function loadCatalog(language: Language): Promise<Catalog> {
   if (language === 'de') return (await import('./locales/de.json')).default
   if (language === 'zh-Hans') return (await import('./locales/zh-Hans.json')).default
   return {}

@@ -1,17 +1,17 @@
 /** The texts of the interface in the language of this process. The English text at the call is the key of the catalogue. */
 import { IntlMessageFormat } from 'intl-messageformat'
-import { type Catalogue, type Language, pseudoLanguage, pseudoText } from './languages.ts'
+import { type Catalog, type Language, pseudoLanguage, pseudoText } from './languages.ts'
 
 export type TextParams = Readonly<Record<string, string | number>>
 
 let language: Language = 'en'
-let catalogue: Catalogue = {}
+let catalog: Catalog = {}
 /** One entry for each text of the source that has parameters, so it is bounded. */
 const formats = new Map<string, IntlMessageFormat>()
 
-export function setLanguage(next: Language, translations: Catalogue): void {
+export function setLanguage(next: Language, translations: Catalog): void {
   language = next
-  catalogue = translations
+  catalog = translations
 }
 
 /** The tag to give to `Intl` for numbers, dates and lists. */
@@ -36,7 +36,7 @@ export function msg(english: string): string {
 
 /** The catalogue's text for a key, or null if it has none that fits these parameters. */
 export function translateKey(key: string, params?: TextParams): string | null {
-  const pattern = Object.hasOwn(catalogue, key) ? catalogue[key] : undefined
+  const pattern = Object.hasOwn(catalog, key) ? catalog[key] : undefined
   if (pattern === undefined || pattern === '') return null
   try {
     return formatText(pattern, language, params)

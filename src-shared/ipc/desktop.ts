@@ -129,7 +129,7 @@ export interface DesktopBridge extends Bridge {
   /** Shows a note in a window of its own. */
   openNote?(note: NoteId): Promise<void>
   /** Sets the theme of native menus, dialogs and the window frame. */
-  choose?(colours: 'system' | 'light' | 'dark'): Promise<void>
+  choose?(colors: 'system' | 'light' | 'dark'): Promise<void>
   /** The page takes keys now, so its window may be shown. */
   ready?(): Promise<void>
   /** Closes this window if it is the quick note. */

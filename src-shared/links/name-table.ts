@@ -51,7 +51,7 @@ function keyOf(path: string): string {
 export class NameTable {
   readonly #notes = new Map<NoteId, NoteNames>()
   /** By the last segment of each of their paths. Most have one note, which then stands without an array. */
-  readonly #holders = new Map<string, NoteNames | readonly NoteNames[]>()
+  readonly #owners = new Map<string, NoteNames | readonly NoteNames[]>()
   /** Made on demand: those of all notes would take more memory than the rest of the link index. */
   readonly #entries = new Map<string, readonly Entry[]>()
 
@@ -74,7 +74,7 @@ export class NameTable {
   set(note: NoteNames): void {
     this.delete(note.id)
     this.#notes.set(note.id, note)
-    for (const key of fileNamesOf(note)) this.#setHolders(key, [...this.#holdersOf(key), note])
+    for (const key of fileNamesOf(note)) this.#setOwners(key, [...this.#ownersOf(key), note])
   }
 
   delete(id: NoteId): void {
@@ -82,9 +82,9 @@ export class NameTable {
     if (note === undefined) return
     this.#notes.delete(id)
     for (const key of fileNamesOf(note)) {
-      this.#setHolders(
+      this.#setOwners(
         key,
-        this.#holdersOf(key).filter((other) => other !== note),
+        this.#ownersOf(key).filter((other) => other !== note),
       )
     }
   }
@@ -176,7 +176,7 @@ export class NameTable {
   }
 
   #makeEntries(key: string): readonly Entry[] {
-    const entries = this.#holdersOf(key)
+    const entries = this.#ownersOf(key)
       .flatMap(entriesOf)
       .filter(({ path }) => fileNameOf(path) === key)
     if (this.#entries.size >= cachedNamesMax) this.#entries.clear()
@@ -184,16 +184,16 @@ export class NameTable {
     return entries
   }
 
-  #holdersOf(key: string): readonly NoteNames[] {
-    const holders = this.#holders.get(key) ?? []
-    return 'id' in holders ? [holders] : holders
+  #ownersOf(key: string): readonly NoteNames[] {
+    const owners = this.#owners.get(key) ?? []
+    return 'id' in owners ? [owners] : owners
   }
 
-  #setHolders(key: string, holders: readonly NoteNames[]): void {
-    const [first] = holders
+  #setOwners(key: string, owners: readonly NoteNames[]): void {
+    const [first] = owners
     this.#entries.delete(key)
-    if (first === undefined) this.#holders.delete(key)
-    else this.#holders.set(copied(key), holders.length === 1 ? first : holders)
+    if (first === undefined) this.#owners.delete(key)
+    else this.#owners.set(copied(key), owners.length === 1 ? first : owners)
   }
 }
 

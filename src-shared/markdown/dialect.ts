@@ -8,7 +8,7 @@ import { frontMatter } from './syntax/front-matter.ts'
 import { hardBreaks } from './syntax/hard-breaks.ts'
 import { hashtags } from './syntax/hashtags.ts'
 import { highlights } from './syntax/highlights.ts'
-import { maths } from './syntax/math.ts'
+import { math } from './syntax/math.ts'
 import { nestedBrackets } from './syntax/nested-brackets.ts'
 import { tables } from './syntax/tables.ts'
 import { tasks } from './syntax/tasks.ts'
@@ -31,6 +31,6 @@ export const dialect: MarkdownExtension = [
   hashtags,
   highlights,
   comments,
-  maths,
+  math,
   blockIds,
 ]

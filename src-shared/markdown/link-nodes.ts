@@ -84,14 +84,14 @@ function wikiLinkAt(node: SyntaxNode, read: Read): MarkdownLink | null {
 
 /** In UTF-16 units. */
 const looseLengthMax = 1_200
-const parenthesised = /^\(((?:[^()\r\n]|\([^()\r\n]*\))+)\)/
+const parenthesized = /^\(((?:[^()\r\n]|\([^()\r\n]*\))+)\)/
 /** A title, or a size as some editors write it. */
 const afterPath = /[ \t](?:"[^"]*"|'[^']*'|=\d*x\d*)[ \t]*$/
 
 /** `(two words.png)` is no destination in CommonMark, but other editors write it. */
 function looseDestination(read: Read, from: number): { to: number; destination: Slice } | null {
   if (read(from, from + 1) !== '(') return null
-  const inner = parenthesised.exec(read(from, from + looseLengthMax))?.[1]
+  const inner = parenthesized.exec(read(from, from + looseLengthMax))?.[1]
   if (inner === undefined) return null
   const destination = trimmed({ text: inner.replace(afterPath, ''), from: from + 1 })
   return { to: from + inner.length + 2, destination }

@@ -47,7 +47,7 @@ const withoutInline: MarkdownConfig = {
 }
 
 function parseWith(parser: MarkdownParser, text: string): Tree {
-  const started = parser.startParse(normalised(text))
+  const started = parser.startParse(normalized(text))
   const read: Read = (from, to) => text.slice(from, to)
   const parse = parseWhole(read, text.length, [], () => started)
   for (;;) {
@@ -66,7 +66,7 @@ export function parseOnce(): Parse {
 }
 
 /** Keeps every offset. Lezer knows only LF, and backtracks in very long runs of spaces. */
-function normalised(text: string): string {
+function normalized(text: string): string {
   const lines = text.includes('\r') ? text.replaceAll('\r\n', ' \n').replaceAll('\r', '\n') : text
   if (lines.length < leafLengthMax) return lines
   return lines.replace(

@@ -19,7 +19,7 @@ export interface LinkHome {
 /** Wiki links try the root first, Markdown links the note's folder. */
 export type SearchOrder = 'root-first' | 'folder-first'
 
-export interface Placed<T> extends VaultPath {
+export interface ItemAtPath<T> extends VaultPath {
   readonly item: T
 }
 
@@ -87,7 +87,7 @@ export function pathRanking(
   }
 }
 
-interface Entry<T> extends Placed<T> {
+interface Entry<T> extends ItemAtPath<T> {
   readonly key: string
 }
 
@@ -109,7 +109,7 @@ export class PathIndex<T> {
   }
 
   /** Everything with this file name, shortest path first. */
-  named(fileName: string): readonly Placed<T>[] {
+  named(fileName: string): readonly ItemAtPath<T>[] {
     return this.#byName.get(nameKey(fileName)) ?? []
   }
 

@@ -102,7 +102,7 @@ const html: Rule = ({ from, to }, { read, replace }) => {
 }
 
 /** The emoji that chooses a highlight's colour. */
-const colour = /^[🔴🟠🟡🟢🔵🟣]/u
+const color = /^[🔴🟠🟡🟢🔵🟣]/u
 
 const rulesByNames: Readonly<Record<string, Rule>> = {
   'FrontMatter LinkReference HorizontalRule BlockId WikiEmbed FootnoteReference FootnoteLabel':
@@ -120,7 +120,7 @@ const rulesByNames: Readonly<Record<string, Rule>> = {
     return false
   },
   Highlight: ({ from }, { read, replace }) => {
-    if (colour.test(read(from + 2, from + 4))) replace(from + 2, from + 4)
+    if (color.test(read(from + 2, from + 4))) replace(from + 2, from + 4)
     return true
   },
   CalloutHeader: ({ node }, { replace }) => {

@@ -36,9 +36,9 @@ function simpleInline(line: string): string | null {
     inline.lastIndex = at
     const found = inline.exec(line)
     if (found === null) return plain + line.slice(at)
-    const [, code, , emphasised, label, embed, name, wikiLabel, sign] = found
+    const [, code, , emphasized, label, embed, name, wikiLabel, sign] = found
     const inner =
-      label === undefined ? (code ?? emphasised ?? wikiLabel ?? name ?? sign) : simpleInline(label)
+      label === undefined ? (code ?? emphasized ?? wikiLabel ?? name ?? sign) : simpleInline(label)
     const displayText = embed === '!' ? '' : (inner ?? null)
     if (displayText === null) return null
     plain += line.slice(at, found.index) + displayText

@@ -241,12 +241,12 @@ export interface Lists {
   readonly stretch: number
 }
 
-export interface Placed extends Addition {
+export interface PositionedAddition extends Addition {
   /** Twice the index of the following block, plus one if the addition is a version of that block. */
   readonly position: number
 }
 
-type BySide = Readonly<Record<'committed' | 'ours', readonly Placed[]>>
+type BySide = Readonly<Record<'committed' | 'ours', readonly PositionedAddition[]>>
 
 /**
  * Finds duplicates to drop: items that both sides added to one list, and lines that one side added before a changed line and the
@@ -257,10 +257,10 @@ export function putInTwice(
   points: readonly BySide[],
   lists: readonly Lists[],
   reworded: BySide,
-): ReadonlySet<Placed> {
-  const twice = new Set<Placed>()
-  const known = new Map<string, Placed[]>()
-  const nameOf = ({ line, isLine, position }: Placed) => {
+): ReadonlySet<PositionedAddition> {
+  const twice = new Set<PositionedAddition>()
+  const known = new Map<string, PositionedAddition[]>()
+  const nameOf = ({ line, isLine, position }: PositionedAddition) => {
     const { list, stretch } = lists[position >> 1] as Lists
     return line === null || (isLine && list < 0) ? null : `${isLine ? list : stretch} ${line}`
   }

@@ -244,8 +244,8 @@ function pairEqualWords(
     for (; end - at === otherEnd - otherAt && at < end; at++, otherAt++) {
       const one = words[at] as Word
       const other = others[otherAt] as Word
-      const isLabelled = positions.at(-1)?.[0] === at - 1 && words[at - 1]?.segment === one.segment
-      const isRelinked = isLabelled && one.isAddress && other.isAddress
+      const isLabeled = positions.at(-1)?.[0] === at - 1 && words[at - 1]?.segment === one.segment
+      const isRelinked = isLabeled && one.isAddress && other.isAddress
       const isRecounted = isNumber(one.text) && isNumber(other.text)
       if (isRelinked || isRecounted || isCorrection(one.text, other.text))
         positions.push([at, otherAt])

@@ -10,7 +10,7 @@
  */
 
 import { sectionsMax } from '../notes/replicated/limits.ts'
-import { type Changes, isInsidePair, normalise, type Section } from '../notes/replicated/splice.ts'
+import { type Changes, isInsidePair, normalize, type Section } from '../notes/replicated/splice.ts'
 import { align, type Hunk } from './align.ts'
 import { commonEnd, commonStart } from './common-ends.ts'
 
@@ -201,5 +201,5 @@ function toChanges(hunks: readonly Hunk[], before: string, after: string): Chang
     sections.push(from - at, [to - from, after.slice(otherFrom, otherTo)])
     at = to
   }
-  return normalise([...sections, before.length - at])
+  return normalize([...sections, before.length - at])
 }

@@ -1,6 +1,6 @@
 /** Merges a text by its segments: sentences in prose, otherwise lines. */
 
-import { type Placed, putInTwice } from './additions.ts'
+import { type PositionedAddition, putInTwice } from './additions.ts'
 import {
   isContested,
   isHeading,
@@ -107,7 +107,7 @@ function settle(given: TextVersions): readonly Stretch[] {
     ours: rewordedBy(versions, 'ours', blocks),
   })
   const isRestored = restoredLines(versions, restored, lists)
-  const once = (all: readonly Placed[]) =>
+  const once = (all: readonly PositionedAddition[]) =>
     all.filter((each) => !twice.has(each) && !isRestored(each))
   return points.flatMap((each, at) => {
     const stretch = { ...each, committed: once(each.committed), ours: once(each.ours) }

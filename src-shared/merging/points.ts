@@ -1,5 +1,5 @@
 /** Groups the insertions and conflicting versions that stand at one position of the base. */
-import { type Addition, type Placed, together } from './additions.ts'
+import { type Addition, type PositionedAddition, together } from './additions.ts'
 import { type Stretch, spanOf } from './block-result.ts'
 import type { Block } from './blocks.ts'
 import type { Range } from './fragments.ts'
@@ -8,8 +8,8 @@ import type { Segment } from './segments.ts'
 
 /** The insertions and conflicting versions at one position of the base. */
 export interface Point {
-  readonly committed: Placed[]
-  readonly ours: Placed[]
+  readonly committed: PositionedAddition[]
+  readonly ours: PositionedAddition[]
   /** Blocks that both sides replaced, or that are kept in two versions. */
   readonly blocks: Block[]
   areVersions: boolean
@@ -26,7 +26,7 @@ export function newPoint(): Point {
  * under its own version of a heading, or if the cut would part a line from its equal on the other side.
  */
 export function cutOffNew(point: Point, position: number, isUnderHeading: boolean): Point | null {
-  const split = (all: readonly Placed[]) => {
+  const split = (all: readonly PositionedAddition[]) => {
     const first = all.findIndex((each) => each.position === position && each.isFirst)
     const at = first < 0 ? all.length : first
     return { kept: all.slice(0, at), cut: all.slice(at) }

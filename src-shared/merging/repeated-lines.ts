@@ -1,5 +1,5 @@
 /** Finds inserted lines that the result already has for another reason. */
-import { type Lists, lineOf, type Placed } from './additions.ts'
+import { type Lists, lineOf, type PositionedAddition } from './additions.ts'
 import { isHeading, isMoved, versionsIn } from './block-result.ts'
 import type { Block } from './blocks.ts'
 import { type TextVersions, textOfRange } from './fragments.ts'
@@ -10,7 +10,7 @@ export function restoredLines(
   versions: TextVersions,
   restored: ReadonlyMap<number, Block>,
   lists: readonly Lists[],
-): (addition: Placed) => boolean {
+): (addition: PositionedAddition) => boolean {
   const names = new Set<string>()
   for (const [at, block] of restored) {
     const isOurDeletion = block.ours === null
@@ -33,7 +33,7 @@ export function rewordedBy(
   versions: TextVersions,
   side: 'committed' | 'ours',
   blocks: readonly Block[],
-): readonly Placed[] {
+): readonly PositionedAddition[] {
   const rival = side === 'ours' ? 'committed' : 'ours'
   return blocks.flatMap((block, at) => {
     const changed = block[side]

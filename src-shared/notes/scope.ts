@@ -10,7 +10,7 @@ export type Scope =
   | { readonly kind: 'notebook'; readonly notebook: string }
   | { readonly kind: 'tag'; readonly tag: string }
 
-interface Placed {
+interface ScopeFields {
   readonly trashed: boolean
   readonly pinned: boolean
   readonly archived: boolean
@@ -22,7 +22,7 @@ interface Placed {
 }
 
 /** Whether the list shows the note without a search. An archived note is listed only in Archive, and where it needs attention. */
-export function isListed(note: Placed, scope: Scope): boolean {
+export function isListed(note: ScopeFields, scope: Scope): boolean {
   return isInScope(note, scope) && (!note.archived || listsArchived(scope))
 }
 
@@ -31,7 +31,7 @@ export function listsArchived({ kind }: Scope): boolean {
 }
 
 /** Whether a search in the scope covers the note. */
-export function isInScope(note: Placed, scope: Scope): boolean {
+export function isInScope(note: ScopeFields, scope: Scope): boolean {
   switch (scope.kind) {
     case 'all':
       return !note.trashed
@@ -50,7 +50,7 @@ export function isInScope(note: Placed, scope: Scope): boolean {
   }
 }
 
-type Tagged = Pick<Placed, 'tags' | 'inlineTags'>
+type Tagged = Pick<ScopeFields, 'tags' | 'inlineTags'>
 
 /** A note's own tags and those in its text, each once. */
 export function tagsOf({ tags, inlineTags = [] }: Tagged): readonly string[] {

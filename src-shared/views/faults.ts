@@ -39,7 +39,7 @@ export class Fault {
 }
 
 /** Gives a fault the innermost place at which it is seen. */
-export function placed(error: unknown, source: Source, at: number): unknown {
+export function withPosition(error: unknown, source: Source, at: number): unknown {
   if (!(error instanceof Fault) || error.source !== null) return error
   error.source = source
   error.at ??= at

@@ -2,7 +2,7 @@ import { afterEach, expect, test } from 'vitest'
 import { codeCheck } from '../../src-main/network/identity/code-check.ts'
 import { newCredential } from '../../src-main/network/identity/credential.ts'
 import { pairWith } from '../../src-main/network/identity/pair-with.ts'
-import { pairingDialler } from '../../src-main/network/transport/pairing-link.ts'
+import { pairingDialer } from '../../src-main/network/transport/pairing-link.ts'
 import { tlsChannel } from '../../src-main/network/transport/tls-channel.ts'
 import type { HostDisk } from '../../src-main/storage/disk/disk.ts'
 import { DiskFailed, type DiskFailure } from '../../src-main/storage/disk/disk.ts'
@@ -126,7 +126,7 @@ test('joining an unreachable group can be cancelled without losing data', async 
       address: address ?? '',
       code: code ?? '',
       pin: credential.pin,
-      dial: pairingDialler(channel, systemClock),
+      dial: pairingDialer(channel, systemClock),
       check: codeCheck(systemRandom),
       clock: systemClock,
     }),

@@ -1,7 +1,7 @@
 /** The longest turn of the window with texts just inside the editor's limits. No turn should take more than 50 ms. */
 import { type Browser, chromium } from '@playwright/test'
 import {
-  colouredLinesMax,
+  coloredLinesMax,
   linesMax,
   nestingMax,
 } from '../../src-renderer/editor/bounded-markdown.ts'
@@ -20,7 +20,7 @@ const texts = {
   nestedList: lines(`${'- '.repeat(nestingMax / 2)}an item`, (2 * linesMax) / nestingMax - 1),
   quotes: lines(`${'> '.repeat(nestingMax - 1)}# a heading`, linesMax / nestingMax),
   table: `| a | b |\n|---|---|\n${lines('| one | *two* |', linesMax - 3)}`,
-  fences: lines('```js\nconst a = [1, 2].map((b) => b)\n```', colouredLinesMax / 3 - 1),
+  fences: lines('```js\nconst a = [1, 2].map((b) => b)\n```', coloredLinesMax / 3 - 1),
 }
 
 export async function benchHardTexts(print: (line: object) => void): Promise<void> {

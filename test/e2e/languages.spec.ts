@@ -13,8 +13,8 @@ test.afterEach(() => devices.end())
 const wide = { width: 1440, height: 900 }
 const narrow = { width: 420, height: 800 }
 
-async function run(page: Page, command: CommandId, catalogue = {}) {
-  const label = catalogue[labelOf(command)] || labelOf(command)
+async function run(page: Page, command: CommandId, catalog = {}) {
+  const label = catalog[labelOf(command)] || labelOf(command)
   await page.keyboard.press('ControlOrMeta+k')
   await page.locator('dialog[open]').getByRole('combobox').fill(label)
   await page.getByRole('option', { name: label }).first().click()
@@ -163,7 +163,7 @@ test('no text bypasses the catalogue, and no layout breaks with text that is 40 
   expect([...problems].map(([problem, state]) => `${state}: ${problem}`)).toEqual([])
 })
 
-for (const [locale, language, catalogue] of [
+for (const [locale, language, catalog] of [
   ['en-GB', 'en', {}],
   ['de-AT', 'de', german],
   ['zh-CN', 'zh-Hans', chinese],
@@ -189,7 +189,7 @@ for (const [locale, language, catalogue] of [
             .toEqual([])
         }
       }
-      const translated = (english: string) => (language === 'en' ? english : catalogue[english])
+      const translated = (english: string) => (language === 'en' ? english : catalog[english])
       const device = await devices.start('Laptop')
       await page.goto(device.open)
       await expect(page.getByRole('button', { name: translated('Import notes') })).toBeVisible()
@@ -199,7 +199,7 @@ for (const [locale, language, catalogue] of [
       await expect(page.getByRole('dialog', { name: translated('Settings') })).toBeVisible()
       await checkState('settings')
       await page.keyboard.press('Escape')
-      await run(page, 'devices.open', catalogue)
+      await run(page, 'devices.open', catalog)
       await page.locator('.by-address').waitFor({ state: 'attached' })
       await checkState('devices')
     })

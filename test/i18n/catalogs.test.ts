@@ -1,6 +1,6 @@
 import { IntlMessageFormat } from 'intl-messageformat'
 import { describe, expect, test } from 'vitest'
-import { loadCatalogue } from '../../src-shared/i18n/languages.ts'
+import { loadCatalog } from '../../src-shared/i18n/languages.ts'
 import { extractTexts } from './extract.ts'
 
 const { texts, problems } = extractTexts()
@@ -25,13 +25,13 @@ test('every text is one literal and a well-formed ICU message, and a code has on
 
 describe.each(['de', 'zh-Hans'])('%s', (language) => {
   test('has an entry for each text of the source, and no other (npm run i18n)', async () => {
-    const keys = Object.keys(await loadCatalogue(language))
+    const keys = Object.keys(await loadCatalog(language))
     expect(keys.sort()).toEqual(texts.map(({ key }) => key).sort())
   })
 
   test('has the parameters of the English text in each translation', async () => {
-    const catalogue = await loadCatalogue(language)
-    for (const { key, english } of texts.filter((each) => catalogue[each.key]))
-      expect(parametersOf(catalogue[key]), key).toEqual(parametersOf(english))
+    const catalog = await loadCatalog(language)
+    for (const { key, english } of texts.filter((each) => catalog[each.key]))
+      expect(parametersOf(catalog[key]), key).toEqual(parametersOf(english))
   })
 })

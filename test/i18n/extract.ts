@@ -12,14 +12,14 @@ export interface SourceText {
   readonly files: string[]
 }
 
-const importsCatalogue = /(?:translate|message)\.ts'|rich-text\.tsx'/
+const importsCatalog = /(?:translate|message)\.ts'|rich-text\.tsx'/
 
 export function extractTexts(): { texts: SourceText[]; problems: string[] } {
   const texts = new Map<string, SourceText>()
   const problems: string[] = []
   for (const file of sourceFiles()) {
     const source = readFileSync(join(root, file), 'utf8')
-    if (!importsCatalogue.test(source)) continue
+    if (!importsCatalog.test(source)) continue
     const { program } = parseSync(file, source)
     const functions = importedFunctions(program)
     for (const call of callsIn(program)) {
@@ -59,7 +59,7 @@ function sourceFiles(): string[] {
 /** Local name to exported name. */
 function importedFunctions(program) {
   const specifiers = program.body
-    .filter((node) => node.type === 'ImportDeclaration' && importsCatalogue.test(node.source.raw))
+    .filter((node) => node.type === 'ImportDeclaration' && importsCatalog.test(node.source.raw))
     .flatMap((node) => node.specifiers)
     .filter(({ imported }) => ['t', 'tIn', 'msg', 'message', 'richText'].includes(imported?.name))
   return new Map(specifiers.map(({ local, imported }) => [local.name, imported.name]))

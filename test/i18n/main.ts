@@ -18,9 +18,9 @@ if (process.argv.includes('--list')) {
     const file = join(root, 'src-shared/i18n/locales', `${language}.json`)
     const old = JSON.parse(readFileSync(file, 'utf8'))
     const keys = texts.map(({ key }) => key).sort()
-    const catalogue = Object.fromEntries(keys.map((key) => [key, old[key] ?? '']))
-    writeFileSync(file, `${JSON.stringify(catalogue, null, 2)}\n`)
-    const missing = keys.filter((key) => catalogue[key] === '').length
+    const catalog = Object.fromEntries(keys.map((key) => [key, old[key] ?? '']))
+    writeFileSync(file, `${JSON.stringify(catalog, null, 2)}\n`)
+    const missing = keys.filter((key) => catalog[key] === '').length
     console.log(`${language}: ${keys.length} texts, ${missing} without a translation`)
   }
 }

@@ -3,7 +3,7 @@
  * time, unless `--seed` says where to begin. Of one seed `--trace` tells the story, `--minimise` takes away what its fault does not need, and `--profile JSON` runs it with no other troubles.
  */
 import { availableParallelism } from 'node:os'
-import { minimiseSeed } from './minimize.ts'
+import { minimizeSeed } from './minimize.ts'
 import { type Profile, quietProfile } from './profile.ts'
 import type { Report } from './run.ts'
 import { runShards, type Seeds } from './shards.ts'
@@ -77,7 +77,7 @@ export async function group(
     for (const violation of report.violations) console.log(`seed ${report.seed}: ${violation}`)
   }
   if (options.has('minimise') && world === 'group') {
-    console.log(await minimiseSeed(first))
+    console.log(await minimizeSeed(first))
     return 0
   }
   const faultProfile = options.get('profile')

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { Dice } from './editing/dice.ts'
-import { faultsOf, minimised, runsMax } from './minimize.ts'
+import { faultsOf, minimized, runsMax } from './minimize.ts'
 import { drawProfile, type Profile, quietProfile } from './profile.ts'
 
 const given: Profile = {
@@ -15,7 +15,7 @@ const given: Profile = {
 test('minimising keeps only the faults needed for the violation', async () => {
   const breaks = async ({ lossPercent, crashEveryMs, troubleMs }: Profile) =>
     lossPercent > 0 && crashEveryMs > 0 && troubleMs >= 2_000 ? 'one vote a term' : null
-  const profile = await minimised(given, breaks)
+  const profile = await minimized(given, breaks)
   expect(profile).toEqual({
     ...quietProfile,
     kind: given.kind,
@@ -28,12 +28,12 @@ test('minimising keeps only the faults needed for the violation', async () => {
 
 test('a different violation found while minimising does not count', async () => {
   const breaks = async ({ lossPercent }: Profile) => (lossPercent > 0 ? 'logs match' : 'another')
-  expect((await minimised(given, breaks))?.lossPercent).toBe(20)
+  expect((await minimized(given, breaks))?.lossPercent).toBe(20)
 })
 
 test('a passing seed is left unchanged, and the search terminates', async () => {
-  expect(await minimised(given, async () => null)).toBe(null)
+  expect(await minimized(given, async () => null)).toBe(null)
   let runs = 0
-  await minimised(given, async () => (++runs % 2 === 1 ? 'logs match' : null))
+  await minimized(given, async () => (++runs % 2 === 1 ? 'logs match' : null))
   expect(runs).toBeLessThanOrEqual(runsMax + 1)
 })

@@ -12,7 +12,7 @@ export const runsMax = 200
 const faultMsMin = 100
 
 /** The kindest profile that still breaks the same rule; null: the one given breaks none. */
-export async function minimised(given: Profile, breaks: Breaks): Promise<Profile | null> {
+export async function minimized(given: Profile, breaks: Breaks): Promise<Profile | null> {
   const rule = await breaks(given)
   if (rule === null) return null
   let profile = given
@@ -48,12 +48,12 @@ export function faultsOf(profile: Profile): Partial<Profile> {
   return Object.fromEntries(fields.filter(([field, value]) => value !== quietProfile[field]))
 }
 
-export async function minimiseSeed(seed: number): Promise<string> {
+export async function minimizeSeed(seed: number): Promise<string> {
   const breaks: Breaks = async (profile) => {
     const { violations } = await runSeed(seed, undefined, profile)
     return violations[0]?.split(':')[0] ?? null
   }
-  const profile = await minimised(drawProfile(new Dice(seed ^ 0x5eed)), breaks)
+  const profile = await minimized(drawProfile(new Dice(seed ^ 0x5eed)), breaks)
   if (profile === null) return `seed ${seed} breaks no rule`
   const { violations, events } = await runSeed(seed, undefined, profile)
   const again = `npm run sim -- --seed ${seed} --trace --profile '${JSON.stringify(faultsOf(profile))}'`

@@ -18,12 +18,12 @@ export function virtualClock(
   const stretched = (ms: number): number => Math.max(1, Math.ceil(ms * 10 * (100 + driftPercent)))
 
   function after(ms: number, call: () => void): () => void {
-    let isCancelled = false
+    let isCanceled = false
     schedule.after(stretched(Math.max(0, ms)), 'timer', incarnation, () => {
-      if (!isCancelled) call()
+      if (!isCanceled) call()
     })
     return () => {
-      isCancelled = true
+      isCanceled = true
     }
   }
 

@@ -81,7 +81,7 @@ export class World {
   lost: Member | null = null
   /** Copies of directories that were started, and copies that were told to be some. */
   copies = 0
-  recognised = 0
+  recognized = 0
 
   constructor({ seed, profile, log }: WorldOptions) {
     this.seed = seed
@@ -336,7 +336,7 @@ export class World {
   #silenced(member: Member, incarnation: Incarnation, reason: ByeReason): void {
     if (!incarnation.isAlive) return
     this.log(`${member.id} is told that it is ${reason}`)
-    if (member.isCopy) this.recognised++
+    if (member.isCopy) this.recognized++
     else if (reason !== 'removed') {
       this.accuse('nobody is taken for a copy of itself', `${member.id}: ${reason}`)
     }

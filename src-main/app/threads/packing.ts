@@ -8,14 +8,14 @@ import {
   splitInsertion,
 } from '../../../src-shared/notes/replicated/splice.ts'
 
-export interface Parcel<T> {
+export interface Packed<T> {
   readonly value: T
   /** The sections in `value` whose lines are joined. A structured clone keeps them the same objects. */
   readonly joined: readonly [number, string][]
 }
 
 /** Leaves `value` as it is. It must have no cycles. */
-export function packed<T>(value: T): Parcel<T> {
+export function packed<T>(value: T): Packed<T> {
   const joined: [number, string][] = []
   const copies = new Map<object, unknown>()
   const copyOf = (part: object): unknown => {
@@ -33,8 +33,8 @@ export function packed<T>(value: T): Parcel<T> {
   return { value: pack(value) as T, joined }
 }
 
-/** Uses up the parcel. */
-export function unpacked<T>({ value, joined }: Parcel<T>): T {
+/** Modifies its argument, which must not be used again. */
+export function unpacked<T>({ value, joined }: Packed<T>): T {
   for (const section of joined) splitInsertion(section)
   return value
 }

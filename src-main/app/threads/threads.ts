@@ -7,7 +7,7 @@ import { advance } from '../../logic/edits/advance.ts'
 import { receive } from '../../logic/edits/parcels/carrying.ts'
 import { rebased, rebasedFile } from '../../logic/edits/rebase.ts'
 import type { Offload } from '../../logic/scheduling/offload.ts'
-import { type Parcel, packed, unpacked } from './packing.ts'
+import { type Packed, packed, unpacked } from './packing.ts'
 import type { Job } from './worker.ts'
 
 /** Work on a shorter text is not noticed by other calls. */
@@ -59,7 +59,7 @@ class Thread {
       await sleep(this.#clock, 1)
       this.#worker ??= this.#watched(new Worker(new URL(program), { workerData: purpose }))
       const job = { work: works.indexOf(work), args: packed(args) }
-      const result = unpacked(await resultOf<Parcel<R>>(this.#worker, job))
+      const result = unpacked(await resultOf<Packed<R>>(this.#worker, job))
       await sleep(this.#clock, 1)
       this.#log.debug(`app: ${work.name} ran in a thread`)
       this.#stopLingering = this.#clock.after(lingerMs, () => this.#end())

@@ -19,7 +19,7 @@ import { mentionsIn } from '../../logic/text/mentions.ts'
 import { encodeFrames } from '../../storage/history-files/frames.ts'
 import { walked } from '../../storage/history-files/walk.ts'
 import { encodeRecord } from '../../storage/store/record-file.ts'
-import { type Parcel, packed, unpacked } from './packing.ts'
+import { type Packed, packed, unpacked } from './packing.ts'
 
 export const program = import.meta.url
 export const purpose = 'quire: long texts'
@@ -50,7 +50,7 @@ export const works: readonly ((...args: never) => unknown)[] = [
 
 export interface Job {
   readonly work: number
-  readonly args: Parcel<readonly unknown[]>
+  readonly args: Packed<readonly unknown[]>
 }
 
 if (!isMainThread && workerData === purpose) {

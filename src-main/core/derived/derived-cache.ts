@@ -126,7 +126,7 @@ export class DerivedCache {
   /** Of the note's present text. Null: they are not derived yet, or not loaded. */
   known(id: NoteId): TextFacts | null {
     const key = this.texts.keyOf(id)
-    const found = slotAt(this.segments.lanes, this.segments.placeOf(id, key))
+    const found = slotAt(this.segments.lanes, this.segments.docNumberOf(id, key))
     return found?.segment.facts(found.slot) ?? this.#fresh.at(id, key)?.facts ?? null
   }
 
@@ -143,7 +143,7 @@ export class DerivedCache {
 
   /** For a `TextMemo`. */
   markupOf({ id, key }: KeyedText): string | undefined {
-    const found = slotAt(this.segments.lanes, this.segments.placeOf(id, key))
+    const found = slotAt(this.segments.lanes, this.segments.docNumberOf(id, key))
     return found?.segment.markup(found.slot) ?? this.#fresh.at(id, key)?.signed?.markup
   }
 
@@ -175,7 +175,7 @@ export class DerivedCache {
 
   #has(id: NoteId): boolean {
     const key = this.texts.keyOf(id)
-    return this.segments.placeOf(id, key) >= 0 || this.#fresh.at(id, key) !== null
+    return this.segments.docNumberOf(id, key) >= 0 || this.#fresh.at(id, key) !== null
   }
 
   #derive(source: KeyedText): TextFacts | Promise<TextFacts> {

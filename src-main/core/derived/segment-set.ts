@@ -18,7 +18,7 @@ export interface Slot {
  */
 export class SegmentSet {
   readonly #notes: () => ReadonlyMap<NoteId, HeldNote>
-  readonly #places = new Map<NoteId, number>()
+  readonly #docNumbers = new Map<NoteId, number>()
   /** Replaced at each change, so that a search can go on with the array that it began with. */
   lanes: readonly (Segment | null)[] = []
 
@@ -31,10 +31,10 @@ export class SegmentSet {
   }
 
   /** -1: no segment has this version of the note. */
-  placeOf(id: NoteId, key: string | null | undefined): number {
-    const place = this.#places.get(id) ?? -1
-    const found = slotAt(this.lanes, place)
-    return found !== null && found.segment.parts.chains[found.slot] === key ? place : -1
+  docNumberOf(id: NoteId, key: string | null | undefined): number {
+    const docNumber = this.#docNumbers.get(id) ?? -1
+    const found = slotAt(this.lanes, docNumber)
+    return found !== null && found.segment.parts.chains[found.slot] === key ? docNumber : -1
   }
 
   /** Puts a segment, if any, in the place of others. Returns the notes whose place has changed. */
@@ -42,8 +42,8 @@ export class SegmentSet {
     const moved = new Set<NoteId>()
     for (const each of old) {
       for (const id of each.parts.ids) {
-        if (slotAt(this.lanes, this.#places.get(id) ?? -1)?.segment !== each) continue
-        this.#places.delete(id)
+        if (slotAt(this.lanes, this.#docNumbers.get(id) ?? -1)?.segment !== each) continue
+        this.#docNumbers.delete(id)
         moved.add(id)
       }
     }
@@ -59,7 +59,7 @@ export class SegmentSet {
       // The note's own strings take no more memory.
       ids[slot] = note.id
       chains[slot] = note.chain
-      this.#places.set(note.id, lane * segmentNotesMax + slot)
+      this.#docNumbers.set(note.id, lane * segmentNotesMax + slot)
       moved.add(note.id)
     }
     return [...moved]
@@ -70,7 +70,7 @@ export class SegmentSet {
     const first = this.lanes.indexOf(segment) * segmentNotesMax
     const slots: number[] = []
     segment.parts.ids.forEach((id, slot) => {
-      if (this.placeOf(id, this.#notes().get(id)?.chain) === first + slot) slots.push(slot)
+      if (this.docNumberOf(id, this.#notes().get(id)?.chain) === first + slot) slots.push(slot)
     })
     return { segment, slots }
   }
@@ -103,7 +103,7 @@ export class SegmentSet {
 }
 
 /** Null for the place -1. */
-export function slotAt(lanes: readonly (Segment | null)[], place: number): Slot | null {
-  const segment = place < 0 ? null : (lanes[Math.floor(place / segmentNotesMax)] ?? null)
-  return segment === null ? null : { segment, slot: place % segmentNotesMax }
+export function slotAt(lanes: readonly (Segment | null)[], docNumber: number): Slot | null {
+  const segment = docNumber < 0 ? null : (lanes[Math.floor(docNumber / segmentNotesMax)] ?? null)
+  return segment === null ? null : { segment, slot: docNumber % segmentNotesMax }
 }

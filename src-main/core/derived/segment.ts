@@ -131,8 +131,8 @@ export function* buildSegment(
       records.bytes(segment.record(slot))
     }
     for (const name of tableNames) {
-      for (const [word, holders] of segment.parts.tables[name].entries()) {
-        for (const slot of holders)
+      for (const [word, postings] of segment.parts.tables[name].entries()) {
+        for (const slot of postings)
           if (moved[slot] !== -1) builders[name].add(word, moved[slot] as number)
         yield
       }

@@ -151,9 +151,9 @@ function skipList(reader: VarintReader): void {
 
 function markList(reader: VarintReader, bits: Int32Array, first: number): void {
   const end = reader.number() + reader.at
-  for (let place = first; reader.at < end; ) {
-    place += reader.number()
-    bits[place >> 5] = (bits[place >> 5] as number) | (1 << place)
+  for (let docNumber = first; reader.at < end; ) {
+    docNumber += reader.number()
+    bits[docNumber >> 5] = (bits[docNumber >> 5] as number) | (1 << docNumber)
   }
 }
 

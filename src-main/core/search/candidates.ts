@@ -8,7 +8,7 @@ import type { DerivedCache } from '../derived/derived-cache.ts'
 import type { KeyedText } from '../derived/note-texts.ts'
 import type { Segment } from '../derived/segment.ts'
 import { type Slot, slotAt } from '../derived/segment-set.ts'
-import { hasPlace, type PlaceSet } from './place-sets.ts'
+import { hasBit, type NoteBitset } from './signature-lookup.ts'
 
 export type SearchMetadata = Pick<Note, 'fields' | 'trashed' | 'updatedAt' | 'origin'>
 
@@ -29,7 +29,7 @@ export interface Order {
   readonly ids: readonly NoteId[]
   readonly times: readonly string[]
   /** By position: the note's place in `lanes`; -1: it has no signature. */
-  readonly places: Int32Array
+  readonly docNumbers: Int32Array
   readonly lanes: readonly (Segment | null)[]
 }
 
@@ -44,17 +44,17 @@ export class Candidates {
   }
 
   /** The next position from `from` on whose note is in the set or has no signature; -1: none. */
-  next(set: PlaceSet, from: number): number {
-    const { places } = this.order
-    for (let at = from; at < places.length; at++) {
-      const place = places[at] as number
-      if (place < 0 || hasPlace(set, place)) return at
+  next(set: NoteBitset, from: number): number {
+    const { docNumbers } = this.order
+    for (let at = from; at < docNumbers.length; at++) {
+      const docNumber = docNumbers[at] as number
+      if (docNumber < 0 || hasBit(set, docNumber)) return at
     }
     return -1
   }
 
   /** The notes in the set, and those without a signature. */
-  *rows(set: PlaceSet, from = 0): Iterable<Row> {
+  *rows(set: NoteBitset, from = 0): Iterable<Row> {
     const { ids } = this.order
     for (let at = this.next(set, from); at >= 0; at = this.next(set, at + 1)) {
       const row = this.row(ids[at] as NoteId, at)
@@ -83,7 +83,7 @@ export class Row implements Searchable {
   /** In the candidates' order; -1: unknown. */
   readonly position: number
   /** It counts only if there is a `slot`. */
-  readonly place: number
+  readonly docNumber: number
   readonly trashed: boolean
   /** Empty until `with`. */
   text = ''
@@ -99,7 +99,7 @@ export class Row implements Searchable {
     this.#metadata = metadata
     this.id = id
     this.position = position
-    this.place = position < 0 ? -1 : (candidates.order.places[position] as number)
+    this.docNumber = position < 0 ? -1 : (candidates.order.docNumbers[position] as number)
     this.trashed = metadata.trashed
   }
 
@@ -112,7 +112,7 @@ export class Row implements Searchable {
   /** Null: it has no signature, or has changed since the search began. */
   slot(): Slot | null {
     const { order, notes } = this.#candidates
-    const found = slotAt(order.lanes, this.place)
+    const found = slotAt(order.lanes, this.docNumber)
     const chain = found?.segment.parts.chains[found.slot]
     return chain !== undefined && chain === notes.derived.texts.keyOf(this.id) ? found : null
   }

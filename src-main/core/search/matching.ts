@@ -5,7 +5,7 @@ import { type Slice, sleep, timeSlices } from '../../../src-shared/base/time-sli
 import { type Condition, isFound, isInFields, noFields } from '../../../src-shared/notes/query.ts'
 import type { Slot } from '../derived/segment-set.ts'
 import type { Candidates, Row } from './candidates.ts'
-import { hasPlace, Lookup, type TermPlaces } from './place-sets.ts'
+import { hasBit, Lookup, type TermCandidates } from './signature-lookup.ts'
 
 /** A search yields after each slice, in ms. */
 export const searchSliceMs = 8
@@ -120,10 +120,12 @@ export class Matcher {
   #holds(row: Row, slot: Slot | null, condition: Condition): Verdict {
     if (condition.kind === 'words') {
       if (slot === null) return isInFields(row, condition.term) || null
-      const { text, isCertain, fields } = this.lookup.terms.get(condition.term.text) as TermPlaces
-      const mayBeInText = hasPlace(text, row.place)
+      const { text, isCertain, fields } = this.lookup.terms.get(
+        condition.term.text,
+      ) as TermCandidates
+      const mayBeInText = hasBit(text, row.docNumber)
       if (mayBeInText && isCertain) return true
-      if (hasPlace(fields, row.place) && isInFields(row, condition.term)) return true
+      if (hasBit(fields, row.docNumber) && isInFields(row, condition.term)) return true
       return mayBeInText ? null : false
     }
     if (condition.kind === 'any') {
@@ -133,7 +135,7 @@ export class Matcher {
     }
     if (condition.kind === 'is' && condition.what === 'open-task') {
       const { openTasks } = this.lookup
-      return slot === null || openTasks === null ? null : hasPlace(openTasks, row.place)
+      return slot === null || openTasks === null ? null : hasBit(openTasks, row.docNumber)
     }
     if (!('key' in condition)) {
       // A new kind of condition must say here whether the metadata decides it.

@@ -7,8 +7,8 @@ import type { KeyedText } from '../derived/note-texts.ts'
 import { slotAt } from '../derived/segment-set.ts'
 import { Candidates, type Order, type Row, type SearchedNotes } from './candidates.ts'
 import { Matcher, searchSliceMs } from './matching.ts'
-import { Lookup, union } from './place-sets.ts'
 import { search } from './search.ts'
+import { Lookup, union } from './signature-lookup.ts'
 
 /** Fewer notes are searched quickly even by code that V8 has not compiled yet. */
 export const warmUpNotesMin = 1_000
@@ -28,11 +28,11 @@ export interface PageRequest {
   accepts(row: Row): boolean
 }
 
-interface Placed extends Age {
-  readonly place: number
+interface NumberedAge extends Age {
+  readonly docNumber: number
 }
 
-const noOrder: Order = { ids: [], times: [], places: new Int32Array(0), lanes: [] }
+const noOrder: Order = { ids: [], times: [], docNumbers: new Int32Array(0), lanes: [] }
 
 /** All notes in list order, each with the place of its signature. A changed note has none, and is searched in full. */
 export class SearchIndex {
@@ -114,13 +114,13 @@ export class SearchIndex {
     const changed = this.#changed
     if (changed?.size === 0) return { ...this.#order, lanes }
     this.#changed = new Set()
-    const added: Placed[] = []
+    const added: NumberedAge[] = []
     for (const id of changed ?? ids()) {
       const updatedAt = metadata(id)?.updatedAt
       if (updatedAt === undefined) continue
-      const place = derived.segments.placeOf(id, derived.texts.keyOf(id))
-      const found = slotAt(lanes, place)
-      added.push({ id, updatedAt, place: found?.segment.isSigned(found.slot) ? place : -1 })
+      const docNumber = derived.segments.docNumberOf(id, derived.texts.keyOf(id))
+      const found = slotAt(lanes, docNumber)
+      added.push({ id, updatedAt, docNumber: found?.segment.isSigned(found.slot) ? docNumber : -1 })
     }
     this.#order = merged(this.#order, changed ?? new Set(), added.sort(byAge))
     return { ...this.#order, lanes }
@@ -157,29 +157,29 @@ function positionAfter({ ids, times }: Order, age: Age): number {
 }
 
 /** The order without `removed` and with `added`, which is sorted. One pass, which compares no two old notes. */
-function merged(old: Order, removed: ReadonlySet<NoteId>, added: readonly Placed[]): Order {
+function merged(old: Order, removed: ReadonlySet<NoteId>, added: readonly NumberedAge[]): Order {
   const room = old.ids.length + added.length
   const ids = new Array<NoteId>(room)
   const times = new Array<string>(room)
-  const places = new Int32Array(room)
+  const docNumbers = new Int32Array(room)
   let from = 0
   let length = 0
-  const put = (id: NoteId, time: string, place: number): void => {
+  const put = (id: NoteId, time: string, docNumber: number): void => {
     ids[length] = id
     times[length] = time
-    places[length++] = place
+    docNumbers[length++] = docNumber
   }
   const copyUpTo = (end: number): void => {
     for (; from < end; from++) {
       const id = old.ids[from] as NoteId
-      if (!removed.has(id)) put(id, old.times[from] as string, old.places[from] as number)
+      if (!removed.has(id)) put(id, old.times[from] as string, old.docNumbers[from] as number)
     }
   }
   for (const note of added) {
     copyUpTo(positionAfter(old, note))
-    put(note.id, note.updatedAt, note.place)
+    put(note.id, note.updatedAt, note.docNumber)
   }
   copyUpTo(old.ids.length)
   ids.length = times.length = length
-  return { ...old, ids, times, places: places.subarray(0, length) }
+  return { ...old, ids, times, docNumbers: docNumbers.subarray(0, length) }
 }

@@ -12,8 +12,8 @@ import type { SearchTerm } from '../../../src-shared/notes/text-memo.ts'
 import type { Candidates, Row } from './candidates.ts'
 import { FileMatches, type SearchedFiles } from './file-matches.ts'
 import { Matcher, type MatchRequest } from './matching.ts'
-import { countOf, type Lookup, type PlaceSet } from './place-sets.ts'
 import { excerptOf, excerptOfTask } from './search-excerpts.ts'
+import { countOf, type Lookup, type NoteBitset } from './signature-lookup.ts'
 
 /** A search returns partial results after this long, in ms, unless all hits are wanted. Waiting for the disk does not count. */
 export const searchBudgetMs = 2_000
@@ -138,7 +138,7 @@ function rarestFirst(lookup: Lookup, terms: readonly SearchTerm[]): readonly Reg
 /** The notes that their signatures do not rule out, those with all words in the title first. Reads no text. */
 function* worthReading(
   candidates: Candidates,
-  sets: { readonly passing: PlaceSet; readonly named: PlaceSet | null },
+  sets: { readonly passing: NoteBitset; readonly named: NoteBitset | null },
   conditions: readonly Condition[],
   within: Scope,
 ): Iterable<Row> {

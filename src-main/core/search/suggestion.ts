@@ -7,8 +7,8 @@ import { isInScope } from '../../../src-shared/notes/scope.ts'
 import { isDecidedBySignature } from '../../logic/text/signature.ts'
 import type { Candidates } from './candidates.ts'
 import { searchSliceMs } from './matching.ts'
-import { Lookup, union } from './place-sets.ts'
 import { type SearchRequest, search } from './search.ts'
+import { Lookup, union } from './signature-lookup.ts'
 
 /** In letters. Too many words are near a shorter one. */
 export const suggestedLengthMin = 4

@@ -164,17 +164,17 @@ interface BuiltIn {
 }
 
 /** Some old packages have the text of their licence only at the end of their README. */
-function licenceInReadme(name: string): string | undefined {
+function licenseInReadme(name: string): string | undefined {
   const readme = join(root, 'node_modules', name, 'README.md')
   if (!existsSync(readme)) return undefined
   return /^#+ Licen[cs]e\s+(.*Copyright.*)/ms.exec(readFileSync(readme, 'utf8'))?.[1]?.trim()
 }
 
 /** What ships with pdf.js: the files of pdf-assets.config.ts, and the code of other projects in its prebuilt scripts. */
-function pdfNotices(ownLicence: string): readonly string[] {
+function pdfNotices(ownLicense: string): readonly string[] {
   const read = (file: string) =>
     readFileSync(join(root, 'node_modules/pdfjs-dist', file), 'utf8').trim()
-  const mitTerms = ownLicence.slice(ownLicence.indexOf('Permission is hereby granted'))
+  const mitTerms = ownLicense.slice(ownLicense.indexOf('Permission is hereby granted'))
   return [
     `Adobe character maps, in pdfjs-dist\n\n${read('cmaps/LICENSE')}`,
     `Foxit fonts, in pdfjs-dist\n\n${read('standard_fonts/LICENSE_FOXIT')}`,
@@ -184,11 +184,11 @@ function pdfNotices(ownLicence: string): readonly string[] {
 }
 
 /** Collects the licences of all bundled third-party code and fonts, each text once. */
-async function writeLicences(into: string): Promise<void> {
+async function writeLicenses(into: string): Promise<void> {
   const lists = ['', 'cli', 'headless', 'renderer'].map((part) => join(into, part, modulesFile))
   const modules = lists.flatMap((file) => JSON.parse(readFileSync(file, 'utf8')) as BuiltIn[])
   const byText = new Map<string, Set<string>>()
-  for (const { name, version, text = licenceInReadme(name) } of modules) {
+  for (const { name, version, text = licenseInReadme(name) } of modules) {
     if (text === undefined) throw new Error(`${name} comes without the text of its licence`)
     const names = byText.get(text) ?? new Set()
     byText.set(text, names.add(`${name} ${version}`))
@@ -218,7 +218,7 @@ while (!isFresh(fingerprint())) {
     await rm(next, { recursive: true, force: true })
     await mkdir(next, { recursive: true })
     await build(next)
-    await writeLicences(next)
+    await writeLicenses(next)
     const resources = join(root, 'src-main/entry/shell/resources')
     await cp(join(resources, 'tray'), join(next, 'icons'), { recursive: true })
     await cp(join(resources, 'icons/256x256.png'), join(next, 'icons/icon.png'))

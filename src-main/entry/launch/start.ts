@@ -51,11 +51,11 @@ function openDesktop(executable: string): void {
     stdio: 'inherit',
     detached: process.platform !== 'win32',
   })
-  const wasSignalled = endWith(child, 'SIGINT')
+  const wasSignaled = endWith(child, 'SIGINT')
   child.once('exit', (code, signal) => {
     // If a library, the display or the sandbox is missing, Electron prints an error and exits before our code runs.
     const isUnable = signal !== null || code === 127 || (code !== 0 && !hasScreen())
-    if (!isUnable || wasSignalled()) process.exit(code ?? 1)
+    if (!isUnable || wasSignaled()) process.exit(code ?? 1)
     print(`Electron cannot run here (${signal ?? `code ${code}`}).`)
     void openInBrowser()
   })

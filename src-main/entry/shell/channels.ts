@@ -27,7 +27,7 @@ export const channels = {
   openFile: 'desktop/open-file',
   openLink: 'desktop/open-link',
   openNote: 'desktop/open-note',
-  colours: 'desktop/colours',
+  colors: 'desktop/colours',
   getOptions: 'desktop/get-options',
   setOption: 'desktop/set-option',
   optionsChanged: 'desktop/options-changed',

@@ -6,7 +6,7 @@ import { isCommandId } from '../../../src-shared/ipc/commands.ts'
 import type { ChangedShortcuts } from '../../../src-shared/ipc/desktop.ts'
 import { type Placement, parsePlacement } from './window-options.ts'
 
-export const coloursSchema = z.enum(['system', 'light', 'dark'])
+export const colorsSchema = z.enum(['system', 'light', 'dark'])
 /** What a file dialog is for. `save`: a copy of an attachment. `choose`: a folder for backups or the mirror. */
 const folderUseSchema = z.enum(['attach', 'import', 'export', 'save', 'choose'])
 const off = z.boolean().catch(false)
@@ -19,7 +19,7 @@ const schema = z.object({
   spelling: off,
   /** A key combination opens a quick note from anywhere. */
   quickNoteKeys: off,
-  colours: coloursSchema.catch('system'),
+  colours: colorsSchema.catch('system'),
   /** Copies of the window's settings, for menus and dialogs that appear before any window. */
   language: z.unknown().transform(parseLanguage).catch('system'),
   shortcuts: z.unknown().transform(parseShortcuts).catch({}),
@@ -36,7 +36,7 @@ const schema = z.object({
 
 export type DesktopSettings = Readonly<z.infer<typeof schema>>
 export type FolderUse = z.infer<typeof folderUseSchema>
-export type Colours = z.infer<typeof coloursSchema>
+export type Colors = z.infer<typeof colorsSchema>
 
 export function parseLanguage(value: unknown): LanguageSetting {
   return isLanguage(value) ? value : 'system'

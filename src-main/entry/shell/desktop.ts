@@ -45,7 +45,7 @@ export class DesktopApp {
   readonly #tray: TrayIcon
   readonly #flushing = new Flushing()
   /** Aborted by a signal to quit. */
-  readonly #signalled = new AbortController()
+  readonly #signaled = new AbortController()
   /** Quitting waits for an answer from the user or from the windows. */
   #isLeaving = false
   #ending: Promise<void> | null = null
@@ -119,7 +119,7 @@ export class DesktopApp {
     if (request.isQuickNote) return this.#windows.openQuick({ isStart: true })
     const isBackground = request.isBackground || isOpenedAtLogin(platform)
     if (isBackground && (await isTrayVisible(platform))) return
-    this.#windows.open({ note: request.note, isMinimised: isBackground })
+    this.#windows.open({ note: request.note, isMinimized: isBackground })
   }
 
   /** Handles the request of a second instance or a link. False: this instance is quitting, so the next must handle it. */
@@ -151,7 +151,7 @@ export class DesktopApp {
 
   /** Warns of edits that only this device has. False: the user chose to stay. */
   async #confirmUnsent(): Promise<boolean> {
-    const { signal } = this.#signalled
+    const { signal } = this.#signaled
     const state = await this.#groupState()
     if (state.unsent === 0 || signal.aborted) return true
     const choice = await showQuestion(quitQuestion(state), this.#windows.front, signal)
@@ -160,7 +160,7 @@ export class DesktopApp {
 
   /** Edits that wait for other devices are on disk, so a signal asks only about text that would be lost. */
   #quitOnSignal(): void {
-    this.#signalled.abort()
+    this.#signaled.abort()
     void this.#leave({ isConfirmed: true })
   }
 

@@ -13,7 +13,7 @@ import { handlers, isCallName } from '../operations/window-handlers.ts'
 import { callChannel, channels, eventChannel } from './channels.ts'
 import { offerSchema } from './context-menu.ts'
 import {
-  coloursSchema,
+  colorsSchema,
   parseLanguage,
   parseShortcuts,
   type SettingsFile,
@@ -79,9 +79,9 @@ export function serveIpc(device: Device, settings: SettingsFile, actions: ShellA
 
 /** Serves `DesktopPreferences`, the theme and the menus. */
 export function servePreferences(preferences: Preferences): void {
-  guarded(channels.colours, async (_event, given) => {
-    const colours = coloursSchema.safeParse(given)
-    if (colours.success) preferences.choose(colours.data)
+  guarded(channels.colors, async (_event, given) => {
+    const colors = colorsSchema.safeParse(given)
+    if (colors.success) preferences.choose(colors.data)
   })
   guarded(channels.getOptions, async () => preferences.options)
   guarded(channels.setOption, async (_event, given, on) => {

@@ -2,7 +2,7 @@ import { app } from 'electron'
 import {
   chooseLanguage,
   type LanguageSetting,
-  loadCatalogue,
+  loadCatalog,
 } from '../../../src-shared/i18n/languages.ts'
 import { setLanguage } from '../../../src-shared/i18n/translate.ts'
 
@@ -12,6 +12,6 @@ let latest: LanguageSetting = 'system'
 export async function applyLanguage(setting: LanguageSetting): Promise<void> {
   latest = setting
   const language = chooseLanguage(setting, app.getPreferredSystemLanguages())
-  const catalogue = await loadCatalogue(language)
-  if (latest === setting) setLanguage(language, catalogue)
+  const catalog = await loadCatalog(language)
+  if (latest === setting) setLanguage(language, catalog)
 }

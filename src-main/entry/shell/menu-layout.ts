@@ -38,7 +38,7 @@ export function menuBar(isMac: boolean): readonly Submenu[] {
       'help',
       tIn('menu', 'Help'),
       ['settings.shortcuts'],
-      ['data-folder', 'licences'],
+      ['data-folder', 'licenses'],
       isMac ? [] : ['about'],
     ),
   ]

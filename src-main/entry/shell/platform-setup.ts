@@ -1,12 +1,12 @@
 import { app, safeStorage, systemPreferences } from 'electron'
 import { noteScheme } from '../../../src-shared/ipc/note-link.ts'
 import { appId } from './channels.ts'
-import type { Colours } from './desktop-settings.ts'
+import type { Colors } from './desktop-settings.ts'
 import { needsSecretService } from './key-ring.ts'
 
 /** What each platform needs before the app is ready. */
-export function preparePlatform(colours: Colours = 'system'): void {
-  if (process.platform === 'linux') prepareLinux(colours)
+export function preparePlatform(colors: Colors = 'system'): void {
+  if (process.platform === 'linux') prepareLinux(colors)
   if (process.platform === 'win32') {
     // The taskbar identifies the app by the id in the installer's shortcut.
     app.setAppUserModelId(appId)
@@ -25,14 +25,14 @@ export function preparePlatform(colours: Colours = 'system'): void {
   }
 }
 
-function prepareLinux(colours: Colours): void {
+function prepareLinux(colors: Colors): void {
   const { commandLine } = app
   // The window class of GTK's dialogs, by which the desktop finds their icon and name.
   commandLine.appendSwitch('class', appId)
   if (!commandLine.hasSwitch('password-store') && needsSecretService(safeStorage, process.env))
     commandLine.appendSwitch('password-store', 'gnome-libsecret')
   // The menu bar and the dialogs have GTK's colours, which `nativeTheme` does not change (electron/electron#28887).
-  if (colours === 'dark' && process.env.GTK_THEME === undefined) {
+  if (colors === 'dark' && process.env.GTK_THEME === undefined) {
     process.env.GTK_THEME = 'Adwaita:dark'
     // GTK has read it by then. The programs that Quire starts, itself included, must not inherit it.
     app.once('ready', () => delete process.env.GTK_THEME)

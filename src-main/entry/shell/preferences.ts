@@ -10,7 +10,7 @@ import type {
 } from '../../../src-shared/ipc/desktop.ts'
 import { appVersion } from '../../app/version.ts'
 import { channels } from './channels.ts'
-import type { Colours, SettingsFile } from './desktop-settings.ts'
+import type { Colors, SettingsFile } from './desktop-settings.ts'
 import { applyLanguage } from './language.ts'
 import { isLoginItemStale, openAtLogin, opensAtLogin } from './login-item.ts'
 import { menuTemplate } from './menu.ts'
@@ -67,7 +67,7 @@ export class Preferences {
     }
   }
 
-  choose(colours: Colours): void {
+  choose(colours: Colors): void {
     this.#ports.settings.change({ colours })
     nativeTheme.themeSource = colours
   }
@@ -137,14 +137,14 @@ export class Preferences {
       copyright: t('© The Quire authors. MIT license.'),
       iconPath: app.isPackaged ? besideArchive('icon.png') : join(built, 'icons/icon.png'),
     })
-    const licences = app.isPackaged ? besideArchive('licences.txt') : join(built, 'licences.txt')
+    const licenses = app.isPackaged ? besideArchive('licences.txt') : join(built, 'licences.txt')
     const state = { options: this.options, shortcuts: settings.get().shortcuts }
     const template = menuTemplate(platform, state, {
       run: (id) => windows.run(id),
       turn: (name, on) => void this.turn(name, on),
       quickNote: () => windows.openQuick(),
       about: () => app.showAboutPanel(),
-      licences: () => void openPath(licences),
+      licenses: () => void openPath(licenses),
       notesFolder: () => void openPath(notes),
     })
     this.menus.setBar(template)

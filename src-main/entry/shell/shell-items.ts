@@ -9,7 +9,7 @@ export interface ShellItemActions {
   turn(name: DesktopOptionName, on: boolean): void
   quickNote(): void
   about(): void
-  licences(): void
+  licenses(): void
   notesFolder(): void
 }
 
@@ -61,7 +61,7 @@ export function shellItems(isMac: boolean, options: DesktopOptions, actions: She
     'full-screen': { role: 'togglefullscreen', label: t('Toggle full screen') },
     minimize: { role: 'minimize', label: t('Minimize') },
     'data-folder': { label: t('Open data folder'), click: () => actions.notesFolder() },
-    licences: { label: t('Licenses'), click: () => actions.licences() },
+    licenses: { label: t('Licenses'), click: () => actions.licenses() },
     about: isMac
       ? { role: 'about', label: t('About Quire') }
       : { label: t('About Quire'), click: () => actions.about() },

@@ -33,7 +33,7 @@ const readyMsMax = 10_000
 
 interface Opening {
   readonly note?: NoteId | null
-  readonly isMinimised?: boolean
+  readonly isMinimized?: boolean
 }
 
 /** The app's windows. Each window's URL names its note, so a reload or restart opens the same note. */
@@ -82,7 +82,7 @@ export class Windows {
   }
 
   /** Restores the saved windows. The front window opens `note`, if given. */
-  open({ note = null, isMinimised = false }: Opening = {}): void {
+  open({ note = null, isMinimized = false }: Opening = {}): void {
     const remembered = this.#ports.remembered()
     const screens = screen.getAllDisplays().map((display) => display.workArea)
     for (const placement of remembered.length > 0 ? remembered : [null]) {
@@ -91,9 +91,9 @@ export class Windows {
       const window = this.#make(
         placement && boundsOn(screens, placement.bounds),
         address,
-        isMinimised,
+        isMinimized,
       )
-      if (isMinimised) continue // maximising would show the window
+      if (isMinimized) continue // maximising would show the window
       if (placement?.maximised) window.maximize()
       if (placement?.fullScreen) window.setFullScreen(true)
     }
@@ -170,7 +170,7 @@ export class Windows {
   #make(
     bounds: Partial<Electron.Rectangle> | null,
     address: string,
-    isMinimised = false,
+    isMinimized = false,
   ): BrowserWindow {
     const dark = nativeTheme.shouldUseDarkColors
     const window = createWindow({
@@ -181,7 +181,7 @@ export class Windows {
     this.#all.add(window)
     fence(window)
     this.#reopenAfterDeath(window)
-    this.#unshown.set(id, () => show(window, isMinimised))
+    this.#unshown.set(id, () => show(window, isMinimized))
     window.webContents.once('did-finish-load', () => {
       setTimeout(() => this.pageReady(id), readyMsMax).unref()
     })
@@ -263,9 +263,9 @@ function createWindow(options: Electron.BrowserWindowConstructorOptions): Browse
   }
 }
 
-function show(window: BrowserWindow, isMinimised: boolean): void {
+function show(window: BrowserWindow, isMinimized: boolean): void {
   if (window.isVisible() || window.isMinimized()) return
-  if (!isMinimised) return window.show()
+  if (!isMinimized) return window.show()
   window.showInactive() // a window must be shown before it can be minimised
   window.minimize()
 }

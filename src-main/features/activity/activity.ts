@@ -123,7 +123,7 @@ export class Activity {
     return this.#inTurn(async () => {
       await this.#update()
       const { all } = await this.#loaded()
-      return { events: all.slice(-limit).reverse().map(withoutPlace), total: all.length }
+      return { events: all.slice(-limit).reverse().map(withoutPosition), total: all.length }
     })
   }
 
@@ -232,6 +232,6 @@ export class Activity {
   }
 }
 
-function withoutPlace({ member: _member, index: _index, ...event }: StoredEvent) {
+function withoutPosition({ member: _member, index: _index, ...event }: StoredEvent) {
   return event
 }

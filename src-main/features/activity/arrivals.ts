@@ -100,7 +100,7 @@ export class Arrivals {
 
   /** Empties the collection. Entries up to `reportedIndex` are left out: after a crash, they may be applied a second time. */
   take(reportedIndex: number): Occurrence[] {
-    const place = { member: this.#parts.selfId, index: this.#index }
+    const position = { member: this.#parts.selfId, index: this.#index }
     const batches = [...this.#batches.values()]
     this.#batches.clear()
     return batches.flatMap(({ kind, device, indexes }): Occurrence[] => {
@@ -110,7 +110,7 @@ export class Arrivals {
         {
           kind,
           device,
-          place,
+          position,
           ...(kind === 'attachments' ? { count: ids.length } : { notes: ids }),
         },
       ]

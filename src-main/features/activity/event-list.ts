@@ -16,7 +16,7 @@ export const runGapMs = 30 * 60_000
 export const runMsMax = 4 * 3_600_000
 
 /** A place in the replicated log, as one membership of this device has it. */
-interface LogPlace {
+interface LogPosition {
   readonly member: DeviceId
   readonly index: number
 }
@@ -29,10 +29,10 @@ export interface Occurrence {
   /** Of attachments. */
   readonly count?: number
   /** The last entry that it reports. */
-  readonly place?: LogPlace
+  readonly position?: LogPosition
 }
 
-export interface StoredEvent extends ActivityEvent, Partial<LogPlace> {}
+export interface StoredEvent extends ActivityEvent, Partial<LogPosition> {}
 
 /** The kinds of a topic are states of one thing, so the same kind twice in a row is no news. */
 const topics: Partial<Record<ActivityKind, string>> = {
@@ -71,13 +71,13 @@ export class EventList {
 
   /** Returns the new or grown event; null if the occurrence is no news. */
   add(occurrence: Occurrence, at: string): StoredEvent | null {
-    const { kind, device = null, reason = null, notes = [], count = 1, place } = occurrence
+    const { kind, device = null, reason = null, notes = [], count = 1, position } = occurrence
     if (isNoteKind(kind) && notes.length === 0) return null
     const fresh = { id: this.#lastId + 1, kind, since: at, at, device, reason, count: 0, notes: [] }
     if (this.#isKnown(fresh)) return null
     const run = this.#openRun(fresh) ?? fresh
     const grown = isNoteKind(kind) ? this.#withNotes(run, notes) : { count: run.count + count }
-    const event = { ...run, ...grown, ...place, at }
+    const event = { ...run, ...grown, ...position, at }
     this.#lastId = Math.max(this.#lastId, event.id)
     this.#events = [...this.#events.filter((each) => each !== run), event].slice(-activityEventsMax)
     this.#forgetEndedRuns(at)

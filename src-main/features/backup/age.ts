@@ -90,11 +90,11 @@ export async function unwrapIdentities(
 
 /** The library's own scrypt would hold the event loop for seconds, long enough for the group to elect another leader. */
 async function wrapperOf(passphrase: string, salt: Uint8Array, workFactor: number) {
-  const labelled = Buffer.concat([Buffer.from('age-encryption.org/v1/scrypt'), salt])
+  const labeled = Buffer.concat([Buffer.from('age-encryption.org/v1/scrypt'), salt])
   const cost = { N: 2 ** workFactor, r: 8, p: 1, maxmem: 2 ** (workFactorMax + 11) - 1 }
   const key = await new Promise<Buffer>((resolve, reject) =>
     // Systems differ in how they encode a typed accent.
-    scrypt(passphrase.normalize('NFC'), labelled, 32, cost, (error, derived) =>
+    scrypt(passphrase.normalize('NFC'), labeled, 32, cost, (error, derived) =>
       error === null ? resolve(derived) : reject(error),
     ),
   )

@@ -13,7 +13,7 @@ import {
 } from '../../logic/replicated/snapshot-codec.ts'
 import { exchangeNote, type NotesState } from '../../logic/replicated/state.ts'
 import { BackupError, newerBackup } from './errors.ts'
-import type { PlacedRecord } from './records.ts'
+import type { RecordWithOffset } from './records.ts'
 
 export interface BackedUpState {
   /** Only the notes with pending edits have their texts in memory. */
@@ -26,7 +26,7 @@ export interface BackedUpState {
 
 /** `isWhole`: no record was left out, so they must give the digest of the head. */
 export async function readState(
-  records: AsyncIterable<PlacedRecord>,
+  records: AsyncIterable<RecordWithOffset>,
   isWhole: boolean,
 ): Promise<BackedUpState> {
   const reading = snapshotReader()

@@ -24,7 +24,7 @@ export type DataRecord =
 export const recordKinds = ['pending', 'pending-file', 'state', 'history'] as const
 
 /** A record with the position of its payload in the data. */
-export type PlacedRecord = readonly [DataRecord, from: number]
+export type RecordWithOffset = readonly [DataRecord, from: number]
 
 /** The bytes of the data in [from, to), fewer at its end. */
 export type ReadData = (from: number, to: number) => Promise<Buffer>
@@ -37,7 +37,7 @@ export function encodeRecord(record: DataRecord): readonly [header: Buffer, payl
 }
 
 /** The caller has checked the hash of the data. */
-export async function* readRecords(read: ReadData): AsyncGenerator<PlacedRecord> {
+export async function* readRecords(read: ReadData): AsyncGenerator<RecordWithOffset> {
   for (let at = 0; ; ) {
     const header = await read(at, at + headerBytes)
     if (header.length === 0) return

@@ -13,11 +13,11 @@ import { dataFile } from './data-file.ts'
 import { damaged } from './errors.ts'
 import { type BackedUpState, readState } from './read-state.ts'
 import { contentHashOf, type IndexEntry } from './record-index.ts'
-import { type DataRecord, decodeRecord, type PlacedRecord, type ReadData } from './records.ts'
+import { type DataRecord, decodeRecord, type ReadData, type RecordWithOffset } from './records.ts'
 
 export interface Salvaged extends BackedUpState {
   readonly missing: readonly MissingPart[]
-  records(): AsyncIterable<PlacedRecord>
+  records(): AsyncIterable<RecordWithOffset>
 }
 
 type Entries = Partial<Record<DataRecord['kind'], IndexEntry>>
@@ -36,7 +36,7 @@ export async function salvage(entries: readonly IndexEntry[], read: ReadData): P
     if (entry.id !== undefined)
       byNote.set(entry.id, { ...byNote.get(entry.id), [entry.kind]: entry })
   }
-  async function* records(): AsyncGenerator<PlacedRecord> {
+  async function* records(): AsyncGenerator<RecordWithOffset> {
     for (const entry of entries) {
       // What belongs to a lost record is of use only for rebuilding its note.
       if (lost.has(entry) || lost.has(byNote.get(entry.id ?? '')?.state)) continue

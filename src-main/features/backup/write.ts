@@ -65,7 +65,7 @@ interface Tally {
   readonly unreadable: Set<NoteId>
 }
 
-type Labelled = readonly [DataRecord, Pick<IndexEntry, 'id' | 'title' | 'contentHash'>?]
+type Labeled = readonly [DataRecord, Pick<IndexEntry, 'id' | 'title' | 'contentHash'>?]
 
 /** About what a note's metadata and the start of its history take. */
 const noteOverheadBytes = 1024
@@ -129,7 +129,7 @@ export async function writeBackup(
   await writeIdentityFile(disk, name, cover, keys.wrapped)
 }
 
-async function* recordsOf(source: BackupSource, tally: Tally): AsyncGenerator<Labelled> {
+async function* recordsOf(source: BackupSource, tally: Tally): AsyncGenerator<Labeled> {
   for (const pending of source.pending) {
     const draft = draftOf(null, pending)
     const title = draft === null ? '' : headOf({ ...draft, body: draft.text }).title
@@ -154,7 +154,7 @@ async function* recordsOf(source: BackupSource, tally: Tally): AsyncGenerator<La
 }
 
 /** The head follows the notes, because it counts only those that could be read. */
-async function* stateRecordsOf(source: BackupSource, tally: Tally): AsyncGenerator<Labelled> {
+async function* stateRecordsOf(source: BackupSource, tally: Tally): AsyncGenerator<Labeled> {
   const { state } = source
   const digest = state.digest.slice()
   for (const held of state.notes) {

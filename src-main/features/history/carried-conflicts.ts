@@ -22,7 +22,7 @@ export async function carriedConflictsOf(
   for (const record of sealedMerges(document)) {
     spans.push(...(await spansOf(record, history, document, offload)))
   }
-  const committed = reviewsOf(history, document).flatMap(placesOf)
+  const committed = reviewsOf(history, document).flatMap(conflictSpansOf)
   return joined(spans)
     .filter((span) => !committed.some((place) => overlap(span, place)))
     .map((span) => excerptOf(span, document.text))
@@ -45,7 +45,7 @@ async function spansOf(
   return merged.conflicts
 }
 
-function placesOf(review: Review): readonly Span[] {
+function conflictSpansOf(review: Review): readonly Span[] {
   return review.kind === 'text' ? (review.places ?? []) : []
 }
 

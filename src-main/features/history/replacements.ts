@@ -4,7 +4,7 @@ import { diff } from '../../../src-shared/merging/diff.ts'
 import {
   type Changes,
   insertedBy,
-  normalise,
+  normalize,
   type Section,
 } from '../../../src-shared/notes/replicated/splice.ts'
 import { composeAll } from '../../logic/edits/text.ts'
@@ -16,7 +16,7 @@ export interface Replacement {
 }
 
 export function composed(text: string, [first, ...rest]: readonly Changes[]): Changes {
-  return first === undefined ? normalise([text.length]) : composeAll([first, ...rest])
+  return first === undefined ? normalize([text.length]) : composeAll([first, ...rest])
 }
 
 /** What really differs, in order: a passage that was typed or pasted again is no change. */
@@ -34,7 +34,7 @@ export function changesOf(replacements: readonly Replacement[], length: number):
     sections.push(from - done, [to - from, insert])
     done = to
   }
-  return normalise([...sections, length - done])
+  return normalize([...sections, length - done])
 }
 
 export function extentOf(changes: Changes): EditExtent {

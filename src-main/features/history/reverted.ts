@@ -4,7 +4,7 @@ import { merge } from '../../../src-shared/merging/merge.ts'
 import {
   type Changes,
   invert,
-  normalise,
+  normalize,
   removedBy,
   type Section,
   splice,
@@ -77,5 +77,5 @@ function shifted(
     sections.push(from + shift - done, [to - from, insert])
     done = to + shift
   }
-  return normalise([...sections, length - done])
+  return normalize([...sections, length - done])
 }

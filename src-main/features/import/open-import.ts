@@ -13,7 +13,7 @@ import { isCodePage } from './containers/code-pages.ts'
 import { containerKind, ImportRejectedError, storedEntry } from './containers/listing.ts'
 import type { ByteRange, Scratch } from './containers/scratch.ts'
 import { exportPart, Unpacking, type UnpackOptions } from './containers/unpacking.ts'
-import { unrecognisedExport } from './formats/markdown.ts'
+import { unrecognizedExport } from './formats/markdown.ts'
 import {
   isOfficeDocument,
   officeName,
@@ -188,7 +188,7 @@ async function unknownReason(file: SourceEntry, head: Uint8Array): Promise<Messa
   if (file.size === 0) return message('import.empty-file', 'The file is empty. Export it again.')
   if (officeName.test(file.path)) return unopenedOfficeReason(file.path, head)
   const [app] = await unreadableApps([file])
-  return app?.reason ?? unrecognisedExport(file.path) ?? unknownFormat
+  return app?.reason ?? unrecognizedExport(file.path) ?? unknownFormat
 }
 
 const unknownFormat = message(

@@ -34,7 +34,7 @@ export class KeptFiles {
   }
 
   /** Where the file at `path` goes. */
-  placeFor(path: string, { noteId, hash, stamp }: Content): string {
+  pathFor(path: string, { noteId, hash, stamp }: Content): string {
     this.#lastKeptAt = Math.max(this.#lastKeptAt + 1, Date.parse(this.#clock.wall()))
     const kind = noteId === null ? 'file' : 'note'
     return this.#pathOf({

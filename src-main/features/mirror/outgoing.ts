@@ -88,7 +88,7 @@ async function replace(
   let isPlaced = false
   try {
     const replaced =
-      before === undefined ? null : { stamp: before.stamp, keptAt: kept.placeFor(path, before) }
+      before === undefined ? null : { stamp: before.stamp, keptAt: kept.pathFor(path, before) }
     isPlaced = await folder.install(staged, path, replaced)
   } finally {
     if (!isPlaced) {
@@ -105,7 +105,7 @@ async function remove(session: Session, path: string): Promise<void> {
   const { folder, records, kept } = session
   const content = records.contents.get(path)
   if (content === undefined || !(await isAsRecorded(session, path))) return
-  if (await folder.move(path, content.stamp, kept.placeFor(path, content)))
+  if (await folder.move(path, content.stamp, kept.pathFor(path, content)))
     await session.forget(path, true)
 }
 

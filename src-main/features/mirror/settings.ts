@@ -18,12 +18,12 @@ export interface MirrorSettings {
   readonly state: 'adopting' | 'on' | 'off'
 }
 
-const place = { folder: z.string(), fileSystem: z.number() }
+const location = { folder: z.string(), fileSystem: z.number() }
 const schema = z.discriminatedUnion('version', [
-  z.object({ version: z.literal(1), ...place }),
+  z.object({ version: z.literal(1), ...location }),
   z.object({
     version: z.literal(settingsVersion),
-    ...place,
+    ...location,
     token: z.string(),
     state: z.enum(['adopting', 'on', 'off']),
   }),

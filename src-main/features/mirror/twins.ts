@@ -16,12 +16,12 @@ export async function foldTwins(session: Session, folded: Set<NoteId>): Promise<
   for (const id of [...layout.dirty]) {
     const hasFile = records.pathsOf(id).some((at) => records.contents.get(at)?.noteId === id)
     const path = hasFile ? undefined : layout.contestedPath(id)
-    const holderId = records.contents.get(path ?? '')?.noteId
-    if (path === undefined || !holderId || holderId === id) continue
+    const ownerId = records.contents.get(path ?? '')?.noteId
+    if (path === undefined || !ownerId || ownerId === id) continue
     const arrived = await notes.read(id)
-    const holder = await notes.read(holderId)
+    const owner = await notes.read(ownerId)
     if (arrived === null) continue
-    if (holder === null) {
+    if (owner === null) {
       // The other device has moved the second note to Trash already, or it is still on its way after a join.
       const text = (await records.read(path)).now?.base?.text
       if (!text || (text !== arrived.body && !(await notes.hadText(id, text)))) continue
@@ -30,15 +30,15 @@ export async function foldTwins(session: Session, folded: Set<NoteId>): Promise<
       continue
     }
     for (const [twin, original] of [
-      [holder, arrived],
-      [arrived, holder],
+      [owner, arrived],
+      [arrived, owner],
     ] as const) {
       if (folded.has(twin.id) || !mayBeTwin(twin, original)) continue
       if (original.body !== twin.body && !(await notes.hadText(original.id, twin.body))) continue
       folded.add(twin.id)
-      if (twin === holder) await handOver(session, path, id)
+      if (twin === owner) await handOver(session, path, id)
       await notes.trash(twin.id)
-      for (const each of [id, holderId]) layout.noteChanged(each)
+      for (const each of [id, ownerId]) layout.noteChanged(each)
       layout.filesChanged()
       isChanged = true
       break

@@ -16,7 +16,7 @@ import type {
   PresentGroup,
 } from '../../network/identity/pairing.ts'
 import type { ChannelOf } from '../../network/transport/channel.ts'
-import { dialFirstAvailable, pairingDialler } from '../../network/transport/pairing-link.ts'
+import { dialFirstAvailable, pairingDialer } from '../../network/transport/pairing-link.ts'
 import type { CodePorts } from './code-ports.ts'
 import { toApiError } from './pairing-errors.ts'
 import type { PairingMember } from './pairing-member.ts'
@@ -67,7 +67,7 @@ export async function invite(ports: InvitingPorts, request: Inviting): Promise<A
   const credential = mayJoin(member) ? newCredential(random) : member.identity.credential
   const { addresses, code, bring } = request
   const [address = ''] = addresses
-  const dialOne = pairingDialler(ports.channel(credential), clock)
+  const dialOne = pairingDialer(ports.channel(credential), clock)
   const dial = dialFirstAvailable(dialOne, addresses, clock)
   const { pin } = credential
   const paired = await pairWith({ address, code, pin, dial, check: codeCheck(random), clock })

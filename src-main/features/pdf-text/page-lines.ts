@@ -1,7 +1,7 @@
 /** Puts the pieces of text on a page into lines, in reading order. */
 import {
   type DrawnText,
-  withAccentsPlaced,
+  withAccentsOnLetters,
   withoutFillers,
 } from '../../../src-shared/files/pdf-accents.ts'
 
@@ -34,7 +34,7 @@ export function linesOf(pieces: readonly TextPiece[]): string[] {
     for (const line of readingOrder(block)) lines.push(line)
     block = []
   }
-  const accented = withAccentsPlaced(pieces).map((piece) => ({
+  const accented = withAccentsOnLetters(pieces).map((piece) => ({
     ...piece,
     str: withoutFillers(piece.str),
   }))

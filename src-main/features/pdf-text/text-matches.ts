@@ -2,7 +2,7 @@
 
 import { SearchTerm } from '../../../src-shared/notes/text-memo.ts'
 import type { FileQuery, FoundPage, SearchedFile } from '../../core/search/file-matches.ts'
-import { countOf, hasPlace, type PlaceSet } from '../../core/search/place-sets.ts'
+import { countOf, hasBit, type NoteBitset } from '../../core/search/signature-lookup.ts'
 import { isDecidedBySignature, SoughtWord, wordsOfTerm } from '../../logic/text/signature.ts'
 import { readingsOf, withPlainLetters } from './page-text.ts'
 import type { StoredText } from './stored-text.ts'
@@ -46,7 +46,7 @@ export function matcherFor(
 }
 
 /** The pages that may have the term. */
-function pagesWith({ pages, words }: PageIndex, term: Term): PlaceSet {
+function pagesWith({ pages, words }: PageIndex, term: Term): NoteBitset {
   const set = new Int32Array(Math.ceil(pages.length / 32)).fill(-1)
   for (const word of term.words) {
     const found = new Int32Array(set.length)
@@ -62,12 +62,12 @@ class TextMatch implements SearchedFile {
   readonly #text: StoredText
   readonly #index: PageIndex
   /** After `#verify`, each term is on all of its pages. */
-  readonly #sets: Map<Term, PlaceSet>
+  readonly #sets: Map<Term, NoteBitset>
   readonly #query: FileQuery
   #verified: Promise<ReadonlySet<string>> | undefined
   #page: Promise<FoundPage | null> | undefined
 
-  constructor(text: StoredText, index: PageIndex, sets: Map<Term, PlaceSet>, query: FileQuery) {
+  constructor(text: StoredText, index: PageIndex, sets: Map<Term, NoteBitset>, query: FileQuery) {
     this.#text = text
     this.#index = index
     this.#sets = sets
@@ -87,7 +87,7 @@ class TextMatch implements SearchedFile {
   async #bestPage(): Promise<FoundPage | null> {
     const [page = 0] = this.#ranked()
     for (const [term, set] of this.#wanted()) {
-      const text = hasPlace(set, page) ? await this.#readingWith(term, page) : null
+      const text = hasBit(set, page) ? await this.#readingWith(term, page) : null
       if (text === null) continue
       const terms = [...this.#sets.keys()]
         .filter(({ isWanted }) => isWanted)
@@ -108,9 +108,9 @@ class TextMatch implements SearchedFile {
     return new Set(Array.from(this.#sets.keys(), ({ text }) => text))
   }
 
-  async #firstWith(term: Term, set: PlaceSet): Promise<number | null> {
+  async #firstWith(term: Term, set: NoteBitset): Promise<number | null> {
     for (const page of this.#ranked()) {
-      if (!hasPlace(set, page)) continue
+      if (!hasBit(set, page)) continue
       if (this.#text.isBroken || !this.#query.isInTime()) break
       if ((await this.#readingWith(term, page)) !== null) return page
     }
@@ -118,7 +118,7 @@ class TextMatch implements SearchedFile {
   }
 
   /** The rarest first. */
-  #wanted(): readonly (readonly [Term, PlaceSet])[] {
+  #wanted(): readonly (readonly [Term, NoteBitset])[] {
     return [...this.#sets]
       .filter(([term]) => term.isWanted)
       .sort(
@@ -130,7 +130,7 @@ class TextMatch implements SearchedFile {
   #ranked(): readonly number[] {
     const sets = this.#wanted().map(([, set]) => set)
     const scores = this.#index.pages.map((_, page) =>
-      sets.reduce((sum, set, at) => sum + (hasPlace(set, page) ? (at === 0 ? 1.5 : 1) : 0), 0),
+      sets.reduce((sum, set, at) => sum + (hasBit(set, page) ? (at === 0 ? 1.5 : 1) : 0), 0),
     )
     return [...scores.keys()].sort((a, b) => (scores[b] as number) - (scores[a] as number))
   }

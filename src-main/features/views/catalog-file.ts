@@ -22,7 +22,7 @@ const none: readonly never[] = []
 const noProperties: ObjectValue = { kind: 'object', entries: new Map() }
 
 /** Where a file's links start from. Files in one place share it, and with it what their links have led to. */
-export interface Place {
+export interface LinkBase {
   readonly source: string
   readonly folder: string
   readonly home: LinkHome
@@ -32,7 +32,7 @@ export interface Place {
 export class CatalogFile implements VaultFile {
   readonly kind = 'file'
   target: Target
-  place: Place | null = null
+  linkBase: LinkBase | null = null
   path = ''
   name = ''
   nameKey = ''
@@ -52,7 +52,7 @@ export class CatalogFile implements VaultFile {
   }
 
   get vaultFolder(): string | null {
-    const origin = this.place?.home.folder ?? ''
+    const origin = this.linkBase?.home.folder ?? ''
     return this.folder.length > origin.length && this.folder.endsWith(`/${origin}`) ? origin : null
   }
 

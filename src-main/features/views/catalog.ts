@@ -18,7 +18,7 @@ import { notePaths } from '../../core/link-index/note-paths.ts'
 import { exportFiles } from '../../core/note-files/export-files.ts'
 import { homeOfNote } from '../../core/notes/note-home.ts'
 import type { Link, Vault, VaultFile } from '../../logic/evaluator/values.ts'
-import { CatalogFile, type Place, targetOf } from './catalog-file.ts'
+import { CatalogFile, type LinkBase, targetOf } from './catalog-file.ts'
 
 export interface CatalogPorts extends IndexedNotes {
   readonly attachments: Pick<Attachments, 'names' | 'records'>
@@ -37,7 +37,7 @@ export class Catalog implements Vault {
   readonly #ports: CatalogPorts
   readonly #notes = new Map<NoteId, CatalogFile>()
   #attachments = new Map<string, CatalogFile>()
-  readonly #places = new Map<string, Place>()
+  readonly #linkBases = new Map<string, LinkBase>()
   #targetCount = 0
   /** Null: any note may have. */
   #changed: Set<NoteId> | null = null
@@ -79,11 +79,11 @@ export class Catalog implements Vault {
   resolve(link: Link): CatalogFile | null {
     const from = link.from as CatalogFile | null
     if (link.name === '') return from
-    const place = from?.place ?? this.#placeAt('', '', homeOfNote(null))
-    const targets = place.targets[link.form]
+    const linkBase = from?.linkBase ?? this.#linkBaseAt('', '', homeOfNote(null))
+    const targets = linkBase.targets[link.form]
     const known = targets.get(link.name)
     if (known !== undefined) return known
-    const target = this.#find(link, place)
+    const target = this.#find(link, linkBase)
     if (++this.#targetCount > targetsMax) this.#forgetTargets()
     if (link.name.length <= rememberedLengthMax) targets.set(link.name, target)
     return target
@@ -133,7 +133,7 @@ export class Catalog implements Vault {
       const length = note.text?.length ?? this.#ports.storedLength(id)
       if (file.setContent(note, facts, length)) this.#backlinks = null
       const { source = '', folder = '' } = index.names.get(id) ?? {}
-      file.place = this.#placeAt(source, folder, homeOfNote(note.origin))
+      file.linkBase = this.#linkBaseAt(source, folder, homeOfNote(note.origin))
       const pause = slice()
       if (pause !== null) await pause
     }
@@ -161,7 +161,7 @@ export class Catalog implements Vault {
     for (const { file: record, path } of exportFiles([], attachments.records())) {
       const file = before.get(fileKey(record)) ?? new CatalogFile(targetOf(record))
       file.setRecord(record, path)
-      file.place = this.#placeAt(record.source, file.folder, {
+      file.linkBase = this.#linkBaseAt(record.source, file.folder, {
         source: record.source,
         folder: file.folder,
       })
@@ -178,29 +178,29 @@ export class Catalog implements Vault {
       .sort((a, b) => compareCodeUnits(a.nameKey, b.nameKey) || compareCodeUnits(a.path, b.path))
   }
 
-  #placeAt(source: string, folder: string, home: LinkHome): Place {
+  #linkBaseAt(source: string, folder: string, home: LinkHome): LinkBase {
     const key = [source, folder, home.source, home.folder].join('\n')
-    const known = this.#places.get(key)
-    const place = known ?? {
+    const known = this.#linkBases.get(key)
+    const linkBase = known ?? {
       source,
       folder,
       home,
       targets: { wiki: new Map(), markdown: new Map() },
     }
-    if (known === undefined) this.#places.set(key, place)
-    return place
+    if (known === undefined) this.#linkBases.set(key, linkBase)
+    return linkBase
   }
 
   #forgetTargets(): void {
     this.#targetCount = 0
-    for (const { targets } of this.#places.values()) {
+    for (const { targets } of this.#linkBases.values()) {
       targets.wiki.clear()
       targets.markdown.clear()
     }
   }
 
   /** As in a note's text: an attachment goes before a note, unless the link has a note's ending. */
-  #find({ form, name }: Link, { source, folder, home }: Place): CatalogFile | null {
+  #find({ form, name }: Link, { source, folder, home }: LinkBase): CatalogFile | null {
     if (name.length > linkLengthMax) return null
     const { index, attachments } = this.#ports
     const id = index.names.resolve({ id: '', source, folder }, { form, name })?.note.id

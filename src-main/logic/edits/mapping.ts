@@ -5,7 +5,7 @@ import {
   type Changes,
   insertedBy,
   insertedLength,
-  normalise,
+  normalize,
   type Section,
 } from '../../../src-shared/notes/replicated/splice.ts'
 import { map } from './text.ts'
@@ -76,7 +76,7 @@ function withLineEnds(text: string, changes: Changes, other: Changes): Changes {
     absorbed = isWholeLine && isRemoved && isEndRetained && lines.at(-1) ? end.length : 0
     return absorbed === 0 ? section : [length + absorbed, insertedBy(section) + end]
   })
-  return normalise(sections)
+  return normalize(sections)
 }
 
 /** The ranges of whole lines that are deleted, or replaced by whole lines, in order. */
@@ -165,5 +165,5 @@ function without(text: string, changes: Changes, equal: ReadonlySet<string>): Ch
     const isMade = replacement !== null && equal.has(replacement)
     return isMade && typeof section !== 'number' ? insertedLength(section) : section
   })
-  return normalise(sections)
+  return normalize(sections)
 }

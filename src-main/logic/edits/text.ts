@@ -6,7 +6,7 @@ import { ChangeSet } from '@codemirror/state'
 import {
   type Changes,
   lengthBefore,
-  normalise,
+  normalize,
   splice,
 } from '../../../src-shared/notes/replicated/splice.ts'
 
@@ -65,7 +65,7 @@ function toSet(changes: Changes): ChangeSet {
 }
 
 function fromSet(set: ChangeSet): Changes {
-  return normalise(set.toJSON())
+  return normalize(set.toJSON())
 }
 
 /** Maps a position forward. At an insertion, `side` 1 puts it after the inserted text and -1 before. */

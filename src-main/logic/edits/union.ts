@@ -1,7 +1,7 @@
 import { diffLines } from '../../../src-shared/merging/diff.ts'
 import {
   type Changes,
-  normalise,
+  normalize,
   type Section,
 } from '../../../src-shared/notes/replicated/splice.ts'
 
@@ -31,7 +31,7 @@ export function union(theirs: string, mine: string): Union {
     mineAt = otherTo
   }
   return {
-    fromTheirs: normalise([...fromTheirs, theirs.length - at]),
-    fromMine: normalise([...fromMine, mine.length - mineAt]),
+    fromTheirs: normalize([...fromTheirs, theirs.length - at]),
+    fromMine: normalize([...fromMine, mine.length - mineAt]),
   }
 }

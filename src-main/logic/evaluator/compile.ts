@@ -4,9 +4,9 @@ import {
   attempt,
   Fault,
   overLimit,
-  placed,
   type Source,
   shortened,
+  withPosition,
   wrongType,
 } from '../../../src-shared/views/faults.ts'
 import { expressionDepthMax, unicodeClassesMax } from '../../../src-shared/views/limits.ts'
@@ -56,7 +56,7 @@ export class Compiler {
   expression(source: Source, bound: readonly string[] = [], depth = 0): Evaluate {
     if (source.text.trim() === '') return () => null
     const parsed = parseExpression(source.text)
-    if (!parsed.ok) throw placed(parsed.error, source, 0)
+    if (!parsed.ok) throw withPosition(parsed.error, source, 0)
     return this.tree(parsed.value, { source, bound, depth })
   }
 
@@ -81,11 +81,11 @@ export class Compiler {
           scope.budget.spend(1)
           return evaluate(scope)
         } catch (error) {
-          throw placed(error, source, node.at)
+          throw withPosition(error, source, node.at)
         }
       }
     } catch (error) {
-      throw placed(error, source, node.at)
+      throw withPosition(error, source, node.at)
     }
   }
 

@@ -40,9 +40,9 @@ export async function pairWith(request: PairWith): Promise<Outcome<PairedJoiner,
       message('pairing.code-length', 'Enter the code’s six or ten digits.'),
     )
   }
-  const dialled = await request.dial(request.address)
-  if (!dialled.ok) return reject(dialled.error.kind, causeOf(dialled.error))
-  const session = new PairingSession(dialled.value, request.clock)
+  const dialed = await request.dial(request.address)
+  if (!dialed.ok) return reject(dialed.error.kind, causeOf(dialed.error))
+  const session = new PairingSession(dialed.value, request.clock)
   const proven = await prove(session, request, code)
   if (!proven.ok) session.close()
   return proven

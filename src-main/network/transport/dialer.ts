@@ -10,7 +10,7 @@ import {
   redialMsMin,
 } from './limits.ts'
 
-export interface DiallerOptions {
+export interface DialerOptions {
   readonly clock: Clock
   readonly random: Random
   /** Candidate addresses of the offline members; null: all members are online. */
@@ -33,8 +33,8 @@ interface Attempts {
  * Dials all candidate addresses of offline members in parallel, each with its own back-off. An address is only a hint: the
  * handshake identifies the peer. The back-off grows to a few seconds, with jitter so that two devices do not retry in lockstep.
  */
-export class Dialler {
-  readonly #options: DiallerOptions
+export class Dialer {
+  readonly #options: DialerOptions
   readonly #attempts = new Map<string, Attempts>()
   /** Addresses from discovery or from the user. The oldest is evicted first. */
   readonly #hints = new Set<string>()
@@ -42,7 +42,7 @@ export class Dialler {
   #inFlight = 0
   #isClosed = false
 
-  constructor(options: DiallerOptions) {
+  constructor(options: DialerOptions) {
     this.#options = options
   }
 

@@ -57,12 +57,12 @@ export class Introductions {
   async dial(address: Address, ms: number): Promise<boolean> {
     const { channel, clock, log } = this.#options
     const text = formatAddress(address)
-    const dialled = await dialUpgrade(channel, clock, { address, protocol: memberProtocol, ms })
-    if (!dialled.ok) {
-      log.debug(`net: cannot connect to ${masked(text)}: ${dialled.error}`)
+    const dialed = await dialUpgrade(channel, clock, { address, protocol: memberProtocol, ms })
+    if (!dialed.ok) {
+      log.debug(`net: cannot connect to ${masked(text)}: ${dialed.error}`)
       return false
     }
-    const link = new PeerLink({ ...dialled.value, address: text, isDialled: true })
+    const link = new PeerLink({ ...dialed.value, address: text, isDialed: true })
     if (!this.#isMemberKey(link.proof.pin)) {
       link.terminate('its key does not belong to a member')
       return false

@@ -26,7 +26,7 @@ export class PeerLink {
   readonly address: string
   readonly proof: ChannelProof
   /** True for an outgoing connection. */
-  readonly isDialled: boolean
+  readonly isDialed: boolean
   readonly #socket: WebSocket
   readonly #stream: Duplex
   #handlers: LinkHandlers | null = null
@@ -39,11 +39,11 @@ export class PeerLink {
     stream: Duplex
     address: string
     proof: ChannelProof
-    isDialled: boolean
+    isDialed: boolean
   }) {
     this.address = options.address
     this.proof = options.proof
-    this.isDialled = options.isDialled
+    this.isDialed = options.isDialed
     this.#socket = options.socket
     this.#stream = options.stream
     this.#socket.on('message', (data, isBinary) => this.#receive(data, isBinary))

@@ -219,7 +219,7 @@ export class PeerListener {
   ): void {
     const address = remoteAddress(end.stream)
     if (protocol === memberProtocol) {
-      const link = new PeerLink({ ...end, address, isDialled: false })
+      const link = new PeerLink({ ...end, address, isDialed: false })
       this.#gate?.accept({ link, vouched: () => this.#strangers.delete(address) })
       return
     }

@@ -71,31 +71,31 @@ export function dialFirstAvailable(
         for (const address of waiting.splice(0, count)) void dial(address).then(tried)
       }
       const stopClock = clock.after(headStartMs, () => dialNext(waiting.length))
-      const tried = (dialled: Awaited<ReturnType<DialPairing>>): void => {
+      const tried = (dialed: Awaited<ReturnType<DialPairing>>): void => {
         stopClock()
         left -= 1
-        if (isOver && dialled.ok) dialled.value.close()
+        if (isOver && dialed.ok) dialed.value.close()
         if (isOver) return
-        if (!dialled.ok) failures.push(dialled)
-        isOver = dialled.ok || left === 0
+        if (!dialed.ok) failures.push(dialed)
+        isOver = dialed.ok || left === 0
         // "The device shows no code" is a more useful error than "unreachable".
         const specific = failures.find((each) => !each.ok && each.error.kind !== 'unreachable')
-        if (isOver) settle(dialled.ok ? dialled : (specific ?? dialled))
+        if (isOver) settle(dialed.ok ? dialed : (specific ?? dialed))
         else dialNext(waiting.length)
       }
       dialNext(1)
     })
 }
 
-export function pairingDialler(channel: SecureChannel, clock: Clock): DialPairing {
+export function pairingDialer(channel: SecureChannel, clock: Clock): DialPairing {
   return async (text) => {
     const parsed = parseAddress(text)
     if (!parsed.ok) return fail(userError('not-allowed', parsed.error))
     const address = formatAddress(parsed.value)
     const to = { address: parsed.value, protocol: pairingProtocol, ms: patienceMsMax } as const
-    const dialled = await dialUpgrade(channel, clock, to)
-    if (dialled.ok) return ok(pairingLink({ ...dialled.value, address }))
-    if (/ 503$/.test(dialled.error)) return fail(userError('closed', noCodeAt(address)))
+    const dialed = await dialUpgrade(channel, clock, to)
+    if (dialed.ok) return ok(pairingLink({ ...dialed.value, address }))
+    if (/ 503$/.test(dialed.error)) return fail(userError('closed', noCodeAt(address)))
     return fail(userError('unreachable', nobodyAt(address)))
   }
 }

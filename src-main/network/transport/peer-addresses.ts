@@ -26,7 +26,7 @@ export class PeerAddresses {
   }
 
   onConnected(link: PeerLink, { id, session, addresses: advertised }: Hello): void {
-    const addresses = link.isDialled
+    const addresses = link.isDialed
       ? [link.address, ...advertised]
       : seenFirst(link.address, advertised)
     const known = new Set([...addresses, ...(this.#lastAddresses.get(id) ?? [])])

@@ -12,7 +12,7 @@ import type { Message } from '../../consensus/raft/message.ts'
 import { encodeMessage } from '../../consensus/raft/wire/message.ts'
 import type { SnapshotReader, Transport } from '../../consensus/replica/ports.ts'
 import { onOurLinks, parseAddress } from './address.ts'
-import { Dialler } from './dialer.ts'
+import { Dialer } from './dialer.ts'
 import { encodeFrame, type WholeFrame } from './frame.ts'
 import { FrameRouter } from './frame-router.ts'
 import { type Bye, type ByeReason, type Hello, plainBye } from './hello.ts'
@@ -39,7 +39,7 @@ export class PeerNetwork implements Transport {
   readonly #peers = new Map<DeviceId, PeerMember>()
   readonly #addresses: PeerAddresses
   readonly #introductions: Introductions
-  readonly #dialler: Dialler
+  readonly #dialer: Dialer
   readonly #snapshots: SnapshotTraffic
   readonly #pipes: Pipes
   readonly #router: FrameRouter
@@ -64,7 +64,7 @@ export class PeerNetwork implements Transport {
         this.#onConnected(link, hello, isNewIncarnation),
       onRejected: (bye, link) => this.#onRejected(bye, link),
     })
-    this.#dialler = new Dialler({
+    this.#dialer = new Dialer({
       clock,
       random,
       candidates,
@@ -108,24 +108,24 @@ export class PeerNetwork implements Transport {
       else if (record.removedAt !== null) this.#cut(id, removedBye(this.#selfId, record))
     }
     for (const { id } of this.#others()) this.#peer(id)
-    this.#dialler.refresh()
+    this.#dialer.refresh()
   }
 
   /** Adds an address to dial, from discovery or from the user. */
   hint(address: string): void {
-    this.#dialler.hint(address)
+    this.#dialer.hint(address)
   }
 
   /** Call after a network change: pings the existing links and retries failed addresses. */
   moved(): void {
     for (const peer of this.#peers.values()) peer.checkAlive()
-    this.#dialler.forgetFailures()
+    this.#dialer.forgetFailures()
   }
 
   /** Call after sleep: drops all links, which may be dead, and retries failed addresses. */
   wake(): void {
     for (const peer of this.#peers.values()) peer.terminate('the machine was asleep')
-    this.#dialler.forgetFailures()
+    this.#dialer.forgetFailures()
   }
 
   send(message: Message): void {
@@ -227,7 +227,7 @@ export class PeerNetwork implements Transport {
     if (!this.#isOpen) return
     this.#isOpen = false
     this.#stopHousekeeping()
-    this.#dialler.close()
+    this.#dialer.close()
     this.#options.listener.admitMembers(null)
     this.#snapshots.close()
     this.#introductions.close()
@@ -288,7 +288,7 @@ export class PeerNetwork implements Transport {
     if (!this.#isOpen) return
     this.#options.log.info(`net: ${peer.id} is ${online ? 'online' : 'offline'}`)
     this.#options.events.onPresence(peer.id, online)
-    if (!online) this.#dialler.refresh()
+    if (!online) this.#dialer.refresh()
   }
 
   #lost(peer: PeerMember, reason: string): void {
@@ -297,7 +297,7 @@ export class PeerNetwork implements Transport {
     if (!this.#isOpen) return
     this.#options.log.info(`net: lost the connection to ${peer.id}: ${reason}`)
     this.#reportUnreachable(peer.id)
-    this.#dialler.refresh()
+    this.#dialer.refresh()
   }
 
   /** Reports a bye in which a peer refuses this device. */

@@ -43,8 +43,8 @@ export async function probe(
   const address = parseAddress(text)
   if (!address.ok) return 'no-way'
   const to = { address: address.value, protocol: memberProtocol } as const
-  const dialled = await dialUpgrade(at.channel, at.clock, to)
-  if (!dialled.ok) return codes[dialled.error] ?? 'not-ours'
-  dialled.value.socket.on('error', () => undefined).terminate()
-  return dialled.value.proof.pin === pin ? 'answers' : 'somebody-else'
+  const dialed = await dialUpgrade(at.channel, at.clock, to)
+  if (!dialed.ok) return codes[dialed.error] ?? 'not-ours'
+  dialed.value.socket.on('error', () => undefined).terminate()
+  return dialed.value.proof.pin === pin ? 'answers' : 'somebody-else'
 }

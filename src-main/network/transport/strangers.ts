@@ -11,8 +11,8 @@ export class Strangers {
 
   add(from: string, socket: Socket): void {
     const host = hostOf(from)
-    const neighbours = [...this.#all.keys()].filter((each) => hostOf(each) === host)
-    if (neighbours.length >= strangersPerHostMax) this.#close(neighbours[0])
+    const neighbors = [...this.#all.keys()].filter((each) => hostOf(each) === host)
+    if (neighbors.length >= strangersPerHostMax) this.#close(neighbors[0])
     else if (this.#all.size >= strangersMax) this.#close(this.#all.keys().next().value)
     this.#all.set(from, socket)
   }

@@ -5,7 +5,7 @@ import type { SyntaxNode } from '@lezer/common'
 import { lineMarks } from '../line-marks.ts'
 import { marginBelow } from '../list-keys.ts'
 import { tableAt } from '../tables/find-table.ts'
-import { titlePlaceOf } from '../title/title-place.ts'
+import { titleDisplayOf } from '../title/title-display.ts'
 
 export interface FileInsertion {
   readonly from: number
@@ -34,7 +34,7 @@ export function fileInsertion(
   if (isPicture && at > 0 && state.sliceDoc(at - 1, at + 2) === '[](')
     return { from: at, insert: link }
   const line = state.doc.lineAt(behindInline(state, at))
-  const place = titlePlaceOf(state)
+  const place = titleDisplayOf(state)
   const isNoteTitle = place.kind === 'line' && place.line.from === line.from && line.length > 0
   if (tableAt(state, at) !== null || (!isPicture && !isFurther && !isNoteTitle)) {
     return { from: at, insert: spaced(state, at, link) }

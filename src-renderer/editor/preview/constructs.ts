@@ -14,7 +14,7 @@ import { htmlBlocks } from './html-blocks.ts'
 import { inlineHtml } from './inline-html.ts'
 import { links } from './links.ts'
 import { lists } from './lists.ts'
-import { maths } from './math.ts'
+import { math } from './math.ts'
 import { frontMatter, paragraphs } from './paragraphs.ts'
 import { quotes, rules } from './quotes.ts'
 import { tables } from './tables.ts'
@@ -39,7 +39,7 @@ export const constructs: readonly Construct[] = [
   addresses,
   tags,
   blockIds,
-  maths,
+  math,
   footnotes,
   comments,
   inlineHtml,

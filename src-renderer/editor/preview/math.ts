@@ -4,19 +4,19 @@ import { element } from '../../markdown/element.ts'
 import type { Rendering } from '../../markdown/rendering.ts'
 import { drawCodeBox } from './code.ts'
 import type { BlockDraw, Construct } from './construct.ts'
-import { renderMaths } from './render-math.ts'
+import { renderMath } from './render-math.ts'
 import { drawRendered, RenderedWidget, type Renderer } from './rendered-widget.ts'
 
 const inLine: Renderer = {
   className: 'md-formula',
   usualHeight: -1,
-  render: (box, tex) => renderMaths(box, tex, false),
+  render: (box, tex) => renderMath(box, tex, false),
 }
 
 const displayed: Renderer = {
   className: 'md-formula md-block',
   usualHeight: 64,
-  render: (box, tex) => renderMaths(box, tex, true),
+  render: (box, tex) => renderMath(box, tex, true),
 }
 
 function texOf(node: SyntaxNode, read: Read): string {
@@ -35,7 +35,7 @@ function drawDisplayed(node: SyntaxNode, draw: BlockDraw): void {
   drawRendered(node, draw, { renderer: displayed, source, cursorOffset: end - node.from })
 }
 
-export const maths: Construct = {
+export const math: Construct = {
   nodes: ['InlineMath', 'DisplayMath', 'MathBlock', 'Paragraph', 'Task'],
   block: (node, draw) => {
     if (node.name === 'MathBlock') return drawDisplayed(node, draw)
@@ -71,6 +71,6 @@ function renderFormula(rendering: Rendering, node: SyntaxNode): HTMLElement {
   const source = isDisplay ? `$$${tex}$$` : `$${tex}$`
   const formula = element('span', isDisplay ? 'rendered-formula' : '', source)
   if (rendering.ports.isImmediate !== true)
-    rendering.pending.push(renderMaths(formula, tex, isDisplay))
+    rendering.pending.push(renderMath(formula, tex, isDisplay))
   return formula
 }

@@ -7,7 +7,7 @@ export const formulaLengthMax = 8_192
 let library: typeof import('./katex-library.ts') | null = null
 
 /** Fills the element with the formula, at once if KaTeX has loaded. Invalid TeX shows its source and a message. */
-export async function renderMaths(
+export async function renderMath(
   element: HTMLElement,
   tex: string,
   isDisplay: boolean,

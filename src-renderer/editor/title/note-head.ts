@@ -7,13 +7,13 @@ import { panelOf } from '../properties/properties-state.ts'
 import {
   ownTitleOf,
   setOwnTitle,
-  type TitlePlace,
+  type TitleDisplay,
   textStart,
+  titleDisplay,
+  titleDisplayOf,
   titleLineWords,
-  titlePlace,
-  titlePlaceOf,
   typingStart,
-} from './title-place.ts'
+} from './title-display.ts'
 
 export interface NoteHead {
   readonly dom: HTMLElement
@@ -23,15 +23,15 @@ export interface NoteHead {
   measure(): void
 }
 
-function shownTitle(place: TitlePlace): string | null {
-  return place.kind === 'line' ? null : place.title
+function shownTitle(display: TitleDisplay): string | null {
+  return display.kind === 'line' ? null : display.title
 }
 
 /** The head lies over the text's top padding, the one offset that CodeMirror watches. */
 const plugin = ViewPlugin.define((view) => {
   const { scrollDOM } = view
   const dom = element('div', 'note-head')
-  const title = createStore(shownTitle(titlePlaceOf(view.state)))
+  const title = createStore(shownTitle(titleDisplayOf(view.state)))
   let height = 0
   const measure = (): void => {
     const before = height
@@ -50,7 +50,7 @@ const plugin = ViewPlugin.define((view) => {
     dom,
     title,
     measure,
-    update: ({ state }) => title.set(shownTitle(titlePlaceOf(state))),
+    update: ({ state }) => title.set(shownTitle(titleDisplayOf(state))),
     destroy: () => {
       resizes.disconnect()
       dom.remove()
@@ -70,8 +70,8 @@ export function showOwnTitle(view: EditorView, title: string | null): void {
   const effects = setOwnTitle.of(title)
   const end = { anchor: state.doc.length }
   const titled = state.update({ effects, selection: end }).state
-  const place = titlePlaceOf(titled)
-  const first = place.kind === 'instead' ? place.line.from : textStart(titled)
+  const display = titleDisplayOf(titled)
+  const first = display.kind === 'instead' ? display.line.from : textStart(titled)
   const isAtStart = known === undefined && state.selection.main.to <= first
   view.dispatch({ effects, ...(isAtStart ? { selection: { anchor: typingStart(titled) } } : {}) })
 }
@@ -79,7 +79,7 @@ export function showOwnTitle(view: EditorView, title: string | null): void {
 /** False if the first line is the title. */
 export function focusTitle(view: EditorView): boolean {
   const field = headOf(view)?.dom.querySelector('textarea')
-  if (!field || titlePlaceOf(view.state).kind === 'line') return false
+  if (!field || titleDisplayOf(view.state).kind === 'line') return false
   field.focus()
   field.setSelectionRange(field.value.length, field.value.length)
   view.scrollDOM.scrollTop = 0
@@ -129,4 +129,4 @@ const scrolling = EditorView.scrollHandler.of(({ state, scrollDOM }, { head }, {
   return y !== 'nearest'
 })
 
-export const noteHead: Extension = [titlePlace, plugin, Prec.high(keys), scrolling]
+export const noteHead: Extension = [titleDisplay, plugin, Prec.high(keys), scrolling]

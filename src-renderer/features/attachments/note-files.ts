@@ -124,7 +124,7 @@ export function createNoteFiles(ports: NoteFilesPorts, viewers: readonly FileVie
       viewerOf,
       show: (file, fragment, event) =>
         ports.router.openFile(file.path, {
-          ...viewerOf(file)?.placeOf(fragment),
+          ...viewerOf(file)?.locationOf(fragment),
           where: whereForLink(event),
         }),
       saveFromWeb,

@@ -11,13 +11,13 @@ const pageSize = 100
 
 /** The graph as text: the best linked notes first, each with the notes that it links to and from. */
 export function GraphList({ model, matches }: GraphProps) {
-  const { centre, byDegree } = model
-  const ordered = centre < 0 ? byDegree : [centre, ...byDegree.filter((at) => at !== centre)]
+  const { center, byDegree } = model
+  const ordered = center < 0 ? byDegree : [center, ...byDegree.filter((at) => at !== center)]
   const visible = matches === null ? ordered : ordered.filter((at) => matches.has(at))
   return (
     <div className="page-scroll graph-list" tabIndex={-1} data-page-focus>
       <Nodes label={t('Notes in the graph')} model={model} nodes={visible}>
-        {(node) => <Row model={model} node={node} isCentre={node === model.nodes[centre]} />}
+        {(node) => <Row model={model} node={node} isCenter={node === model.nodes[center]} />}
       </Nodes>
     </div>
   )
@@ -48,14 +48,14 @@ function Nodes({ label, model, nodes, children }: NodesProps) {
 interface RowProps {
   readonly model: GraphModel
   readonly node: GraphNode
-  readonly isCentre: boolean
+  readonly isCenter: boolean
 }
 
-function Row({ model, node, isCentre }: RowProps) {
-  const [isOpen, setOpen] = useState(isCentre)
+function Row({ model, node, isCenter }: RowProps) {
+  const [isOpen, setOpen] = useState(isCenter)
   const title = displayTitle(node.title)
   const links = t('{count, plural, one {# link} other {# links}}', { count: degreeOf(node) })
-  const neighbours = (heading: string, nodes: readonly number[]) =>
+  const neighbors = (heading: string, nodes: readonly number[]) =>
     nodes.length === 0 ? null : (
       <div className="graph-neighbours">
         <span>{heading}</span>
@@ -91,8 +91,8 @@ function Row({ model, node, isCentre }: RowProps) {
           </button>
         )}
       </div>
-      {isOpen ? neighbours(t('Links to'), node.outgoing) : null}
-      {isOpen ? neighbours(t('Linked from'), node.incoming) : null}
+      {isOpen ? neighbors(t('Links to'), node.outgoing) : null}
+      {isOpen ? neighbors(t('Linked from'), node.incoming) : null}
     </>
   )
 }

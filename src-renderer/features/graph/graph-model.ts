@@ -16,7 +16,7 @@ export interface GraphModel {
   /** The best linked nodes first. */
   readonly byDegree: readonly number[]
   /** The node whose neighbours are shown; -1 in the graph of all notes. */
-  readonly centre: number
+  readonly center: number
 }
 
 export function modelOf(graph: LinkGraph, around: NoteId | null): GraphModel {
@@ -31,7 +31,7 @@ export function modelOf(graph: LinkGraph, around: NoteId | null): GraphModel {
     nodes[to]?.incoming.push(from)
   }
   const byDegree = [...nodes.keys()].sort((a, b) => degreeOf(nodes[b]) - degreeOf(nodes[a]))
-  return { nodes, edges, byDegree, centre: nodes.findIndex(({ id }) => id === around) }
+  return { nodes, edges, byDegree, center: nodes.findIndex(({ id }) => id === around) }
 }
 
 export function degreeOf(node: GraphNode | undefined): number {

@@ -22,7 +22,7 @@ interface Drag {
 export class GraphSurface {
   readonly #canvas: HTMLCanvasElement
   readonly #stopped = new AbortController()
-  #model: GraphModel = { nodes: [], edges: [], byDegree: [], centre: -1 }
+  #model: GraphModel = { nodes: [], edges: [], byDegree: [], center: -1 }
   #positions: Float32Array = new Float32Array()
   #matches: ReadonlySet<number> | null = null
   /** Null: the whole graph is kept in view, until the user moves it. */

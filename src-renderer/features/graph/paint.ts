@@ -51,31 +51,31 @@ export function paint(context: CanvasRenderingContext2D, scene: Scene): void {
     radius: (node) => Math.max(1, Math.min(11, 3 + Math.sqrt(degreeOf(model.nodes[node]))) * zoom),
   }
   const style = getComputedStyle(context.canvas)
-  const colour = (name: string): string => style.getPropertyValue(`--${name}`)
+  const color = (name: string): string => style.getPropertyValue(`--${name}`)
   const node = model.nodes[hovered]
   const near = node === undefined ? null : [...node.outgoing, ...node.incoming]
   const lit = near === null ? scene.matches : new Set([hovered, ...near])
   const visible = model.byDegree.filter(frame.isInView)
-  const stressed = lit === null ? [model.centre] : visible.filter((each) => lit.has(each))
+  const stressed = lit === null ? [model.center] : visible.filter((each) => lit.has(each))
 
   context.clearRect(0, 0, size.width, size.height)
   context.globalAlpha = lit === null ? 0.45 : 0.12
-  drawEdges(frame, model.edges, colour('line-strong'))
+  drawEdges(frame, model.edges, color('line-strong'))
   context.globalAlpha = lit === null ? 1 : 0.3
-  drawNodes(frame, visible, colour('line-strong'))
+  drawNodes(frame, visible, color('line-strong'))
   context.globalAlpha = 1
-  drawEdges(frame, near?.flatMap((other) => [hovered, other]) ?? [], colour('accent'))
-  drawNodes(frame, stressed.filter(frame.isInView), colour('accent'))
+  drawEdges(frame, near?.flatMap((other) => [hovered, other]) ?? [], color('accent'))
+  drawNodes(frame, stressed.filter(frame.isInView), color('accent'))
   context.font = `12px ${style.fontFamily}`
-  context.fillStyle = colour('ink-soft')
-  context.strokeStyle = colour('paper')
+  context.fillStyle = color('ink-soft')
+  context.strokeStyle = color('paper')
   drawLabels(frame, [hovered, ...stressed, ...(lit === null ? visible : [])].filter(frame.isInView))
 }
 
 function drawEdges(
   { context, x, y, isInView }: Frame,
   edges: readonly number[],
-  colour: string,
+  color: string,
 ): void {
   const visible: number[] = []
   let length = 0
@@ -87,7 +87,7 @@ function drawEdges(
     length += Math.min(1_000, Math.abs(x(from) - x(to)) + Math.abs(y(from) - y(to)))
   }
   const stride = Math.ceil(Math.max(1, visible.length / edgesMax, length / edgeLengthMax))
-  context.strokeStyle = colour
+  context.strokeStyle = color
   context.lineWidth = 1
   for (let nth = 0; nth < visible.length; nth += stride) {
     const at = visible[nth] ?? 0
@@ -104,9 +104,9 @@ function drawEdges(
 function drawNodes(
   { context, x, y, radius }: Frame,
   nodes: readonly number[],
-  colour: string,
+  color: string,
 ): void {
-  context.fillStyle = colour
+  context.fillStyle = color
   for (const node of nodes) {
     const size = radius(node)
     if (nodes.length > circlesMax)
@@ -122,10 +122,10 @@ function drawNodes(
 /** In the order of importance. A label that would cover an earlier one is left out. */
 function drawLabels({ context, model, size, x, y, radius }: Frame, nodes: readonly number[]): void {
   const drawn: { readonly left: number; readonly right: number; readonly top: number }[] = []
-  const { centre } = model
+  const { center } = model
   // No label may hide the note that the graph is about.
-  if (centre >= 0)
-    drawn.push({ left: x(centre) - 8, right: x(centre) + 8, top: y(centre) - labelHeight / 2 })
+  if (center >= 0)
+    drawn.push({ left: x(center) - 8, right: x(center) + 8, top: y(center) - labelHeight / 2 })
   context.textBaseline = 'top'
   context.lineJoin = 'round'
   context.lineWidth = 3
@@ -137,7 +137,7 @@ function drawLabels({ context, model, size, x, y, radius }: Frame, nodes: readon
     const top = y(node) + radius(node) + 3
     const covers = (other: (typeof drawn)[number]): boolean =>
       Math.abs(other.top - top) < labelHeight && other.left < right && left < other.right
-    if (node !== centre && node !== nodes[0] && drawn.some(covers)) continue
+    if (node !== center && node !== nodes[0] && drawn.some(covers)) continue
     context.strokeText(text, left, top)
     context.fillText(text, left, top)
     if (drawn.push({ left, right, top }) === labelsMax) return

@@ -11,18 +11,18 @@ import { Decoration, EditorView } from '@codemirror/view'
 import type { ConflictExcerpt, Review } from '../../../src-shared/ipc/history.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 
-export interface ConflictPlace {
+export interface MarkedConflict {
   /** `Review.id`, or `carriedReview`. */
   readonly review: string
   /** The position among that review's conflicts. */
   readonly place: number
 }
 
-export interface ConflictMark extends ConflictPlace, Span {}
+export interface ConflictMark extends MarkedConflict, Span {}
 
 interface Marked {
   readonly marks: readonly ConflictMark[]
-  readonly open: (place: ConflictPlace) => void
+  readonly open: (place: MarkedConflict) => void
 }
 
 /** Stands for the review that a conflict among carried edits does not have yet. */

@@ -13,7 +13,7 @@ import { useStore } from '../../ui/store.ts'
 import { useNow } from '../../ui/time.ts'
 import { useRouter } from '../../workspace/router.ts'
 import { usePane, useWorkspace } from '../../workspace/workspace.ts'
-import { type ConflictPlace, carriedReview, markAtCursor, markedIn } from './conflict-marks.ts'
+import { carriedReview, type MarkedConflict, markAtCursor, markedIn } from './conflict-marks.ts'
 import { resolvedText } from './resolved-text.ts'
 import type { ResolvedAs, ReviewDialogProps } from './review-dialog.tsx'
 import { timingSentence } from './review-labels.ts'
@@ -44,7 +44,7 @@ function PendingReviews({ note }: { readonly note: NoteSummary }) {
   const paneSession = useStore(pane.session)
   const session = paneSession?.id === note.id ? paneSession : null
   /** What the dialog is open at; `first`: at no conflict in particular. */
-  const [opened, open] = useState<ConflictPlace | 'first' | null>(null)
+  const [opened, open] = useState<MarkedConflict | 'first' | null>(null)
   /** The id of the review that the user is resolving by hand. */
   const [edited, setEdited] = useState<string | null>(null)
   const reviews = useReviews(note, opened !== null)
@@ -52,7 +52,7 @@ function PendingReviews({ note }: { readonly note: NoteSummary }) {
   const isOnlyCarried = note.hasCarriedConflicts === true && reviews?.length === 0
   const isUndecided = note.hasCarriedConflicts === true && reviews === null
   const show = useCallback(
-    (place: ConflictPlace | 'first'): void => {
+    (place: MarkedConflict | 'first'): void => {
       if (place === 'first' || place.review !== carriedReview) open(place)
       else notices.notify(notYet())
     },

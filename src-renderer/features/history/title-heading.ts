@@ -1,6 +1,6 @@
 import { EditorState } from '@codemirror/state'
 import { propertiesField } from '../../editor/properties/properties-state.ts'
-import { setOwnTitle, titlePlace, titlePlaceOf } from '../../editor/title/title-place.ts'
+import { setOwnTitle, titleDisplay, titleDisplayOf } from '../../editor/title/title-display.ts'
 
 const heading = /^ {0,3}#{1,6}[ \t]|^.*\n {0,3}(?:=+|-+)[ \t]*(?:\n|$)/
 
@@ -8,10 +8,10 @@ const heading = /^ {0,3}#{1,6}[ \t]|^.*\n {0,3}(?:=+|-+)[ \t]*(?:\n|$)/
 export function withTitleHeading(text: string, ownTitle: string | null): string {
   const { state } = EditorState.create({
     doc: text,
-    extensions: [propertiesField, titlePlace],
+    extensions: [propertiesField, titleDisplay],
   }).update({ effects: setOwnTitle.of(ownTitle) })
-  const place = titlePlaceOf(state)
-  if (place.kind === 'field' || place.line.from === place.line.to) return text
-  const rest = state.sliceDoc(place.line.from)
-  return heading.test(rest) ? text : `${state.sliceDoc(0, place.line.from)}# ${rest}`
+  const display = titleDisplayOf(state)
+  if (display.kind === 'field' || display.line.from === display.line.to) return text
+  const rest = state.sliceDoc(display.line.from)
+  return heading.test(rest) ? text : `${state.sliceDoc(0, display.line.from)}# ${rest}`
 }

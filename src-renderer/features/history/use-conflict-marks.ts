@@ -3,14 +3,14 @@ import type { ConflictExcerpt, Review } from '../../../src-shared/ipc/history.ts
 import type { NoteSession } from '../../session/session.ts'
 import { useStore } from '../../ui/store.ts'
 import { usePane } from '../../workspace/workspace.ts'
-import { type ConflictPlace, markedIn, marksFor, setMarked, unmarked } from './conflict-marks.ts'
+import { type MarkedConflict, markedIn, marksFor, setMarked, unmarked } from './conflict-marks.ts'
 
 /** Keeps the marks of the reviews in the pane's text while the component is shown. `open` must keep its identity. */
 export function useConflictMarks(
   session: NoteSession | null,
   reviews: readonly Review[] | null,
   carried: readonly ConflictExcerpt[],
-  open: (place: ConflictPlace) => void,
+  open: (place: MarkedConflict) => void,
 ): void {
   // The editor appears when the text has arrived.
   const editor = useStore(usePane().editor)

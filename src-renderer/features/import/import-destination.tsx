@@ -2,7 +2,7 @@ import { useId } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { notebookRows, sidebarCountsOf } from '../../notes/browse.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
-import { useOrganise } from '../../notes/organize.ts'
+import { useOrganize } from '../../notes/organize.ts'
 import { useStore } from '../../ui/store.ts'
 
 interface DestinationProps {
@@ -15,7 +15,7 @@ interface DestinationProps {
 /** The notebook that an import goes into: an existing one, a new one, or none. */
 export function Destination({ value, problem, onChange, onEnter }: DestinationProps) {
   const { byId } = useStore(useNoteStore())
-  const empty = useStore(useOrganise().empty)
+  const empty = useStore(useOrganize().empty)
   const listId = useId()
   return (
     <label className="import-option">

@@ -17,10 +17,10 @@ export function listFeature({
   notices,
   layout,
   dialogs,
-  organise,
+  organize,
 }: Services): Feature {
   const searches = createSavedSearches(browse, notices)
-  organise.onRename(searches.follow)
+  organize.onRename(searches.follow)
   const field = createRef<HTMLInputElement>()
   const show = (kind: 'all' | 'pinned' | 'archive' | 'trash') => (): void => {
     browse.show({ kind })

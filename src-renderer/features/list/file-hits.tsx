@@ -40,7 +40,7 @@ export function useOpenPage(): (hit: FileHit, where?: Where, focus?: boolean) =>
   )
 }
 
-function Place({ hit }: { readonly hit: FileHit }) {
+function HitLocation({ hit }: { readonly hit: FileHit }) {
   return (
     <>
       <FileText size={12} aria-hidden />
@@ -52,7 +52,7 @@ function Place({ hit }: { readonly hit: FileHit }) {
   )
 }
 
-function placeOf({ path, page }: FileHit): string {
+function locationOf({ path, page }: FileHit): string {
   return `${escapeBidi(nameOf(path))}, ${t('page {page, number}', { page })}`
 }
 
@@ -64,7 +64,7 @@ export function pdfItems(
 ): readonly MenuItem[] {
   return files.map((hit) => ({
     key: `pdf:${hit.path}`,
-    label: placeOf(hit),
+    label: locationOf(hit),
     detail: highlighted(escapeBidi(hit.excerpt), highlights),
     run: () => open(hit),
   }))
@@ -89,10 +89,10 @@ export function RowFiles({ files, onClick, onShowAll }: RowFilesProps) {
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the list has the keys, as a listbox does.
     // biome-ignore lint/a11y/noStaticElementInteractions: an option of a listbox can hold no button.
-    <span className="file-hit" title={placeOf(first)} onClick={click}>
-      <Place hit={first} />
+    <span className="file-hit" title={locationOf(first)} onClick={click}>
+      <HitLocation hit={first} />
       {files.length > 1 ? (
-        <span className="file-hit-more" title={files.map(placeOf).join('\n')}>
+        <span className="file-hit-more" title={files.map(locationOf).join('\n')}>
           +{formatNumber(files.length - 1)}
         </span>
       ) : null}
@@ -130,7 +130,7 @@ export function OtherFiles() {
               onKeyDown={moveFocus}
             >
               <span className="file-hit">
-                <Place hit={hit} />
+                <HitLocation hit={hit} />
               </span>{' '}
               {isByName(hit) ? null : (
                 <span className="note-row-preview" dir="auto">

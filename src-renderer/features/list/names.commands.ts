@@ -6,7 +6,7 @@ import { nameDialog } from '../../ui/name-dialog.tsx'
 import type { Services } from '../../workspace/services.ts'
 
 /** The commands for the notebook or tag that is chosen in the sidebar. */
-export function commands({ browse, organise, dialogs }: Services): CommandTable {
+export function commands({ browse, organize, dialogs }: Services): CommandTable {
   const notebook = (): string => {
     const { filter } = browse.get()
     return filter.kind === 'notebook' ? filter.notebook : ''
@@ -17,7 +17,7 @@ export function commands({ browse, organise, dialogs }: Services): CommandTable 
   }
   const ofNotebook = { label: t('Name (use / to nest notebooks)'), validate: notebookProblem }
   const create = (name: string): void => {
-    const naming = { ...ofNotebook, title: t('New notebook'), name, done: organise.addNotebook }
+    const naming = { ...ofNotebook, title: t('New notebook'), name, done: organize.addNotebook }
     dialogs.open(nameDialog({ ...naming, confirmLabel: 'create' }))
   }
   return {
@@ -31,17 +31,17 @@ export function commands({ browse, organise, dialogs }: Services): CommandTable 
         name: from,
         confirmLabel: 'rename',
         mergeWarning: (to) =>
-          organise.merges({ what: 'notebook', from, to })
+          organize.merges({ what: 'notebook', from, to })
             ? t('“{to}” already exists. The notes of “{from}” will be moved into it.', { from, to })
             : null,
-        done: (to) => void organise.renameNotebook(from, to),
+        done: (to) => void organize.renameNotebook(from, to),
       })
       dialogs.open(dialog)
     },
-    'notebook.remove': () => void organise.removeNotebook(notebook()),
+    'notebook.remove': () => void organize.removeNotebook(notebook()),
     'tag.rename': () => {
       const from = tag()
-      const isInTexts = organise.countInTexts(from) > 0
+      const isInTexts = organize.countInTexts(from) > 0
       const inlineProblem = (to: string): string | null =>
         isInTexts && !isInlineTag(to)
           ? t(
@@ -56,26 +56,26 @@ export function commands({ browse, organise, dialogs }: Services): CommandTable 
         confirmLabel: 'rename',
         validate: (to) => tagProblem(to) ?? inlineProblem(to),
         mergeWarning: (to) =>
-          organise.merges({ what: 'tag', from, to })
+          organize.merges({ what: 'tag', from, to })
             ? t('“{to}” already exists. The notes tagged “{from}” will get that tag instead.', {
                 from,
                 to,
               })
             : null,
-        done: (to) => void organise.renameTag(from, to),
+        done: (to) => void organize.renameTag(from, to),
       })
       dialogs.open(dialog)
     },
     'tag.remove': {
-      run: () => void organise.removeTag(tag()),
+      run: () => void organize.removeTag(tag()),
       label: () => {
-        if (tag() === '' || organise.countInTexts(tag()) === 0) return t('Remove this tag')
-        return organise.isOnlyInTexts(tag())
+        if (tag() === '' || organize.countInTexts(tag()) === 0) return t('Remove this tag')
+        return organize.isOnlyInTexts(tag())
           ? t('Remove this tag (it is only in texts)')
           : t('Remove this tag, except from texts')
       },
       disabledReason: () =>
-        organise.isOnlyInTexts(tag())
+        organize.isOnlyInTexts(tag())
           ? t('Delete “#{tag}” in the text of its notes instead.', { tag: tag() })
           : null,
     },

@@ -5,7 +5,7 @@ import { keysWaitFor } from '../../ui/held-keys/held-keys.ts'
 import type { Services } from '../../workspace/services.ts'
 
 export function commands(services: Services): CommandTable {
-  const { store, selection, organise, trash, router, notices } = services
+  const { store, selection, organize, trash, router, notices } = services
   const areArchived = (): boolean => {
     const ids = selection.chosen()
     return ids.length > 0 && ids.every((id) => store.get().byId.get(id)?.archived)
@@ -14,7 +14,7 @@ export function commands(services: Services): CommandTable {
     router.current()?.trashed ? t('Restore this note from Trash first.') : null
   return {
     'note.archive': {
-      run: () => void (areArchived() ? organise.unarchive : trash.archive)(selection.chosen()),
+      run: () => void (areArchived() ? organize.unarchive : trash.archive)(selection.chosen()),
       label: () => (areArchived() ? t('Unarchive') : tIn('verb', 'Archive')),
       disabledReason: unlessInTrash,
     },

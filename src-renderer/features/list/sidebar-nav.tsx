@@ -16,7 +16,7 @@ import {
 import { useBrowse } from '../../notes/browse-store.ts'
 import { draggedNotes, isNotes } from '../../notes/drag-out.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
-import { type Place, useOrganise } from '../../notes/organize.ts'
+import { type Destination, useOrganize } from '../../notes/organize.ts'
 import { movedPath, type TreeRow, visibleRows } from '../../notes/sidebar-tree.ts'
 import { useNotices } from '../../ui/announce.ts'
 import { classes } from '../../ui/button.tsx'
@@ -48,14 +48,14 @@ export function SidebarNav() {
   const onChosen = () => layout.showNotes('list')
   const browse = useBrowse()
   const menu = useMenu()
-  const organise = useOrganise()
+  const organize = useOrganize()
   const searches = useSearches()
   const { run } = useCommands()
   const { filter } = useStore(browse)
   const store = useNoteStore()
   const phase = useSelected(store, (state) => state.phase)
   const counts = useSelected(store, ({ byId }) => sidebarCountsOf(byId))
-  const notebooks = notebookRows(counts, useStore(organise.empty))
+  const notebooks = notebookRows(counts, useStore(organize.empty))
   const saved = useStore(searches)
   const isCrowded = saved.length + notebooks.length + counts.tags.length > roomyRowsMax
   const activeSearch = searches.active()
@@ -87,10 +87,10 @@ export function SidebarNav() {
     />
   )
   const trash = useTrash()
-  const bringTo = (place: Place): DropTarget => forNotes((ids) => organise.bring(ids, place))
+  const bringTo = (place: Destination): DropTarget => forNotes((ids) => organize.bring(ids, place))
   const toArchive = forNotes((ids) =>
     ids.some((id) => store.get().byId.get(id)?.trashed)
-      ? organise.bring(ids, { kind: 'archive' })
+      ? organize.bring(ids, { kind: 'archive' })
       : trash.archive(ids),
   )
   const toTrash = forNotes(trash.trashAll)
@@ -172,7 +172,7 @@ export function SidebarNav() {
       {counts.tags.length === 0 ? null : (
         <SidebarSection id="tags" label={t('Tags')}>
           {branches('tag', tagRowsOf(counts)).map(({ path, ...row }) => {
-            const target = forNotes((ids) => organise.tag(ids, path))
+            const target = forNotes((ids) => organize.tag(ids, path))
             return item({ kind: 'tag', tag: path }, { ...row, icon: Hash, target })
           })}
         </SidebarSection>
@@ -198,7 +198,7 @@ function useBranches() {
 }
 
 function useNotebookDrag(notebooks: readonly TreeRow[]) {
-  const organise = useOrganise()
+  const organize = useOrganize()
   const notices = useNotices()
   /** The data of a drag cannot be read before the drop. */
   const dragged = useRef('')
@@ -221,7 +221,7 @@ function useNotebookDrag(notebooks: readonly TreeRow[]) {
         )
       if (validateNotebook(to) !== null)
         return notices.notify(t('Couldn’t move the notebook. Its full name would be too long.'))
-      void organise.renameNotebook(from, to)
+      void organize.renameNotebook(from, to)
     },
   })
   return { onDrag, into }

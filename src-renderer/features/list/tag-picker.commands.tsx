@@ -4,7 +4,7 @@ import type { CommandTable } from '../../commands/commands.ts'
 import { sidebarCountsOf } from '../../notes/browse.ts'
 import { tagProblem } from '../../notes/name-problems.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
-import { useOrganise } from '../../notes/organize.ts'
+import { useOrganize } from '../../notes/organize.ts'
 import { useSelection } from '../../notes/selection.ts'
 import type { DialogProps } from '../../ui/dialog.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
@@ -27,10 +27,10 @@ export function commands(services: Services): CommandTable {
 /** Adds a tag to all selected notes, or removes it from all. */
 function TagPicker({ onClose }: DialogProps) {
   const selection = useSelection()
-  const organise = useOrganise()
+  const organize = useOrganize()
   const { byId } = useStore(useNoteStore())
   const ids = selection.chosen()
-  const toggle = (tag: string) => () => organise.tag(ids, tag, 'toggles')
+  const toggle = (tag: string) => () => organize.tag(ids, tag, 'toggles')
   const choices = (typed: string): readonly PickerItem[] => {
     const name = typed.trim().replace(/^#+/, '')
     const known = sidebarCountsOf(byId).tags

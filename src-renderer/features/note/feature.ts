@@ -9,7 +9,7 @@ import { expectExtraWindow } from '../../workspace/stored-tabs.ts'
 import { NotePane } from './note-pane.tsx'
 
 export function noteFeature(services: Services): Feature {
-  const { bridge, notices, store, selection, organise, router, layout } = services
+  const { bridge, notices, store, selection, organize, router, layout } = services
   const withNote = (action: (id: NoteId) => void) => (): void => {
     const note = router.current()
     if (note !== undefined) action(note.id)
@@ -45,7 +45,7 @@ export function noteFeature(services: Services): Feature {
         expectExtraWindow(id)
         bridge.openNote(id)
       }),
-      'note.pin': { run: () => void organise.pin(selection.chosen()), label: pinLabel },
+      'note.pin': { run: () => void organize.pin(selection.chosen()), label: pinLabel },
     },
   }
 }

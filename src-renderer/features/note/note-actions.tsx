@@ -5,7 +5,7 @@ import type { CommandId } from '../../../src-shared/ipc/commands.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { useReadOnlyReason } from '../../bridge/status.ts'
 import { useCommands } from '../../commands/commands.ts'
-import { useOrganise } from '../../notes/organize.ts'
+import { useOrganize } from '../../notes/organize.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { MenuButton } from '../../ui/menu-button.tsx'
 import type { MenuItem } from '../../ui/menu-items.ts'
@@ -49,7 +49,7 @@ const leaveFocus = (event: MouseEvent): void => event.preventDefault()
 export function NoteActions({ note }: { readonly note: NoteSummary }) {
   const { button, keysOf, menuItem } = useCommands()
   const blocked = useReadOnlyReason()
-  const organise = useOrganise()
+  const organize = useOrganize()
   const cannotWrite = useIsReading() ? t('Leave the reading view to edit this note.') : blocked
   const itemsOf = (groups: Groups): readonly MenuItem[] =>
     groups.flatMap((group, at) =>
@@ -91,7 +91,7 @@ export function NoteActions({ note }: { readonly note: NoteSummary }) {
             pressed={note.pinned}
             blocked={blocked}
             onMouseDown={leaveFocus}
-            onClick={() => void organise.pin([note.id])}
+            onClick={() => void organize.pin([note.id])}
           >
             <Pin size={17} aria-hidden fill={note.pinned ? 'currentColor' : 'none'} />
           </IconButton>

@@ -3,7 +3,7 @@ import { useState } from 'react'
 import { t, tIn } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { validateIcon } from '../../../src-shared/notes/fields.ts'
-import { useOrganise } from '../../notes/organize.ts'
+import { useOrganize } from '../../notes/organize.ts'
 import { classes } from '../../ui/button.tsx'
 import { Picker, type PickerItem } from '../../ui/picker.tsx'
 
@@ -32,13 +32,13 @@ export interface NoteFieldProps {
 
 /** The icon above the title. A click opens the icon picker. */
 export function NoteIcon({ note, isWritable }: NoteFieldProps) {
-  const organise = useOrganise()
+  const organize = useOrganize()
   const [isChoosing, setChoosing] = useState(false)
   const { id, icon } = note
   const item = (key: string, label: string) => ({
     key,
     label,
-    run: () => organise.setIcon(id, key || null),
+    run: () => organize.setIcon(id, key || null),
   })
   const choices = (typed: string): readonly PickerItem[] => {
     const name = typed.trim()

@@ -6,7 +6,7 @@ import { useReadOnlyReason } from '../../bridge/status.ts'
 import { useCommands } from '../../commands/commands.ts'
 import { NotSavedBadge, useNotSaved } from '../../notes/badge.tsx'
 import { useNoteStore } from '../../notes/notes-store.ts'
-import { useOrganise } from '../../notes/organize.ts'
+import { useOrganize } from '../../notes/organize.ts'
 import type { NoteSession } from '../../session/session.ts'
 import { useNotices } from '../../ui/announce.ts'
 import { Button, classes } from '../../ui/button.tsx'
@@ -87,7 +87,7 @@ function NoteStrip({ session, note }: SessionProps) {
   const router = useRouter()
   const notices = useNotices()
   const trash = useTrash()
-  const organise = useOrganise()
+  const organize = useOrganize()
   const phase = useSelected(session.status, (status) => status.phase)
   const problem = useSelected(session.status, (status) => status.problem)
   const { run } = useCommands()
@@ -118,7 +118,7 @@ function NoteStrip({ session, note }: SessionProps) {
     return (
       <div className="note-strip" role="status">
         <p>{t('This note is archived.')}</p>
-        <Button onClick={() => void organise.unarchive([note.id])}>{t('Unarchive')}</Button>
+        <Button onClick={() => void organize.unarchive([note.id])}>{t('Unarchive')}</Button>
       </div>
     )
   }

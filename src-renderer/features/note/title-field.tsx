@@ -19,7 +19,7 @@ import {
   selectTitleLine,
   showOwnTitle,
 } from '../../editor/title/note-head.ts'
-import { titleLineWords, titlePlaceOf } from '../../editor/title/title-place.ts'
+import { titleDisplayOf, titleLineWords } from '../../editor/title/title-display.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
 import { announceRename } from '../../notes/rename-notice.ts'
 import type { NoteSession } from '../../session/session.ts'
@@ -56,7 +56,7 @@ export function TitleField({ session, note: listed, isWritable, view, head }: Ti
   const isRequested = useStore(request) === 'note.title'
   const field = useRef<HTMLTextAreaElement>(null)
   /** Escape moves the focus before the field is drawn again. */
-  const isCancelled = useRef(false)
+  const isCanceled = useRef(false)
   const isClicked = useRef(false)
   const isReading = useIsReading()
   /** The Rename command works in the reading view too. */
@@ -103,12 +103,12 @@ export function TitleField({ session, note: listed, isWritable, view, head }: Ti
     setRenaming(false)
     isClicked.current = false
     setTyped(null)
-    const requested = isCancelled.current ? title : (typed ?? title).trim()
-    isCancelled.current = false
+    const requested = isCanceled.current ? title : (typed ?? title).trim()
+    isCanceled.current = false
     if (requested === title || (isDerived && requested === '')) return
-    const place = titlePlaceOf(session.state)
+    const display = titleDisplayOf(session.state)
     const line = isRenaming ? titleLineWords(session.state) : null
-    const words = place.kind === 'instead' ? place.words : line
+    const words = display.kind === 'instead' ? display.words : line
     if (words !== null) {
       const changes = { ...words, insert: onOneLine(requested) }
       session.change((state) => state.update({ changes, userEvent: 'input.replace' }))
@@ -151,7 +151,7 @@ export function TitleField({ session, note: listed, isWritable, view, head }: Ti
       event.preventDefault()
       leave()
     } else if (event.key === 'Escape') {
-      isCancelled.current = true
+      isCanceled.current = true
       view.focus()
     }
   }

@@ -9,7 +9,7 @@ import {
   PDFLinkService,
   PDFViewer,
 } from 'pdfjs-dist/legacy/web/pdf_viewer.mjs'
-import { withAccentsJoined, withAccentsPlaced } from '../../../src-shared/files/pdf-accents.ts'
+import { withAccentsJoined, withAccentsOnLetters } from '../../../src-shared/files/pdf-accents.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { assetsAt } from './open-document.ts'
@@ -100,7 +100,7 @@ class Finder extends PDFFindController {
     const getPage = async (number: number): Promise<Pick<PDFPageProxy, 'getTextContent'>> => ({
       getTextContent: async (options) => {
         const content = await (await pdf.getPage(number)).getTextContent(options)
-        const items = withAccentsPlaced(content.items.filter((item) => 'str' in item))
+        const items = withAccentsOnLetters(content.items.filter((item) => 'str' in item))
         for (const item of items)
           item.str = withAccentsJoined(item.str).replace(/[\u00ad\u2010]$/, '-')
         this.hasText ||= items.some(({ str }) => str.trim() !== '')

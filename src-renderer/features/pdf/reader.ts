@@ -107,7 +107,7 @@ export function createReader(
   const currentBox = (): DOMRect | undefined =>
     viewer.getPageView(viewer.currentPageNumber - 1)?.div.getBoundingClientRect()
   /** All pages are centred on the widest, which may be wider than the view. */
-  const centre = (): void => {
+  const center = (): void => {
     if ((currentBox()?.width ?? 0) <= scroller.clientWidth)
       scroller.scrollLeft = (scroller.scrollWidth - scroller.clientWidth) / 2
   }
@@ -123,14 +123,14 @@ export function createReader(
       allowNegativeOffset: true,
     }
     viewer.scrollPageIntoView({ pageNumber, ...spot })
-    centre()
+    center()
     isPlaced = true
     viewer.update()
   }
   const setZoom = (to: Zoom): void => {
     zoom = to
     applyZoom()
-    centre()
+    center()
     viewer.update()
   }
   events.on('pagesinit', () => {
@@ -138,7 +138,7 @@ export function createReader(
     goTo(position)
   })
   // Until now, every page was taken to be as wide as the first.
-  events.on('pagesloaded', () => isPlaced && isVisible() && centre())
+  events.on('pagesloaded', () => isPlaced && isVisible() && center())
   events.on('updateviewarea', ({ location }: { location: Location }) => {
     if (!isPlaced || !isVisible()) return
     position = { page: location.pageNumber, corner: [location.left, location.top], zoom }

@@ -25,7 +25,7 @@ export function pdfViewer(
     shows: ({ type, path }) =>
       type === 'application/pdf' || (type === unknownType && /\.pdf$/i.test(path)),
     isDocument: true,
-    placeOf: (fragment) => ({ page: parseFragment(fragment).page }),
+    locationOf: (fragment) => ({ page: parseFragment(fragment).page }),
     Page: (props) => <PdfPage {...props} ports={ports} />,
     embed: (embed) => new PdfWidget(embed, ports),
     print: async ({ file, fragment }) =>

@@ -4,7 +4,7 @@ import { type CommandTable, useCommands } from '../../commands/commands.ts'
 import { notebookRows, sidebarCountsOf, titleOf } from '../../notes/browse.ts'
 import { useBrowse } from '../../notes/browse-store.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
-import { useOrganise } from '../../notes/organize.ts'
+import { useOrganize } from '../../notes/organize.ts'
 import type { DialogProps } from '../../ui/dialog.tsx'
 import { Picker, type PickerItem } from '../../ui/picker.tsx'
 import { useStore } from '../../ui/store.ts'
@@ -78,7 +78,7 @@ function useListChoices(): (typed: string) => readonly PickerItem[] {
   const browse = useBrowse()
   const layout = useLayout()
   const counts = sidebarCountsOf(useStore(useNoteStore()).byId)
-  const notebooks = notebookRows(counts, useStore(useOrganise().empty)).map(({ path }) => path)
+  const notebooks = notebookRows(counts, useStore(useOrganize().empty)).map(({ path }) => path)
   const tags = counts.tags.map(({ tag }) => tag)
   return (typed) =>
     namedLists(notebooks, tags, typed).map((filter) => ({

@@ -28,7 +28,7 @@ export const baseViewer = ({ bridge }: Services): FileViewer => ({
       origin: { kind: 'file', path, view: fragment.trim(), hasLink: found.from < found.to },
       note,
     }),
-  placeOf: (fragment) => (fragment === '' ? {} : { view: fragment }),
+  locationOf: (fragment) => (fragment === '' ? {} : { view: fragment }),
   print: async ({ file: { path }, fragment, note }, picture) => {
     const file = await bridge.call('files/text', { path })
     if (file.kind !== 'text') return null

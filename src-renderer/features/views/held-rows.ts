@@ -1,7 +1,7 @@
 /** Where a view's rows and groups stand, for keeping them there while the user is at one. */
 
 import type { Cell, ViewResult, ViewRow } from '../../../src-shared/ipc/views.ts'
-import type { PlaceOf } from '../../ui/held-entries.ts'
+import type { PositionOf } from '../../ui/held-entries.ts'
 import { rowKey } from './cells/cell-text.ts'
 import { groupKey } from './layouts/lines.ts'
 
@@ -14,7 +14,7 @@ export function headingKey(value: Cell): string {
 }
 
 /** `indexOf`: the position of a loaded row; -1 if there is none. */
-export function placesIn({ groups }: Arrangement, indexOf: (key: string) => number): PlaceOf {
+export function positionsIn({ groups }: Arrangement, indexOf: (key: string) => number): PositionOf {
   return (key) => {
     const index = indexOf(key)
     const at =

@@ -14,7 +14,7 @@ import {
   heldArrangement,
   isSameKind,
   missingNotes,
-  placesIn,
+  positionsIn,
   underColumns,
 } from './held-rows.ts'
 
@@ -68,9 +68,9 @@ export function indexIn(pages: Pages, isWanted: (row: ViewRow) => boolean): numb
   return -1
 }
 
-function placesOf({ result, held, pages }: Loaded) {
+function positionsOf({ result, held, pages }: Loaded) {
   const arrangement = held ?? result ?? { groups: [], total: 0 }
-  return placesIn(arrangement, (key) => indexIn(pages, (row) => rowKey(row) === key))
+  return positionsIn(arrangement, (key) => indexIn(pages, (row) => rowKey(row) === key))
 }
 
 /** The old value if the new one equals it, so that React skips what has not changed. */
@@ -100,7 +100,7 @@ function withOthers(held: Pages, others: Pages): Pages {
 }
 
 /** The values of `latest` and of `others`, in the places that are shown. */
-function inPlacesOf(shown: Loaded, latest: Loaded, others: readonly ViewRow[]): Loaded {
+function inPositionsOf(shown: Loaded, latest: Loaded, others: readonly ViewRow[]): Loaded {
   const { result: before } = shown
   const { result } = latest
   if (before === null || result === null) return latest
@@ -162,8 +162,8 @@ export function createViewPages(query: Query, queryRows: RowsQuery): ViewPages {
     const shown = store.get()
     if (shown.result === null || latest.result === null) return false
     if (!isSameKind(shown.result, latest.result)) return false
-    const before = placesOf(shown)
-    const after = placesOf(latest)
+    const before = positionsOf(shown)
+    const after = positionsOf(latest)
     if (dismissed !== null && before(dismissed) !== null && after(dismissed) === null) return false
     // The pointer may come here after a search or a filter was changed, and must not hold back the answer.
     const isAsked = latest.request !== shown.request
@@ -171,8 +171,8 @@ export function createViewPages(query: Query, queryRows: RowsQuery): ViewPages {
   }
   const present = (latest: Loaded, others: readonly ViewRow[]): void => {
     withheld = mustHold(latest) ? latest : null
-    if (dismissed !== null && placesOf(latest)(dismissed) === null) dismissed = null
-    store.set(withheld === null ? latest : inPlacesOf(store.get(), latest, others))
+    if (dismissed !== null && positionsOf(latest)(dismissed) === null) dismissed = null
+    store.set(withheld === null ? latest : inPositionsOf(store.get(), latest, others))
   }
   const catchUp = (): void => {
     if (withheld !== null && holds === 0 && !mustHold(withheld)) present(withheld, [])

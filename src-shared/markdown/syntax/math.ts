@@ -33,7 +33,7 @@ function opensBlock(context: BlockContext, line: Line): boolean {
 }
 
 /** `$x$` and `$$x$$` */
-export const maths: MarkdownConfig = {
+export const math: MarkdownConfig = {
   defineNodes: [
     'InlineMath',
     'DisplayMath',

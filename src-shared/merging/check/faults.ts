@@ -4,7 +4,7 @@ import type { Outline, Structure } from '../outline.ts'
 import { rowOf } from '../structures/table-readings.ts'
 import type { Three } from '../three.ts'
 import { linesAcrossFences } from './fences.ts'
-import { misplacedCells, misplacedItems } from './places.ts'
+import { misplacedCells, misplacedItems } from './misplaced.ts'
 
 export function faultsIn(merged: Outline, versions: Three<Outline>): readonly Span[] {
   const [, ...sides] = versions

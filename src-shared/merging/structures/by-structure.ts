@@ -132,7 +132,7 @@ function withPlaceholders(
   )
   const rest = mergeRest(mapThree(short, ({ text }) => text))
   const lineEnd = changed(mapThree(texts, (text) => /\r?\n/.exec(text)?.[0] ?? '\n'))
-  const placed = all.map((each) => placedIn(rest.text, each, lineEnd))
+  const placed = all.map((each) => replacementIn(rest.text, each, lineEnd))
   if (!placed.every((each) => each !== null)) return mergeRest(texts)
   const whole = replaced(rest.text, placed)
   const outer = rest.conflicts.map((each) => ({
@@ -151,13 +151,13 @@ function withPlaceholders(
   }
 }
 
-interface Placed extends Merged, Replacement {
+interface MergedReplacement extends Merged, Replacement {
   /** Of each line in `text`. */
   readonly spans: readonly Span[]
 }
 
 /** Null unless the placeholder stands once, at the end of a line. */
-function placedIn(text: string, merged: Merged, lineEnd: string): Placed | null {
+function replacementIn(text: string, merged: Merged, lineEnd: string): MergedReplacement | null {
   const from = text.indexOf(merged.placeholder)
   const to = from + merged.placeholder.length
   if (from < 0 || text.includes(merged.placeholder, to) || /[^\r\n]/.test(text.charAt(to)))
@@ -172,7 +172,7 @@ function placedIn(text: string, merged: Merged, lineEnd: string): Placed | null 
   return { ...merged, from, to, text: written, spans }
 }
 
-function conflictsOf(placed: Placed, start: number): readonly MergeConflict[] {
+function conflictsOf(placed: MergedReplacement, start: number): readonly MergeConflict[] {
   const { versions, lines } = placed
   const sides = mapThree(versions, (each): LineRange => [0, each.lines.length])
   const conflicts = placed.isAmbiguous

@@ -8,12 +8,12 @@ import type { LineConflict, LineRange, MergedLines } from './merged-lines.ts'
 import { movedIn, orderOf } from './order.ts'
 import { byReadings, likeness, wordsOf } from './pairing.ts'
 
-interface Placed extends Item {
+interface TreeItem extends Item {
   readonly parentId: Id | undefined
   readonly itemIds: readonly Id[]
 }
 
-type Version = ReadonlyMap<Id, Placed>
+type Version = ReadonlyMap<Id, TreeItem>
 type Versions = Three<Version>
 
 /** Null: the moves of both sides together would put an item under itself. */
@@ -59,10 +59,10 @@ function parentOf(versions: Versions, id: Id): Id | undefined {
 /** An edit wins over a deletion and restores the item's parents. A move to another parent is an edit. Null: a cycle. */
 function keptOf(versions: Versions): ReadonlySet<Id> | null {
   const kept = new Set<Id>([0])
-  const wordsIn = ({ text }: Placed) => text.replace(/\s+/g, ' ').trim()
+  const wordsIn = ({ text }: TreeItem) => text.replace(/\s+/g, ' ').trim()
   for (const id of new Set([...versions[1].keys(), ...versions[2].keys()])) {
     const [base, committed, ours] = itemsOf(versions, id)
-    const left = (committed ?? ours) as Placed
+    const left = (committed ?? ours) as TreeItem
     const isEdited =
       base === undefined || wordsIn(left) !== wordsIn(base) || left.parentId !== base.parentId
     if (!isEdited && (committed === undefined || ours === undefined)) continue
@@ -129,9 +129,9 @@ function mayBeRewritten(
     isGone(id, side) && replaced[side - 1]?.has(id) === true
   const isReworded = (id: Id, side: 1 | 2) => {
     if (!isGone(id, side)) return false
-    const words = wordsOf(nameOf(versions[0].get(id) as Placed))
+    const words = wordsOf(nameOf(versions[0].get(id) as TreeItem))
     const isAlike = (each: Id) =>
-      likeness(words, wordsOf(nameOf(versions[side].get(each) as Placed))) > 0
+      likeness(words, wordsOf(nameOf(versions[side].get(each) as TreeItem))) > 0
     return (
       isReplaced(id, side) ||
       [...versions[side].keys()].some((each) => !versions[0].has(each) && isAlike(each))
@@ -145,7 +145,7 @@ function mayBeRewritten(
 }
 
 /** One text, or both versions. */
-function mergedText(items: Three<Placed | undefined>): {
+function mergedText(items: Three<TreeItem | undefined>): {
   texts: readonly string[]
   isConflict: boolean
 } {
@@ -162,7 +162,7 @@ function mergedText(items: Three<Placed | undefined>): {
   return one(text, text !== committed.text && text !== ours.text)
 }
 
-function mergedStyle(items: Three<Placed | undefined>): Style | undefined {
+function mergedStyle(items: Three<TreeItem | undefined>): Style | undefined {
   const styles = mapThree(items, (item) => item?.style)
   const field = <Key extends keyof Style>(key: Key) =>
     changedOrKept(mapThree(styles, (style) => style && JSON.stringify(style[key])))
@@ -182,10 +182,10 @@ function mergedStyle(items: Three<Placed | undefined>): Style | undefined {
 }
 
 /** If a side made tasks of all sub-items, the other side's new ones become tasks too. */
-function boxForNew([base, ...sides]: Three<Placed | undefined>): string {
-  const tasksOf = (item: Placed) => item.items.filter((each) => boxOf(each) !== '').length
+function boxForNew([base, ...sides]: Three<TreeItem | undefined>): string {
+  const tasksOf = (item: TreeItem) => item.items.filter((each) => boxOf(each) !== '').length
   if (base === undefined || base.items.length === 0 || tasksOf(base) > 0) return ''
-  const isConverted = (side?: Placed) =>
+  const isConverted = (side?: TreeItem) =>
     side !== undefined &&
     tasksOf(side) === side.items.length &&
     side.itemIds.some((id) => base.itemIds.includes(id))

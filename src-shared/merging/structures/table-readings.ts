@@ -80,7 +80,7 @@ export function tableReadings(
     const cost =
       rows.cost +
       renamed.length +
-      costOfPlaces(columns, base.head.cells.length, side.head.cells.length) +
+      costOfPositions(columns, base.head.cells.length, side.head.cells.length) +
       size * base.head.values.filter(isDropped).length
     const doubted = renamed.length > 0 || rows.cost > 0 ? order : []
     const doubts = [
@@ -104,7 +104,7 @@ function isDigits(cell: string): boolean {
 type Alike = (one: string, other: string) => number
 
 /** One for each part that was deleted, added or moved. */
-function costOfPlaces(pairs: Pairs, count: number, otherCount: number): number {
+function costOfPositions(pairs: Pairs, count: number, otherCount: number): number {
   const inOrder = [...pairs].sort(([one], [other]) => one - other).map(([, now]) => now)
   return count + otherCount - pairs.size - ascending(inOrder).size
 }
@@ -182,7 +182,7 @@ function pairedRows(olds: Cells, news: Cells, banned: ReadonlySet<string>, alike
     return isNamed ? share + 0.1 : share >= 0.5 ? share : 0
   })
   const counts = [countsOf(keys), countsOf(otherKeys)]
-  let cost = costOfPlaces(pairs, olds.length, news.length)
+  let cost = costOfPositions(pairs, olds.length, news.length)
   const edited: string[] = []
   const repeated: string[] = []
   for (const [old, now] of pairs) {

@@ -56,11 +56,11 @@ export function readChanges(value: unknown): Changes | null {
         isCount(section[0]) &&
         section.every((line, at) => at === 0 || typeof line === 'string')),
   )
-  return isReadable ? parseChanges(normalise(value as unknown as Changes)) : null
+  return isReadable ? parseChanges(normalize(value as unknown as Changes)) : null
 }
 
 /** The canonical form [X1]: drops empty sections, joins adjacent kept sections, and splits lines at "\n". */
-export function normalise(changes: Changes): Changes {
+export function normalize(changes: Changes): Changes {
   const sections: Section[] = []
   for (const section of changes) {
     if (typeof section === 'number') retain(sections, section)

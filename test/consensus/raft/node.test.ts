@@ -87,14 +87,14 @@ test('[B61] a proposal that waits fails when it is cancelled, and when the node 
     changes: [],
     context: null,
   } as const
-  const cancelled = [
+  const canceled = [
     node.propose(bytes, cancel.signal),
     node.proposeConfChange(change, cancel.signal),
   ]
   const stopped = node.proposeConfChange(change)
   cancel.abort()
   const rejected = { ok: false, error: { kind: 'cancelled' } }
-  expect(await Promise.all(cancelled)).toEqual([rejected, rejected])
+  expect(await Promise.all(canceled)).toEqual([rejected, rejected])
   node.stop()
   expect(await stopped).toEqual({ ok: false, error: { kind: 'stopped' } })
   expect(await node.propose(bytes)).toEqual({ ok: false, error: { kind: 'stopped' } })

@@ -8,11 +8,11 @@ test.each([
 ])('on %s, three presses of Ctrl-C lead to %j kills', (platform, expected) => {
   const parent = Object.assign(new EventEmitter(), { platform })
   const sent: string[] = []
-  const wasSignalled = forwardSignals({ kill: (signal) => sent.push(signal) }, 'SIGTERM', parent)
-  expect(wasSignalled()).toBe(false)
+  const wasSignaled = forwardSignals({ kill: (signal) => sent.push(signal) }, 'SIGTERM', parent)
+  expect(wasSignaled()).toBe(false)
   const counts = expected.map(() => {
     parent.emit('SIGINT')
-    expect(wasSignalled()).toBe(true)
+    expect(wasSignaled()).toBe(true)
     return sent.length
   })
   expect([counts, sent]).toEqual([expected, ['SIGTERM']])

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { _electron, type ElectronApplication, type Page } from '@playwright/test'
 import { afterEach, beforeEach, expect } from 'vitest'
 import { testIf } from '../../support/skipping.ts'
-import { createPlace, type Place, prepareStart } from './support/any-system.ts'
+import { createTestHost, prepareStart, type TestHost } from './support/any-system.ts'
 import { listed, type } from './support/page.ts'
 import { desktopSkipReason, noRuntime, root, runtime } from './support/runtime.ts'
 import { hangMs } from './support/until.ts'
@@ -16,10 +16,10 @@ if (skipReason !== null && process.env.QUIRE_REQUIRE_ELECTRON) throw new Error(s
 const test = testIf(skipReason === null, skipReason ?? '')
 const patience = { timeout: hangMs, interval: 200 }
 
-let place: Place
+let place: TestHost
 const started: { app: ElectronApplication; ended: Promise<unknown> }[] = []
 beforeEach(async () => {
-  if (skipReason === null) place = await createPlace()
+  if (skipReason === null) place = await createTestHost()
 })
 afterEach(async () => {
   for (const { app, ended } of started.splice(0)) {

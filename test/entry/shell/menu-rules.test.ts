@@ -4,7 +4,7 @@ import { contextTemplate } from '../../../src-main/entry/shell/context-menu.ts'
 import { enableItems, menuTemplate } from '../../../src-main/entry/shell/menu.ts'
 import { menuRowsMax } from '../../../src-main/entry/shell/menu-layout.ts'
 import { shortcutTable } from '../../../src-renderer/commands/shortcut-table.ts'
-import { languageNames, loadCatalogue } from '../../../src-shared/i18n/languages.ts'
+import { languageNames, loadCatalog } from '../../../src-shared/i18n/languages.ts'
 import { setLanguage } from '../../../src-shared/i18n/translate.ts'
 import { commands, isCommandId } from '../../../src-shared/ipc/commands.ts'
 
@@ -54,7 +54,7 @@ describe.each(['linux', 'win32', 'darwin'])('on %s', (platform) => {
 })
 
 describe.each(Object.keys(languageNames))('in %s', (language) => {
-  const speak = async () => setLanguage(language, await loadCatalogue(language))
+  const speak = async () => setLanguage(language, await loadCatalog(language))
 
   test('each row has a label and a key of its own', async () => {
     await speak()
@@ -91,7 +91,7 @@ test('the keys are the customary ones, and stand behind a Chinese label', async 
   expect(['cut', 'copy', 'paste', 'select-all'].map((id) => keyOf(find(bar, id))).join('')).toBe(
     'tcpa',
   )
-  setLanguage('zh-Hans', await loadCatalogue('zh-Hans'))
+  setLanguage('zh-Hans', await loadCatalog('zh-Hans'))
   expect(barOf('win32').map(keyOf).join('')).toBe('fenovgdwh')
   expect(find(barOf('win32'), 'note.print').label).toBe('打印(&P)…')
 })

@@ -29,7 +29,7 @@ function items(platform: string, shortcuts = {}) {
       turn: note('turn'),
       quickNote: note('quick note'),
       about: note('about'),
-      licences: note('licences'),
+      licenses: note('licenses'),
       notesFolder: note('folder'),
     },
   )

@@ -113,9 +113,9 @@ test('the deb has its menu entry, icons, licences and nothing that only a termin
   expect(readFileSync(join(unpacked, icon)).equals(sourceIcon)).toBe(true)
 
   const resources = join(unpacked, 'opt/Quire/resources')
-  const licences = readFileSync(join(resources, 'licences.txt'), 'utf8')
+  const licenses = readFileSync(join(resources, 'licences.txt'), 'utf8')
   for (const name of ['Quire', 'react', '@codemirror/state', '@fontsource-variable/inter', 'ws']) {
-    expect(licences).toMatch(new RegExp(`^${name}( \\d|$)`, 'm'))
+    expect(licenses).toMatch(new RegExp(`^${name}( \\d|$)`, 'm'))
   }
   expect(existsSync(join(resources, 'icon.png'))).toBe(true)
   const packed = listPackage(join(resources, 'app.asar'), { isPack: false })

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process'
 import { join, resolve } from 'node:path'
 import { expect, test } from '@playwright/test'
 import { readText } from '../../../src-main/entry/launch/read-text.ts'
-import { createPlace, prepareStart } from './support/any-system.ts'
+import { createTestHost, prepareStart } from './support/any-system.ts'
 import { App } from './support/app.ts'
 import { packagedApp } from './support/packaged.ts'
 import { type } from './support/page.ts'
@@ -16,7 +16,7 @@ test('the packaged app starts, saves typed text, and runs its worker thread', as
   test.info().skip(reason !== null, reason ?? '')
   test.slow()
   const executable = named ? resolve(named) : await packagedApp()
-  const place = await createPlace()
+  const place = await createTestHost()
   const notes = join(place.home, 'notes')
   const args = [...prepareStart(notes), '--remote-debugging-port=0']
   const app = new App(spawn(executable, args, { cwd: place.home, env: place.env }), notes)

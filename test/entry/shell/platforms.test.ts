@@ -44,16 +44,16 @@ system.home = folder
 
 test('on macOS a dialog never blocks the device, with a minimised window or with none', async () => {
   runOn('darwin')
-  const minimised = new BrowserWindow({})
-  minimised.minimize()
-  for (const window of [null, minimised]) {
+  const minimized = new BrowserWindow({})
+  minimized.minimize()
+  for (const window of [null, minimized]) {
     const withdraw = new AbortController()
     const response = showQuestion(notice('Title', 'Detail'), window, withdraw.signal)
     // Without a parent, it would stop the event loop.
     expect(system.questions).toEqual([{ parent: expect.any(BrowserWindow) }])
     withdraw.abort()
     expect(await response).toBe('ok')
-    expect(BrowserWindow.getAllWindows()).toEqual([minimised])
+    expect(BrowserWindow.getAllWindows()).toEqual([minimized])
   }
 })
 

@@ -64,7 +64,7 @@ test('an empty window has the colour of its page', () => {
     join(import.meta.dirname, '../../../src-renderer/styles/tokens.css'),
     'utf8',
   )
-  const papers = [...tokens.matchAll(/--paper: (#\w+)/g)].map(([, colour]) => colour)
-  const colours = [false, true].map((dark) => windowOptions('p', null, dark).backgroundColor)
-  expect(colours).toEqual(papers.slice(0, 2))
+  const papers = [...tokens.matchAll(/--paper: (#\w+)/g)].map(([, color]) => color)
+  const colors = [false, true].map((dark) => windowOptions('p', null, dark).backgroundColor)
+  expect(colors).toEqual(papers.slice(0, 2))
 })

@@ -7,7 +7,7 @@ import { applied, type Household, until, value, wait } from '../../app/support/d
 import { FastClock } from '../../app/support/fast-clock.ts'
 import { type Files, filesIn, hashesOn, sha256 } from './exports.ts'
 import { below, places, rome, soup, vault, without } from './sample-vault.ts'
-import { agreed, filesOn, household, importVault, liveNotes, noteOn, placesOn } from './vault.ts'
+import { agreed, filesOn, household, importVault, liveNotes, noteOn, pathsOn } from './vault.ts'
 
 const upToDate = (device: Device) => until('the mirror', () => device.mirror.status.isUpToDate)
 
@@ -80,7 +80,7 @@ test.concurrent.for(orders)('the order makes no difference: %s, %s, %s', async (
     expect(textsIn(folder)).toEqual({ ...vault, 'Food/Soup.md': edited })
   }
   await agreed(member, joiner)
-  expect(await placesOn(member)).toEqual(places)
+  expect(await pathsOn(member)).toEqual(places)
   expect((await liveNotes(member)).map(({ reviews }) => reviews)).toEqual([0, 0, 0])
   expect((await hashesOn(member)).sort()).toEqual([sha256('forum'), sha256('tomato')].sort())
   expect(await hashesOn(joiner, (await noteOn(joiner, 'Rome')).id)).toEqual([sha256('forum')])
@@ -94,7 +94,7 @@ test.concurrent.for([
   const device = await house.start('Laptop')
   await importVault(device, files, from)
   const folder = await mirror(house, device)
-  expect([textsIn(folder), await placesOn(device)]).toEqual([vault, places])
+  expect([textsIn(folder), await pathsOn(device)]).toEqual([vault, places])
 })
 
 async function mirroringDevice(context: TestContext): Promise<[Device, string]> {
@@ -126,7 +126,7 @@ test.for([
       refused: [],
       files: { created: [] },
     })
-    expect(await placesOn(device)).toEqual(['Inbox', 'Recipes/Stew', 'Trips/Rome'])
+    expect(await pathsOn(device)).toEqual(['Inbox', 'Recipes/Stew', 'Trips/Rome'])
     expect(await noteOn(device, 'Rome')).toMatchObject({ text: edited, reviews: 0 })
     expect(await filesOn(device)).toEqual(['Mirror/Recipes/tomato.png', 'Mirror/Trips/forum.jpg'])
     expect(await hashesOn(device)).toContain(sha256('forum at night'))

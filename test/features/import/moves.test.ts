@@ -3,7 +3,7 @@ import { beforeEach, expect, test } from 'vitest'
 import { applied, type Household, until, value, wait } from '../../app/support/devices.ts'
 import { hashesOn, notesOn, sha256, upload } from './exports.ts'
 import { below, inbox, places, rome, soup, vault, without } from './sample-vault.ts'
-import { agreed, filesOn, household, importVault, noteOn, placesOn } from './vault.ts'
+import { agreed, filesOn, household, importVault, noteOn, pathsOn } from './vault.ts'
 
 let house: Household
 beforeEach((context) => {
@@ -26,11 +26,11 @@ test.each(['Vault', ''])('a moved file moves its note, with the source "%s"', as
     created: [],
     changed: ['Recipes/Soup.md'],
   })
-  expect(await placesOn(device)).toEqual(movedPlaces)
+  expect(await pathsOn(device)).toEqual(movedPlaces)
   expect(await noteOn(device, 'Soup')).toMatchObject({ id, text: soup })
   expect(await importVault(device, moved, { source })).toMatchObject({ imported: 0, unchanged: 3 })
   await importVault(device, vault, { source })
-  expect(await placesOn(device)).toEqual(places)
+  expect(await pathsOn(device)).toEqual(places)
 })
 
 test('a file that was renamed and edited is merged with the edits made in Quire, and undo takes both back', async () => {
@@ -40,10 +40,10 @@ test('a file that was renamed and edited is merged with the edits made in Quire,
   applied(await device.notes.putText(id, { body: mine, baseRev: null }, wait))
   const text = soup.replace('four', 'six')
   const report = await importVault(device, { ...without(vault, 'Food/Soup.md'), 'Stew.md': text })
-  expect(await placesOn(device)).toEqual(['Inbox', 'Stew', 'Trips/Rome'])
+  expect(await pathsOn(device)).toEqual(['Inbox', 'Stew', 'Trips/Rome'])
   expect(await noteOn(device, 'Stew')).toMatchObject({ id, text: mine.replace('four', 'six') })
   value(await (await device.transfer.importing()).undo(report.id ?? ''))
-  expect(await placesOn(device)).toEqual(places)
+  expect(await pathsOn(device)).toEqual(places)
   expect(await noteOn(device, 'Soup')).toMatchObject({ id, text: mine })
 })
 
@@ -52,7 +52,7 @@ test('a copy beside its original is a new note, wherever the listing has it', as
   const { id } = await noteOn(device, 'Soup')
   const report = await importVault(device, { 'A/Broth.md': soup, ...vault, 'Z/Rome.md': rome })
   expect(report.files.created.toSorted()).toEqual(['A/Broth.md', 'Z/Rome.md'])
-  expect(await placesOn(device)).toEqual(['A/Broth', ...places, 'Z/Rome'])
+  expect(await pathsOn(device)).toEqual(['A/Broth', ...places, 'Z/Rome'])
   expect((await noteOn(device, 'Soup')).id).toBe(id)
 })
 
@@ -63,14 +63,14 @@ test('a file that was copied and then edited keeps its note', async () => {
   const report = await importVault(device, { 'A/Soup.md': soup, 'Broth.md': soup, ...edited })
   expect(report.files.changed).toEqual(['Food/Soup.md'])
   expect((await notesOn(device)).find((note) => note.id === id)?.notebook).toBe('Food')
-  expect(await placesOn(device)).toEqual(['A/Soup', 'Broth', ...places])
+  expect(await pathsOn(device)).toEqual(['A/Soup', 'Broth', ...places])
 })
 
 test('two files that have swapped their names swap the names of their notes', async () => {
   const device = await imported()
   const { id } = await noteOn(device, 'Inbox')
   await importVault(device, { ...vault, 'Inbox.md': soup, 'Food/Soup.md': inbox })
-  expect(await placesOn(device)).toEqual(places)
+  expect(await pathsOn(device)).toEqual(places)
   expect(await noteOn(device, 'Soup')).toMatchObject({ id, text: inbox })
 })
 
@@ -80,16 +80,16 @@ test('a note that was moved in Quire stays there, and the others move within the
   applied(await device.notes.edit((await noteOn(device, 'Inbox')).id, { notebook: 'Work' }, wait))
   const files = { 'Recipes/Soup.md': soup, 'Done/Rome.md': rome, 'Done/Inbox.md': inbox }
   expect((await importVault(device, files)).files.created).toEqual([])
-  expect(await placesOn(device)).toEqual(['Mine/Soup', 'Old/Done/Rome', 'Work/Inbox'])
+  expect(await pathsOn(device)).toEqual(['Mine/Soup', 'Old/Done/Rome', 'Work/Inbox'])
   await importVault(device, { ...without(files, 'Done/Rome.md'), 'Rome.md': rome })
-  expect(await placesOn(device)).toEqual(['Mine/Soup', 'Old/Rome', 'Work/Inbox'])
+  expect(await pathsOn(device)).toEqual(['Mine/Soup', 'Old/Rome', 'Work/Inbox'])
 })
 
 test('a zip under another name that contains the vault’s folder is the same vault', async () => {
   const device = await imported()
   const files = below('Vault', { ...moved, 'Trips/Oslo.md': 'Fjords', 'Trips/fjord.jpg': 'fjord' })
   await importVault(device, files, { source: 'Backup' })
-  expect(await placesOn(device)).toEqual(['Inbox', 'Recipes/Soup', 'Trips/Oslo', 'Trips/Rome'])
+  expect(await pathsOn(device)).toEqual(['Inbox', 'Recipes/Soup', 'Trips/Oslo', 'Trips/Rome'])
   expect(await filesOn(device)).toEqual([
     'Vault/Trips/fjord.jpg',
     'Vault/Trips/forum.jpg',
@@ -103,7 +103,7 @@ test('another vault, a single file and a part of an import take no note for move
   value(await upload(device, 'Journey.md', rome))
   const part = [{ path: 'Done/Inbox.md', bytes: Buffer.from(inbox) }]
   value(await (await device.transfer.importing()).files({ run: 'a', source: 'Vault' }, part))
-  expect(await placesOn(device)).toEqual(
+  expect(await pathsOn(device)).toEqual(
     [...places, 'Done/Inbox', 'Journey', 'Note', 'Recipes/Soup'].sort(),
   )
 })
@@ -115,7 +115,7 @@ test('a file that cannot be read is not gone', async () => {
     'Food/Soup.md': Buffer.from([0, 255, 0, 0, 1]),
   })
   expect(report.refused).toMatchObject([{ path: 'Food/Soup.md' }])
-  expect(await placesOn(device)).toEqual([...places, 'Recipes/Soup'].sort())
+  expect(await pathsOn(device)).toEqual([...places, 'Recipes/Soup'].sort())
 })
 
 test('a moved attachment loses its former name unless a link needs it, and undo gives it back', async () => {

@@ -6,7 +6,7 @@ import { recentChangesMax } from '../../../src-shared/notes/replicated/limits.ts
 import { applied, Household, until, value, wait } from '../../app/support/devices.ts'
 import { notesOn } from '../../app/support/operations.ts'
 import { below, soup, vault } from './sample-vault.ts'
-import { agreed, filesOn, importVault, noteOn, placesOn } from './vault.ts'
+import { agreed, filesOn, importVault, noteOn, pathsOn } from './vault.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -41,7 +41,7 @@ test('before pairing: each file has one note, with the edits of both, also after
   await edit(desktop, 'basil', 'thyme')
   applied(await desktop.notes.edit((await noteOn(desktop, 'Rome')).id, { notebook: 'Done' }, wait))
   await pair(laptop, desktop)
-  expect(await placesOn(desktop)).toEqual(['Done/Rome', 'Food/Soup', 'Inbox'])
+  expect(await pathsOn(desktop)).toEqual(['Done/Rome', 'Food/Soup', 'Inbox'])
   expect(await noteOn(desktop, 'Soup')).toMatchObject({
     text: soup.replace('four', 'six').replace('basil', 'thyme'),
     reviews: 0,
@@ -53,7 +53,7 @@ test('imports into different notebooks are different notes', async () => {
   await importVault(laptop, vault)
   await importVault(desktop, vault, { notebook: 'Work' })
   await pair(laptop, desktop)
-  expect(await placesOn(laptop)).toEqual([...places, ...places.map((each) => `Work/${each}`)])
+  expect(await pathsOn(laptop)).toEqual([...places, ...places.map((each) => `Work/${each}`)])
 })
 
 test.each([
@@ -71,7 +71,7 @@ test.each([
   await importVault(keeper, vault)
   await edit(keeper, 'basil', 'thyme')
   await pair(member, joiner)
-  expect(await placesOn(member)).toEqual(places)
+  expect(await pathsOn(member)).toEqual(places)
   expect((await noteOn(member, 'Soup')).text).toBe(soup.replace('basil', 'thyme'))
   expect(await importVault(old, vault)).toMatchObject({ imported: 0, unchanged: 3 })
 })
@@ -96,7 +96,7 @@ async function apart(
   await Promise.all([house.stop(laptop), house.stop(desktop)])
   const phone = await start(2)
   const importing = importVault(phone, vault)
-  await until('the notes', async () => (await placesOn(phone)).length === places.length)
+  await until('the notes', async () => (await pathsOn(phone)).length === places.length)
   await onPhone(phone)
   const back = await start(0)
   await importing
@@ -122,7 +122,7 @@ test.each([
   ['the offline device purges it', toSix, (device: Device) => purge(device, saved), six],
 ])('while apart: a file has one note with all edits if %s', async (_name, first, second, text) => {
   const laptop = await apart(first, second)
-  expect(await placesOn(laptop)).toEqual(places)
+  expect(await pathsOn(laptop)).toEqual(places)
   expect(await noteOn(laptop, 'Soup')).toMatchObject({ text, reviews: 0 })
   expect(await importVault(laptop, vault)).toMatchObject({ imported: 0, unchanged: 3 })
   expect(await filesOn(laptop)).toEqual(['Vault/Trips/forum.jpg', 'Vault/img/tomato.png'])

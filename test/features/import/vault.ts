@@ -21,7 +21,7 @@ export async function liveNotes(device: Device) {
 }
 
 /** Sorted `notebook/title`, once for each note. */
-export async function placesOn(device: Device): Promise<string[]> {
+export async function pathsOn(device: Device): Promise<string[]> {
   const notes = await liveNotes(device)
   return notes.map(({ notebook, title }) => (notebook ? `${notebook}/${title}` : title)).sort()
 }

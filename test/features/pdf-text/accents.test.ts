@@ -2,7 +2,7 @@
 import fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Device } from '../../../src-main/app/device/open-device.ts'
-import { withAccentsJoined, withAccentsPlaced } from '../../../src-shared/files/pdf-accents.ts'
+import { withAccentsJoined, withAccentsOnLetters } from '../../../src-shared/files/pdf-accents.ts'
 import { Household, value, wait } from '../../app/support/devices.ts'
 import { run } from '../../app/support/operations.ts'
 import { texPdf } from '../../support/tex-pdf.ts'
@@ -66,7 +66,7 @@ test('every piece keeps its length, and the page its letters and digits in their
   fc.assert(
     fc.property(fc.array(piece), (pieces) => {
       const before = pieces.map(({ str }) => str)
-      const after = withAccentsPlaced(pieces).map(({ str }) => withAccentsJoined(str))
+      const after = withAccentsOnLetters(pieces).map(({ str }) => withAccentsJoined(str))
       expect(after.map(({ length }) => length)).toEqual(before.map(({ length }) => length))
       expect(letters(after.join(''))).toBe(letters(before.join('')))
     }),

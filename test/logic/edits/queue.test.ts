@@ -18,7 +18,7 @@ import {
   type Changes,
   lengthAfter,
   misfit,
-  normalise,
+  normalize,
   type Section,
   splice,
 } from '../../../src-shared/notes/replicated/splice.ts'
@@ -150,7 +150,7 @@ test('mapped changes fit their text, split no letter, and lead to one text', () 
       const put = fate[at] ?? null
       return put === null ? length : [length, put]
     })
-    const changes = normalise(sections)
+    const changes = normalize(sections)
     return compose(changes, [lengthAfter(changes)]) // joins neighbouring replacements
   }
   const property = fc.property(letters, fates, fates, (parts, one, other) => {
@@ -170,15 +170,15 @@ test.each([
   ['replaced', 'other\n', 'a\nother\nnew\nd\n'],
 ])('a rewritten line stays a line if the lines around it are %s meanwhile', (_, put, expected) => {
   const text = 'a\nb\nold\nc\nd\n'
-  const rewritten = normalise([4, [3, 'new'], 5])
-  const removed = normalise([2, [8, put], 2])
+  const rewritten = normalize([4, [3, 'new'], 5])
+  const removed = normalize([2, [8, put], 2])
   expect(inBothOrders(text, rewritten, removed)).toEqual([expected, expected])
   expect(inBothOrders(text, removed, rewritten)).toEqual([expected, expected])
 })
 
 test('a rewritten line gets no second line end if the other side only joins it to the next', () => {
   const text = 'old\nb\n'
-  const rewritten = normalise([[3, 'new'], 3])
+  const rewritten = normalize([[3, 'new'], 3])
   expect(inBothOrders(text, rewritten, [3, [1], 2])).toEqual(['newb\n', 'newb\n'])
 })
 

@@ -17,7 +17,7 @@ import {
   lengthAfter,
   lengthBefore,
   misfit,
-  normalise,
+  normalize,
   parseChanges,
   readChanges,
   removedBy,
@@ -57,7 +57,7 @@ test('[X1] generated change sets are canonical, and the canonical form parses to
   fc.assert(
     fc.property(edit(), ({ before, changes }) => {
       expect(parseChanges(JSON.parse(JSON.stringify(changes)))).toEqual(changes)
-      expect(normalise(changes)).toEqual(changes)
+      expect(normalize(changes)).toEqual(changes)
       expect(misfit(changes, before)).toBe(null)
     }),
   )
@@ -197,7 +197,7 @@ test('a change set of many sections splits into several that come to the same', 
       expect(chunks.reduce(splice, before)).toBe(splice(before, changes))
       for (const chunk of chunks) {
         expect(chunk.length).toBeLessThanOrEqual(max)
-        expect(normalise(chunk)).toEqual(chunk)
+        expect(normalize(chunk)).toEqual(chunk)
       }
     }),
     { numRuns: 500 },

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import {
   type Changes,
   isInsidePair,
-  normalise,
+  normalize,
   type Section,
 } from '../../../src-shared/notes/replicated/splice.ts'
 
@@ -41,7 +41,7 @@ export function changesOf(before: string): fc.Arbitrary<Changes> {
       sections.push(kept ? to - at : [to - at, insert])
       at = to
     }
-    return normalise([...sections, before.length - at])
+    return normalize([...sections, before.length - at])
   })
 }
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { formatAddress } from '../../../src-main/network/transport/address.ts'
-import { Dialler } from '../../../src-main/network/transport/dialer.ts'
+import { Dialer } from '../../../src-main/network/transport/dialer.ts'
 import {
   addressesMax,
   dialsInFlightMax,
@@ -16,7 +16,7 @@ function scene(requested: string[], response: (address: string) => boolean = () 
   const used = new Set<string>()
   const open: (() => void)[] = []
   let isHolding = false
-  const dialler = new Dialler({
+  const dialer = new Dialer({
     clock,
     random: seededRandom(3),
     candidates: () => (requested.length === 0 ? null : requested),
@@ -31,7 +31,7 @@ function scene(requested: string[], response: (address: string) => boolean = () 
   return {
     clock,
     dials,
-    dialler,
+    dialer,
     taken: used,
     hold: () => {
       isHolding = true
@@ -54,15 +54,15 @@ async function turns(): Promise<void> {
 }
 
 test('all addresses are tried side by side, at once', async () => {
-  const { dialler, dials, clock } = scene(['127.0.0.1:1', '127.0.0.1:2', '127.0.0.1:3'])
-  dialler.refresh()
+  const { dialer, dials, clock } = scene(['127.0.0.1:1', '127.0.0.1:2', '127.0.0.1:3'])
+  dialer.refresh()
   expect(dials.map(({ address }) => address)).toEqual(['127.0.0.1:1', '127.0.0.1:2', '127.0.0.1:3'])
   expect(dials.every(({ at }) => at === clock.now())).toBe(true)
 })
 
 test('backoff doubles from a quarter second to five seconds, with half of it jitter', async () => {
-  const { dialler, dials, clock } = scene(['127.0.0.1:1'])
-  dialler.refresh()
+  const { dialer, dials, clock } = scene(['127.0.0.1:1'])
+  dialer.refresh()
   await pass(clock, 60_000)
   const waits = dials.slice(1).map(({ at }, index) => at - (dials[index]?.at ?? 0))
   for (const [index, wait] of waits.entries()) {
@@ -76,48 +76,48 @@ test('backoff doubles from a quarter second to five seconds, with half of it jit
 
 test('nothing is dialled while all members are connected', async () => {
   const requested: string[] = []
-  const { dialler, dials, clock } = scene(requested)
-  dialler.hint('127.0.0.1:9')
-  dialler.refresh()
+  const { dialer, dials, clock } = scene(requested)
+  dialer.hint('127.0.0.1:9')
+  dialer.refresh()
   await pass(clock, 10_000)
   expect(dials).toEqual([])
   requested.push('127.0.0.1:1')
-  dialler.refresh()
+  dialer.refresh()
   expect(dials.map(({ address }) => address)).toEqual(['127.0.0.1:1', '127.0.0.1:9'])
 })
 
 test('an address that has just announced itself is tried again soon, however often it failed', async () => {
-  const { dialler, dials, clock } = scene(['127.0.0.1:1'])
-  dialler.refresh()
+  const { dialer, dials, clock } = scene(['127.0.0.1:1'])
+  dialer.refresh()
   await pass(clock, 30_000)
   const before = dials.length
-  dialler.hint('127.0.0.1:1')
+  dialer.hint('127.0.0.1:1')
   await pass(clock, redialMsMin)
   expect(dials.length).toBe(before + 1)
 })
 
 test('after waking all failures are forgotten', async () => {
-  const { dialler, dials, clock } = scene(['127.0.0.1:1', '127.0.0.1:2'])
-  dialler.refresh()
+  const { dialer, dials, clock } = scene(['127.0.0.1:1', '127.0.0.1:2'])
+  dialer.refresh()
   await pass(clock, 30_000)
   const before = dials.length
-  dialler.forgetFailures()
+  dialer.forgetFailures()
   expect(dials.length).toBe(before + 2)
 })
 
 test('the address of a connected member is not dialled for other members', () => {
-  const { dialler, dials, taken } = scene(['127.0.0.1:1', '127.0.0.1:2'])
+  const { dialer, dials, taken } = scene(['127.0.0.1:1', '127.0.0.1:2'])
   taken.add('127.0.0.1:1')
-  dialler.hint('127.0.0.1:1')
+  dialer.hint('127.0.0.1:1')
   expect(dials.map(({ address }) => address)).toEqual(['127.0.0.1:2'])
 })
 
 test('a member that lets us in and hangs up at once is not redialled at once', async () => {
-  const { dialler, dials, clock } = scene(['127.0.0.1:1'], () => true)
-  dialler.refresh()
+  const { dialer, dials, clock } = scene(['127.0.0.1:1'], () => true)
+  dialer.refresh()
   for (let again = 0; again < 5; again++) {
     await turns()
-    dialler.refresh()
+    dialer.refresh()
   }
   expect(dials.length).toBe(1)
   await pass(clock, redialMsMin + 25)
@@ -126,9 +126,9 @@ test('a member that lets us in and hangs up at once is not redialled at once', a
 
 test('concurrent dials are limited, and the rest are queued', async () => {
   const requested = Array.from({ length: 2 * dialsInFlightMax }, (_, at) => `127.0.0.1:${at + 1}`)
-  const { dialler, dials, hold, release } = scene(requested)
+  const { dialer, dials, hold, release } = scene(requested)
   hold()
-  dialler.refresh()
+  dialer.refresh()
   expect(dials.length).toBe(dialsInFlightMax)
   release()
   await turns()
@@ -137,10 +137,10 @@ test('concurrent dials are limited, and the rest are queued', async () => {
 
 test('hints are bounded, and the oldest is dropped', async () => {
   const requested: string[] = []
-  const { dialler, dials, clock } = scene(requested)
-  for (let port = 1; port <= addressesMax + 1; port++) dialler.hint(`127.0.0.1:${port}`)
+  const { dialer, dials, clock } = scene(requested)
+  for (let port = 1; port <= addressesMax + 1; port++) dialer.hint(`127.0.0.1:${port}`)
   requested.push('127.0.0.1:60000')
-  dialler.refresh()
+  dialer.refresh()
   await pass(clock, 2_000)
   const tried = new Set(dials.map(({ address }) => address))
   expect(tried.size).toBe(addressesMax)
@@ -149,17 +149,17 @@ test('hints are bounded, and the oldest is dropped', async () => {
 })
 
 test('an invalid address is not dialled', () => {
-  const { dialler, dials } = scene(['not an address', '127.0.0.1:0'])
-  dialler.hint('neither')
-  dialler.refresh()
+  const { dialer, dials } = scene(['not an address', '127.0.0.1:0'])
+  dialer.hint('neither')
+  dialer.refresh()
   expect(dials).toEqual([])
 })
 
 test('closing the dialler leaves no timer', async () => {
-  const { dialler, clock } = scene(['127.0.0.1:1'])
-  dialler.refresh()
+  const { dialer, clock } = scene(['127.0.0.1:1'])
+  dialer.refresh()
   await turns()
   expect(clock.alarms).toBe(1)
-  dialler.close()
+  dialer.close()
   expect(clock.alarms).toBe(0)
 })

@@ -9,7 +9,7 @@ import type { PeerFrame } from '../../../src-main/network/transport/frame.ts'
 import { handshakeMs } from '../../../src-main/network/transport/limits.ts'
 import type { PeerLink } from '../../../src-main/network/transport/link.ts'
 import { PeerListener } from '../../../src-main/network/transport/listener.ts'
-import { pairingDialler } from '../../../src-main/network/transport/pairing-link.ts'
+import { pairingDialer } from '../../../src-main/network/transport/pairing-link.ts'
 import { tlsChannel } from '../../../src-main/network/transport/tls-channel.ts'
 import { memberProtocol } from '../../../src-main/network/transport/upgrade.ts'
 import { ok } from '../../../src-shared/base/outcome.ts'
@@ -195,7 +195,7 @@ test('a man in the middle pairs with neither side, even with the right code', as
   const code = window.state.kind === 'waiting' ? window.state.code : ''
 
   const between = await openListener('9', clock)
-  const onward = pairingDialler(tlsChannel(clock, credentialFor('9')), clock)
+  const onward = pairingDialer(tlsChannel(clock, credentialFor('9')), clock)
   const relayed: string[] = []
   between.admitPairing((near) => void relay(near, relayed, onward(joiner.addresses[0] ?? '')))
 
@@ -203,7 +203,7 @@ test('a man in the middle pairs with neither side, even with the right code', as
     address: between.addresses[0] ?? '',
     code,
     pin: credentialFor('1').pin,
-    dial: pairingDialler(tlsChannel(clock, credentialFor('1')), clock),
+    dial: pairingDialer(tlsChannel(clock, credentialFor('1')), clock),
     check: codeCheck(seededRandom(43)),
     clock,
   })
@@ -217,7 +217,7 @@ test('a man in the middle pairs with neither side, even with the right code', as
 async function relay(
   near: PairingLink,
   seen: string[],
-  dialling: ReturnType<ReturnType<typeof pairingDialler>>,
+  dialing: ReturnType<ReturnType<typeof pairingDialer>>,
 ): Promise<void> {
   const early: Uint8Array[] = []
   let far: PairingLink | null = null
@@ -232,9 +232,9 @@ async function relay(
     },
     closed: () => far?.close(),
   })
-  const dialled = await dialling
-  if (!dialled.ok) throw new Error(dialled.error.message)
-  far = dialled.value
+  const dialed = await dialing
+  if (!dialed.ok) throw new Error(dialed.error.message)
+  far = dialed.value
   far.listen({
     message: (bytes) => {
       note(bytes)

@@ -12,7 +12,7 @@ import { PeerListener } from '../../../src-main/network/transport/listener.ts'
 import {
   dialFirstAvailable,
   headStartMs,
-  pairingDialler,
+  pairingDialer,
 } from '../../../src-main/network/transport/pairing-link.ts'
 import { tlsChannel } from '../../../src-main/network/transport/tls-channel.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
@@ -61,7 +61,7 @@ async function joiner() {
       address: to,
       code: typed,
       pin: credentialFor('1').pin,
-      dial: pairingDialler(tlsChannel(clock, credentialFor('1')), clock),
+      dial: pairingDialer(tlsChannel(clock, credentialFor('1')), clock),
       check: codeCheck(seededRandom(8)),
       clock,
     })
@@ -177,19 +177,19 @@ function pairingSocket(address: string) {
 
 test('the first address is dialled alone, for `headStartMs` or until it fails', async () => {
   const clock = new ManualClock()
-  const dialled: string[] = []
+  const dialed: string[] = []
   const dial: DialPairing = (address) => {
-    dialled.push(address)
+    dialed.push(address)
     const failed = fail({ kind: 'unreachable', message: 'Nobody.' } as const)
     return address === 'dead' ? Promise.resolve(failed) : new Promise(() => undefined)
   }
   void dialFirstAvailable(dial, ['typed', 'announced'], clock)('')
   clock.advance(headStartMs - 1)
-  expect(dialled).toEqual(['typed'])
+  expect(dialed).toEqual(['typed'])
   clock.advance(1)
   void dialFirstAvailable(dial, ['dead', 'next'], clock)('')
   await quiet()
-  expect(dialled).toEqual(['typed', 'announced', 'dead', 'next'])
+  expect(dialed).toEqual(['typed', 'announced', 'dead', 'next'])
 })
 
 test('`rejectionLogLinesMax` refused connections are logged in a minute', async () => {

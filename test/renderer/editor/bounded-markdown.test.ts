@@ -6,14 +6,14 @@ import { expect, test } from 'vitest'
 import {
   blockLengthMax,
   boundedMarkdown,
-  colouredLengthMax,
-  colouredLinesMax,
+  coloredLengthMax,
+  coloredLinesMax,
   lineLengthMax,
   linesMax,
   nestingMax,
   paragraphLengthMax,
 } from '../../../src-renderer/editor/bounded-markdown.ts'
-import { codeLineLengthMax, colouredLanguages } from '../../../src-renderer/editor/code-colors.ts'
+import { codeLineLengthMax, coloredLanguages } from '../../../src-renderer/editor/code-colors.ts'
 
 /** Names of the nodes around a place, from the inside out. */
 function around(doc: string, at: number): string[] {
@@ -85,21 +85,21 @@ test('code is highlighted unless one of its lines is above the limit', async () 
   expect(await inFence('js', withComment(codeLineLengthMax + 1))).toBe('CodeText')
 })
 
-test('code is highlighted unless the note has more than `colouredLinesMax` lines', async () => {
+test('code is highlighted unless the note has more than `coloredLinesMax` lines', async () => {
   const withLines = (lines: number) => `let a${'\n'.repeat(lines - 4)}`
-  expect(await inFence('js', withLines(colouredLinesMax))).toBe('let')
-  expect(await inFence('js', withLines(colouredLinesMax + 1))).toBe('CodeText')
+  expect(await inFence('js', withLines(coloredLinesMax))).toBe('let')
+  expect(await inFence('js', withLines(coloredLinesMax + 1))).toBe('CodeText')
 })
 
 test('only the listed languages are highlighted, and Markdown is none of them', async () => {
-  expect(languages.map(({ name }) => name)).toEqual(expect.arrayContaining([...colouredLanguages]))
+  expect(languages.map(({ name }) => name)).toEqual(expect.arrayContaining([...coloredLanguages]))
   expect(await inFence('bash', 'if true')).toBe('keyword')
   expect(await inFence('cobol', '       MOVE')).toBe('CodeText')
   expect(await inFence('markdown', '# a')).toBe('CodeText')
 })
 
 const prose = 'a line of words that somebody wrote, and then some more to fill it up\n'
-const many = prose.repeat(Math.ceil((colouredLengthMax + 1) / prose.length))
+const many = prose.repeat(Math.ceil((coloredLengthMax + 1) / prose.length))
 
 test.each([
   '```\r\ncode\r\n```\r\n',

@@ -3,7 +3,7 @@ import { renamedSearch } from '../../../src-renderer/features/list/renamed-searc
 import { createSavedSearches } from '../../../src-renderer/features/list/saved-searches.ts'
 import type { BrowseStore } from '../../../src-renderer/notes/browse-store.ts'
 import type { NotesStore } from '../../../src-renderer/notes/notes-store.ts'
-import { createOrganise } from '../../../src-renderer/notes/organize.ts'
+import { createOrganize } from '../../../src-renderer/notes/organize.ts'
 import { createNotices } from '../../../src-renderer/ui/announce.ts'
 import type { NoteEdit, NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
@@ -13,7 +13,7 @@ beforeEach(() => vi.stubGlobal('localStorage', { getItem: () => null, setItem: (
 afterEach(() => vi.unstubAllGlobals())
 
 /** The services over notes in memory, which are named a, b, c, … */
-function organising(...parts: Partial<NoteSummary>[]) {
+function organizing(...parts: Partial<NoteSummary>[]) {
   const blank = { ...fieldsWithDefaults({}), tags: [], trashed: false, updatedAt: '1' }
   const byId = new Map(
     parts.map((part, at) => ['abc'[at], { ...blank, id: 'abc'[at], ...part } as NoteSummary]),
@@ -51,9 +51,9 @@ function organising(...parts: Partial<NoteSummary>[]) {
     search: (query: string) => Object.assign(shown, { query }),
   } as unknown as BrowseStore
   const notices = createNotices()
-  const organise = createOrganise(store, browse, notices)
+  const organize = createOrganize(store, browse, notices)
   const searches = createSavedSearches(browse, notices)
-  organise.onRename(searches.follow)
+  organize.onRename(searches.follow)
   const saveIn = (notebook: string) => {
     Object.assign(shown, { filter: { kind: 'notebook', notebook }, query: 'plum' })
     searches.save(notebook)
@@ -63,7 +63,7 @@ function organising(...parts: Partial<NoteSummary>[]) {
   return {
     browse,
     searches,
-    organise,
+    organize,
     note,
     set,
     said,
@@ -75,8 +75,8 @@ function organising(...parts: Partial<NoteSummary>[]) {
 }
 
 test('undo leaves a note that was moved again', async () => {
-  const { organise, note, set, said, undo } = organising({}, {})
-  await organise.file(['a', 'b'], 'Work')
+  const { organize, note, set, said, undo } = organizing({}, {})
+  await organize.file(['a', 'b'], 'Work')
   set('b', { notebook: 'Later' })
   await undo()
   expect([note('a').notebook, note('b').notebook]).toEqual([null, 'Later'])
@@ -84,20 +84,20 @@ test('undo leaves a note that was moved again', async () => {
 })
 
 test('undo keeps a notebook that was created since', async () => {
-  const { organise, undo } = organising({})
-  organise.addNotebook('Old')
-  await organise.removeNotebook('Old')
-  await organise.pin(['a'])
-  organise.addNotebook('New')
+  const { organize, undo } = organizing({})
+  organize.addNotebook('Old')
+  await organize.removeNotebook('Old')
+  await organize.pin(['a'])
+  organize.addNotebook('New')
   await undo()
   await undo()
-  expect(organise.empty.get()).toEqual(['New', 'Old'])
+  expect(organize.empty.get()).toEqual(['New', 'Old'])
 })
 
 test('a drop restores, unarchives and moves as one step', async () => {
-  const { organise, note, said, undo } = organising({ trashed: true }, { archived: true })
+  const { organize, note, said, undo } = organizing({ trashed: true }, { archived: true })
   const before = [note('a'), note('b')]
-  await organise.bring(['a', 'b'], { kind: 'notebook', notebook: 'Work' })
+  await organize.bring(['a', 'b'], { kind: 'notebook', notebook: 'Work' })
   for (const id of 'ab')
     expect(note(id)).toMatchObject({ trashed: false, archived: false, notebook: 'Work' })
   expect(said()).toBe('Restored. Unarchived. Moved 2 notes to “Work”.')
@@ -106,8 +106,8 @@ test('a drop restores, unarchives and moves as one step', async () => {
 })
 
 test('a restored note that was written in does not go back to Trash', async () => {
-  const { organise, note, set, said, undo } = organising({ trashed: true })
-  await organise.bring(['a'], { kind: 'all' })
+  const { organize, note, set, said, undo } = organizing({ trashed: true })
+  await organize.bring(['a'], { kind: 'all' })
   set('a', { updatedAt: '2' })
   await undo()
   expect(note('a').trashed).toBe(false)
@@ -115,25 +115,25 @@ test('a restored note that was written in does not go back to Trash', async () =
 })
 
 test('a drop on Pinned never unpins, and pinning counts the notes', async () => {
-  const { organise, note, said } = organising({ pinned: true }, {}, {})
-  await organise.bring(['a'], { kind: 'pinned' })
+  const { organize, note, said } = organizing({ pinned: true }, {}, {})
+  await organize.bring(['a'], { kind: 'pinned' })
   expect([note('a').pinned, said()]).toEqual([true, 'Already in “Pinned”.'])
-  await organise.pin(['a', 'b', 'c'])
+  await organize.pin(['a', 'b', 'c'])
   expect(said()).toBe('Pinned 3 notes to the top.')
 })
 
 test('saved searches follow a move, a merge, a removal and their undo', async () => {
-  const { organise, note, said, undo, saveIn, searched } = organising(
+  const { organize, note, said, undo, saveIn, searched } = organizing(
     { notebook: 'Work/Q1' },
     { notebook: 'Home' },
   )
   saveIn('Work/Q1')
   saveIn('Home')
-  await organise.renameNotebook('Work', 'Home/Work')
+  await organize.renameNotebook('Work', 'Home/Work')
   expect([said(), ...searched()]).toEqual(['Moved “Work” into “Home”.', 'Home/Work/Q1', 'Home'])
-  await organise.removeNotebook('Home/Work')
+  await organize.removeNotebook('Home/Work')
   expect(searched()).toEqual(['Home/Q1', 'Home'])
-  await organise.renameNotebook('Home/Q1', 'Home')
+  await organize.renameNotebook('Home/Q1', 'Home')
   expect([said(), ...searched()]).toEqual(['Merged “Home/Q1” into “Home”.', 'Home', 'Home'])
   for (let step = 0; step < 3; step++) await undo()
   expect(searched()).toEqual(['Work/Q1', 'Home'])
@@ -143,25 +143,25 @@ test('saved searches follow a move, a merge, a removal and their undo', async ()
 test.each(['meals', 'zest'])(
   'undoing a rename to “%s” keeps the list, and the query and its name follow',
   async (to) => {
-    const { organise, browse, searches, undo } = organising({ tags: ['food'] }, { tags: ['zest'] })
+    const { organize, browse, searches, undo } = organizing({ tags: ['food'] }, { tags: ['zest'] })
     browse.search('tag:food')
     searches.save('tag:food')
-    await organise.renameTag('food', to)
+    await organize.renameTag('food', to)
     expect(searches.get()).toMatchObject([{ name: `tag:${to}`, query: `tag:${to}` }])
     browse.show({ kind: 'all' })
     expect(browse.get().query).toBe(`tag:${to}`)
     await undo()
     expect(browse.get()).toEqual({ filter: { kind: 'all' }, query: 'tag:food' })
     expect(searches.get()).toMatchObject([{ name: 'tag:food', query: 'tag:food' }])
-    await organise.renameTag('food', to)
+    await organize.renameTag('food', to)
     await undo()
     expect(browse.get().filter).toEqual({ kind: 'tag', tag: 'food' })
   },
 )
 
 test('undoing the removal of a notebook keeps another list, and says what is back', async () => {
-  const { organise, browse, said, undo } = organising({ notebook: 'Home' })
-  await organise.removeNotebook('Home')
+  const { organize, browse, said, undo } = organizing({ notebook: 'Home' })
+  await organize.removeNotebook('Home')
   browse.show({ kind: 'pinned' })
   await undo()
   expect(browse.get().filter).toEqual({ kind: 'pinned' })
@@ -169,20 +169,20 @@ test('undoing the removal of a notebook keeps another list, and says what is bac
 })
 
 test('only a name that is in use outside Trash is a merge', () => {
-  const { organise } = organising(
+  const { organize } = organizing(
     { notebook: 'Work' },
     { notebook: 'Home' },
     { notebook: 'Gone', trashed: true },
   )
-  organise.addNotebook('Empty')
-  const merges = (to: string) => organise.merges({ what: 'notebook', from: 'Work', to })
+  organize.addNotebook('Empty')
+  const merges = (to: string) => organize.merges({ what: 'notebook', from: 'Work', to })
   expect(['home', 'Empty', 'WORK', 'Work/In', 'Gone'].filter(merges)).toEqual(['home', 'Empty'])
 })
 
 test('an older merge of tags is not undone with the texts of a later rename', async () => {
-  const { organise, said, undo, restoreInlineTags } = organising({ inlineTags: ['x', 'y', 'z'] })
-  await organise.renameTag('x', 'y')
-  await organise.renameTag('z', 'w')
+  const { organize, said, undo, restoreInlineTags } = organizing({ inlineTags: ['x', 'y', 'z'] })
+  await organize.renameTag('x', 'y')
+  await organize.renameTag('z', 'w')
   await undo()
   await undo()
   expect(restoreInlineTags).toHaveBeenCalledTimes(1)
@@ -190,17 +190,17 @@ test('an older merge of tags is not undone with the texts of a later rename', as
 })
 
 test('removing a tag covers nested tags, and counts the texts that keep it', async () => {
-  const { organise, note, said } = organising(
+  const { organize, note, said } = organizing(
     { tags: ['food/salty', 'foods'] },
     { inlineTags: ['food'] },
     { inlineTags: ['food/sweet'] },
   )
-  expect(organise.isOnlyInTexts('food')).toBe(false)
-  await organise.removeTag('food')
+  expect(organize.isOnlyInTexts('food')).toBe(false)
+  await organize.removeTag('food')
   expect(note('a').tags).toEqual(['foods'])
-  expect(organise.isOnlyInTexts('food')).toBe(true)
+  expect(organize.isOnlyInTexts('food')).toBe(true)
   expect(said()).toBe('Removed “food” from 1 note. “#food” stays in the text of 2 notes.')
-  await organise.removeTag('food')
+  await organize.removeTag('food')
   expect(said()).toBe('Nothing was removed. “#food” stays in the text of 2 notes.')
 })
 

@@ -9,7 +9,7 @@ import type { EditableCell } from '../../../src-renderer/features/views/cells/us
 import type { Line } from '../../../src-renderer/features/views/layouts/lines.ts'
 import {
   pastedCellsMax,
-  placesFor,
+  pasteTargets,
 } from '../../../src-renderer/features/views/layouts/table-paste.ts'
 import type { ViewColumn, ViewRow } from '../../../src-shared/ipc/views.ts'
 
@@ -46,7 +46,7 @@ function placed(rows: number, width: number, lineCount: number) {
     (_, at) => ({ kind: ['head', 'rows', 'group'][at] ?? 'rows' }) as Line,
   )
   const columns = ['a', 'b', 'Name'].map((title) => ({ title }) as ViewColumn)
-  const places = placesFor(
+  const targets = pasteTargets(
     Array(rows).fill(Array(width).fill('x')),
     {
       cursor: { line: 1, column: 0 },
@@ -57,7 +57,7 @@ function placed(rows: number, width: number, lineCount: number) {
     ({ name }, { title }) =>
       title === 'Name' ? null : ((name + title) as unknown as EditableCell),
   )
-  return places.ok ? places.value.map(([cell]) => cell) : places.error
+  return targets.ok ? targets.value.map(([cell]) => cell) : targets.error
 }
 
 test('a block is pasted as a whole or not at all', () => {

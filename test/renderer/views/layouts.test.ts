@@ -3,7 +3,7 @@ import { cardsIn, lanesOf } from '../../../src-renderer/features/views/layouts/l
 import {
   lineOfRow,
   linesOf,
-  placeAfter,
+  positionAfter,
 } from '../../../src-renderer/features/views/layouts/lines.ts'
 import type { ViewColumn, ViewGroup, ViewRow } from '../../../src-shared/ipc/views.ts'
 
@@ -30,7 +30,7 @@ test('each group of cards starts a line', () => {
 test('the cursor stops at the edges, and keeps its column across a heading', () => {
   const size = { lines: 3, pageLines: 10, columnsIn: (line: number) => (line === 1 ? 1 : 4) }
   const after = (key: string, line: number, column: number) =>
-    placeAfter(key, false, { line, column }, size)
+    positionAfter(key, false, { line, column }, size)
   expect(after('ArrowDown', 0, 3)).toEqual({ line: 1, column: 3 })
   expect(after('ArrowRight', 0, 3)).toEqual({ line: 0, column: 3 })
   expect(after('PageDown', 0, 0)).toEqual({ line: 2, column: 0 })

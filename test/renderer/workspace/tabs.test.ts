@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { parseTabs, serialiseTabs } from '../../../src-renderer/workspace/stored-tabs.ts'
+import { parseTabs, serializeTabs } from '../../../src-renderer/workspace/stored-tabs.ts'
 import {
   activePage,
   addBeside,
@@ -44,7 +44,7 @@ test('a pane closes when its last tab is moved away, and the last tab leaves an 
 test('stored tabs are read back, and damaged ones are not', () => {
   const placed = { ...note(2), place: { anchor: 3, head: 5, top: 0 } }
   const state = addBeside(singleTab({ kind: 'tasks' }), visit(newTab(note(1)), placed))
-  expect(serialiseTabs(parseTabs(serialiseTabs(state)))).toBe(serialiseTabs(state))
+  expect(serializeTabs(parseTabs(serializeTabs(state)))).toBe(serializeTabs(state))
   for (const text of [null, '{', '[]', '{"panes":[{"tabs":[]}]}'])
     expect(parseTabs(text)).toBeNull()
   const odd = parseTabs(
@@ -66,11 +66,11 @@ test('tabs of version 1 are read whole, with every kind of page that it had', ()
     { active: 0, tabs: [beside] },
   ]
   const read = parseTabs(JSON.stringify({ version: 1, active: 1, panes }))
-  expect(JSON.parse(serialiseTabs(read))).toEqual({ version: 2, active: 1, panes })
+  expect(JSON.parse(serializeTabs(read))).toEqual({ version: 2, active: 1, panes })
 })
 
 test('the tab of a file is stored with its page, zoom and view, and bad values are dropped', () => {
-  const restored = (page) => activePage(parseTabs(serialiseTabs(singleTab(page))))
+  const restored = (page) => activePage(parseTabs(serializeTabs(singleTab(page))))
   const lease = { kind: 'file', path: 'Flat/lease.pdf' }
   expect(restored({ ...lease, page: 3, find: 'rent' })).toEqual({ ...lease, page: 3 })
   for (const page of [0, -1, 1.5, '3']) expect(restored({ ...lease, page })).toEqual(lease)

@@ -1,5 +1,5 @@
 import { Carrier } from '../../../src-main/core/notes/carrying/carrier.ts'
-import { waitOf } from '../../../src-main/core/notes/carrying/holders.ts'
+import { waitOf } from '../../../src-main/core/notes/carrying/carrier-rules.ts'
 import { Documents } from '../../../src-main/core/notes/documents/documents.ts'
 import { GroupContact } from '../../../src-main/core/notes/documents/group-contact.ts'
 import { longMerges } from '../../../src-main/core/notes/documents/long-merges.ts'

@@ -1,5 +1,5 @@
 /** What was written, and which devices have promised to keep it. */
-import { carriersOf } from '../../../src-main/core/notes/carrying/holders.ts'
+import { carriersOf } from '../../../src-main/core/notes/carrying/carrier-rules.ts'
 import type { Device } from './device.ts'
 
 export interface Fact {

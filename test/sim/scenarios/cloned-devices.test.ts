@@ -16,9 +16,9 @@ async function followerOf(world: World): Promise<Member> {
   return follower
 }
 
-async function isRecognised(world: World): Promise<void> {
-  const { recognised } = world
-  expect(await world.until(() => world.recognised > recognised, 20_000)).toBe(true)
+async function isRecognized(world: World): Promise<void> {
+  const { recognized } = world
+  expect(await world.until(() => world.recognized > recognized, 20_000)).toBe(true)
 }
 
 test('22 (etcd#3504, etcd#13509): a wiped device is rejected under its old id and rejoins under a new one', async () => {
@@ -32,7 +32,7 @@ test('22 (etcd#3504, etcd#13509): a wiped device is rejected under its old id an
   world.injectsFaults = true
   lose(world, wiped)
   world.startCopy(wiped, left)
-  await isRecognised(world)
+  await isRecognized(world)
   const isIn = (): boolean => world.all.length === 4 && world.member(4).process !== null
   expect(await world.until(isIn, 20_000)).toBe(true)
   const rest = world.all.filter((each) => each !== wiped)
@@ -48,7 +48,7 @@ test('22 (etcd#20269): of two processes with one identity the copy is rejected, 
   expect(await world.until(() => device.process?.isOpen === true, 5_000)).toBe(true)
   await world.run(1_000)
   world.startCopy(device, image)
-  await isRecognised(world)
+  await isRecognized(world)
   await writeThrough(world, device)
   await endWell(world)
 })
@@ -64,7 +64,7 @@ test('22 (etcd#10254): a backup started in place of its device is rejected, also
   lose(world, device)
   world.crash(leader, 2_000)
   world.startCopy(device, image)
-  await isRecognised(world)
+  await isRecognized(world)
   const rest = world.all.filter((each) => each !== device)
   await confBecomes(world, rest, `${rest.map(({ id }) => id).join(' ')} +`)
   await endWell(world)

@@ -1,7 +1,7 @@
 /** What the status says of edits that pass directly between devices. */
 import type { DeviceId } from '../../../../src-shared/base/ids.ts'
 import { majority } from '../../../core/cluster/status-sentence.ts'
-import { carriedCount, takesParcels } from '../../../core/notes/carrying/holders.ts'
+import { carriedCount, takesParcels } from '../../../core/notes/carrying/carrier-rules.ts'
 import { currentMembers } from '../../../logic/replicated/members/table.ts'
 import type { StatusParts } from './status-parts.ts'
 

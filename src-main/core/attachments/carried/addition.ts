@@ -25,7 +25,7 @@ export function idOf({ client, at, file }: Omit<Addition, 'base'>): string {
 }
 
 /** For one state of the table, returns the name under which an addition must be proposed, or null if it is over. */
-export function placementsIn(table: FileTable): (addition: Addition) => NamedFile | null {
+export function proposedNamesIn(table: FileTable): (addition: Addition) => NamedFile | null {
   let byHash: Map<string, FileRecord[]> | undefined
   return (addition) => {
     const { file, base } = addition

@@ -15,7 +15,7 @@ import {
 } from '../../../storage/disk/durable.ts'
 import { namesDir } from '../../notes/stored-list.ts'
 import { type NamingPorts, namesPerCommand, proposeAgainMs } from '../naming-ports.ts'
-import { type Addition, idOf, placementsIn, secondName } from './addition.ts'
+import { type Addition, idOf, proposedNamesIn, secondName } from './addition.ts'
 import { additionsPerBatch, batchFile, encodeBatch, readBatches } from './stored-additions.ts'
 
 /** Bounds the proposals of one round. */
@@ -159,13 +159,13 @@ export class CarriedNames {
   /** Drops the additions that are over, and renames those that have lost their name. */
   #judge(isAffected: (held: Held) => boolean): void {
     const { state, applied, log } = this.#ports
-    const placementOf = placementsIn(state().files)
+    const proposedNameOf = proposedNamesIn(state().files)
     let isChanged = false
     for (const [id, held] of this.#held) {
       const { addition, record } = held
       // Before `base`, the table may show a name as taken that has become free since.
       if (!isAffected(held) || addition.base > applied()) continue
-      const file = placementOf(addition)
+      const file = proposedNameOf(addition)
       if (file?.path === record.path) continue
       isChanged = true
       if (file === null) {

@@ -8,7 +8,7 @@ import type { PeerReply, Peers } from '../../../network/transport/peer-requests.
 import type { ApiError } from '../../requests/errors.ts'
 import type { Naming } from '../naming.ts'
 import type { NamingPorts } from '../naming-ports.ts'
-import { type Addition, idOf, placementsIn } from './addition.ts'
+import { type Addition, idOf, proposedNamesIn } from './addition.ts'
 import { additionsPerBatch, batchSchema } from './stored-additions.ts'
 
 export interface ExchangePorts
@@ -177,10 +177,10 @@ export class Exchange {
    */
   #openTest(index: number): (addition: Addition) => boolean {
     const { files } = this.#ports.state()
-    const placementOf = placementsIn(files)
+    const proposedNameOf = proposedNamesIn(files)
     return (addition) => {
       if ((files.get(fileKey(addition.file))?.changedAt ?? 0) > index) return false
-      return addition.base > this.#ports.applied() || placementOf(addition) !== null
+      return addition.base > this.#ports.applied() || proposedNameOf(addition) !== null
     }
   }
 }

@@ -44,16 +44,16 @@ const responseTimeoutMs = 5_000
 
 const at = z.int().min(0).max(mergedBodyBytesMax)
 const ends = z.array(z.tuple([at, at])).max(cursorsMax)
-const place = z.strictObject({
+const entry = z.strictObject({
   note: z.string().refine(isNoteId),
   rev: z.int().min(0),
   cursors: ends,
 })
-const carriedPlace = place.extend({
+const carriedEntry = entry.extend({
   carried: z.strictObject({ hash: z.string().length(sharedHashLength), cursors: ends }).optional(),
 })
-const schema = z.strictObject({ places: z.array(place).max(presentNotesMax) })
-const carriedSchema = z.strictObject({ places: z.array(carriedPlace).max(presentNotesMax) })
+const schema = z.strictObject({ places: z.array(entry).max(presentNotesMax) })
+const carriedSchema = z.strictObject({ places: z.array(carriedEntry).max(presentNotesMax) })
 
 export interface PresencePorts {
   readonly clock: Clock
@@ -75,17 +75,17 @@ interface NotePresence extends CommittedCursors {
   readonly carried: CarriedCursors | null
 }
 
-interface LocalPlace extends NotePresence {
+interface LocalPresence extends NotePresence {
   readonly screen: ScreenCursors
 }
 
-interface PeerPlace extends NotePresence {
+interface RemotePresence extends NotePresence {
   /** Where the cursors were last drawn. They stay there while the two devices hold different parcels. */
   drawn: ScreenCursors | null
 }
 
 interface PeerPresence {
-  readonly places: readonly PeerPlace[]
+  readonly places: readonly RemotePresence[]
   readonly at: number
 }
 
@@ -97,7 +97,7 @@ interface PeerPresence {
 export class PresenceExchange {
   readonly #ports: PresencePorts
   /** In order of last update. */
-  readonly #local = new Map<WindowId, LocalPlace>()
+  readonly #local = new Map<WindowId, LocalPresence>()
   readonly #peerPresence = new Map<DeviceId, PeerPresence>()
   readonly #inFlight = new Set<DeviceId>()
   readonly #unsent = new Set<DeviceId>()
@@ -122,16 +122,16 @@ export class PresenceExchange {
 
   /** Sets a window's note and cursors; null: it has no note open. */
   report(window: WindowId, where: WindowPresence | null): void {
-    const place =
-      where && this.#placeOf(where.id, { ...where, cursors: where.cursors.slice(0, cursorsMax) })
+    const entry =
+      where && this.#presenceOf(where.id, { ...where, cursors: where.cursors.slice(0, cursorsMax) })
     const wasThere = this.#local.delete(window)
-    if (place !== null) this.#local.set(window, place)
+    if (entry !== null) this.#local.set(window, entry)
     else if (!wasThere) return
     this.#sendSoon()
   }
 
   /** Null: the note is not open, or that version is no longer known. */
-  #placeOf(note: NoteId, reported: ScreenCursors): LocalPlace | null {
+  #presenceOf(note: NoteId, reported: ScreenCursors): LocalPresence | null {
     const document = this.#ports.document(note)
     if (document === undefined) return null
     const committed = toCommitted(document, reported.version, reported.cursors)
@@ -160,15 +160,15 @@ export class PresenceExchange {
   present(): readonly Omit<Present, 'name'>[] {
     const all: Omit<Present, 'name'>[] = []
     for (const [id, { places }] of this.#peerPresence) {
-      for (const place of places) {
-        const { note } = place
+      for (const entry of places) {
+        const { note } = entry
         const document = this.#ports.document(note)
-        place.drawn = document === undefined ? null : drawnIn(document, id, place)
+        entry.drawn = document === undefined ? null : drawnIn(document, id, entry)
         all.push({
           id,
           note,
-          cursors: place.drawn?.cursors ?? [],
-          version: place.drawn?.version ?? null,
+          cursors: entry.drawn?.cursors ?? [],
+          version: entry.drawn?.version ?? null,
         })
       }
     }
@@ -189,10 +189,10 @@ export class PresenceExchange {
     const hasParcels = this.#ports.document(note)?.pending.carried !== undefined
     for (const [window, before] of this.#local) {
       if (before.note !== note || (!hasParcels && before.carried === null)) continue
-      const place = this.#placeOf(note, before.screen)
-      if (place === null) continue
-      this.#local.set(window, place)
-      if (place.carried?.hash !== before.carried?.hash) this.#sendSoon()
+      const entry = this.#presenceOf(note, before.screen)
+      if (entry === null) continue
+      this.#local.set(window, entry)
+      if (entry.carried?.hash !== before.carried?.hash) this.#sendSoon()
     }
   }
 
@@ -244,7 +244,7 @@ export class PresenceExchange {
       this.#inFlight.add(id)
       const isCarried = !this.#older.has(id) && places.some(({ carried }) => carried !== null)
       const name = isCarried ? carriedPresenceRequest : presenceRequest
-      const body = { places: places.map((each) => placeOnWire(each, isCarried)) }
+      const body = { places: places.map((each) => presenceOnWire(each, isCarried)) }
       // Any other failure needs no retry: the renewal repeats the message before it expires.
       void this.#ports.peers.request(id, name, body, responseTimeoutMs).then((reply) => {
         this.#inFlight.delete(id)
@@ -265,16 +265,16 @@ function isEditor(author: string): boolean {
   return !isDeviceId(author) && author !== unknownAuthor && author !== scriptAuthor
 }
 
-function drawnIn(document: Document, peer: DeviceId, place: PeerPlace): ScreenCursors | null {
-  const { carried, drawn } = place
+function drawnIn(document: Document, peer: DeviceId, entry: RemotePresence): ScreenCursors | null {
+  const { carried, drawn } = entry
   const cursors =
-    carried === null ? toScreen(document, peer, place) : fromCarried(document, carried)
+    carried === null ? toScreen(document, peer, entry) : fromCarried(document, carried)
   if (cursors !== null) return { version: document.version, cursors }
   if (carried === null || drawn === null) return null
   return followingSteps(document, drawn, (author) => author === peer)
 }
 
-function placeOnWire({ note, rev, cursors, carried }: NotePresence, isCarried: boolean) {
+function presenceOnWire({ note, rev, cursors, carried }: NotePresence, isCarried: boolean) {
   const plain = { note, rev, cursors: toWire(cursors) }
   if (!isCarried || carried === null) return plain
   return { ...plain, carried: { hash: carried.hash, cursors: toWire(carried.cursors) } }

@@ -1,6 +1,6 @@
 import { ok } from '../../../../src-shared/base/outcome.ts'
 import { disjointEdits, type Edit as TextEdit } from '../../../../src-shared/markdown/edits.ts'
-import { normalise, type Section } from '../../../../src-shared/notes/replicated/splice.ts'
+import { normalize, type Section } from '../../../../src-shared/notes/replicated/splice.ts'
 import type { Document } from '../../../logic/edits/document.ts'
 import { pushed } from './based-edit.ts'
 import type { Edited } from './planned-edit.ts'
@@ -14,6 +14,6 @@ export function withTextEdits(document: Document, edits: readonly TextEdit[], at
     sections.push(from - end, [to - from, insert])
     end = to
   }
-  const changes = normalise([...sections, document.text.length - end])
+  const changes = normalize([...sections, document.text.length - end])
   return pushed(document, { changes }, at)
 }

@@ -3,8 +3,7 @@ import { stemOf } from '../../../../src-shared/notes/file-path.ts'
 import { outsideCode } from '../text/rewriting.ts'
 
 const closedTag = /(?<=^|\s)#([^\s#](?:[^#\n]{0,98}[^\s#])?)#(?=$|[\s.,;:!?)])/gm
-const colour =
-  /(?<=^|\s)#(?=[a-f]*\d)(?:[0-9a-f]{3}|[0-9a-f]{6}|[0-9a-f]{8})(?![\p{L}\p{N}_/-])/gimu
+const color = /(?<=^|\s)#(?=[a-f]*\d)(?:[0-9a-f]{3}|[0-9a-f]{6}|[0-9a-f]{8})(?![\p{L}\p{N}_/-])/gimu
 const underlined = /(?<![\p{L}\p{N}~\\/])~([^\s~](?:[^~\n]{0,500}[^\s~])?)~(?![\p{L}\p{N}~])/gu
 const highlighted = /(?<![\p{L}\p{N}:])::([^\s:](?:[^\n]{0,500}?[^\s:])?)::(?![\p{L}\p{N}:])/gu
 
@@ -21,7 +20,7 @@ export function fromBear(
         // A tag in the text ends at a space, so the first word would become a second tag.
         return /\s/.test(name) ? `\\#${name}#` : `#${name}`
       })
-      .replace(colour, '\\$&')
+      .replace(color, '\\$&')
       .replace(underlined, '<u>$1</u>')
       .replace(highlighted, '==$1==')
       .replace(

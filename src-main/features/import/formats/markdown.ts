@@ -31,7 +31,7 @@ export const markdown: Importer = {
     yield* await unreadableAppWarnings(entries)
     for (const entry of entries) {
       const { path } = entry
-      const reason = unrecognisedExport(path)
+      const reason = unrecognizedExport(path)
       yield reason === null ? await asItIs(entry) : rejectedEntry(entry, reason)
       if (isArchiveName(path))
         yield warning(
@@ -46,7 +46,7 @@ export const markdown: Importer = {
 }
 
 /** The reason to reject a file that is named like an export, but that no importer has recognised. Null for other names. */
-export function unrecognisedExport(path: string): Message | null {
+export function unrecognizedExport(path: string): Message | null {
   if (/\.json$/i.test(path))
     return message('import.unknown-json', 'This JSON file isn’t an export that Quire can read.')
   return /\.enex$/i.test(path)

@@ -65,15 +65,15 @@ export class RewriteGraph {
   readonly #marks = new Map<string, string>()
 
   constructor(rewrites: readonly Rewrite[]) {
-    const neighbours = new Map<string, string[]>()
+    const neighbors = new Map<string, string[]>()
     for (const [before, after] of rewrites) {
       pushTo(this.#next, before, after)
-      pushTo(neighbours, before, after)
-      pushTo(neighbours, after, before)
+      pushTo(neighbors, before, after)
+      pushTo(neighbors, after, before)
     }
-    for (const mark of neighbours.keys()) {
+    for (const mark of neighbors.keys()) {
       if (this.#families.has(mark)) continue
-      for (const member of reached(neighbours, mark)) this.#families.set(member, mark)
+      for (const member of reached(neighbors, mark)) this.#families.set(member, mark)
     }
   }
 

@@ -27,7 +27,7 @@ export interface Version {
   readonly masked: string
 }
 
-type Place = Span & Pick<Site, 'key' | 'path'>
+type Occurrence = Span & Pick<Site, 'key' | 'path'>
 
 export function tagKey(tag: string): string {
   return folded(`#${tag}`)
@@ -37,32 +37,35 @@ export function versionOf(text: string, graph: RewriteGraph): Version {
   const sites: Site[] = []
   let masked = ''
   let end = 0
-  for (const place of placesIn(text).sort((a, b) => a.from - b.from)) {
-    const source = text.slice(place.from, place.to)
+  for (const occurrence of occurrencesIn(text).sort((a, b) => a.from - b.from)) {
+    const source = text.slice(occurrence.from, occurrence.to)
     const family = graph.familyOf(source)
     // Reference links share the path of their definition, and a label may hold an image.
-    if (family === undefined || place.from < end) continue
-    masked += text.slice(end, place.from)
-    sites.push({ ...place, source, family, maskedAt: masked.length })
+    if (family === undefined || occurrence.from < end) continue
+    masked += text.slice(end, occurrence.from)
+    sites.push({ ...occurrence, source, family, maskedAt: masked.length })
     masked += family
-    end = place.to
+    end = occurrence.to
   }
   return { text, sites, masked: masked + text.slice(end) }
 }
 
-function placesIn(text: string): Place[] {
+function occurrencesIn(text: string): Occurrence[] {
   const parse = parseOnce()
-  const places: Place[] = tagsOf(text, parse).map((tag) => ({ ...tag, key: tagKey(tag.name) }))
+  const occurrences: Occurrence[] = tagsOf(text, parse).map((tag) => ({
+    ...tag,
+    key: tagKey(tag.name),
+  }))
   for (const { kind, quote, isAngled, pathSpan, labelSpan, to } of linksOf(text, parse)) {
     const path = text.slice(pathSpan.from, pathSpan.to)
     // Each of these forms escapes a name in its own way.
     const key = JSON.stringify([kind, quote, isAngled, folded(path)])
-    places.push({ ...pathSpan, key })
+    occurrences.push({ ...pathSpan, key })
     // In `[Plan]` and `[Plan][]` the label is what finds the definition.
     if (labelSpan === null || (kind === 'reference' && to - labelSpan.to <= '][]'.length)) continue
-    places.push({ ...labelSpan, key: key + text.slice(labelSpan.from, labelSpan.to), path })
+    occurrences.push({ ...labelSpan, key: key + text.slice(labelSpan.from, labelSpan.to), path })
   }
-  return places
+  return occurrences
 }
 
 /** For the sites of `base`, those that stand in their place in `side`, or in their line where that was moved. */

@@ -39,8 +39,8 @@ export function useNewCellPorts(): CellPorts {
         ? router.openAt(target.id, { where })
         : router.openFile(target.path, { where })
     const follow: CellPorts['follow'] = (from, link, target, event) => {
-      const hasPlace = target?.kind === 'note' && (link?.heading ?? link?.block ?? null) !== null
-      if (target !== null && !hasPlace) open(target, whereForLink(event))
+      const hasFragment = target?.kind === 'note' && (link?.heading ?? link?.block ?? null) !== null
+      if (target !== null && !hasFragment) open(target, whereForLink(event))
       else if (link === null) return
       else if (link.isExternal) links.openAddress(link.path, event)
       else if (target !== null || !hasFileEnding(link.path))

@@ -17,7 +17,7 @@ import {
   type Write,
 } from './cell-writes.ts'
 
-interface EditorPlace extends Pick<Editing, 'within' | 'anchor' | 'paste'> {
+interface EditorHost extends Pick<Editing, 'within' | 'anchor' | 'paste'> {
   /** Called when the editor has gone. */
   left(leaving: Leaving): void
 }
@@ -28,7 +28,7 @@ export interface EditableCell {
   /** Whether its value can have several lines or items. */
   readonly takesLines: boolean
   /** `isReplacing`: the key that is being pressed begins a new text. */
-  edit(place: EditorPlace, isReplacing?: boolean): void
+  edit(place: EditorHost, isReplacing?: boolean): void
   toggle(): void
   /** An empty text clears the cell. `to` gets the write instead of the device. False: the text was refused. */
   replace(text: string, to?: (write: Write) => void): boolean

@@ -27,13 +27,13 @@ export type Origin =
       readonly hasLink: boolean
     }
 
-export interface Placement {
+export interface ViewContext {
   readonly origin: Origin
   /** What `this` means. Null in a draft. */
   readonly note: NoteId | null
 }
 
-export function heightKeyOf({ origin, note }: Placement): string {
+export function heightKeyOf({ origin, note }: ViewContext): string {
   return `${note} ${origin.kind === 'file' ? `${origin.path}#${origin.view}` : origin.source}`
 }
 
@@ -41,7 +41,7 @@ export interface Mount {
   readonly id: number
   readonly element: HTMLElement
   readonly editor: EditorView | null
-  readonly placement: Store<Placement>
+  readonly placement: Store<ViewContext>
   /** Call when the rows are there. Until then the element keeps the room that it had last time. */
   settle(): void
 }
@@ -86,7 +86,7 @@ customElements.define(
   },
 )
 
-export function viewElement(placement: Placement, editor: EditorView | null): HTMLElement {
+export function viewElement(placement: ViewContext, editor: EditorView | null): HTMLElement {
   const element = document.createElement('quire-view')
   element.style.minHeight = `${heightOf(heightKeyOf(placement))}px`
   const settle = (): void => void element.style.removeProperty('min-height')

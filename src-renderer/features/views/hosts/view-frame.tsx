@@ -112,7 +112,7 @@ export function ViewFrame(props: ViewFrameProps) {
         <Problem
           problem={result.failure}
           isFailure
-          hasPlace={result.index >= 0 || result.views.length === 0}
+          hasPosition={result.index >= 0 || result.views.length === 0}
           onShowSource={onShowSource}
         />
       ) : null}

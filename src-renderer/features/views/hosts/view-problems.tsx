@@ -25,11 +25,11 @@ interface ProblemProps {
   /** The view has no rows because of it. */
   readonly isFailure?: boolean
   /** False: it lies nowhere in the YAML, like the name of a view that the base lacks. */
-  readonly hasPlace?: boolean
+  readonly hasPosition?: boolean
   readonly onShowSource: ((line: number, column: number) => void) | undefined
 }
 
-export function Problem({ problem, isFailure, hasPlace = true, onShowSource }: ProblemProps) {
+export function Problem({ problem, isFailure, hasPosition = true, onShowSource }: ProblemProps) {
   const { line, column, expression, path } = problem
   const place = t('Line {line}, column {column}', { line, column })
   return (
@@ -43,7 +43,7 @@ export function Problem({ problem, isFailure, hasPlace = true, onShowSource }: P
             })}
         {expression === null ? null : <MarkedExpression {...expression} />}
       </p>
-      {!hasPlace ? null : onShowSource === undefined ? (
+      {!hasPosition ? null : onShowSource === undefined ? (
         <span>{place}</span>
       ) : (
         <Button variant="quiet" title={t('Edit YAML')} onClick={() => onShowSource(line, column)}>

@@ -8,16 +8,16 @@ import { revealingRanges } from '../../../editor/preview/revealing.ts'
 import { noteOf } from '../../../session/note-of.ts'
 import { fenceIdAt, fenceIds } from './fence-ids.ts'
 import { isSelected, showsYaml, spanOf } from './fence-span.ts'
-import { heightKeyOf, mountOf, type Origin, type Placement, viewElement } from './view-element.ts'
+import { heightKeyOf, mountOf, type Origin, type ViewContext, viewElement } from './view-element.ts'
 import { heightOf } from './view-heights.ts'
 
 /** A view in the editor. It follows its file and its notes by itself, so only a change of its fence concerns the editor. */
 export class ViewWidget extends WidgetType {
-  readonly #placement: Placement
+  readonly #placement: ViewContext
   readonly #isSelected: boolean
   #height: number | undefined
 
-  constructor(placement: Placement, isSelected = false) {
+  constructor(placement: ViewContext, isSelected = false) {
     super()
     this.#placement = placement
     this.#isSelected = isSelected

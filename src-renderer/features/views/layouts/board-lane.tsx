@@ -10,7 +10,7 @@ import { groupName } from './group-line.tsx'
 import { LaneHead } from './lane-controls.tsx'
 import type { Lane } from './lanes.ts'
 import type { LayoutProps } from './layout-props.ts'
-import type { BoardModel, BoardPlace } from './use-board.ts'
+import type { BoardModel, BoardPosition } from './use-board.ts'
 import { useWindow } from './use-window.ts'
 
 interface BoardLaneProps extends LayoutProps {
@@ -18,8 +18,8 @@ interface BoardLaneProps extends LayoutProps {
   readonly at: number
   /** The id of the text that explains the keys. */
   readonly helpId: string
-  readonly onPress: (press: PointerEvent<HTMLElement>, place: BoardPlace) => void
-  readonly onMenu: (card: Element, place: BoardPlace, point?: React.MouseEvent) => void
+  readonly onPress: (press: PointerEvent<HTMLElement>, position: BoardPosition) => void
+  readonly onMenu: (card: Element, position: BoardPosition, point?: React.MouseEvent) => void
 }
 
 /** Of its cards and its button, only the one at the board's cursor is a tab stop. */
@@ -55,7 +55,7 @@ export function BoardLane(props: BoardLaneProps) {
         <ul className="rows-window" style={{ height }}>
           {items.map(({ key, index, start, size }) => {
             const row = board.rowOf(cards[index])
-            const place = { lane: at, card: index }
+            const position = { lane: at, card: index }
             const follow = (event: React.MouseEvent): void => {
               if (row && event.button < 2) open(row.target, whereForLink(event.nativeEvent))
             }
@@ -77,13 +77,13 @@ export function BoardLane(props: BoardLaneProps) {
                   aria-describedby={board.canMove(row) ? helpId : undefined}
                   aria-busy={row === undefined || undefined}
                   tabIndex={index === cursor ? 0 : -1}
-                  onFocus={() => board.moveCursor(place)}
-                  onPointerDown={(press) => onPress(press, place)}
+                  onFocus={() => board.moveCursor(position)}
+                  onPointerDown={(press) => onPress(press, position)}
                   onClick={follow}
                   onAuxClick={follow}
                   onContextMenu={(event) => {
                     event.preventDefault()
-                    onMenu(event.currentTarget, place, event)
+                    onMenu(event.currentTarget, position, event)
                   }}
                 >
                   {row && (
@@ -101,7 +101,7 @@ export function BoardLane(props: BoardLaneProps) {
                     tabIndex={-1}
                     onClick={(event) => {
                       event.stopPropagation()
-                      onMenu(event.currentTarget, place)
+                      onMenu(event.currentTarget, position)
                     }}
                   >
                     <Ellipsis size={15} aria-hidden />

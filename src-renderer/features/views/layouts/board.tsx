@@ -23,7 +23,7 @@ import { LaneAdder } from './lane-controls.tsx'
 import { lanesShownMax } from './lanes.ts'
 import type { LayoutProps } from './layout-props.ts'
 import { isMenuKey, linkItems, openingItems, showSections } from './row-menu.ts'
-import { type BoardPlace, useBoard } from './use-board.ts'
+import { type BoardPosition, useBoard } from './use-board.ts'
 import { useNoteItems } from './use-note-items.tsx'
 import './board.css'
 
@@ -73,7 +73,7 @@ export function Board(props: LayoutProps) {
 
   const accepts = (from: number, to: number): boolean =>
     to !== from && lanes[to]?.written !== undefined
-  const moveItems = (row: ViewRow, { lane: from }: BoardPlace): MenuItem[] => {
+  const moveItems = (row: ViewRow, { lane: from }: BoardPosition): MenuItem[] => {
     const within = element.current
     if (!board.canMove(row) || groupBy === null || within === null) return []
     const items = lanes.slice(0, shown).flatMap(({ value }, to): MenuItem[] => {
@@ -87,25 +87,25 @@ export function Board(props: LayoutProps) {
     const run = () => editable.edit({ within, anchor, left }, true)
     return [...items, { label: t('New value…'), run }]
   }
-  const showMenu = (near: Element, place: BoardPlace, point?: MouseEvent): void => {
-    const row = board.rowAt(place)
+  const showMenu = (near: Element, position: BoardPosition, point?: MouseEvent): void => {
+    const row = board.rowAt(position)
     if (row === undefined) return
-    board.moveCursor(place)
+    board.moveCursor(position)
     const links = linkItems(near.closest('.card') ?? near, row)
     showSections(
       near,
-      [moveItems(row, place), openingItems(ports, row), links, noteItems(row)],
+      [moveItems(row, position), openingItems(ports, row), links, noteItems(row)],
       point,
     )
   }
-  const press = (event: PointerEvent<HTMLElement>, place: BoardPlace): void => {
-    const row = board.rowAt(place)
+  const press = (event: PointerEvent<HTMLElement>, position: BoardPosition): void => {
+    const row = board.rowAt(position)
     if (!board.canMove(row) || element.current === null) return
     dragCard(event, {
       board: element.current,
       card: event.currentTarget,
       hold: view.hold,
-      accepts: (to) => accepts(place.lane, to),
+      accepts: (to) => accepts(position.lane, to),
       drop: (to) => void board.moveCard(row, to),
     })
   }

@@ -94,8 +94,8 @@ function ItemGrid({ view, result, actions, grid, perLine, className, children }:
     event.stopPropagation()
   }
   const open = (event: MouseEvent): void => {
-    const place = grid.placeOf(event)
-    const clicked = place === null || event.button > 1 ? undefined : grid.rowAt(place)
+    const position = grid.positionOf(event)
+    const clicked = position === null || event.button > 1 ? undefined : grid.rowAt(position)
     if (clicked !== undefined) ports.open(clicked.target, whereForLink(event.nativeEvent))
   }
   const itemsOf = (
@@ -133,7 +133,7 @@ function ItemGrid({ view, result, actions, grid, perLine, className, children }:
       onAuxClick={open}
       onContextMenu={(event) => {
         event.preventDefault()
-        if (grid.placeOf(event) !== null) showMenu(event)
+        if (grid.positionOf(event) !== null) showMenu(event)
       }}
     >
       <GridRows grid={grid} style={{ '--per-line': perLine } as CSSProperties}>

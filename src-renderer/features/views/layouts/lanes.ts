@@ -42,8 +42,8 @@ export function lanesOf(
   add(emptyLane(null, null), lanes.length)
   for (const [at, { key, value, written }] of before.entries()) {
     if (keys.has(key)) continue
-    const neighbour = before[at - 1]?.key
-    add(emptyLane(value, written), lanes.findIndex((lane) => lane.key === neighbour) + 1)
+    const neighbor = before[at - 1]?.key
+    add(emptyLane(value, written), lanes.findIndex((lane) => lane.key === neighbor) + 1)
   }
   if (groupBy?.type === 'checkbox') {
     add(emptyLane(false, false), 0)

@@ -58,7 +58,7 @@ export function lineOfRow(lines: readonly Line[], row: number): number {
   )
 }
 
-export interface Place {
+export interface GridPosition {
   readonly line: number
   readonly column: number
 }
@@ -73,12 +73,12 @@ interface GridSize {
  * Where a key leads; null for other keys. A place keeps its column on a line with fewer cells, such as a group's heading, so
  * that going down a column does not leave it.
  */
-export function placeAfter(
+export function positionAfter(
   key: string,
   isFar: boolean,
-  { line, column }: Place,
+  { line, column }: GridPosition,
   { lines, pageLines, columnsIn }: GridSize,
-): Place | null {
+): GridPosition | null {
   const last = columnsIn(line) - 1
   const down = (step: number) => ({ line: Math.max(0, Math.min(lines - 1, line + step)), column })
   const across = (step: number) => ({

@@ -17,7 +17,7 @@ import { showColumnMenu, showSummaryMenu } from './column-menu.ts'
 import { groupItems } from './group-line.tsx'
 import type { LayoutProps } from './layout-props.ts'
 import { isMenuKey, linkItems, openingItems, showSections } from './row-menu.ts'
-import { placesFor } from './table-paste.ts'
+import { pasteTargets } from './table-paste.ts'
 import type { Grid } from './use-grid.ts'
 import { useNoteItems } from './use-note-items.tsx'
 
@@ -45,11 +45,11 @@ export function useTableInput(
   const copied = (): string => clipboardText(copiedText(shown))
   const paste = (block: Block): void => {
     if (editable === null && isSingle(block)) return notices.notify(t('This cell can’t be edited.'))
-    const places = placesFor(block, grid, result.columns, editing.editable)
-    if (!places.ok) return notices.notify(places.error)
+    const targets = pasteTargets(block, grid, result.columns, editing.editable)
+    if (!targets.ok) return notices.notify(targets.error)
     grid.markEdited()
     const edits: Write[] = []
-    const { length: count } = places.value.filter(
+    const { length: count } = targets.value.filter(
       ([cell, text]) => !cell.replace(text, (each) => edits.push(each)),
     )
     void writes.write(...edits).then(() => {
@@ -83,11 +83,11 @@ export function useTableInput(
       within.focus({ preventScroll: true })
       const { grid, result } = latest.current
       const next = grid.cursor.line * result.columns.length + grid.cursor.column + step
-      const place = {
+      const position = {
         line: Math.floor(next / result.columns.length),
         column: next % result.columns.length,
       }
-      grid.moveTo(grid.lines[place.line]?.kind === 'rows' ? place : grid.cursor)
+      grid.moveTo(grid.lines[position.line]?.kind === 'rows' ? position : grid.cursor)
     }
     editable.edit(
       { within, anchor, left, paste: (block) => latest.current.paste(block) },
@@ -159,8 +159,8 @@ export function useTableInput(
   }, [])
 
   const isOnCursor = (event: MouseEvent): boolean => {
-    const place = grid.placeOf(event)
-    return place?.line === cursor.line && place.column === cursor.column
+    const position = grid.positionOf(event)
+    return position?.line === cursor.line && position.column === cursor.column
   }
   return {
     onKeyDown: (event: KeyboardEvent): void => {

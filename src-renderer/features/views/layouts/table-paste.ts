@@ -11,7 +11,7 @@ import type { Grid } from './use-grid.ts'
 export const pastedCellsMax = 500
 
 /** From the cursor on, past group headings and collapsed groups. An error says why none of the block can be pasted. */
-export function placesFor(
+export function pasteTargets(
   block: Block,
   { cursor, lines, rowAt }: Pick<Grid, 'cursor' | 'lines' | 'rowAt'>,
   columns: readonly ViewColumn[],
@@ -20,7 +20,7 @@ export function placesFor(
   if (block.flat().length > pastedCellsMax)
     return fail(t('Paste at most {count, number} cells at a time.', { count: pastedCellsMax }))
   const below = lines.flatMap(({ kind }, at) => (kind === 'rows' && at >= cursor.line ? at : []))
-  const places: (readonly [EditableCell, string])[] = []
+  const targets: (readonly [EditableCell, string])[] = []
   for (const [down, texts] of block.entries()) {
     for (const [right, text] of texts.entries()) {
       const line = below[down]
@@ -32,14 +32,14 @@ export function placesFor(
       }
       const row = rowAt({ line, column: at })
       if (row === undefined)
-        return fail(t('Paste at most {count, number} cells at a time.', { count: places.length }))
+        return fail(t('Paste at most {count, number} cells at a time.', { count: targets.length }))
       const cell = editable(row, column, row.cells[at] ?? null)
       if (cell === null) {
         const names = { column: column.title, name: row.name }
         return fail(t('Nothing was pasted: “{column}” of “{name}” can’t be edited.', names))
       }
-      places.push([cell, text])
+      targets.push([cell, text])
     }
   }
-  return ok(places)
+  return ok(targets)
 }

@@ -11,7 +11,7 @@ import type { LayoutProps } from './layout-props.ts'
 import { useLanes } from './use-lanes.ts'
 import { useRowsInUse } from './use-rows-in-use.ts'
 
-export interface BoardPlace {
+export interface BoardPosition {
   readonly lane: number
   readonly card: number
 }
@@ -35,15 +35,15 @@ export function useBoard(props: LayoutProps, element: RefObject<HTMLElement | nu
   }, [lanes, moves, view])
   const rowOf = (card: Card | undefined): ViewRow | undefined =>
     typeof card === 'number' ? view.rowAt(card) : card
-  const rowAt = ({ lane, card }: BoardPlace) => rowOf(cards[lane]?.[card])
+  const rowAt = ({ lane, card }: BoardPosition) => rowOf(cards[lane]?.[card])
 
-  const [held, setHeld] = useState<BoardPlace & { key: string | null }>({
+  const [held, setHeld] = useState<BoardPosition & { key: string | null }>({
     lane: 0,
     card: 0,
     key: null,
   })
   const isUsed = useRef(false)
-  const cursor = useMemo((): BoardPlace => {
+  const cursor = useMemo((): BoardPosition => {
     const index = held.key === null ? -1 : view.indexOf((row) => rowKey(row) === held.key)
     const isHeld = (card: Card) =>
       typeof card === 'number' ? card === index : rowKey(card) === held.key
@@ -57,10 +57,10 @@ export function useBoard(props: LayoutProps, element: RefObject<HTMLElement | nu
   const current = rowAt(cursor)
   const key = current === undefined ? null : rowKey(current)
   if (isUsed.current && key !== held.key) setHeld({ ...cursor, key })
-  const moveCursor = (place: BoardPlace): void => {
+  const moveCursor = (position: BoardPosition): void => {
     isUsed.current = true
-    const row = rowAt(place)
-    setHeld({ ...place, key: row === undefined ? null : rowKey(row) })
+    const row = rowAt(position)
+    setHeld({ ...position, key: row === undefined ? null : rowKey(row) })
   }
 
   const { follow } = view

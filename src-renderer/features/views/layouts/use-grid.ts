@@ -20,7 +20,14 @@ import { rowKey } from '../cells/cell-text.ts'
 import { headingKey } from '../held-rows.ts'
 import type { View } from '../use-view.ts'
 import { bringIntoView } from './bring-into-view.ts'
-import { groupKey, type Line, lineOfRow, linesOf, type Place, placeAfter } from './lines.ts'
+import {
+  type GridPosition,
+  groupKey,
+  type Line,
+  lineOfRow,
+  linesOf,
+  positionAfter,
+} from './lines.ts'
 import { useRowsInUse } from './use-rows-in-use.ts'
 import { useWindow } from './use-window.ts'
 
@@ -33,7 +40,7 @@ interface GridOptions {
   readonly rowHeight: number
 }
 
-interface Cursor extends Place {
+interface Cursor extends GridPosition {
   /** The row that it follows to another line. */
   readonly key: string | null
 }
@@ -55,7 +62,7 @@ export function useGrid({ view, result, perLine, rowHeight }: GridOptions) {
     if (line === undefined || line.kind === 'group') return 1
     return perLine !== null && line.kind === 'rows' ? line.count : result.columns.length
   }
-  const rowAt = ({ line: at, column }: Place): ViewRow | undefined => {
+  const rowAt = ({ line: at, column }: GridPosition): ViewRow | undefined => {
     const line = lines[at]
     if (line?.kind !== 'rows') return undefined
     return view.rowAt(line.from + Math.min(column, line.count - 1))
@@ -75,7 +82,7 @@ export function useGrid({ view, result, perLine, rowHeight }: GridOptions) {
     const column = result.columns.findIndex((each) => each.id === columns[held.column]?.id)
     if (perLine === null && held.key !== null && column >= 0) setHeld({ ...held, column })
   }
-  const wanted = useMemo((): Place => {
+  const wanted = useMemo((): GridPosition => {
     const index = held.key === null ? -1 : view.indexOf((row) => rowKey(row) === held.key)
     const at = index < 0 ? -1 : lineOfRow(lines, index)
     const line = lines[at]
@@ -101,14 +108,15 @@ export function useGrid({ view, result, perLine, rowHeight }: GridOptions) {
   if (edited !== null && (edited !== key || !hasFocus)) setEdited(null)
   useRowsInUse(view, { pointed: usePointedIn(element), edited, cursor: hasFocus ? key : null })
 
-  const cellId = ({ line, column }: Place): string => `${id}-${line}-${column}`
-  const cellAt = (place: Place): HTMLElement | null => document.getElementById(cellId(place))
+  const cellId = ({ line, column }: GridPosition): string => `${id}-${line}-${column}`
+  const cellAt = (position: GridPosition): HTMLElement | null =>
+    document.getElementById(cellId(position))
   const isToReveal = useRef(false)
-  const moveTo = (place: Place, isRevealed = true): void => {
-    const there = rowAt(place)
+  const moveTo = (position: GridPosition, isRevealed = true): void => {
+    const there = rowAt(position)
     isUsed.current = true
     isToReveal.current = isRevealed
-    setHeld({ ...place, key: there === undefined ? null : rowKey(there) })
+    setHeld({ ...position, key: there === undefined ? null : rowKey(there) })
   }
   const reveal = (): void => bringIntoView(cellAt(cursor))
   useLayoutEffect(() => {
@@ -152,7 +160,7 @@ export function useGrid({ view, result, perLine, rowHeight }: GridOptions) {
       if (/^(?:Enter| |ArrowLeft|ArrowRight)$/.test(key)) return true
     }
     const size = { lines: lines.length, pageLines: drawn.pageItems, columnsIn }
-    const next = placeAfter(key, ctrlKey || metaKey, wanted, size)
+    const next = positionAfter(key, ctrlKey || metaKey, wanted, size)
     if (next === null) return false
     // The head and the foot are always in sight, and would leave the rows where they are.
     const kind = next.line === cursor.line ? null : lines[next.line]?.kind
@@ -161,7 +169,7 @@ export function useGrid({ view, result, perLine, rowHeight }: GridOptions) {
     moveTo(next)
     return true
   }
-  const placeOf = ({ target }: MouseEvent): Place | null => {
+  const positionOf = ({ target }: MouseEvent): GridPosition | null => {
     const cell = (target as Element).closest(`[id^="${id}-"]`)
     const [line, column] = cell?.id.split('-').slice(-2).map(Number) ?? []
     return line === undefined || column === undefined ? null : { line, column }
@@ -176,7 +184,7 @@ export function useGrid({ view, result, perLine, rowHeight }: GridOptions) {
     row,
     cellId,
     cellAt,
-    placeOf,
+    positionOf,
     rowAt,
     entryOf,
     moveTo,
@@ -194,13 +202,13 @@ export function useGrid({ view, result, perLine, rowHeight }: GridOptions) {
       'aria-rowcount': lines.length,
       'aria-activedescendant': drawn.items.length > 0 ? cellId(cursor) : undefined,
       onMouseDown: (event: MouseEvent): void => {
-        const place = placeOf(event)
-        if (place !== null) moveTo(place, false)
+        const position = positionOf(event)
+        if (position !== null) moveTo(position, false)
       },
       // A finger's long press comes without a `mousedown`.
       onContextMenuCapture: (event: MouseEvent): void => {
-        const place = placeOf(event)
-        if (place !== null) flushSync(() => moveTo(place, false))
+        const position = positionOf(event)
+        if (position !== null) flushSync(() => moveTo(position, false))
       },
     },
   }

@@ -15,7 +15,7 @@ import {
   smallFileBytesMax,
 } from '../../../../src-main/storage/disk/durable.ts'
 import { filePathLengthMax, validateFile } from '../../../../src-shared/files/file.ts'
-import { fileOf, type Holder, World } from './world.ts'
+import { type CarryingDevice, fileOf, World } from './world.ts'
 
 const addition = (number: number) => ({
   client: '1',
@@ -24,7 +24,7 @@ const addition = (number: number) => ({
   file: fileOf(`${number}.png`, `picture ${number}`),
 })
 const additions = (count: number) => Array.from({ length: count }, (_, number) => addition(number))
-const offer = (to: Holder, offered: unknown, from = '1') =>
+const offer = (to: CarryingDevice, offered: unknown, from = '1') =>
   to.peers.handleFromPeer(from, offerRequest, { index: 0, additions: offered })
 
 test.each([

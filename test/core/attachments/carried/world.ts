@@ -42,17 +42,17 @@ export class World {
   readonly clock = new ManualClock()
   readonly log: Entry[] = []
   readonly state: NotesState
-  readonly devices: Holder[]
+  readonly devices: CarryingDevice[]
   /** Every record that a `files.add` has made. */
   readonly added: FileRecord[] = []
   readonly requests: { readonly name: string; readonly body: unknown }[] = []
-  meeting: readonly Holder[] = []
+  meeting: readonly CarryingDevice[] = []
   isLosingProposals = false
 
   private constructor(count: number) {
     const ids = Array.from({ length: count }, (_, at) => String(at + 1))
     this.state = stateOf(ids)
-    this.devices = ids.map((id) => new Holder(this, id, stateOf(ids)))
+    this.devices = ids.map((id) => new CarryingDevice(this, id, stateOf(ids)))
   }
 
   static async of(count: number): Promise<World> {
@@ -95,7 +95,7 @@ export class World {
   }
 
   /** The devices see each other for some seconds, without a leader. */
-  async meet(devices: readonly Holder[], seconds = 4): Promise<void> {
+  async meet(devices: readonly CarryingDevice[], seconds = 4): Promise<void> {
     this.meeting = devices
     for (const device of devices) device.attachments.onPeerConnected()
     await this.run(devices, seconds)
@@ -104,7 +104,10 @@ export class World {
   }
 
   /** The devices have a leader at the same time. They learn what they have missed only when they ask, or at the end. */
-  async reachGroup(devices: readonly Holder[], by: Holder['catchUpBy'] = 'entries'): Promise<void> {
+  async reachGroup(
+    devices: readonly CarryingDevice[],
+    by: CarryingDevice['catchUpBy'] = 'entries',
+  ): Promise<void> {
     for (const device of devices) Object.assign(device, { isLed: true, catchUpBy: by })
     for (let round = 0; round < 4; round++) {
       await this.run(devices, 2)
@@ -114,7 +117,7 @@ export class World {
     for (const device of devices) device.isLed = false
   }
 
-  async run(devices: readonly Holder[], seconds: number): Promise<void> {
+  async run(devices: readonly CarryingDevice[], seconds: number): Promise<void> {
     for (let second = 0; second < seconds; second++) {
       this.clock.advance(1_000)
       for (const device of devices) device.attachments.tick()
@@ -123,7 +126,7 @@ export class World {
   }
 }
 
-export class Holder {
+export class CarryingDevice {
   readonly id: string
   readonly #world: World
   readonly state: NotesState

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { holderWaitMs, waitOf } from '../../../../src-main/core/notes/carrying/holders.ts'
+import { carrierWaitMs, waitOf } from '../../../../src-main/core/notes/carrying/carrier-rules.ts'
 import {
   offerKeysMax,
   offerRequest,
@@ -88,7 +88,7 @@ test('malformed parcels are refused, and change nothing', async () => {
 
 test('a holder waits for each connected holder with a lower id', () => {
   const carried = { parcels: [{ command: { client: '10' } }], holders: ['9', '30'] }
-  expect(waitOf('20', ['8', '9', '10', '30'], carried)).toBe(2 * holderWaitMs)
+  expect(waitOf('20', ['8', '9', '10', '30'], carried)).toBe(2 * carrierWaitMs)
   expect(waitOf('20', ['8', '30'], carried)).toBe(0)
 })
 

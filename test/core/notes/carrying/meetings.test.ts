@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { carriersOf } from '../../../../src-main/core/notes/carrying/holders.ts'
+import { carriersOf } from '../../../../src-main/core/notes/carrying/carrier-rules.ts'
 import { textAt } from '../../../../src-main/core/notes/writes/based-edit.ts'
 import { remerged } from '../../../../src-main/features/history/remerge.ts'
 import { withMoves } from '../../../../src-main/logic/edits/moves.ts'

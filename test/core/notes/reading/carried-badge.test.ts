@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest'
-import { carriedCount, takesParcels } from '../../../../src-main/core/notes/carrying/holders.ts'
+import {
+  carriedCount,
+  takesParcels,
+} from '../../../../src-main/core/notes/carrying/carrier-rules.ts'
 import { outboxLines } from '../../../../src-main/entry/cli/device-lines.ts'
 import type { PendingNote } from '../../../../src-main/logic/edits/pending.ts'
 import { durabilityLabel, durabilitySentence } from '../../../../src-renderer/notes/badge.tsx'

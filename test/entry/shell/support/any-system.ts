@@ -5,7 +5,7 @@ import { SettingsFile } from '../../../../src-main/entry/shell/desktop-settings.
 import { chromiumFlags, loopbackOnly, Machine } from './machine.ts'
 
 /** Where a test that also runs on macOS and Windows starts the app. On Linux it is a `Machine`; elsewhere, the user's own screen. */
-export interface Place {
+export interface TestHost {
   /** Also the app's working directory. */
   readonly home: string
   readonly env: NodeJS.ProcessEnv
@@ -13,7 +13,7 @@ export interface Place {
   close(): Promise<void>
 }
 
-export async function createPlace(): Promise<Place> {
+export async function createTestHost(): Promise<TestHost> {
   if (process.platform === 'linux') return Machine.create()
   const home = mkdtempSync(join(tmpdir(), 'quire-shell-'))
   // Windows frees an ended process's files a moment later.

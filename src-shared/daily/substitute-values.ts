@@ -21,7 +21,7 @@ export interface Value {
 export const slot = (index: number): string => `q\ufdd2${index}\ufdd2q`
 const slots = /q\ufdd2(\d+)\ufdd2q/g
 
-export function placeValues(template: string, values: readonly Value[]): string {
+export function substituteValues(template: string, values: readonly Value[]): string {
   const marked = applyEdits(template, longerCodeMarks(template, values))
   const text = applyEdits(
     marked,

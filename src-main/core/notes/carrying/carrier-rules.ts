@@ -4,7 +4,7 @@ import type { Carried } from '../../../logic/edits/parcels/parcel.ts'
 import type { PendingNote } from '../../../logic/edits/pending.ts'
 import { unsealedOf } from '../../../logic/edits/queue.ts'
 
-export const holderWaitMs = 1_000
+export const carrierWaitMs = 1_000
 
 /**
  * Holders take turns by id. Two that propose at once are safe, but fill the log with repeats and tear each other's long commands,
@@ -13,7 +13,7 @@ export const holderWaitMs = 1_000
 export function waitOf(selfId: DeviceId, online: readonly DeviceId[], carried: Carried): number {
   const holds = (id: DeviceId) =>
     carried.holders.includes(id) || carried.parcels[0]?.command.client === id
-  return holderWaitMs * online.filter((id) => Number(id) < Number(selfId) && holds(id)).length
+  return carrierWaitMs * online.filter((id) => Number(id) < Number(selfId) && holds(id)).length
 }
 
 /** Whether a device with this version of Quire takes parcels; null: it is not connected. */

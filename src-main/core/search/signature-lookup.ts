@@ -4,56 +4,56 @@ import type { Condition } from '../../../src-shared/notes/query.ts'
 import { isDecidedBySignature, SoughtWord, wordsOfTerm } from '../../logic/text/signature.ts'
 import { markOf, marks, type Segment, segmentNotesMax, type TableName } from '../derived/segment.ts'
 
-export type PlaceSet = Int32Array
+export type NoteBitset = Int32Array
 
-export function hasPlace(set: PlaceSet, place: number): boolean {
-  return ((set[place >> 5] as number) & (1 << place)) !== 0
+export function hasBit(set: NoteBitset, docNumber: number): boolean {
+  return ((set[docNumber >> 5] as number) & (1 << docNumber)) !== 0
 }
 
-export function countOf(set: PlaceSet): number {
+export function countOf(set: NoteBitset): number {
   let count = 0
   for (const word of set) for (let bits = word; bits !== 0; bits &= bits - 1) count++
   return count
 }
 
-export function union(one: PlaceSet, other: PlaceSet): PlaceSet {
+export function union(one: NoteBitset, other: NoteBitset): NoteBitset {
   const both = one.slice()
   for (let at = 0; at < both.length; at++) both[at] = (both[at] as number) | (other[at] as number)
   return both
 }
 
-function intersection(one: PlaceSet, other: PlaceSet): PlaceSet {
+function intersection(one: NoteBitset, other: NoteBitset): NoteBitset {
   const both = one.slice()
   for (let at = 0; at < both.length; at++) both[at] = (both[at] as number) & (other[at] as number)
   return both
 }
 
 /** What the signatures say about a word or phrase. */
-export interface TermPlaces {
+export interface TermCandidates {
   /** The notes whose text may have it. */
-  readonly text: PlaceSet
+  readonly text: NoteBitset
   /** They all have it. */
   readonly isCertain: boolean
   /** The notes whose title, tags or notebook may have it. */
-  readonly fields: PlaceSet
+  readonly fields: NoteBitset
 }
 
 /** The look-ups of one search. */
 export class Lookup {
   readonly #lanes: readonly (Segment | null)[]
   readonly #slice: Slice
-  readonly #words = new Map<string, PlaceSet>()
+  readonly #words = new Map<string, NoteBitset>()
   /** After `prepare`: by the text of each term. */
-  readonly terms = new Map<string, TermPlaces>()
+  readonly terms = new Map<string, TermCandidates>()
   /** After `prepare`, if a condition asks for them. */
-  openTasks: PlaceSet | null = null
+  openTasks: NoteBitset | null = null
 
   constructor(lanes: readonly (Segment | null)[], slice: Slice) {
     this.#lanes = lanes
     this.#slice = slice
   }
 
-  none(): PlaceSet {
+  none(): NoteBitset {
     return new Int32Array((this.#lanes.length * segmentNotesMax) / 32)
   }
 
@@ -74,11 +74,11 @@ export class Lookup {
   }
 
   /** The notes that may meet the conditions. Call `prepare` first. */
-  passing(conditions: readonly Condition[]): Promise<PlaceSet> {
+  passing(conditions: readonly Condition[]): Promise<NoteBitset> {
     return this.#meetingAll(conditions, async (each) => {
       switch (each.kind) {
         case 'words': {
-          const { text, fields } = this.terms.get(each.term.text) as TermPlaces
+          const { text, fields } = this.terms.get(each.term.text) as TermCandidates
           return union(text, fields)
         }
         case 'title':
@@ -103,7 +103,7 @@ export class Lookup {
   }
 
   /** The notes whose title may have all wanted words; null if none are wanted. */
-  async named(conditions: readonly Condition[]): Promise<PlaceSet | null> {
+  async named(conditions: readonly Condition[]): Promise<NoteBitset | null> {
     const words = conditions.filter(({ isPositive, kind }) => isPositive && kind === 'words')
     if (words.length > 0)
       return this.#meetingAll(words, async (each) =>
@@ -112,7 +112,7 @@ export class Lookup {
     const options = conditions.flatMap((each) =>
       each.isPositive && each.kind === 'any' ? each.options : [],
     )
-    let found: PlaceSet | null = null
+    let found: NoteBitset | null = null
     for (const option of options) {
       const set = await this.named(option)
       if (set !== null) found = union(found ?? set, set)
@@ -125,8 +125,8 @@ export class Lookup {
     table: TableName,
     term: string,
     accepts?: (word: string) => boolean,
-  ): Promise<PlaceSet> {
-    let set: PlaceSet = this.none().fill(-1)
+  ): Promise<NoteBitset> {
+    let set: NoteBitset = this.none().fill(-1)
     // A long word is rare, and saves looking for the others where it is missing.
     for (const word of wordsOfTerm(term).toSorted((a, b) => b.length - a.length)) {
       const key = `${table} ${word}`
@@ -141,7 +141,7 @@ export class Lookup {
     return set
   }
 
-  #marked(start: string, accepts: (mark: string) => boolean = () => true): Promise<PlaceSet> {
+  #marked(start: string, accepts: (mark: string) => boolean = () => true): Promise<NoteBitset> {
     return this.#find(
       'marks',
       new SoughtWord(start),
@@ -153,7 +153,7 @@ export class Lookup {
     table: TableName,
     word: SoughtWord,
     accepts?: (word: string) => boolean,
-  ): Promise<PlaceSet> {
+  ): Promise<NoteBitset> {
     const set = this.none()
     for (const [lane, segment] of this.#lanes.entries()) {
       segment?.parts.tables[table].mark(word, set, lane * segmentNotesMax, accepts)
@@ -166,9 +166,9 @@ export class Lookup {
   /** `setOf` null: any note may meet the condition. */
   async #meetingAll(
     conditions: readonly Condition[],
-    setOf: (condition: Condition) => Promise<PlaceSet | null>,
-  ): Promise<PlaceSet> {
-    let set: PlaceSet = this.none().fill(-1)
+    setOf: (condition: Condition) => Promise<NoteBitset | null>,
+  ): Promise<NoteBitset> {
+    let set: NoteBitset = this.none().fill(-1)
     for (const each of conditions)
       if (each.isPositive) set = intersection(set, (await setOf(each)) ?? set)
     return set
@@ -176,8 +176,8 @@ export class Lookup {
 
   async #meetingAny(
     options: readonly (readonly Condition[])[],
-    setOf: (option: readonly Condition[]) => Promise<PlaceSet>,
-  ): Promise<PlaceSet> {
+    setOf: (option: readonly Condition[]) => Promise<NoteBitset>,
+  ): Promise<NoteBitset> {
     let set = this.none()
     for (const option of options) set = union(set, await setOf(option))
     return set

@@ -18,7 +18,7 @@ export const titleLineLengthMax = 100
 /** How many empty lines may stand before the title's line. */
 export const blankLinesMax = 8
 
-export type TitlePlace =
+export type TitleDisplay =
   /** The field shows the title, or offers to add one if the text does not begin with one. */
   | { readonly kind: 'field'; readonly title: string }
   /** The line is drawn as the title, and the field is not. */
@@ -80,13 +80,13 @@ function isFolded(state: EditorState, { to }: Span): boolean {
   return isFound
 }
 
-export function titlePlaceOf(state: EditorState): TitlePlace {
+export function titleDisplayOf(state: EditorState): TitleDisplay {
   const own = ownTitleOf(state)
   if (own === undefined) return { kind: 'field', title: '' }
   const { doc } = state
   const { properties } = state.field(propertiesField)
   const named = own ?? propertyTitle(properties)
-  const field: TitlePlace = { kind: 'field', title: named ?? '' }
+  const field: TitleDisplay = { kind: 'field', title: named ?? '' }
   const first = firstLine(state, properties?.source.length ?? 0)
   if (first === null || first.length > 2_000) return field
   const next = first.number < doc.lines ? doc.line(first.number + 1) : null
@@ -115,13 +115,13 @@ export function titlePlaceOf(state: EditorState): TitlePlace {
 
 /** The words of the first line, if that line is drawn as the title and the note has no other. */
 export function titleLineWords(state: EditorState): Span | null {
-  const place = titlePlaceOf(state)
+  const display = titleDisplayOf(state)
   const named = ownTitleOf(state) ?? propertyTitle(state.field(propertiesField).properties)
-  if (place.kind !== 'line' || named !== null) return null
-  const text = state.sliceDoc(place.line.from, place.line.to).trimEnd()
+  if (display.kind !== 'line' || named !== null) return null
+  const text = state.sliceDoc(display.line.from, display.line.to).trimEnd()
   const mark = headingMark.exec(text)?.[0] ?? ''
   const { length } = mark === '' ? text : text.replace(/[ \t]#+$/, '').trimEnd()
-  const { from } = place.line
+  const { from } = display.line
   return length > mark.length ? { from: from + mark.length, to: from + length } : null
 }
 
@@ -134,8 +134,8 @@ function repeats(text: string, title: string): boolean {
 
 /** Where the text that is on the screen begins: behind the properties, and behind a line that the field stands in for. */
 export function textStart(state: EditorState): number {
-  const place = titlePlaceOf(state)
-  return place.kind === 'instead' ? place.line.to + 1 : (panelOf(state)?.source.length ?? 0)
+  const display = titleDisplayOf(state)
+  return display.kind === 'instead' ? display.line.to + 1 : (panelOf(state)?.source.length ?? 0)
 }
 
 /** Where the cursor enters the text: behind the marks of its first line, which typing would otherwise break. */
@@ -148,15 +148,15 @@ const asTitle = Decoration.line({ class: 'title-line' })
 const hidden = Decoration.replace({ block: true })
 
 function decorate(state: EditorState): DecorationSet {
-  const place = titlePlaceOf(state)
-  if (place.kind === 'field') return Decoration.none
-  const { from, to } = place.line
+  const display = titleDisplayOf(state)
+  if (display.kind === 'field') return Decoration.none
+  const { from, to } = display.line
   // Only a text without properties is empty, and gets the editor's own placeholder.
   if (from === to && from > 0) {
     const attributes = { class: 'title-line', 'data-placeholder': t('Title') }
     return Decoration.set(Decoration.line({ attributes }).range(from))
   }
-  return Decoration.set(place.kind === 'line' ? asTitle.range(from) : hidden.range(from, to))
+  return Decoration.set(display.kind === 'line' ? asTitle.range(from) : hidden.range(from, to))
 }
 
 const decorations = StateField.define<DecorationSet>({
@@ -165,4 +165,4 @@ const decorations = StateField.define<DecorationSet>({
   provide: (field) => EditorView.decorations.from(field),
 })
 
-export const titlePlace = [ownTitle, decorations]
+export const titleDisplay = [ownTitle, decorations]

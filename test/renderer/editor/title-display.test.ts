@@ -7,10 +7,10 @@ import { propertiesField } from '../../../src-renderer/editor/properties/propert
 import {
   blankLinesMax,
   setOwnTitle,
+  titleDisplay,
+  titleDisplayOf,
   titleLineLengthMax,
-  titlePlace,
-  titlePlaceOf,
-} from '../../../src-renderer/editor/title/title-place.ts'
+} from '../../../src-renderer/editor/title/title-display.ts'
 
 function stateOf(doc: string, own: string | null): EditorState {
   const extensions = [
@@ -18,7 +18,7 @@ function stateOf(doc: string, own: string | null): EditorState {
     modes(),
     codeFolding(),
     propertiesField,
-    titlePlace,
+    titleDisplay,
   ]
   return EditorState.create({ doc, extensions }).update({ effects: setOwnTitle.of(own) }).state
 }
@@ -47,13 +47,13 @@ test.each([
   ['Plums\n===\nripe', 'Plums', 'instead'],
   ['# Plums', 'Plums', 'line'],
 ])('%j with the own title %j: %s', (doc, own, kind) => {
-  expect(titlePlaceOf(stateOf(doc, own)).kind).toBe(kind)
+  expect(titleDisplayOf(stateOf(doc, own)).kind).toBe(kind)
 })
 
 test('the heading shows in source mode, and while it is folded', () => {
   const state = stateOf('# Plums\nripe', 'Plums')
   for (const effects of [setMode.of('source'), foldEffect.of({ from: 7, to: 12 })]) {
-    expect(titlePlaceOf(state.update({ effects }).state).kind).toBe('line')
+    expect(titleDisplayOf(state.update({ effects }).state).kind).toBe('line')
   }
 })
 
@@ -77,10 +77,10 @@ test('a hidden line has only the words of the title, and a line follows it', () 
       fc.constantFrom(null, 'Plums'),
       (head, lines, own) => {
         const doc = head + lines.join('\n')
-        const place = titlePlaceOf(stateOf(doc, own))
-        if (place.kind !== 'instead') return
-        expect(letters(doc.slice(place.line.from, place.line.to))).toBe(letters(place.title))
-        expect(doc[place.line.to]).toBe('\n')
+        const display = titleDisplayOf(stateOf(doc, own))
+        if (display.kind !== 'instead') return
+        expect(letters(doc.slice(display.line.from, display.line.to))).toBe(letters(display.title))
+        expect(doc[display.line.to]).toBe('\n')
       },
     ),
     { numRuns: 300 },

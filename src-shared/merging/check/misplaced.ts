@@ -12,25 +12,25 @@ import { mapThree, type Three } from '../three.ts'
 interface Fact {
   readonly value: string
   /** The header of its column, or the words of its parent. */
-  readonly place: string
+  readonly parent: string
 }
 
 /** `followed` gives the facts that follow from a side's renames and moves. It is asked only if a fact stands in no version. */
 function misplaced(
   merged: readonly (Fact & Span)[],
   given: readonly Fact[],
-  knownPlaces: readonly string[],
+  knownParents: readonly string[],
   followed: () => readonly Fact[],
 ): readonly Span[] {
-  const places = new Map<string, Set<string>>()
+  const parents = new Map<string, Set<string>>()
   const allow = (facts: readonly Fact[]) => {
-    for (const { value, place } of facts)
-      places.set(value, (places.get(value) ?? new Set()).add(place))
+    for (const { value, parent } of facts)
+      parents.set(value, (parents.get(value) ?? new Set()).add(parent))
   }
   allow(given)
-  const known = new Set(knownPlaces)
-  const isMisplaced = ({ value, place }: Fact) =>
-    known.has(place) && places.get(value)?.has(place) === false
+  const known = new Set(knownParents)
+  const isMisplaced = ({ value, parent }: Fact) =>
+    known.has(parent) && parents.get(value)?.has(parent) === false
   const suspects = merged.filter(isMisplaced)
   if (suspects.length > 0) allow(followed())
   return suspects.filter(isMisplaced)
@@ -48,8 +48,8 @@ function cellsOf({ lines, from, to }: Structure, nameAt?: (column: number) => st
   const { head, rows } = tableOf(lines)
   return rows.flatMap(({ values }) =>
     values.flatMap((value, at) => {
-      const place = nameAt?.(at) ?? head.values[at]
-      return value === '' || place === undefined ? [] : { value, place, from, to }
+      const parent = nameAt?.(at) ?? head.values[at]
+      return value === '' || parent === undefined ? [] : { value, parent, from, to }
     }),
   )
 }
@@ -101,13 +101,13 @@ function treeOf(lists: readonly Structure[]): List {
 }
 
 const firstLine = (text: string) => (text.split('\n', 1)[0] as string).trim()
-const placeOf = (item: Item | undefined) =>
+const parentWordsOf = (item: Item | undefined) =>
   item === undefined || item.at === 0 ? '\n' : firstLine(nameOf(item))
 
 function itemsOf(list: List): readonly Fact[] {
   return list
     .slice(1)
-    .map(({ text, parent }) => ({ value: firstLine(text), place: placeOf(list[parent]) }))
+    .map(({ text, parent }) => ({ value: firstLine(text), parent: parentWordsOf(list[parent]) }))
 }
 
 export function misplacedItems(merged: Outline, versions: Three<Outline>): readonly Span[] {
@@ -129,7 +129,7 @@ export function misplacedItems(merged: Outline, versions: Three<Outline>): reado
   return misplaced(
     facts,
     [...itemsOf(trees[1]), ...itemsOf(trees[2])],
-    trees.flat().map(placeOf),
+    trees.flat().map(parentWordsOf),
     followed,
   )
 }
@@ -140,7 +140,7 @@ function followedItems([base, committed, ours]: Three<List>): readonly Fact[] {
     listReadings(base, committed)[0].pairs,
     listReadings(base, ours)[0].pairs,
   )
-  const old = new Set(base.map(placeOf))
+  const old = new Set(base.map(parentWordsOf))
   return [committed, ours].flatMap((list, side) => {
     const other = side === 0 ? ours : committed
     const twinOf = ({ at }: Item) => other[across[side]?.get(at) ?? -1]
@@ -149,12 +149,12 @@ function followedItems([base, committed, ours]: Three<List>): readonly Fact[] {
       const twin = twinOf(parent)
       const isPart = (item: Item | undefined) =>
         item !== undefined &&
-        !old.has(placeOf(item)) &&
+        !old.has(parentWordsOf(item)) &&
         likeness(wordsOf(item.text), wordsOf(parent.text)) > 0
       const parts = twin === undefined ? [] : [twin, ...[other[twin.at + 1]].filter(isPart)]
       const texts = parent.items.flatMap((item) => [item.text, twinOf(item)?.text ?? item.text])
       return [parent, ...parts].flatMap((each) =>
-        texts.map((text) => ({ value: firstLine(text), place: placeOf(each) })),
+        texts.map((text) => ({ value: firstLine(text), parent: parentWordsOf(each) })),
       )
     })
   })
