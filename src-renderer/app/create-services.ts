@@ -50,7 +50,7 @@ export function createServices(bridge: WindowBridge): Services {
   }
 }
 
-/** What the hooks of components return. */
+/** The context providers for the services that components get through hooks. */
 export function providersOf(services: Services): readonly Provider[] {
   const { workspace } = services
   return [

@@ -7,7 +7,7 @@ import { Button } from '../ui/button.tsx'
 import { useSelected } from '../ui/store.ts'
 import './first-run.css'
 
-/** Two ways to bring notes in, offered until there is a first note. */
+/** Offers two ways to get existing notes into the app, until there is a first note. */
 export function FirstRun() {
   const { run } = useCommands()
   const store = useNoteStore()

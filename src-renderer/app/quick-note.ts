@@ -6,7 +6,7 @@ import { isQuickNote } from '../workspace/stored-tabs.ts'
 const fields = 'input, textarea, select, [role="menu"]'
 const overlays = 'dialog[open], :popover-open'
 
-/** Closes the desktop's quick note on an Escape that nothing in the page has a use for. */
+/** Closes the desktop's quick note on an Escape that nothing else in the page handles. */
 export function closeQuickNoteOnEscape({ bridge, workspace }: Services): void {
   if (!isQuickNote()) return
   let isTaken = false

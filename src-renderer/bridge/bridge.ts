@@ -1,4 +1,6 @@
-/** The window's two ways to its device, side by side, so that they offer the same. */
+/**
+ * The window's two transports to its device, for the desktop app and for a browser. They share a file so that their APIs stay equal.
+ */
 
 import { toHex } from '../../src-shared/base/bytes.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'

@@ -1,6 +1,6 @@
 /**
- * Where links lead, for code that draws and cannot wait. The links of one drawing are looked up in one call. They are not
- * queries: a note can have thousands, and each is read on every redraw.
+ * Resolves links for drawing code, which cannot wait. The links of one redraw are looked up in one call. They bypass the query
+ * cache: a note can have thousands, and each is read on every redraw.
  */
 import { linksPerRequestMax } from '../../src-shared/ipc/links.ts'
 import { createStore, type Readable } from '../ui/store.ts'

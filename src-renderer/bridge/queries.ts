@@ -10,7 +10,7 @@ import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { CallName, Calls } from '../../src-shared/ipc/calls.ts'
 import { LostConnection, type WindowBridge, whenConnected } from './bridge.ts'
 
-/** The event that outdates a response. It is also requested again after each reconnect. */
+/** The event that invalidates a response. The response is also requested again after each reconnect. */
 export interface Following {
   readonly event: 'links' | 'files' | 'activity'
   /** Edits of this note cannot change the response. */

@@ -7,7 +7,7 @@ import { EditorView } from '@codemirror/view'
 import { lineEndOf } from './changes.ts'
 import { takesText } from './text-input.ts'
 
-/** Holds until the cursor is next placed. */
+/** Offers the new line. The offer ends at the next change of the selection. */
 export const offerFreshLine = StateEffect.define<null>()
 
 const isOffered = StateField.define<boolean>({
@@ -24,7 +24,7 @@ const completeLines = [
   /^#\S+$/, // a tag
 ]
 
-/** A line that ends with a space or a colon waits for more. */
+/** A line that ends with a space or a colon is incomplete. */
 export function isCompleteLine(text: string): boolean {
   return !/[\s:：]$/.test(text) && completeLines.some((pattern) => pattern.test(text))
 }

@@ -11,7 +11,7 @@ const markKey = prefix + crypto.randomUUID()
 const calmMs = 300
 /** A responsive window renews its mark more often than this. */
 const hungMs = 2_000
-/** One task of this length is a hang, even though it ended. */
+/** A task that takes this long counts as a hang, even though it finished. */
 export const endedHangMs = 5_000
 
 let timer: ReturnType<typeof setTimeout> | undefined
@@ -32,7 +32,7 @@ export function busyWith(id: string): void {
   timer = setTimeout(calm, calmMs)
 }
 
-/** Watches for hangs that end, whatever began them, while a note is shown. Returns a function that stops. */
+/** Records long tasks as hangs, whatever caused them, while a note is shown. Returns a function that stops watching. */
 export function watchHangs(openNote: () => string | null): () => void {
   const check = (tasks: readonly PerformanceEntry[]): void => {
     const id = openNote()

@@ -9,7 +9,7 @@ const line = Decoration.line({ attributes: { dir: 'rtl' } })
 /** Marks that hold Latin letters: a ticked box, a callout's type, a footnote's label, a tag of HTML. */
 const lettersInMarks = /^[^\p{L}[<]*(?:\[(?:[a-z]|[!^][\w|-]+)\](?!\()|<[a-z][^<>]*>)/iu
 
-/** The words after the marks decide. */
+/** Decided by the line's text, ignoring its Markdown marks. */
 export function isRightToLeft(text: string): boolean {
   return rightToLeft.test(text.replace(lettersInMarks, ''))
 }

@@ -1,6 +1,6 @@
 /**
- * Keeps the text in its place on the screen when heights above it change without the user's doing. CodeMirror makes up for that when
- * it measures, but only for the last transaction, so it must measure before another one arrives in the same frame.
+ * Scroll anchoring: keeps the visible text still when heights above it change without user input. CodeMirror compensates when it
+ * measures, but only for the last transaction, so it must measure before another one arrives in the same frame.
  */
 import type { Transaction } from '@codemirror/state'
 import { scopedPlugin } from './scoped-plugin.ts'

@@ -1,6 +1,6 @@
 import { createStoredChoice, createStoredFlag } from '../ui/stored.ts'
 
-/** What this device shows with every note. */
+/** Editor settings of this device, which apply to every note. */
 export const usesVimKeys = createStoredFlag('quire.vim')
 export const hidesToolbar = createStoredFlag('quire.no-toolbar')
 export const leavesBracketsOpen = createStoredFlag('quire.open-brackets')

@@ -27,7 +27,7 @@ export function embedOf(link: MarkdownLink): Embed {
   return { destination: link.destination, link, alt, width }
 }
 
-/** Shows a link until the embed is there, and for good if there is none. */
+/** Shows a link until the embed has loaded, or permanently if there is nothing to embed. */
 export function renderEmbed(rendering: Rendering, embed: Embed): Node {
   const { link, alt, destination } = embed
   const embedded = rendering.ports.embed?.(embed) ?? null

@@ -1,4 +1,7 @@
-/** The subset of HTML that a note may show: text structure and colours, and nothing that runs, loads, or leaves its box. */
+/**
+ * The subset of HTML that a note may show: text structure and colours, and nothing that runs scripts, loads resources or draws
+ * outside its box.
+ */
 import { allowedElements, htmlElement } from '../../src-shared/markdown/html-elements.ts'
 
 const attributes =

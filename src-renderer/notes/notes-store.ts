@@ -116,7 +116,10 @@ export function createNotesStore(
 
 /** Minimum interval between list updates, in ms: rendering the list costs as much as several keystrokes. */
 export const listGapMs = 200
-/** The same while notes are only typed in further. Below the second after which badges and thumbnails take typing to have paused. */
+/**
+ * The interval while the only change is continued typing. It is below the one second after which badges and thumbnails treat typing
+ * as paused.
+ */
 export const typingGapMs = 800
 /** An edit this soon after the last one changes neither the time that its row shows nor, as a rule, the row's place. In ms. */
 const sameSpellMs = 5_000

@@ -39,7 +39,7 @@ export function resynchronize(
   return best
 }
 
-/** After how many of these steps a push of the previous page may have ended. It had `sent` under way, which may have been refused. */
+/** The step counts at which a push from before the reload may have ended. `sent` steps were in flight, and may have been rejected. */
 export function pushEnds(sent: number, steps: number): readonly number[] {
   const ends = [sent, steps]
   for (let end = pushStepsMax; end < steps; end += pushStepsMax) ends.push(end, sent + end)

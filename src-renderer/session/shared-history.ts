@@ -1,6 +1,6 @@
 /**
- * One undo history for all the sessions that a window has of one note. Each editor state has a history of its own, and the one with
- * the highest turn counts. An editor takes that history over, and the next turn, just before it edits or undoes.
+ * One undo history for all the sessions that a window has of one note. Each editor state has its own history, and the one with the
+ * highest turn number is current. Just before it edits or undoes, an editor adopts that history and increments the number.
  */
 import { historyField, invertedEffects } from '@codemirror/commands'
 import {
@@ -16,7 +16,7 @@ import type { NoteId } from '../../src-shared/base/ids.ts'
 import { difference } from './difference.ts'
 import { noteOf } from './note-of.ts'
 
-/** A session, as far as its history goes. */
+/** The part of a session that the shared undo history needs. */
 export interface HistoryOwner {
   readonly state: EditorState
   change(make: (state: EditorState) => Transaction): void
@@ -64,7 +64,7 @@ export function historyOwner(state: EditorState): HistoryOwner | null {
   return all.find((owner) => turnOf(owner.state) === last && last > turnOf(state)) ?? null
 }
 
-/** The texts differ while steps are on their way from one session to the other. */
+/** Adopts the undo history of `from`, mapped to this text. The texts differ while steps are in transit between the sessions. */
 export function takeOver(state: EditorState, from: EditorState): StateEffect<unknown> {
   const fitted = from.doc.eq(state.doc)
     ? from

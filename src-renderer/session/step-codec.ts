@@ -1,4 +1,4 @@
-/** Unsent edits as they are stored across a reload: the newest text, and each edit backwards. */
+/** Unsent edits as they are stored across a reload: the newest text, and the inverse of each edit. */
 import { ChangeSet, type Text } from '@codemirror/state'
 import type { Changes } from '../../src-shared/notes/replicated/splice.ts'
 import { textOf } from './difference.ts'

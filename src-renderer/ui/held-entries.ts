@@ -1,6 +1,6 @@
 /**
- * Keeps the entries of a list where they are while the user is at one of them. A change that would disturb that entry shows its
- * values at once, and its order, arrivals and departures when the user has left.
+ * Keeps the entries of a list in place while the user interacts with one of them. A change that would disturb that entry updates the
+ * values at once, and defers reordering, additions and removals until the user has left.
  */
 import {
   type RefObject,
@@ -15,7 +15,7 @@ import { focusedElement } from './held-keys/holding-field.ts'
 import { pointed } from './pointer.ts'
 import { useSelected } from './store.ts'
 
-/** The keys of the entries that the user is at. */
+/** The keys of the entries that the user is interacting with. */
 export interface InUse {
   /** It stays in its place. */
   readonly pointed: string | null
@@ -27,7 +27,7 @@ export interface InUse {
 
 export const notInUse: InUse = { pointed: null, edited: null, cursor: null }
 
-/** Equal for equal places. Null: the list lacks the entry. */
+/** Returns equal strings for equal positions, and null for an entry that is not in the list. */
 export type PositionOf = (key: string) => string | null
 
 export function isDisturbed(use: InUse, before: PositionOf, after: PositionOf): boolean {

@@ -1,4 +1,4 @@
-/** Which entry of a list the user points at. A pointer that merely rests where something appears points at nothing. */
+/** Tracks which entry of a list the user points at. An entry that appears under a stationary pointer does not count. */
 import { createStore, type Readable } from './store.ts'
 
 export interface Pointed {
@@ -7,7 +7,7 @@ export interface Pointed {
   readonly key: string
 }
 
-/** A pointer that has rested this long has been let go of, and must not keep a list outdated. In ms. */
+/** A pointer that has not moved for this long no longer counts, so that it cannot keep a list outdated. In ms. */
 export const pointerRestMsMax = 30_000
 /** The way from one entry to the next may lead over a gap or a heading. In ms. */
 const crossingMs = 300
@@ -27,7 +27,7 @@ export function stopPointing(): void {
   store.set(null)
 }
 
-/** Unless the pointer moves before that. */
+/** Ends the pointing after `ms`, unless the pointer moves first. */
 export function stopPointingIn(ms: number): void {
   clearTimeout(timer)
   timer = setTimeout(stopPointing, ms)

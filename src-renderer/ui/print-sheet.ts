@@ -1,4 +1,4 @@
-/** What the window prints instead of itself. */
+/** The print sheet: content that is printed instead of the window. */
 import './print-sheet.css'
 
 /** Puts the content where the print style sheet shows it, in place of any other. */

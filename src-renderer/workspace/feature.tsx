@@ -7,7 +7,7 @@ import type { CommandTable } from '../commands/commands.ts'
 import { createService, type Provider } from '../ui/service.ts'
 import type { Page } from './tabs.ts'
 
-/** What a feature adds to the window. Features know each other only through these places, and through commands. */
+/** What a feature adds to the window. Features know each other only through these extension points, and through commands. */
 export interface Feature {
   /** Commands that need the feature's own state. Others are in files named `*.commands.tsx`, which need no listing. */
   readonly commands?: CommandTable
@@ -50,7 +50,7 @@ interface Slots {
 
 export const [useFeatures, provideFeatures] = createService<readonly Feature[]>()
 
-/** What the features have for this place, in their order. */
+/** Renders the components that the features contribute to this slot, in feature order. */
 export function Slot<Name extends keyof Slots>({
   name,
   ...props

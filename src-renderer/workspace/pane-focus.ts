@@ -36,7 +36,10 @@ export function focusNote(editors: PaneEditors, pane: number): void {
   editors.whenVisible(pane, () => queueMicrotask(advance))
 }
 
-/** `tryFocus` returns whether it is done. A page may have nothing to focus, so keys wait for long only while its code loads. */
+/**
+ * `tryFocus` returns whether it is done. A page may have nothing to focus, so the number of tries is limited, except while its code
+ * loads.
+ */
 export function focusOtherPage(tryFocus: () => boolean): void {
   let tries = 0
   const check = (): WaitState => {

@@ -17,8 +17,8 @@ import type { Trash } from './trash.ts'
 import type { Workspace } from './workspace.ts'
 
 /**
- * What the layers below offer to a feature. Only its entry points get all of it, and name their part in their parameter; a component
- * takes each service by its hook.
+ * The services that the lower layers offer to a feature. Only its entry points get the whole object, and their parameter types name
+ * what they use. A component gets each service through its hook.
  */
 export interface Services {
   readonly bridge: WindowBridge

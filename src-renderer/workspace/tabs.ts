@@ -3,7 +3,7 @@ import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { FileInfo } from '../../src-shared/ipc/files.ts'
 import type { SavedPosition } from '../editor/cursor-memory.ts'
 
-/** A place in an attachment. */
+/** A location in an attachment. */
 export interface FileLocation {
   /** Counted from 1. */
   readonly page?: number | undefined

@@ -12,7 +12,7 @@ export function runSlice(clock: Pick<Clock, 'now'>, ms: number, step: () => bool
   return true
 }
 
-/** For each step of a long loop: gives a promise to wait for when the time slice is over, else null. */
+/** Call at each step of a long loop. Returns a promise to await when the time slice is over, else null. */
 export type Slice = (now?: number) => Promise<void> | null
 
 /** Begins a loop that gives other work a turn every `ms`. `pause` resolves in a later turn. */

@@ -1,4 +1,7 @@
-/** Writes values into a text so that each stays that value, and its surroundings stay what they were. */
+/**
+ * Substitutes values into a template, escaped for their context, so that neither a value nor the surrounding syntax changes its
+ * meaning.
+ */
 import type { SyntaxNode } from '@lezer/common'
 import { isScalar, parseDocument, visit } from 'yaml'
 import { escapeMarkdown, linkDestination } from '../html/escape.ts'

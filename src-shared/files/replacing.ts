@@ -1,4 +1,4 @@
-/** Turns the wish to replace a file into a command for the table as it is now. Not part of the replicated format. */
+/** Builds the command that replaces a file, for the current file table. Not part of the replicated format. */
 import type { DeviceId } from '../base/ids.ts'
 import { labeled, numbered } from './choosing.ts'
 import type { ReplaceFile } from './command.ts'

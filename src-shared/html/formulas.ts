@@ -1,4 +1,4 @@
-/** Finds formulas. KaTeX, MathJax and Wikipedia write each twice, as MathML and for the eye; it is kept once. */
+/** Finds formulas. KaTeX, MathJax and Wikipedia write each twice, as MathML and as visual markup; only one copy is kept. */
 import { type HtmlElement, hasClass, remove, replace, replaceByMarkdown, selectAll } from './dom.ts'
 import { texOf } from './mathml.ts'
 

@@ -1,4 +1,7 @@
-/** Writes out the line breaks and gaps that a page makes by styles: what a browser showed apart must not run together. */
+/**
+ * Makes explicit the line breaks and gaps that a page creates with CSS, so that text which a browser showed apart does not run
+ * together.
+ */
 import {
   type HtmlElement,
   type HtmlNode,

@@ -1,4 +1,4 @@
-/** Words an event of the activity log. Names and titles are looked up now, because the log holds only ids. */
+/** Formats an event of the activity log as a sentence. Names and titles are looked up now, because the log holds only ids. */
 
 import type { DeviceId, NoteId } from '../base/ids.ts'
 import { quoted, type Text } from '../i18n/fields.ts'

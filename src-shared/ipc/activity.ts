@@ -70,7 +70,7 @@ export type ActivityKind = (typeof activityKinds)[number]
 export type NoteKind = (typeof noteKinds)[number]
 export type ActivityReason = (typeof activityReasons)[number]
 
-/** One line of the log. It stands for a run of like occurrences from `since` to `at`. */
+/** One line of the log. It stands for a run of similar occurrences from `since` to `at`. */
 export interface ActivityEvent {
   /** Stays the same while the run grows. */
   readonly id: number

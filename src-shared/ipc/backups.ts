@@ -84,7 +84,10 @@ export const backedUpNote = object(() => ({
   trashed: boolean,
 }))
 
-/** What damage has cost. edits: those not yet synced. details: all but the text of a note. `name` is a title or an attachment's path. */
+/**
+ * What was lost to damage. edits: those not yet synced. details: all but the text of a note. `name` is a title or an attachment's
+ * path.
+ */
 export type MissingPart = Public<typeof missingPart>
 const missingPart = object(() => ({
   kind: z.enum(['note', 'edits', 'details', 'history', 'attachment']),

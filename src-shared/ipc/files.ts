@@ -66,7 +66,7 @@ export interface AddedFile {
   readonly type: string
 }
 
-/** An attachment as text, or why it cannot be had so. */
+/** An attachment's text, or why it cannot be read as text. */
 export type FileText =
   | { readonly kind: 'text'; readonly hash: string; readonly text: string }
   | { readonly kind: 'missing' | 'trashed' | 'not-here' | 'too-large' | 'not-text' }

@@ -1,4 +1,4 @@
-/** The parts of the schemas of public responses. A type that is sent as it is follows from its schema, with `Public`. */
+/** Building blocks for the schemas of public responses. A type that is sent unchanged is inferred from its schema, with `Public`. */
 import { z } from 'zod'
 import type { MessageParams } from '../i18n/message.ts'
 

@@ -89,7 +89,7 @@ const diagnostics = object(() => ({
   stateHash: z.object({ index: int, hash: string, compared: comparison.nullable() }),
 }))
 
-/** A note that another device had changed when this one deleted it permanently. Title and place are as of then. */
+/** A note that another device had changed when this one deleted it permanently. Its title and location are those of that time. */
 export type KeptNote = Public<typeof keptNote>
 const keptNote = object(() => ({ id: string, title: string, trashed: boolean }))
 

@@ -27,7 +27,7 @@ import { type NoteNames, pathOf } from './note-names.ts'
 /** The parts of a link that a repair may change, as source text. A tag's path is its name. */
 type Written = readonly [form: LinkName['form'] | 'tag', path: string, label: string | null]
 
-/** One link of a text. If `after` equals `before`, it only keeps the place of a link that looks like a rewritten one. */
+/** One link of a text. If `after` equals `before`, it is only a placeholder for a link that looks like a rewritten one. */
 export interface LinkRewrite {
   readonly before: Written
   readonly after: Written

@@ -25,8 +25,8 @@ export function isPlainPath(names: NameTable, from: LinkBase, link: LinkName, no
 }
 
 /**
- * The note's path in the first spelling that reaches it, and in the manner of the link `like`: a Markdown link is relative and a
- * wiki link starts at the root, unless `/`, `./` or `../` says otherwise. `ending`: "" if the link is to have none.
+ * The note's path in the first spelling that resolves to it, in the style of the link `like`: a Markdown link is relative and a wiki
+ * link starts at the root, unless `/`, `./` or `../` says otherwise. `ending`: "" if the link is to have none.
  */
 export function pathLink(
   names: NameTable,

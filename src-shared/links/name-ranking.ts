@@ -25,7 +25,7 @@ export function nameRanker(typed: string): (name: string) => number | null {
   }
 }
 
-/** Ranks behind every name that holds all words, and before those that only hold the letters. */
+/** The rank of a match in the path: after every name that contains all words, and before those that only contain the letters. */
 export const pathRank = 5
 
 function hasAll(name: string, terms: readonly string[]): boolean {

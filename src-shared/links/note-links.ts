@@ -84,7 +84,7 @@ export function aliasesOf(text: string): readonly string[] {
   return matter === null ? [] : [...new Set(listUnder(matter, 'aliases', 'alias'))]
 }
 
-/** A copy whose strings are no slices, which would keep a whole text in memory. */
+/** A copy with newly allocated strings, because a slice would keep its whole source text in memory. */
 export function detached<T>(value: T): T {
   return JSON.parse(JSON.stringify(value)) as T
 }

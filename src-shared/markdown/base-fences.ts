@@ -32,7 +32,7 @@ export function baseFencesIn(text: string): readonly BaseFence[] {
   return fences
 }
 
-/** A reader sees views there, and no words. */
+/** Removes `base` fences, because a reader sees views there and not their YAML. */
 export function withoutBaseFences(text: string): string {
   return baseFencesIn(text).reduceRight(
     (rest, { from, to }) => rest.slice(0, from) + rest.slice(to),

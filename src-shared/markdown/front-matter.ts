@@ -154,7 +154,7 @@ export function isTagsField({ key }: Field): boolean {
   return key === 'tags' || key === 'tag'
 }
 
-/** People write `tags: #a #b` and `- #a`, and mean no comment. YAML finds no value there, so this contradicts none. */
+/** People write `tags: #a #b` and `- #a`, and mean no comment. YAML finds no value there, so reading them as tags overrides nothing. */
 export function withHashtags(matter: FrontMatter, value: YamlValue): YamlValue {
   if (value.kind === 'list')
     return { ...value, items: value.items.map((item) => withHashtags(matter, item)) }

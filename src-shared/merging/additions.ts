@@ -1,4 +1,4 @@
-/** Combines the insertions of both sides at one point. What both began alike is shared; everything else stays whole. */
+/** Combines the insertions of both sides at one point. A common beginning is kept once; everything else is kept in full. */
 
 import { countsOf, pushTo } from '../base/collections.ts'
 import type { Fragment, TextVersion } from './fragments.ts'

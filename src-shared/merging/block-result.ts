@@ -1,4 +1,4 @@
-/** What becomes of one block of the base: it goes, stands as one text, or is kept in two versions. */
+/** The merge result for one block of the base: it is deleted, becomes one text, or is kept in two versions. */
 import type { Span } from '../markdown/span.ts'
 import { type Addition, additionOf } from './additions.ts'
 import type { Block } from './blocks.ts'

@@ -12,7 +12,7 @@ import {
 import { type Segment, unnumberedText } from './segments.ts'
 import { isWord, tokensOf } from './tokens.ts'
 
-/** Segments of one side, by index. */
+/** The segments of one side that correspond to a block, by index. */
 export interface Became extends Range {
   readonly isMoved: boolean
 }
@@ -210,7 +210,7 @@ function withMoves(
   })
 }
 
-/** Pairs of a deleted and a new segment that are compared, to find segments that were moved and written into. */
+/** Limit on the pairs of a deleted and a new segment that are compared, to find segments that were moved and edited. */
 export const movedPairsMax = 10_000
 
 /** Whether `longer` has all words of `key` in order, and at most one more for every three of them. */

@@ -31,8 +31,8 @@ export function linksByEntry(
 }
 
 /**
- * The texts, without ticks, that stand more than once. If half of a list's items do, all of them count: the others may only seem
- * unique because their twins were reworded.
+ * The texts, ignoring checkboxes, that occur more than once. If half of a list's items do, all of them count: the others may only
+ * seem unique because their duplicates were reworded.
  */
 export function repeatedTexts(segments: readonly Segment[]): readonly string[] {
   const texts = segments.map(untickedText)

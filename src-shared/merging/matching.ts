@@ -1,4 +1,4 @@
-/** The heaviest common subsequence of two lists. */
+/** The maximum-weight common subsequence of two lists. */
 import { align } from './align.ts'
 
 export interface Item {

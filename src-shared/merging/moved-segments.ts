@@ -6,7 +6,10 @@ export interface Moved {
   readonly other: ReadonlySet<number>
 }
 
-/** A repeated item that stands elsewhere now may be a twin of one that was reworded in its place, so it is not excluded. */
+/**
+ * The segments that were moved unchanged. A repeated item at a new position may be a duplicate of one that was reworded in place, so
+ * it does not count as moved.
+ */
 export function movedAmong(
   old: readonly Item[],
   other: readonly Item[],

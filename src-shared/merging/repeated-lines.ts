@@ -1,4 +1,4 @@
-/** Finds inserted lines that the result already has for another reason. */
+/** Finds inserted lines that would be duplicates, because the result contains them already. */
 import { type Lists, lineOf, type PositionedAddition } from './additions.ts'
 import { isHeading, isMoved, versionsIn } from './block-result.ts'
 import type { Block } from './blocks.ts'
@@ -28,7 +28,7 @@ export function restoredLines(
     names.has(`${fragment?.ours !== null} ${lists[position >> 1]?.stretch} ${fragment?.text}`)
 }
 
-/** The lines that one side made of lines which the other side left unchanged. A tick does not make another line. */
+/** The lines that one side reworded and the other side left unchanged. Ticking a checkbox is no rewording. */
 export function rewordedBy(
   versions: TextVersions,
   side: 'committed' | 'ours',

@@ -17,8 +17,8 @@ export interface SharedWords {
 }
 
 /**
- * Where a segment of `side` is paired with several `parts`, and one of them also has most of what was matched in the others, keeps
- * only that pair. `pairs` are in order.
+ * If a segment of `side` is paired with several `parts`, and one of them also contains most of the words matched in the others,
+ * keeps only that pair. `pairs` are in order.
  */
 export function withoutStrays(
   pairs: readonly SharedWords[],

@@ -1,4 +1,4 @@
-/** Something in each of the three texts of a merge. */
+/** One value for each of the three texts of a merge. */
 export type Three<T> = readonly [base: T, committed: T, ours: T]
 
 export function mapThree<T, U>(
@@ -13,12 +13,12 @@ export function changed<T>([base, committed, ours]: Three<T>): T {
   return ours === base ? committed : ours
 }
 
-/** Like `changed`, but a side that lacks the thing has not changed it. */
+/** Like `changed`, but a side whose value is undefined counts as unchanged. */
 export function changedOrKept<T>([base, committed, ours]: Three<T | undefined>): T | undefined {
   return changed([base, committed ?? base, ours ?? base])
 }
 
-/** Whether both sides changed the thing, each in its own way. */
+/** Whether both sides changed the value, and differently. */
 export function areAllDifferent<T>(versions: Three<T>): boolean {
   return new Set(versions).size === 3
 }

@@ -37,7 +37,7 @@ export function isEditedInTrash(note: Note): boolean {
   return recorded !== trashRecordOf({ title: note.title, text: note.body }).value
 }
 
-/** Without a record, only an edit that came after the move to Trash shows. */
+/** Whether the note's last command changed its text. Without a record, only such an edit after the move to Trash can be detected. */
 export function endsWithEdit({ recent, index }: Note): boolean {
   const last = recent.at(-1)
   return last?.index === index && !isIdle(last.changes)

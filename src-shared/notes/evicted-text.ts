@@ -100,7 +100,7 @@ export function headOfHeld(note: HeldNote): Head {
 
 const parsedLinks = new WeakMap<Note, readonly string[]>()
 
-/** Takes the `fileLinksIn` of the note's text from one who has parsed it anyway, so that `asEvicted` need not. */
+/** Caches the result of `fileLinksIn` from a caller that has parsed the text anyway, so that `asEvicted` need not parse it. */
 export function rememberFileLinks(note: Note, fileLinks: readonly string[]): void {
   parsedLinks.set(note, shared.list(fileLinks))
 }
@@ -114,7 +114,7 @@ const none: readonly never[] = []
 const noFields = {}
 const counts: { readonly length: number }[] = []
 
-/** Values that all evicted notes share: most have the same, and each one of its own takes 32 to 56 bytes. */
+/** Shared instances of common values, for evicted notes. A separate copy in each note would take 32 to 56 bytes. */
 export const shared = {
   list: <T>(list: readonly T[]): readonly T[] => (list.length === 0 ? none : list),
   fields: (fields: FieldMap): FieldMap => (Object.keys(fields).length === 0 ? noFields : fields),

@@ -1,4 +1,4 @@
-/** Which letters a typed letter finds. */
+/** Builds search patterns: which characters a typed character matches. */
 
 /** Letters with a stroke, which Unicode does not decompose. */
 const struck = { d: 'đĐð', h: 'ħĦ', i: 'ı', l: 'łŁ', o: 'øØǿǾ', t: 'ŧŦ' }

@@ -1,4 +1,4 @@
-/** Where search words stand in a text, for marking them. */
+/** Finds the ranges of search words in a text, for highlighting. */
 import { applyEdits, spansBefore } from '../markdown/edits.ts'
 import { markupOf } from '../markdown/plain-text.ts'
 import type { Span } from '../markdown/span.ts'

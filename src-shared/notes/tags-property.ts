@@ -1,4 +1,4 @@
-/** Reads the `tags` property, with the place of each tag. `tags-property-edits.ts` changes it. */
+/** Reads the `tags` property, with the range of each tag. `tags-property-edits.ts` changes it. */
 
 import {
   type FrontMatter,

@@ -1,4 +1,4 @@
-/** A cell shows a number or a time in its own spelling, and a time in the zone of this device. A note keeps the spelling that it has. */
+/** A cell shows numbers and times in a canonical form, and times in this device's zone. A note keeps its original spelling. */
 import { plainValue } from '../markdown/yaml/values.ts'
 import type { Scalar } from './property-model.ts'
 

@@ -1,4 +1,4 @@
-/** Reads front matter as typed properties, each with the place of its source, so that an edit can leave every other byte alone. */
+/** Reads front matter as typed properties, each with its source range, so that an edit can leave every other byte alone. */
 
 import { t } from '../i18n/translate.ts'
 import { frontMatterOf } from '../markdown/front-matter.ts'

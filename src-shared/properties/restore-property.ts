@@ -1,4 +1,4 @@
-/** Gives a property back the bytes that it had before a change. */
+/** Restores a property's exact bytes from before a change. */
 import { frontMatterOf, linesOfField } from '../markdown/front-matter.ts'
 import type { Field, YamlValue } from '../markdown/yaml/values.ts'
 import type { Restore } from './property-change.ts'

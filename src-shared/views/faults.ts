@@ -2,7 +2,7 @@
 import { englishOf, type Text } from '../i18n/fields.ts'
 import { message } from '../i18n/message.ts'
 
-/** An expression and its place in the base. */
+/** An expression and its location in the base. */
 export interface Source {
   readonly text: string
   /** Of the YAML value. */
@@ -38,7 +38,7 @@ export class Fault {
   }
 }
 
-/** Gives a fault the innermost place at which it is seen. */
+/** Attaches the source position to a fault, unless an inner expression has done so. */
 export function withPosition(error: unknown, source: Source, at: number): unknown {
   if (!(error instanceof Fault) || error.source !== null) return error
   error.source = source

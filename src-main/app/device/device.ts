@@ -1,4 +1,4 @@
-/** Wires the parts of a device together. Over 300 lines, all of it wiring, starting and stopping: each part has a file of its own. */
+/** Creates, starts and stops the parts of a device. Each part has a file of its own. */
 
 import { type DeviceId, newEpoch } from '../../../src-shared/base/ids.ts'
 import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
@@ -59,8 +59,8 @@ export interface DevicePorts
 const nameWaitMs = 60_000
 
 /**
- * The device as every shell sees it, on top of its current membership. Its members are the features that outlive a membership;
- * the operations reach the others through `member()`.
+ * The device's interface for the desktop app, the server and the command line, on top of its current membership. Its members are the
+ * features that outlive a membership; the operations reach the others through `member()`.
  */
 export class Device {
   readonly #ports: DevicePorts

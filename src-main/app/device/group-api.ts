@@ -29,7 +29,7 @@ export interface GroupApiPorts {
   port(): number | null
 }
 
-/** The device's part in its group: changing it, diagnosing it, and replacing the membership by recovering or erasing. */
+/** Operations on the device's group: changing it, diagnosing it, and replacing the membership by recovering or erasing. */
 export class GroupApi {
   readonly #ports: GroupApiPorts
 

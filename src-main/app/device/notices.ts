@@ -16,7 +16,7 @@ export interface NoticesPorts {
 /** Keeps the sentence readable. */
 const fileNamesMax = 5
 
-/** What the status tells the user until it is dismissed. */
+/** Notices that stay in the status until the user dismisses them. */
 export class Notices {
   readonly #ports: NoticesPorts
   #interrupted: Message | null = null

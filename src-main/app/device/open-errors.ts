@@ -1,4 +1,4 @@
-/** Why a data directory cannot be opened, in words for the user. */
+/** Error messages for a data directory that cannot be opened. */
 
 import { causeOf, type Translatable, userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'

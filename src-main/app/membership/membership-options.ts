@@ -52,7 +52,7 @@ export interface MemberOptions {
   readonly limits?: MemberLimits
 }
 
-/** What a member tells its network about itself, and hears from it. */
+/** What the network needs to know about a member, and the callbacks by which it reports to that member. */
 export type NetworkWiring = Pick<
   PeerNetworkOptions,
   'members' | 'incarnations' | 'lastIndex' | 'term' | 'slowdown' | 'events'

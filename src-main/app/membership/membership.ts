@@ -24,7 +24,7 @@ import { createNoteParts, type NoteParts } from './note-parts.ts'
 import { createReplicationParts, type ReplicationParts, type Ticks } from './replication-parts.ts'
 import { createTicks } from './ticks.ts'
 
-/** The parts that the device and its features use. The others only serve these. */
+/** The parts of a membership that the device and its features use. All other parts are internal. */
 export interface Membership
   extends Pick<Core, 'selfId' | 'identity' | 'self' | 'machine' | 'files' | 'history' | 'notices'>,
     Pick<Core, 'clock' | 'offload' | 'conditions'>,
@@ -37,7 +37,7 @@ export interface Membership
   readonly reports: Reports
 }
 
-/** With the inner parts, for the simulator. */
+/** A membership with its internal parts exposed, for the simulator. */
 export type WholeMembership = Membership &
   FeatureParts &
   GroupParts & { readonly machineEvents: MachineEvents }

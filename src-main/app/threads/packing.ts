@@ -1,6 +1,6 @@
 /**
- * What travels to and from a thread. A change set holds an insertion as one string per line. Copying the 150,000 lines of 8 MB
- * holds up the receiver for a tenth of a second, so a long insertion travels as one text, and is split on arrival.
+ * Packs the arguments and results of worker threads. A change set holds an insertion as one string per line. Copying the 150,000 lines
+ * of 8 MB blocks the receiver for a tenth of a second, so a long insertion is sent as one string, and split on arrival.
  */
 import {
   insertedBy,

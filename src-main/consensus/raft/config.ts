@@ -63,7 +63,7 @@ export interface ConfigError {
 
 const noLimit = Number.POSITIVE_INFINITY
 
-/** Fills in the defaults; refuses with the first claim that does not hold. */
+/** Fills in the defaults, and validates the config. The error names the first violated rule. */
 export function settingsOf(config: Config): Outcome<FullConfig, ConfigError> {
   const maxCommitted = config.maxCommittedSizePerReady || config.maxSizePerMsg
   const settings: FullConfig = {

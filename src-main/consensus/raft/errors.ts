@@ -1,6 +1,6 @@
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 
-/** Why a message was not taken; it changed nothing. */
+/** Why a message was rejected. The state is unchanged. */
 export type StepError =
   /** A local message type came from a peer. */
   | { readonly kind: 'local-message' }

@@ -8,7 +8,7 @@ import { describeConfiguration } from './tracker/describe.ts'
 
 /** Handles reports of finished writes and applies. */
 
-/** The disk has the log up to an entry, or a snapshot in its place. */
+/** Handles the storage thread's report that the log is durable up to an entry, or that a snapshot is. */
 export function appendStored(
   raft: Raft,
   { index, logTerm, snapshot }: MessageOf<'MsgStorageAppendResp'>,

@@ -1,4 +1,4 @@
-/** Committed entries and snapshots that any member passes on. Their sender need not lead, so nothing is acknowledged [G1]. */
+/** Accepts committed entries and snapshots from any member. The sender need not be the leader, so nothing is acknowledged [G1]. */
 import { becomeFollower } from './become.ts'
 import { isMemberOf, nobody } from './entry.ts'
 import type { MessageOf } from './message.ts'

@@ -1,4 +1,4 @@
-/** The queue of raft's applies and its one worker. Whatever else reads or replaces the state machine takes its turn here. */
+/** The queue of raft's applies and its one worker. All other reads and replacements of the state machine are serialized through it too. */
 import { assert } from '../../../src-shared/base/assert.ts'
 import type { ConfState, Entry, Snapshot } from '../raft/entry.ts'
 import type { MemoryStorage } from '../raft/log/memory-storage.ts'

@@ -14,7 +14,7 @@ import type { FrozenState, Journal, Log, Machine, Transport } from './ports.ts'
 /** A snapshot is due after this many applied entries or bytes, whichever comes first. */
 export const snapshotEntries = 5_000
 export const snapshotBytes = 16 * 1024 * 1024
-/** While the log is needed, a snapshot is due after this many times as much. */
+/** While the log must be retained, the snapshot thresholds are multiplied by this factor. */
 export const heldBackFactor = 10
 /** How much log is kept before a snapshot's index, so that a briefly offline member needs no snapshot. */
 export const trailingEntriesMax = 5_000

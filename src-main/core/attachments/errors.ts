@@ -1,4 +1,4 @@
-/** The errors of attachments, as the user reads them. */
+/** Error messages about attachments. */
 import { fileBytesMax } from '../../../src-shared/files/file.ts'
 import { listOf, userError } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'

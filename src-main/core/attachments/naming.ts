@@ -1,4 +1,4 @@
-/** Over 300 lines: choosing, storing, sharing and settling a name all work on one list of pending commands. */
+/** Chooses, stores, shares and commits the names of attachments. All of that works on one list of pending commands. */
 import { marked, numbered } from '../../../src-shared/files/choosing.ts'
 import type { AddFiles } from '../../../src-shared/files/command.ts'
 import {

@@ -1,4 +1,4 @@
-/** What follows when files are deleted permanently: their bytes are removed, unless an unsent edit of this device links to them. */
+/** Cleans up after files are deleted permanently: their bytes are removed, unless an unsent edit of this device links to them. */
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import { countsOf } from '../../../src-shared/base/collections.ts'
 import { type FileRecord, fileKey, type NamedFile } from '../../../src-shared/files/file.ts'

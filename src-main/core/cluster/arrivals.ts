@@ -15,7 +15,7 @@ export interface ArrivalsPorts {
   changed(): void
 }
 
-/** Who is shown as joining, and not as offline. */
+/** Tracks the members that are shown as joining rather than offline. */
 export class Arrivals {
   readonly #ports: ArrivalsPorts
   /** When each unfinished member was last online, or first noticed. */

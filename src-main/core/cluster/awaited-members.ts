@@ -1,11 +1,11 @@
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import type { RoleView } from './roles.ts'
 
-/** The leader removes a newly added device that makes no progress for this many ticks of 100 ms. */
+/** The leader removes a newly added device that makes no replication progress for this many ticks of 100 ms. */
 export const awaitedTicks = 1_200
 
 /**
- * The leader's timeout for added devices that have not yet spoken as members. Progress in replication resets the timeout,
+ * The leader's timeout for added devices that have not yet committed their first command. Progress in replication resets the timeout,
  * because a slow link may need longer than any fixed limit.
  */
 export class AwaitedMembers {

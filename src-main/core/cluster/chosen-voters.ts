@@ -12,7 +12,7 @@ import { membersMax } from './group-changes.ts'
 
 /** Stored with the identity, so that it ends with the membership. */
 export const chosenFile = 'identity/chosen-voters.json'
-/** Tells a peer the choices. Earlier releases refuse it. */
+/** Request that sends the chosen voters to a peer. Earlier releases reject it. */
 export const chosenRequest = 'group/chosen-voters'
 const chosenMs = 5_000
 

@@ -142,7 +142,10 @@ export function storeFailureMessage({ failure, message: cause }: DiskFailed): Me
       )
 }
 
-/** A difference on a device that is outdated as well: it cannot be repaired with a state that the app cannot read. */
+/**
+ * The failure of a device whose state has diverged and whose app is outdated. It needs an update first, because it could not read the
+ * state that would repair it.
+ */
 export function updateFirst(failure: DeviceFailure): DeviceFailure {
   const text = message(
     'trouble.update-first',

@@ -1,7 +1,7 @@
 /**
- * A leader has every committed entry (paper §5.4), unless it was restored from a backup in which it was the only voter, and
- * elected itself. Raft cannot cope with such a leader, nor with a follower that lacks what it acknowledged. So they are stopped
- * before raft sees the message that gives them away.
+ * A leader has every committed entry (paper §5.4), unless it was restored from a backup in which it was the only voter, and elected
+ * itself. Raft cannot cope with such a leader, nor with a follower that lacks what it acknowledged. So both cases are detected here,
+ * before the message that reveals them reaches raft.
  */
 import type { Message } from '../../consensus/raft/message.ts'
 import type { BasicStatus } from '../../consensus/raft/status.ts'
@@ -21,7 +21,7 @@ export function provesLocalFork(
 
 /**
  * On a follower: the leader counts on an entry that this log lacks. A heartbeat names no index that was not acknowledged, so this
- * directory is a copy, and the leader let it in while the original's acknowledgement was on its way.
+ * directory is a copy, and the leader accepted it while the original's acknowledgement was on its way.
  */
 export function provesLocalLoss({ type, term, commit }: Message, local: BasicStatus): boolean {
   return type === 'MsgHeartbeat' && term >= local.hardState.term && commit > local.lastIndex

@@ -1,4 +1,4 @@
-/** The leader's side of all membership changes. Over 300 lines, to keep each change together with its preconditions. */
+/** The leader's side of all membership changes, each together with its preconditions. */
 
 import { z } from 'zod'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
@@ -61,7 +61,7 @@ export const transferTryMs = 1_200
 /** A learner that was chosen to vote, and seems not ready, is looked at again so often, after so long. */
 const readinessChecksMax = 4
 export const readinessCheckMs = 400
-/** Devices in one group: messages, tables and quorums are all made for a household, not for a data centre. */
+/** The most devices in one group. Messages, tables and quorums are sized for a household, not for a data center. */
 export const membersMax = 31
 
 const joinerSchema = z.strictObject({

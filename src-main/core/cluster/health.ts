@@ -11,7 +11,7 @@ import {
 
 type DiskWriteFailure = TransientFailure | null
 
-/** A membership's failures. Each is kept by itself, so that none hides or ends another. */
+/** A membership's failures. Each is tracked separately, so that none hides or clears another. */
 export class Health {
   #stopped: DeviceFailure | null = null
   #difference: DeviceFailure | null = null

@@ -6,7 +6,7 @@ import type { Removal } from './conf-state.ts'
 import { type DeviceFailure, rejectionOf } from './failure.ts'
 import { Health } from './health.ts'
 
-/** What this device knows of itself as a member: who leads it, whether it still belongs, and whether it takes writes. */
+/** This device's own state as a member: its leader, whether it is still in the group, and whether it accepts writes. */
 export class LocalMember {
   readonly health = new Health()
   leaderId: DeviceId | null = null

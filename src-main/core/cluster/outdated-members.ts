@@ -9,7 +9,7 @@ const removalRetryMs = 10_000
 /** A dead link is detected within this time. */
 const deadLinkMs = 60_000
 
-/** Request that a member answers for as long as it runs. */
+/** Liveness probe: a running member always responds to it. */
 export const aliveRequest = 'group/alive'
 const aliveMs = 5_000
 /** The last request of a member that has found itself outdated. */

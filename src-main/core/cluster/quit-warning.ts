@@ -1,4 +1,4 @@
-/** What a device says when it quits with edits that no other device has. */
+/** The warning that is shown on quitting with edits that no other device has. */
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import { type MemberView, majority, nameList } from './status-sentence.ts'
 

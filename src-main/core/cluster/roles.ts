@@ -67,8 +67,9 @@ export function nextRoleChange(group: GroupRoles): RoleChange | null {
 }
 
 /**
- * The change that makes this learner a voter at the user's request; null if it cannot vote now. An earlier choice gives way only if
- * all voters are chosen and it is the oldest, or if its device has been offline for a day and no other can give way.
+ * The change that makes this learner a voter at the user's request; null if it cannot vote now. A voter that was chosen earlier is
+ * demoted only if all voters are chosen and it is the oldest, or if its device has been offline for a day and no other voter can be
+ * demoted.
  */
 export function changeToVote(group: GroupRoles, id: DeviceId): RoleChange | null {
   const voters = votersOf(group)

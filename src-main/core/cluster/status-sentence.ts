@@ -259,7 +259,7 @@ export function offlineSentence(members: readonly { readonly name: string }[]): 
   )
 }
 
-/** The parameters of a sentence whose subject is these members. */
+/** The message parameters for a sentence whose subject is these members. */
 export function named(members: readonly { readonly name: string }[]) {
   return { names: nameList(members), count: members.length }
 }

@@ -11,7 +11,7 @@ import { dayHours } from './roles.ts'
 export const hoursFile = 'identity/hours.json'
 /** One week, so that the record covers both workdays and the weekend. */
 export const hoursRetained = 7 * 24
-/** A peer counts as away only after this device has run for this many hours without it: after a weekend, peers may wake later. */
+/** A peer counts as offline only after this device has run for this many hours without it: after a weekend, peers may wake later. */
 export const noticedHoursMin = 3
 export const hourMs = 3_600_000
 

@@ -12,7 +12,10 @@ import { loadedNote, type NotesState } from '../../logic/replicated/state.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import { openOutbox } from '../../storage/outbox/outbox.ts'
 
-/** Drops the commands that the log has already. A start turns the edits of a deleted note into a new note. */
+/**
+ * The pending edits under the new device id, without the commands that the log has already. The next start turns the edits of a
+ * deleted note into a new note.
+ */
 export function pendingUnder(
   client: DeviceId,
   old: { readonly state: NotesState; readonly pending: readonly PendingNote[] },

@@ -16,7 +16,7 @@ import { signatureOf } from '../../logic/text/signature.ts'
 import { openTasksOf, type TextTask } from './note-tasks.ts'
 
 /**
- * Raise it whenever a note may give another result than before, also through a change in the Markdown dialect, in titles or in a
+ * Increment it whenever the data derived from a text may change, also through a change in the Markdown dialect, in titles or in a
  * library. Stored results are then dropped. test/core/derived/rules.test.ts notices most such changes.
  */
 export const rulesVersion = 4

@@ -40,7 +40,7 @@ export interface DerivedListener {
   idle(): void
 }
 
-/** What is derived from each note's text: read from disk once, brought up to date in idle time, and stored. See README.md. */
+/** Caches the data derived from each note's text. It is loaded from disk once, updated in idle time, and stored. See README.md. */
 export class DerivedCache {
   readonly texts: NoteTexts
   readonly segments: SegmentSet

@@ -26,7 +26,7 @@ export interface Committed {
 
 type Ports = Pick<NoteTextsPorts, 'notes' | 'pending'>
 
-/** What is derived, but in no segment yet. That of a pending text never gets into one. */
+/** Derived data that is not in a segment yet. The data of a text with pending edits never enters one. */
 export class FreshTexts {
   readonly #ports: Ports
   readonly #byId = new Map<NoteId, Fresh>()

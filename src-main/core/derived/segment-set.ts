@@ -13,8 +13,8 @@ export interface Slot {
 }
 
 /**
- * The segments in use. Each has a lane, and a note's place is its lane times `segmentNotesMax` plus its slot. A slot counts only
- * while its chain is the note's, so nothing has to be invalidated.
+ * The segments in use. Each occupies a lane, and a note's doc number is its lane times `segmentNotesMax` plus its slot. A slot is
+ * valid only while its chain hash matches the note's, so nothing has to be invalidated.
  */
 export class SegmentSet {
   readonly #notes: () => ReadonlyMap<NoteId, HeldNote>
@@ -102,7 +102,7 @@ export class SegmentSet {
   }
 }
 
-/** Null for the place -1. */
+/** The segment and slot of a doc number; null for -1. */
 export function slotAt(lanes: readonly (Segment | null)[], docNumber: number): Slot | null {
   const segment = docNumber < 0 ? null : (lanes[Math.floor(docNumber / segmentNotesMax)] ?? null)
   return segment === null ? null : { segment, slot: docNumber % segmentNotesMax }

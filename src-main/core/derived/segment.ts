@@ -1,4 +1,4 @@
-/** What is derived from up to `segmentNotesMax` notes, each in a slot. It never changes, and is as compact in memory as on disk. */
+/** An immutable index segment: the derived data of up to `segmentNotesMax` notes, one slot each. It is as compact in memory as on disk. */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { signatureOf } from '../../logic/text/signature.ts'
 import type { DerivedText, TextFacts } from './derive-text.ts'
@@ -155,7 +155,7 @@ export function byTable<T>(make: (name: TableName) => T): Record<TableName, T> {
   return Object.fromEntries(tableNames.map((name) => [name, make(name)])) as Record<TableName, T>
 }
 
-/** An entry of the `marks` table. A search takes all white space for the same. */
+/** An entry of the `marks` table. Line breaks become spaces, because a search treats all white space alike. */
 export function markOf(kind: keyof typeof marks, name = ''): string {
   return marks[kind] + name.replaceAll('\n', ' ')
 }

@@ -7,8 +7,8 @@ const stretchesMax = 32
 const lettersPerBucket = 16
 
 /**
- * Tells in which stretches of a list of ASCII words a word may be, so that a search need not go through the list. It is a Bloom
- * filter over the runs of letters of each stretch. The filters are bit-sliced (Zobel, Moffat and Ramamohanarao 1998, "Inverted files
+ * Finds the ranges of a list of ASCII words that may contain a word, so that a search need not scan the whole list. It is a Bloom
+ * filter over the runs of letters of each range. The filters are bit-sliced (Zobel, Moffat and Ramamohanarao 1998, "Inverted files
  * versus signature files"): each has one bit of every bucket, so one read from memory tests them all.
  */
 export class WordFilter {

@@ -1,4 +1,4 @@
-/** The signatures of one segment's notes, inverted: each distinct word with the slots of the notes that have it. */
+/** The inverted index of one segment: each distinct word with the slots of the notes that contain it. */
 import { isAscii, type SoughtWord } from '../../logic/text/signature.ts'
 import { VarintReader, VarintWriter, varintLength } from './varints.ts'
 import { WordFilter } from './word-filter.ts'

@@ -10,7 +10,7 @@ const noInfo: TextInfo = {
   hasBase: false,
 }
 
-/** The part of a text's facts that the index keeps for every note. What is empty is shared. */
+/** The part of a `TextInfo` that the index keeps for every note. Empty values are shared, to save memory. */
 export function infoIn(facts: TextInfo | null): TextInfo {
   if (facts === null) return noInfo
   const { links, tags, propertyTags, propertyNames, hasOpenTasks, hasBase } = facts

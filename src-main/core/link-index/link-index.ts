@@ -1,6 +1,6 @@
 /**
- * What this device knows about names, links, inline tags and open tasks. It keeps no text, and is filled from `DerivedCache`. Changes only mark
- * notes; the background reads them when the device is quiet, and a question first reads those that are still marked.
+ * What this device knows about names, links, inline tags and open tasks. It keeps no text, and is filled from `DerivedCache`. A change
+ * only marks its note as dirty. Dirty notes are read in idle time, or before a query is answered.
  */
 
 import type { Clock } from '../../../src-shared/base/clock.ts'

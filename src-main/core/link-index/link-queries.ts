@@ -1,4 +1,4 @@
-/** The questions that the link index answers. Each waits until the part of the index that it needs is current. */
+/** Queries on the link index. Each waits until the part of the index that it needs is current. */
 
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { Slice } from '../../../src-shared/base/time-slices.ts'

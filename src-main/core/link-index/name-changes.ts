@@ -3,7 +3,7 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { NameTable } from '../../../src-shared/links/name-table.ts'
 import type { NoteNames } from '../../../src-shared/links/note-names.ts'
 
-/** What is to become of a note. Whatever is absent stays. */
+/** A note's requested new name or notebook. Absent fields stay unchanged. */
 export interface NameRequest {
   readonly id: NoteId
   /** Null: the title is derived. `isRenamed`: an imported note goes by its title. */

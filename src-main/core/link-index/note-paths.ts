@@ -23,7 +23,7 @@ export function notePaths({
   return paths
 }
 
-/** Without its text. */
+/** The note in the form that an export uses, without its text. */
 export function asExported(notes: NoteReader, id: NoteId): ExportedNote[] {
   const note = notes.note(id)
   if (note === null) return []

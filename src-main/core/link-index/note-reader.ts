@@ -1,4 +1,4 @@
-/** The notes as this device shows them, for the link index. It loads no text into memory for good. */
+/** The notes as this device shows them, for the link index. Evicted texts stay evicted. */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { aliasesOf } from '../../../src-shared/links/note-links.ts'
 import type { NamingInfo } from '../../../src-shared/links/note-names.ts'

@@ -2,10 +2,10 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { NoteReader } from './note-reader.ts'
 import type { WorkQueue } from './work-queue.ts'
 
-/** More unread notes than this are not looked through: one of them is taken to link. */
+/** With more unindexed notes than this, none is scanned, and they are assumed to contain links. */
 export const unreadScannedMax = 200
 
-/** Whether the notes that the index has yet to read may hold links. Each version of a text without any is looked through once. */
+/** Whether the notes that are not indexed yet may contain links. Each version of a text without links is scanned only once. */
 export class UnreadLinks {
   readonly #unread: Pick<WorkQueue, 'size' | 'ids'>
   readonly #notes: Pick<NoteReader, 'heldText'>

@@ -1,4 +1,4 @@
-/** What an export or a mirror must know of all notes at once, so that it can then read their texts one at a time. */
+/** Summaries of all notes without their texts, so that an export or a mirror can then read the texts one at a time. */
 
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'

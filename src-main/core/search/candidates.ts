@@ -23,7 +23,7 @@ export interface SearchedNotes {
   reviews(id: NoteId): number
 }
 
-/** The order of the notes and their signatures at one moment. */
+/** The order of the notes, and their doc numbers, at one moment. */
 export interface Order {
   /** Newest first. */
   readonly ids: readonly NoteId[]
@@ -33,7 +33,7 @@ export interface Order {
   readonly lanes: readonly (Segment | null)[]
 }
 
-/** The notes to search. Their order is fixed, but each is looked at as it is when its turn comes. */
+/** The notes to search. Their order is fixed at the start, but each note is read in its current state. */
 export class Candidates {
   readonly order: Order
   readonly notes: SearchedNotes
@@ -77,7 +77,7 @@ export class Candidates {
   }
 }
 
-/** One note during one search. It works out only what is asked for. */
+/** One note during one search. Its values are computed lazily. */
 export class Row implements Searchable {
   readonly id: NoteId
   /** In the candidates' order; -1: unknown. */

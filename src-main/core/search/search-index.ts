@@ -34,7 +34,7 @@ interface NumberedAge extends Age {
 
 const noOrder: Order = { ids: [], times: [], docNumbers: new Int32Array(0), lanes: [] }
 
-/** All notes in list order, each with the place of its signature. A changed note has none, and is searched in full. */
+/** All notes in list order, each with its doc number. A changed note has none, so its full text is searched. */
 export class SearchIndex {
   readonly #ports: SearchIndexPorts
   #order = noOrder

@@ -1,4 +1,4 @@
-/** Which notes the signatures let through. A set of notes is a bit for each place (see `SegmentSet`). */
+/** Uses the signatures to find the notes that may match a query. A set of notes is a bitset indexed by doc number (see `SegmentSet`). */
 import type { Slice } from '../../../src-shared/base/time-slices.ts'
 import type { Condition } from '../../../src-shared/notes/query.ts'
 import { isDecidedBySignature, SoughtWord, wordsOfTerm } from '../../logic/text/signature.ts'
@@ -28,7 +28,7 @@ function intersection(one: NoteBitset, other: NoteBitset): NoteBitset {
   return both
 }
 
-/** What the signatures say about a word or phrase. */
+/** The notes that may contain a word or phrase, according to their signatures. */
 export interface TermCandidates {
   /** The notes whose text may have it. */
   readonly text: NoteBitset
@@ -38,7 +38,7 @@ export interface TermCandidates {
   readonly fields: NoteBitset
 }
 
-/** The look-ups of one search. */
+/** The signature lookups of one search. */
 export class Lookup {
   readonly #lanes: readonly (Segment | null)[]
   readonly #slice: Slice

@@ -15,7 +15,7 @@ export const suggestedLengthMin = 4
 /** From this length on a word may have two typing errors; below it, one. */
 export const twoErrorsLengthMin = 8
 export const suggestedLengthMax = 40
-/** A query with more words that are in no note is no typing error. */
+/** No suggestion is made for a query with more unknown words than this. */
 export const suggestedWordsMax = 3
 /** After this long, in ms, the nearest word so far is taken. */
 const wordBudgetMs = 300

@@ -19,7 +19,7 @@ export interface StateSaverPorts {
   readonly afterMs?: number | undefined
 }
 
-/** Decides when the machine's lowdb is written: behind the log, and never in the way of an acknowledgment. */
+/** Decides when the state machine's lowdb is written: after the log, and without delaying any acknowledgment. */
 export class StateSaver {
   readonly #ports: StateSaverPorts
   #stopClock: (() => void) | null = null

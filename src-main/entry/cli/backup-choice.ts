@@ -24,7 +24,7 @@ export async function chooseBackup(
   return chosen
 }
 
-/** Asks all that a restore into an empty directory needs, before the directory is opened. */
+/** Prompts for everything that a restore into an empty directory needs, before the directory is opened. */
 export async function prepareRestore(
   context: Context,
   path: string,

@@ -72,7 +72,10 @@ export interface OpenOptions {
   }
 }
 
-/** Runs `work` on the device. A stopped directory is locked meanwhile, so `work` must not wait for the user or a pipe. */
+/**
+ * Runs `work` on the device. If no device is running, its directory is locked meanwhile, so `work` must not wait for the user or a
+ * pipe.
+ */
 export async function withDevice<T>(
   context: Context,
   work: (connection: Connection) => Promise<T>,

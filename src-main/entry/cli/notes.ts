@@ -79,7 +79,7 @@ export function pathOf({ notebook, title }: ListedNote): string {
   return `${notebook ? `${notebook}/` : ''}${title || 'Untitled'}`
 }
 
-/** People get the start of an id, which names the note as well; programs get all of it. */
+/** An id prefix for people, which also identifies the note; the full id for programs. */
 export function displayId({ out }: Context, id: string): string {
   return out.isTerminal ? id.slice(0, shortIdLength) : id
 }

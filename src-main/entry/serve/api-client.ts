@@ -139,7 +139,7 @@ export async function localChannel(dataDir: string): Promise<ChannelAddress | nu
   return socket?.uid === channel.uid ? channel : null
 }
 
-/** Connects and leaves. True if a process listens, even one that is too busy to answer. */
+/** Tests whether a process listens, even one that is too busy to respond, by connecting and disconnecting. */
 export function knock(socket: string): Promise<boolean> {
   return new Promise((resolve) => {
     const probe = connect(socket, () => {

@@ -6,23 +6,23 @@ import type { Clock } from '../../../src-shared/base/clock.ts'
 /** When to collect garbage, in ms after start: once startup is over and unread texts have left memory, which a slow disk delays. */
 const settledMs: readonly number[] = [15_000, 50_000, 100_000]
 
-/** A collection stops the process long enough to delay a key. So it waits until no note has changed for this long, in ms. */
+/** A garbage collection stops the process long enough to delay a key. So it waits until no note has changed for this long, in ms. */
 export const pauseMs = 10_000
 
 /** This many changes without a pause are an import or a catch-up, which leaves as much garbage as a start. */
 export const manyChangesMin = 2_000
 /**
- * After them, the collection waits until the files are written and the texts evicted, because compacting briefly doubles all that
- * is alive. That is taken to be so after this many times `pauseMs`, in each of which the event loop was hardly active.
+ * After many changes, the collection waits until the files are written and the texts evicted, because compaction briefly doubles the
+ * live heap. That is assumed after this many periods of `pauseMs` in which the event loop was nearly idle.
  */
 export const restingPausesMin = 4
 export const restingActiveMsMax = 500
 
-/** V8 lets its heap grow fourfold between collections. Until the rest, a heap above this size grows by `busyGrowthPercent`. */
+/** V8 lets its heap grow fourfold between collections. Until the process is idle, a heap above this size grows by `busyGrowthPercent`. */
 export const largeHeapBytes = 200 * 1024 * 1024
 export const busyGrowthPercent = 75
 
-/** Plans the collections. Returns the function to call whenever a note changes. */
+/** Schedules garbage collections. Returns the function to call whenever a note changes. */
 export function keepMemorySmall(
   clock: Clock,
   collect = collectGarbage,

@@ -1,4 +1,4 @@
-/** The events in memory, and the rules that fold like occurrences into one. */
+/** The events in memory, and the rules that combine similar occurrences into one event. */
 
 import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
 import {

@@ -1,4 +1,4 @@
-/** The states that the log follows, and the events between two of them. Failures are reduced to their kinds here. */
+/** The states that the activity log tracks, and the events derived from comparing two of them. Failures are reduced to their kinds here. */
 
 import type { Text } from '../../../src-shared/i18n/fields.ts'
 import type { ActivityReason } from '../../../src-shared/ipc/activity.ts'
@@ -69,7 +69,7 @@ export function situationOf(
   }
 }
 
-/** Where a run begins: the members are known, and links and failures are news. */
+/** The baseline at startup: the members are known, while links and failures still count as new events. */
 export function startingSituation(parts: SituationParts): Situation {
   const members = situationOf(parts, null).members.map((each) => ({ ...each, online: null }))
   return { members, trouble: null, mirror: null }

@@ -1,4 +1,4 @@
-/** Which backup is meant by a folder that holds several. */
+/** Chooses a backup from a folder that holds several. */
 import type { BackupInfo } from '../../../src-shared/ipc/backups.ts'
 
 type Listed = Pick<BackupInfo, 'path' | 'clusterId'>

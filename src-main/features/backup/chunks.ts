@@ -1,4 +1,4 @@
-/** Files that pass through memory a chunk at a time. */
+/** Reads and writes files in chunks, to bound memory use. */
 import type { Disk } from '../../storage/disk/disk.ts'
 import { syncOrFail, writeAll, writeChunks } from '../../storage/disk/durable.ts'
 

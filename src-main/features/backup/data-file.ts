@@ -22,7 +22,7 @@ const pieceFileBytesMax = pieceBytesMax + 1024
 /** A disk fails by the sector, so a read that fails is tried again in parts of this size. */
 const sectorBytes = 4096
 
-/** Small data gets small pieces, or one flipped bit would cost all of it. */
+/** The size of an encrypted piece. Small data gets small pieces, so that one flipped bit does not destroy all of it. */
 export function pieceBytesFor(expectedBytes: number): number {
   return Math.max(pieceBytesMin, Math.min(pieceBytesMax, Math.ceil(expectedBytes / piecesWanted)))
 }

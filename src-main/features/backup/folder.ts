@@ -122,7 +122,7 @@ export async function backupBefore(
   return all.find((each) => each.verified && basename(each.path) < basename(path)) ?? null
 }
 
-/** Makes the present passphrase the only one for all backups in the set that these keys open. */
+/** Re-encrypts the identity files of all backups in the set that these keys open, so that only the current passphrase works. */
 export async function shareKeys(set: string, { cipher, wrapped }: BackupKeys): Promise<void> {
   for (const { path, cover, isLocked } of await backupsIn(set, cipher)) {
     if (cover === null || isLocked) continue

@@ -21,7 +21,7 @@ const identityFile = 'identity.age'
 /** Each differing copy costs one run of scrypt. */
 const copiesTriedMax = 4
 
-/** What there is to open a backup with. A passphrase that is given must be right, even if the device has the keys. */
+/** The credentials for opening a backup. A given passphrase must be correct, even if the device has the keys. */
 export interface Access {
   readonly keys?: BackupKeys | null | undefined
   readonly passphrase?: string | undefined

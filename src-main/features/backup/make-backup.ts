@@ -1,4 +1,4 @@
-/** Makes one backup in a device's set, which gets its name only after a test restore. [K1] */
+/** Makes one backup in a device's set. The backup gets its final name only after a test restore. [K1] */
 import { rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { syncDirOrFail } from '../../storage/disk/durable.ts'

@@ -1,4 +1,4 @@
-/** What a backup holds, with the hashes that prove it. README.md has the layout. */
+/** The manifest: a backup's contents and their hashes. README.md has the layout. */
 import { createHash } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'

@@ -1,4 +1,4 @@
-/** The index of a backup: a second copy of its manifest, and the place and hash of each record, so that damage costs only what it hits. */
+/** The index of a backup: a second copy of its manifest, and the offset and hash of each record, so that only damaged records are lost. */
 import { join } from 'node:path'
 import { z } from 'zod'
 import type { NoteDraft } from '../../logic/edits/draft.ts'

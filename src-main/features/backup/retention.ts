@@ -5,7 +5,7 @@ const dayMs = 86_400_000
 /** 1 January 1970 was a Thursday, and weeks begin on Monday. */
 const daysSinceMonday = 3
 
-/** The backups that no period keeps. Periods are in UTC. */
+/** The backups that no retention period keeps. Periods are in UTC. */
 export function expired<B extends { readonly createdAt: string }>(
   backups: readonly B[],
 ): readonly B[] {

@@ -1,4 +1,4 @@
-/** Reads what is intact of damaged data, and names the rest. [K7] */
+/** Reads the intact part of damaged data, and lists what is lost. [K7] */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { MissingPart } from '../../../src-shared/ipc/backups.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'

@@ -1,4 +1,4 @@
-/** Writes one backup of a device, a note at a time, while the device goes on. */
+/** Writes one backup of a device, a note at a time, while the device keeps running. */
 import { createHash } from 'node:crypto'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { NamedFile } from '../../../src-shared/files/file.ts'

@@ -1,4 +1,4 @@
-/** The places of conflicts that wait for a majority. */
+/** Locates conflicts among edits that still wait for a majority. */
 
 import type { ConflictExcerpt, Review } from '../../../src-shared/ipc/history.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
@@ -11,7 +11,7 @@ import { type NoteHistory, textAt } from '../../storage/history-files/note-histo
 import { type ReviewedHistory, remerged } from './remerge.ts'
 import { excerptOf, reviewsOf } from './reviews.ts'
 
-/** In the order of the text. A place that a committed conflict has is left to that one. `history`: null for an uncommitted note. */
+/** In the order of the text. A range that a committed conflict also covers is left out. `history`: null for an uncommitted note. */
 export async function carriedConflictsOf(
   history: ReviewedHistory | null,
   document: Document,

@@ -23,7 +23,7 @@ export interface PastText {
   readonly undoing: Changes | null
 }
 
-/** The oldest revision that may be shown. A pending "Delete older versions" counts already. */
+/** The oldest revision that may be shown. A pending "Delete older versions" is taken into account. */
 export function oldestShownRev(note: Pick<Note, 'historyStart'>, document?: Document): number {
   const commands = document?.pending.commands ?? []
   const limits = commands.flatMap((each) => (each.kind === 'note.forget' ? each.before : []))

@@ -1,4 +1,4 @@
-/** Recorded changes as a list of what they replaced. */
+/** Converts between recorded changes and lists of replacements. */
 import type { EditExtent } from '../../../src-shared/ipc/history.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import {

@@ -1,4 +1,4 @@
-/** Takes an old change out of today's text [H6] [H7]. */
+/** Reverts an old change in the current text [H6] [H7]. */
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
 import {
@@ -18,7 +18,7 @@ export interface Reverted {
   readonly isOverlapping: boolean
 }
 
-/** `change` leads away from the text `before`, and `later` from there to today's text. */
+/** `change` applies to the text `before`, and `later` leads from that result to the current text. */
 export function reverted(
   before: string,
   change: readonly Changes[],

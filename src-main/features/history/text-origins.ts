@@ -1,4 +1,4 @@
-/** Says which device added a selected text, and when. */
+/** Finds which device added a selected text, and when. */
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'

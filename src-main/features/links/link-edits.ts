@@ -1,4 +1,4 @@
-/** The edits that make a link possible. */
+/** Edits that create a link, or the block id that a link needs. */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail } from '../../../src-shared/base/outcome.ts'
 import { message } from '../../../src-shared/i18n/message.ts'

@@ -1,4 +1,4 @@
-/** Takes in the attachments that other programs added, replaced or moved. */
+/** Imports the attachments that other programs added, replaced or moved. */
 import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
 import { nameOf } from '../../../src-shared/notes/file-path.ts'
 import { nullIfMissing } from './file-system.ts'

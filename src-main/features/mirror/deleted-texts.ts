@@ -1,4 +1,4 @@
-/** [I9] What is deleted for good also leaves the mirror's merge bases and kept files. */
+/** [I9] Removes permanently deleted text from the mirror's merge bases and kept files. */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { KeptFiles } from './kept-files.ts'
 import type { MirroredNotes } from './mirrored-notes.ts'

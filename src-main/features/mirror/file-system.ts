@@ -1,4 +1,4 @@
-/** What the mirror needs of a file system, so that a test can own it. Paths are absolute, and errors have Node's codes. */
+/** The file system interface of the mirror, which tests can replace. Paths are absolute, and errors have Node's codes. */
 import {
   createReadStream,
   type Dirent,

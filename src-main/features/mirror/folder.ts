@@ -32,7 +32,7 @@ export function noAccess(code: string): Text {
   return message('mirror.no-access', 'The file can’t be accessed ({code}).', { code })
 }
 
-/** Told of what a listing passes over, other than hidden, temporary and system files. `isError`: it may hold notes. */
+/** Called for each entry that a listing skips, other than hidden, temporary and system files. `isError`: it may hold notes. */
 export type OnLeftOut = (path: string, reason: Text, isError: boolean) => void
 
 export interface FoundFile {
@@ -266,7 +266,7 @@ function stampOf({ size, mtimeMs }: FileStats): string {
   return `${size} ${mtimeMs}`
 }
 
-/** Zeros for the empty stamp of a file that must be read again. */
+/** The size and time in a stamp. Both are zero for the empty stamp of a file that must be read again. */
 export function partsOf(stamp: string): { readonly size: number; readonly modifiedMs: number } {
   const [size = 0, modifiedMs = 0] = stamp.split(' ').map(Number)
   return { size, modifiedMs }

@@ -1,4 +1,4 @@
-/** While git shows another state than a branch's latest, the files are not edits of the notes. */
+/** Detects that git has checked out something other than a branch's latest commit. The files are then not treated as edits. */
 import { dirname, join, resolve } from 'node:path'
 import type { FileSystem } from './file-system.ts'
 

@@ -26,7 +26,7 @@ export interface OwnGroup {
   readonly formerIds: readonly string[]
 }
 
-/** A mark is only advice, so no error of the folder gets out of here. The mirror meets and reports those itself. */
+/** Marks are only advisory, so errors of the folder are swallowed here. The mirror runs into the same errors, and reports them. */
 export class GroupMarks {
   readonly #folder: MirrorFolder
   readonly #clock: Clock

@@ -1,4 +1,4 @@
-/** Says which note each new or changed file is: by its record, and otherwise by asking the matcher. */
+/** Identifies the note of each new or changed file: by its record, and otherwise with the matcher. */
 import { posix } from 'node:path'
 import { pushTo } from '../../../src-shared/base/collections.ts'
 import { folded } from '../../../src-shared/base/fold.ts'
@@ -19,7 +19,7 @@ interface Candidate extends NoteToMatch {
   readonly ownPaths: readonly string[]
 }
 
-/** A file that cannot be told yet is left out. */
+/** A file that cannot be identified yet is left out. */
 export async function identify(
   session: Session,
   files: readonly NoteFile[],

@@ -1,4 +1,4 @@
-/** [I2] Finds out at a start how far each write had come. */
+/** [I2] At startup, finds out how far each interrupted write got. */
 import type { MirrorFolder } from './folder.ts'
 import type { Records } from './records.ts'
 

@@ -10,7 +10,7 @@ export const keptMs = 24 * 60 * 60_000
 export const keptNotesMax = 64
 const keptAttachmentsMax = 4
 
-/** All of it is in the file's name, so no crash can part the two. */
+/** All fields are encoded in the file's name, so a crash cannot separate a file from its metadata. */
 export interface KeptFile {
   readonly path: string
   /** `keyOf` the path that it had. */

@@ -1,4 +1,4 @@
-/** [I8] Takes in what a program wrote to a file after Quire had replaced or removed it. */
+/** [I8] Imports what a program wrote to a file after Quire had replaced or removed it. */
 import type { FoundFile } from './folder.ts'
 import type { KeptFile } from './kept-files.ts'
 import { mergeSaved, readSaved } from './note-files.ts'

@@ -1,4 +1,4 @@
-/** [I7] Which of a note's recent texts another program saw before it saved. */
+/** [I7] Chooses the merge base: the recent text of a note that another program had loaded before it saved. */
 import { countsOf } from '../../../src-shared/base/collections.ts'
 import { differsBy } from '../../logic/matching/resemblance.ts'
 import {

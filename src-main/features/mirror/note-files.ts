@@ -40,7 +40,7 @@ export interface Saved extends FoundFile, MarkdownText {
   readonly hash: string
 }
 
-/** A blank text is known only together with its path. */
+/** The hashes that identify a text. A blank text is identified by its paths instead. */
 export function hashesOf(text: string, paths: readonly string[]): readonly string[] {
   return text.trim() === '' ? paths.map((path) => `blank ${path}`) : [sha256(text)]
 }

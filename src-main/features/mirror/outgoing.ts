@@ -11,7 +11,7 @@ import type { Session } from './session.ts'
 /** Writes of one round. Between rounds, fresh edits and changes in the folder get their turn. */
 const roundWritesMax = 200
 
-/** `isInDoubt`: another program has changed the file, and that is not taken in yet. Returns whether more is to write at once. */
+/** `isInDoubt`: another program has changed the file, and that change is not imported yet. Returns whether more writes are due at once. */
 export async function writeChanges(
   session: Session,
   isInDoubt: (path: string) => boolean,

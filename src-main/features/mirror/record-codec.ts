@@ -21,7 +21,7 @@ export interface Content {
   readonly address?: string | undefined
 }
 
-/** The note's text that a file stands for, which is the base when another program's change is merged. */
+/** The note text that corresponds to a file. It is the base when another program's change is merged. */
 export interface Base {
   readonly text: string
   readonly links: readonly ChangedLink[]
@@ -127,7 +127,7 @@ export function decodeRecord(bytes: Uint8Array | null, now: number): MirrorRecor
   return { path, now: stored.now, past: past.reverse(), staged: stored.staged }
 }
 
-/** Names a path without showing it. */
+/** A key for a path that does not reveal the path. */
 export function keyOf(path: string): string {
   return sha256(path).slice(0, 24)
 }

@@ -1,4 +1,4 @@
-/** [I4] Finds the files that differ from their records, and says when a difference has settled. */
+/** [I4] Finds the files that differ from their records, and reports each once it has stopped changing. */
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import { folded } from '../../../src-shared/base/fold.ts'
 import type { Text } from '../../../src-shared/i18n/fields.ts'

@@ -1,4 +1,4 @@
-/** One folder while it is available: what both directions of the mirror share. */
+/** The state that both directions of the mirror share while the folder is available. */
 
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
@@ -15,7 +15,7 @@ import type { Records } from './records.ts'
 
 /** How long a file that could not be read or written is left alone, unless it changes. */
 const skipMs = 30_000
-/** How long no other note is given a path that a note has left. */
+/** How long a path that a note has left stays reserved, so that no other note gets it. */
 export const reservedMs = 24 * 60 * 60_000
 const sliceMs = 8
 /** Errors of one file. All others concern the whole folder. */

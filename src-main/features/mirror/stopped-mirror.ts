@@ -1,4 +1,7 @@
-/** While mirroring is off its records stay, so that it can go on. What is deleted for good or too old still leaves them. */
+/**
+ * Cleans the records of a mirror that is switched off. They stay so that it can resume, but permanently deleted and expired texts are
+ * removed.
+ */
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { removeDeletedAttachments, removeDeletedTexts } from './deleted-texts.ts'

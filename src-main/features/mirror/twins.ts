@@ -1,4 +1,4 @@
-/** Another tool may bring a note's file into this folder before the note itself arrives. The file is then a second note. */
+/** Another sync tool may copy a note's file into this folder before the note itself arrives. The file then becomes a duplicate note. */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { type ExportedNote, preferredPath } from '../../core/note-files/export-paths.ts'
 import { mirrorSource } from '../../logic/matching/mirror-twins.ts'
@@ -7,7 +7,7 @@ import { timeStepMs } from './folder.ts'
 import type { Session } from './session.ts'
 
 /**
- * Moves such a second note to Trash when the two meet, if nobody has edited it. `folded`: those that it did so with, once each.
+ * Moves such a duplicate to Trash once the original arrives, unless it was edited. `folded`: the notes that were handled already.
  * Returns whether the layout has to be updated.
  */
 export async function foldTwins(session: Session, folded: Set<NoteId>): Promise<boolean> {

@@ -107,7 +107,7 @@ export async function invite(ports: InvitingPorts, request: Inviting): Promise<A
   return letIn(ports, { ...paired.value, reject: abandon }, bring)
 }
 
-/** Whether the device may join a group without leaving its own first: it is alone or removed, or has no leader to leave by. */
+/** Whether the device may join a group without leaving its own first: it is alone or removed, or has no leader that could remove it. */
 export function mayJoin({ roster, self }: PairingMember): boolean {
   const { isRemoved, leaderId } = self
   return isRemoved || leaderId === null || roster.members().every(({ isSelf }) => isSelf)
@@ -157,7 +157,7 @@ export function isLost(member: PairingMember, { clusterId, id, others }: Present
   return roster.memberIds().includes(id) && !network.isOnline(id) && !outdatedMembers.has(id)
 }
 
-/** Tells the user what the joiner's notes would come without; null if they come whole. */
+/** A warning that the joiner's notes would arrive without their history; null if nothing would be lost. */
 export function leftBehind({ name, hasNotes, reads }: JoinerInfo): Message | null {
   if (!hasNotes || reads !== undefined) return null
   return message(

@@ -22,7 +22,7 @@ import {
 /** The title of a note before the command. Early title commands did not name the title that they replaced. */
 export type TitleOf = (noteId: string) => string | null
 
-/** Any name was a notebook. Today a slash nests, so a name such as "/a" gets a look-alike. */
+/** In that release any name was a valid notebook. Today a slash nests, so a name such as "/a" gets a look-alike character. */
 export function notebookFrom(name: string): string {
   return validateNotebook(name) === null ? name : name.replaceAll('/', '\u2215')
 }

@@ -21,7 +21,7 @@ import {
 const none: readonly never[] = []
 const noProperties: ObjectValue = { kind: 'object', entries: new Map() }
 
-/** Where a file's links start from. Files in one place share it, and with it what their links have led to. */
+/** The base against which a file's links resolve. Files with the same base share it, and with it the cache of resolved links. */
 export interface LinkBase {
   readonly source: string
   readonly folder: string

@@ -1,4 +1,4 @@
-/** Answers the questions about views for one membership. This module is loaded at the first of them. */
+/** Handles the queries about views for one membership. This module is loaded at the first query. */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { englishOf, listOf, quoted } from '../../../src-shared/i18n/fields.ts'

@@ -11,7 +11,7 @@ export function hasCarriedConflicts(document: Document): boolean {
   return (document.replay?.conflicts.length ?? 0) > 0 || sealedMerges(document).length > 0
 }
 
-/** What the replay has listed, in the text on screen. */
+/** The conflicts that the replay has found, as ranges of the displayed text. */
 export function replayConflicts({ replay, pending }: Document): readonly Span[] {
   const typed = changesOf(unsealedOf(pending))
   return (replay?.conflicts ?? []).map((span) => typed.reduce(mapRange, span))

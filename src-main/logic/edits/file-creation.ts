@@ -1,4 +1,4 @@
-/** Two devices that take in the same file choose the same id for its note. The file's text is then the base of both notes. */
+/** Two devices that import the same file choose the same id for its note. The file's text is then the merge base of both notes. */
 import type { CreateNote, NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'

@@ -39,8 +39,8 @@ export function inherited(left: PendingNote, note: Note, former: Former): Pendin
 }
 
 /**
- * `inherited`, in the log that the device has joined. Null: the group has no such note. Parcels need none if they create it, or if
- * it was purged: all their holders then rescue the text into the same note.
+ * `inherited`, for the log that the device has joined. Null: the group has no such note. Parcels need no note if they create it, or if
+ * it was purged: all their carriers then rescue the text into the same note.
  */
 export function adopted(
   left: PendingNote,

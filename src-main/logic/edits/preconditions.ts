@@ -37,7 +37,10 @@ export function withSeen(pending: PendingNote, note: Note | null, lastRename: nu
   return { ...pending, commands }
 }
 
-/** For commands that move to another log, whose indices mean something else: a purge holds only for the very same note. */
+/**
+ * For commands that move to another log, where their indices are meaningless. A purge stays valid only if the note's chain hash is the
+ * same.
+ */
 export function inOtherLog(pending: PendingNote, note: Note): PendingNote {
   const commands = pending.commands.map((command) => {
     if (command.kind !== 'note.purge') return command

@@ -171,7 +171,7 @@ function renumbered(command: NoteCommand, seq: number, base: number): NoteComman
   return command.seq === seq && command.base === base ? command : { ...command, seq, base }
 }
 
-/** The record of a conflict with the text at `rev`, whose two sides cannot be shown. */
+/** A conflict record for the text at `rev` without the changes, so its two sides cannot be shown. */
 export function withoutSides(rev: number): MergedFrom {
   return { base: rev - 1, changes: null, over: [rev, rev] }
 }

@@ -1,4 +1,4 @@
-/** Turns an edit that was made outside the editor into a change of the screen. Slow for long texts, so any thread may run it. */
+/** Turns an edit that was made outside the editor into a change of the displayed text. Slow for long texts, so any thread may run it. */
 
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
@@ -11,7 +11,7 @@ import { followingRewrites, type Texts } from './rewrites/follow.ts'
 import type { Rewrite } from './rewrites/records.ts'
 import { composeAll } from './text.ts'
 
-/** What lies between an edit's base and the screen. */
+/** The changes between an edit's base and the displayed text. */
 export interface SinceBase {
   /** The text that the edit was made for. */
   readonly base: string

@@ -1,4 +1,4 @@
-/** A conflict that holds what a change removed, for a writer that may not have seen those words. */
+/** Records the text that a change removed as a conflict, because its writer may not have seen that text. */
 import { countsOf } from '../../../src-shared/base/collections.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { diffLines } from '../../../src-shared/merging/diff.ts'
@@ -10,7 +10,7 @@ export interface RemovedPassage extends Span {
   readonly theirs: string
 }
 
-/** The record of a change to revision `rev`. No merge has it: it says that the empty text was left as it is. */
+/** The conflict record for a change to revision `rev`. It is an empty change of the empty text, which no real merge produces. */
 export function removalFrom(rev: number): MergedFrom {
   return { base: 0, changes: [], over: [rev, rev] }
 }

@@ -1,6 +1,6 @@
 /**
- * Two offline devices may create one note, such as today's, from a template. Their texts can differ (in the time, or because
- * the template was edited), but neither holds the user's words, so the later creation gives way to the earlier.
+ * Two offline devices may create one note, such as today's, from a template. Their texts can differ (in the time, or because the
+ * template was edited), but neither holds the user's words, so the later creation is dropped.
  *
  * The mark is a hash of the text and not a flag: the field stays on the note, and when that note is created again in another
  * group, its text has words in it that must be kept.

@@ -1,4 +1,4 @@
-/** What ../edited-in-trash.ts tells of a committed note, for a note with pending commands. */
+/** The checks of `edited-in-trash.ts`, for a note with pending commands. */
 import {
   endsWithEdit,
   isTrashRecord,

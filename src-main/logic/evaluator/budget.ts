@@ -1,4 +1,4 @@
-/** Counts the steps of one view. Every operation pays for what it reads and makes, so steps bound both time and memory. */
+/** Counts the steps of one view. Every operation is charged for the data that it reads and creates, so steps bound both time and memory. */
 import { overLimit } from '../../../src-shared/views/faults.ts'
 import {
   charactersPerUnit,

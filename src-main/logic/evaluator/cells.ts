@@ -1,4 +1,4 @@
-/** Evaluates the cells of rows, and gives values the form in which the window gets them. */
+/** Evaluates the cells of rows, and converts their values to the form that the window gets. */
 import { textField } from '../../../src-shared/i18n/fields.ts'
 import type { Cell, ViewGroup, ViewRow } from '../../../src-shared/ipc/views.ts'
 import { Fault, overLimit } from '../../../src-shared/views/faults.ts'

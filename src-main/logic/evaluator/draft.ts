@@ -1,4 +1,4 @@
-/** "New": the text of a note that a view's simple filters match. What no value can be derived from is left out. */
+/** Builds the text of a new note that matches a view's simple filters. Filters from which no value can be derived are ignored. */
 import { stringify } from 'yaml'
 import type { ViewDraft } from '../../../src-shared/ipc/views.ts'
 import type { Filter } from '../../../src-shared/views/base.ts'

@@ -68,7 +68,7 @@ function quicklyFolded(name: string): string {
   return folded(name)
 }
 
-/** As `areEqual`, but a tag counts for those that it is nested in, and nothing has null. */
+/** Whether the list contains the value, by `areEqual`. A nested tag also matches its parents, and no list contains null. */
 export function hasItem(vault: Vault, list: readonly Value[], wanted: Value): boolean {
   if (wanted === null) return false
   return list.some((item) =>

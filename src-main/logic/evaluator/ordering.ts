@@ -1,4 +1,4 @@
-/** The order of values: for `<` and its kin, and for sorting. */
+/** Compares values, for the comparison operators and for sorting. */
 import { readDate, readDuration, totalMs } from './dates.ts'
 import { labelOf, readNumber } from './text.ts'
 import { is, isEmpty, isList, type Value } from './values.ts'

@@ -82,7 +82,7 @@ export function commonType(values: Iterable<Value>): ValueType | null {
   return [...counts].sort((a, b) => weight(b) - weight(a))[0]?.[0] ?? null
 }
 
-/** Null: several notes have a value there. */
+/** The number of notes that have a value for this property, if it is 0 or 1; null if there are more. */
 export function fewValuesOf(files: readonly VaultFile[], name: string): number | null {
   let count = 0
   for (const file of files) {

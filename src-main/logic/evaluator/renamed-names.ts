@@ -1,7 +1,7 @@
 /**
  * Carries the rename of a notebook, a tag or a note into the expressions of a base.
  *
- * [Y5] Only a link, or a string that an expression takes for such a name, changes, and it then reads as the new name.
+ * [Y5] Only a link, or a string that an expression uses as such a name, is changed, and it then evaluates to the new name.
  */
 import { applyEdits, type Edit } from '../../../src-shared/markdown/edits.ts'
 import {

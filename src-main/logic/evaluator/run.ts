@@ -1,4 +1,4 @@
-/** One evaluation of a view: its budget, the faults that it met, and when it should let other work run. */
+/** One evaluation of a view: its budget, its errors, and when it should yield to other work. */
 
 import { Fault } from '../../../src-shared/views/faults.ts'
 import { viewStepsMax } from '../../../src-shared/views/limits.ts'

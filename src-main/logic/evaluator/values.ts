@@ -33,7 +33,7 @@ export interface ObjectValue {
   readonly entries: ReadonlyMap<string, Value>
 }
 
-/** A text with a meaning. A tag has no `#`. */
+/** A typed string: a tag (without its `#`), HTML or an icon name. */
 export interface Marked {
   readonly kind: 'tag' | 'html' | 'icon'
   readonly text: string

@@ -2,7 +2,7 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 
 /**
- * The preferred id of a note that is made from a file. Two devices that take in the same file choose the same id, so the two notes
+ * The preferred id of a note that is made from a file. Two devices that import the same file choose the same id, so the two notes
  * become one when the devices meet. The formula must never change. Null for a blank file: `Untitled.md` says nothing.
  *
  * @param isGiven Whether any note has or had the id.

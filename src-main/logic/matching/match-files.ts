@@ -1,4 +1,4 @@
-/** Says which note a file is, for the mirror and for imports. README.md has the order. */
+/** Matches files to notes, for the mirror and for imports. README.md has the order of the rules. */
 import { pushTo } from '../../../src-shared/base/collections.ts'
 import { folded } from '../../../src-shared/base/fold.ts'
 import { splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
@@ -39,7 +39,7 @@ export interface NoteToMatch {
   versions(): Promise<readonly string[]>
 }
 
-/** Files without a match are new notes. A note gets further files only at its own paths; its surest file comes first. */
+/** Files without a match are new notes. A note gets further files only at its own paths; its most certain match comes first. */
 export async function matchFiles<F extends FileToMatch, N extends NoteToMatch>(
   files: readonly F[],
   notes: readonly N[],

@@ -1,4 +1,4 @@
-/** Whether one text is an edit of another. The less else speaks for it, the more alike they must be. */
+/** Decides whether one text is an edited version of another. The weaker the other evidence, the more similar the texts must be. */
 import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
 import { countWords, distance, surplus, totalOf, type WordCounts } from './words.ts'
 

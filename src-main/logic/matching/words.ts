@@ -1,4 +1,4 @@
-/** Texts as counts of their words. Marks do not count: all checklists share them. */
+/** Word counts of texts. Markdown marks are ignored, because all checklists share them. */
 
 import { countsOf } from '../../../src-shared/base/collections.ts'
 

@@ -177,7 +177,7 @@ function applyPart(
   return applyCommand(state, command, at, seen)
 }
 
-/** A complete series, and where its command will stand in the note's chain. */
+/** A complete series of parts, and the position of its command in the note's hash chain. */
 export interface Assembly extends Omit<ChainLink, 'chain'> {
   readonly series: string
   readonly bytes: Uint8Array

@@ -33,7 +33,7 @@ export interface ChainLink extends LogPosition {
 /** The state machine and the history both need a command's link, which is hashed only once. */
 const links = new WeakMap<NoteCommand, ChainLink>()
 
-/** Takes a link that another thread has computed. */
+/** Caches a chain link that another thread has computed. */
 export function rememberLink(command: NoteCommand, link: ChainLink): void {
   links.set(command, link)
 }

@@ -1,4 +1,4 @@
-/** [A7] A purge holds only for the note as its author saw it. */
+/** [A7] A purge is applied only if no other device has changed the note since its author saw it. */
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import type { Note, Purged } from '../../../src-shared/notes/replicated/note.ts'
 

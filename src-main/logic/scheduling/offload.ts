@@ -20,7 +20,7 @@ export function offloadFor(offload: Offload, length: number): Offload {
   return length < offload.lengthMin ? noOffload : offload
 }
 
-/** How much text one turn may copy, in UTF-16 units. */
+/** How much text may be copied in one event loop turn, in UTF-16 units. */
 export function turnLengthMax({ lengthMin }: Offload): number {
   return 8 * lengthMin
 }

@@ -1,4 +1,4 @@
-/** Places where a text names a note without linking to it. */
+/** Finds mentions: text that names a note without linking to it. */
 
 import { parseMarkdown } from '../../../src-shared/markdown/parse.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'

@@ -1,6 +1,6 @@
 /**
- * A text's signature is the set of its words. Whatever a search term finds in a text, each word of the term is found inside one
- * word of the signature, so a text that lacks one need not be read.
+ * A text's signature is the set of its words. If a search term matches a text, each word of the term is a substring of a word in the
+ * signature. So a text whose signature fails that test need not be read.
  *
  * Scripts without spaces have no words. Each pair of neighboring characters counts as one.
  */
@@ -20,7 +20,10 @@ export function isAscii(text: string): boolean {
   return !/[\u0080-\uffff]/.test(text)
 }
 
-/** The distinct words of the texts. Only ASCII words are put in lower case: for others that could change what finds them. */
+/**
+ * The distinct words of the texts. Only ASCII words are converted to lower case, because for others that could change which terms
+ * match.
+ */
 export function signatureOf(texts: readonly string[]): string[] {
   const found = new Set<string>()
   for (const text of texts) for (const stretch of text.match(stretches) ?? []) found.add(stretch)
@@ -41,12 +44,12 @@ function* wordsIn(stretch: string): Iterable<string> {
   }
 }
 
-/** The words that a text must have, each inside one of its own, for the term to be found there. */
+/** The words of a search term. A text can match only if each is a substring of one of its words. */
 export function wordsOfTerm(term: string): readonly string[] {
   return signatureOf([term.normalize('NFC')])
 }
 
-/** Whether the reverse holds too: the term is found in every text whose signature has it. */
+/** Whether a match in the signature proves a match in the text, so that the text need not be read. */
 export function isDecidedBySignature(term: string): boolean {
   const composed = term.normalize('NFC')
   return (

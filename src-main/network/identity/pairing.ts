@@ -43,7 +43,10 @@ import {
 } from './schemas.ts'
 
 export const codeDigits = 6
-/** Used after wrong tries burnt a code. It cannot be burnt, and is at least as hard to guess over its whole lifetime. */
+/**
+ * Used after wrong tries have invalidated a code. Wrong tries cannot invalidate a long code, and it is at least as hard to guess
+ * over its whole lifetime.
+ */
 export const longCodeDigits = 10
 export const windowMs = 120_000
 /** Applies to a short code only. */

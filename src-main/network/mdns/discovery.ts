@@ -39,7 +39,7 @@ const txtSchema = z.object({
 
 type AnnouncedState = z.infer<typeof txtSchema>['s']
 
-/** What we say about ourselves. */
+/** What this device advertises about itself. */
 export interface Announcement {
   readonly clusterId: ClusterId
   /** waiting: shows a code in order to join; host: shows a code so that others can join. */

@@ -91,5 +91,5 @@ export const termLeapMax = 2 ** 20
 /** Time from our bye until the link is closed by force. */
 export const farewellMs = 500
 
-/** Refused connections that are logged in one minute. */
+/** Limit on the rejected connections that are logged per minute. */
 export const rejectionLogLinesMax = 10

@@ -1,6 +1,6 @@
 /**
- * The table of peers, and the module's API on top of it. Over 300 lines, most of them calls that pass on to a part:
- * introductions.ts makes links, peer.ts keeps them, frame-router.ts handles what arrives, and dialler.ts finds offline members.
+ * The table of peers, and the module's API on top of it. Most calls are delegated: introductions.ts creates links, peer.ts maintains
+ * them, frame-router.ts handles incoming frames, and dialer.ts connects to offline members.
  */
 
 import { assert } from '../../../src-shared/base/assert.ts'

@@ -1,4 +1,4 @@
-/** How many numbers one run of a device has before it reaches those of its next run. */
+/** How many request numbers one run of a device can use before they overlap with those of its next run. */
 export const numbersPerIncarnation = 2 ** 20
 
 /**

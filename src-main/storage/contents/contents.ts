@@ -1,4 +1,4 @@
-/** Over 300 lines: adding, fetching, checking and removing a content share one queue per file, and one list of what is held. */
+/** Adds, fetches, verifies and removes contents. These operations share one queue per file, and one list of stored contents. */
 
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { fileBytesMax, isHash } from '../../../src-shared/files/file.ts'

@@ -23,7 +23,7 @@ export const payloadBytesMax = 32 * bodyBytesMax
 
 const magic = new TextEncoder().encode('quireout')
 
-/** The state of the previous file. A sound file is deleted; any other is quarantined with its state as suffix. */
+/** The state of the previous file. An intact file is deleted; any other is quarantined with its state as suffix. */
 export type Before = 'sound' | 'torn' | 'damaged'
 const befores: readonly Before[] = ['sound', 'torn', 'damaged']
 

@@ -27,7 +27,7 @@ import { type AppliedState, appliedState } from './applied-state.ts'
 import { type Frame, frameKinds } from './state-frames.ts'
 import { noteOfRow, type Row, rowOf } from './state-rows.ts'
 
-/** How far a stored state reaches, and up to which log index its notes are without their texts. */
+/** The last log index of a stored state, and the index up to which its notes are stored without their texts. */
 export interface Reach {
   readonly index: number
   readonly snapshotIndex: number

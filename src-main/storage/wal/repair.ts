@@ -104,7 +104,7 @@ export async function repairReserve(disk: Disk): Promise<void> {
   if (!(await unlessTransient(createReserve(disk)))) await clean(disk, [`${reserveName}.tmp`])
 }
 
-/** Durably: a temporary file's name is used again, and a crash must not put the old content in the place of the new. */
+/** Removes leftover files durably: temporary names are reused, and a crash must not bring back the old content in place of the new. */
 export async function clean(disk: Disk, files: readonly string[]): Promise<void> {
   for (const file of files) await unlessBusy(removeForGood(disk, file))
 }

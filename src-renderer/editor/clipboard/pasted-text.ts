@@ -6,7 +6,10 @@ export const htmlLengthMax = 4_000_000
 const structure =
   /<(?:p|h[1-6]|a|b|strong|i|em|u|s|del|mark|sub|sup|ul|ol|li|table|tr|img|pre|code|blockquote|hr|math)[\s/>]|font-weight:\s*(?:bold|[6-9]00)|font-style:\s*italic|line-through/i
 
-/** Terminals and text editors wrap their text in HTML that says nothing. Converting it would only escape the text's own Markdown. */
+/**
+ * Terminals and text editors wrap their text in HTML without meaningful formatting. Converting it would only escape the text's own
+ * Markdown.
+ */
 export function isWorthConverting(html: string): boolean {
   if (html.length > htmlLengthMax || !structure.test(html)) return false
   const cells = html.match(/<t[dh][\s>]/gi)?.length ?? 0
@@ -95,7 +98,7 @@ export function addressIn(text: string): string | null {
 
 const opensBlock = /^(?:#{1,6} |[-*+] |\d+[.)] |> |\| |```|---|\$\$)/
 
-/** Markdown with the line breaks that part its blocks from the text around it, and with the marks of the quote that it goes into. */
+/** Adds the line breaks that separate pasted Markdown from the surrounding text, and the marks of the quote that it is pasted into. */
 export function fitted(markdown: string, around: Around): string {
   const quote = /^(?: {0,3}> ?)*/.exec(around.before)?.[0] ?? ''
   const isBlank = (line: string) => !/[^\s>]/.test(line)

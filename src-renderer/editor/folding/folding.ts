@@ -1,4 +1,4 @@
-/** Folding of headings and lists. One arrow follows the pointer, so that the text's lines carry nothing for it. */
+/** Folding of headings and lists. A single fold arrow follows the pointer, so that the lines need no decorations for it. */
 
 import { codeFolding, syntaxTree } from '@codemirror/language'
 import type { Extension } from '@codemirror/state'

@@ -1,4 +1,4 @@
-/** A small toolbar that appears over a selection once it has come to rest. */
+/** A small toolbar that appears over a selection once it has stopped changing. */
 
 import { type EditorView, ViewPlugin, type ViewUpdate } from '@codemirror/view'
 import { flushSync } from 'react-dom'

@@ -161,7 +161,7 @@ function isMeant({ label, also = '' }: Entry, typed: string): boolean {
   return typed.split(' ').every((part) => words.some((word) => word.startsWith(part)))
 }
 
-/** Fewer letters behind a slash are often a unit or a word, as in `40 /h` and `yes /no`. */
+/** Shorter text after a slash is often a unit or a word rather than a command, as in `40 /h` and `yes /no`. */
 export const clearLengthMin = 3
 
 /** Whether Enter may take the first entry. `before` is the line's text in front of the slash, without its marks. */

@@ -10,7 +10,7 @@ export function isIconSize(width: number, height: number): boolean {
   return width > 0 && width <= iconSizeMax && height <= iconSizeMax
 }
 
-/** Whether RGBA pixels are a dark drawing on a transparent ground. */
+/** Whether RGBA pixels are a dark drawing on a transparent background. */
 export function isDarkInk(pixels: ArrayLike<number>): boolean {
   let cover = 0
   let light = 0

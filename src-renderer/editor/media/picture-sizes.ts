@@ -1,4 +1,4 @@
-/** Natural sizes of pictures. One whose size is known has its room before it loads, so the text does not jump. */
+/** Natural sizes of pictures. Space is reserved for a picture of known size before it loads, so the text does not jump. */
 
 export interface Size {
   readonly width: number

@@ -1,6 +1,6 @@
 /**
- * Draws what replaces or adds lines. CodeMirror takes such decorations only from the state, and for the whole note, so after an edit
- * only the top-level blocks that it can have changed are drawn again.
+ * Builds the block decorations, which replace or add lines. CodeMirror takes such decorations only from the state, and for the whole
+ * note, so after an edit only the top-level blocks that it can have changed are drawn again.
  */
 import { syntaxTree } from '@codemirror/language'
 import { type EditorState, type Range, StateField, type Transaction } from '@codemirror/state'

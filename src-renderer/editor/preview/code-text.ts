@@ -1,4 +1,7 @@
-/** The text of a block of code. The tree leaves in what CommonMark takes off a fence's lines, and cuts tabs whole. */
+/**
+ * The text of a code block. The syntax tree keeps the indentation that CommonMark strips from a fence's lines, and never splits a
+ * tab.
+ */
 import type { SyntaxNode } from '@lezer/common'
 import type { Read } from '../../../src-shared/markdown/span.ts'
 

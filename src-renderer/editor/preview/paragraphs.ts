@@ -10,7 +10,7 @@ export const paragraphs: Construct = {
   },
 }
 
-/** The panel of properties has its own folder. This is how they look where it shows the source. */
+/** Styles front matter where its source is shown. The properties panel is in `editor/properties`. */
 export const frontMatter: Construct = {
   nodes: ['FrontMatter'],
   inline: ({ from, to }, draw) => draw.lines(from, to, 'md-line-front'),

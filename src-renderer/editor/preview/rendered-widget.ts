@@ -4,7 +4,7 @@ import type { BlockDraw } from './construct.ts'
 import { fillInTime } from './deferred-fill.ts'
 import { element, enterOnClick, PropsWidget } from './widgets.ts'
 
-/** How one kind of source becomes a picture of itself. */
+/** Renders one kind of source, such as a formula or a diagram. */
 export interface Renderer {
   readonly className: string
   /** In CSS pixels, for one that was never measured; -1 for one within a line. */

@@ -4,7 +4,7 @@ import { element } from '../../markdown/element.ts'
 import { childrenOf, sourceOf } from '../../markdown/rendering.ts'
 import { alignmentOf } from '../tables/table-model.ts'
 import type { Construct } from './construct.ts'
-/** The grid in which a table is edited has its own folder. */
+/** Tables in the preview. The editable grid is in `editor/tables`. */
 export const tables: Construct = {
   nodes: ['Table'],
   inline: ({ from, to }, draw) => {

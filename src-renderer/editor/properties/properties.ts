@@ -1,4 +1,4 @@
-/** Front matter as a panel of properties, and what keeps the text's cursor and keys out of the YAML behind it. */
+/** Shows front matter as a properties panel, and keeps the editor's cursor and keys out of the hidden YAML. */
 import {
   type EditorSelection,
   EditorState,

@@ -155,7 +155,7 @@ interface NameFieldProps {
   readonly onDone: (name: string) => EditError
 }
 
-/** A name is written when it is finished: half of one may be the name of another property. */
+/** A property's name is written only when editing ends, because a half-typed name may be that of another property. */
 export function NameField({ view, name, isReadOnly, onDone }: NameFieldProps) {
   const finish = (field: HTMLInputElement): EditError => {
     const typed = field.value.trim()

@@ -147,7 +147,7 @@ function drawRow(table: Table, row: Row, cursor: number, { cells, lines }: Drawi
   for (let count = 0; count < missing; count++) cells.push(missingCell.range(lineEnd))
 }
 
-/** The content, with the spaces between it and the cursor. */
+/** The range of a cell's content, extended to the cursor if that is in the cell's padding. */
 export function visiblePart(cell: Cell, cursor: number): { start: number; end: number } {
   if (cursor < cell.from || cursor > cell.to) return cell
   return { start: Math.min(cell.start, cursor), end: Math.max(cell.end, cursor) }

@@ -1,4 +1,4 @@
-/** The last check on the user's edits: one that would cut a grid in two, or turn it into text, is not made. */
+/** The last filter on the user's edits: it rejects one that would split a grid, or turn it into plain text. */
 import { EditorState, type Extension, Prec, type Transaction } from '@codemirror/state'
 import type { Edit } from '../../../src-shared/markdown/edits.ts'
 import { editsOf } from '../changes.ts'

@@ -1,4 +1,4 @@
-/** The room above the text for the note's details and title field, which scrolls with it, and the keys that lead there. */
+/** The scrolling header above the text, with the note's details and title field, and the keys that move the focus there. */
 import { type Extension, Prec } from '@codemirror/state'
 import { type Command, EditorView, keymap, ViewPlugin } from '@codemirror/view'
 import { createStore, type Store } from '../../ui/store.ts'
@@ -62,7 +62,10 @@ export function headOf(view: EditorView): NoteHead | null {
   return view.plugin(plugin)
 }
 
-/** A note opens with its cursor at the very start. That must not bring out a line that the field stands in for, or stand before a line's marks. */
+/**
+ * Sets the note's own title. A note opens with its cursor at offset 0, so the cursor is moved if it would reveal a hidden title line
+ * or stand before a line's marks.
+ */
 export function showOwnTitle(view: EditorView, title: string | null): void {
   const { state } = view
   const known = ownTitleOf(state)

@@ -1,6 +1,6 @@
 /**
  * Decides where a note's one title is drawn: in the title field, or by the first line of the text. It never changes the text, and
- * hides only a line that has nothing but the words which the field shows.
+ * hides a line only if the field shows all of its words.
  */
 import { foldedRanges } from '@codemirror/language'
 import { type EditorState, type Line, StateEffect, StateField } from '@codemirror/state'

@@ -5,7 +5,7 @@ import { scopedPlugin } from '../scoped-plugin.ts'
 
 const loading = new WeakSet<EditorView>()
 
-/** Until then a key that is meant as a command would be typed. */
+/** Whether Vim's code is still loading. Until it has loaded, a key that is meant as a command would be typed as text. */
 export function isVimLoading(view: EditorView): boolean {
   return loading.has(view)
 }

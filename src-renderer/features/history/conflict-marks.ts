@@ -25,7 +25,7 @@ interface Marked {
   readonly open: (place: MarkedConflict) => void
 }
 
-/** Stands for the review that a conflict among carried edits does not have yet. */
+/** A placeholder review id for conflicts among carried edits, which have no review yet. */
 export const carriedReview = 'carried'
 
 /** Further conflicts are only in the review. */

@@ -1,4 +1,4 @@
-/** An edit carries the time at which it was written. When it was merged is not recorded, only what came before it. */
+/** Formats the times of edits and merges. An edit records when it was written; of its merge, only the preceding versions are known. */
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { calendarDate, clockTime, sameDay } from '../../ui/time.ts'
 import type { VersionGroup } from './version-groups.ts'
@@ -8,7 +8,10 @@ export function isEarlier(one: string, other: string): boolean {
   return Math.floor(Date.parse(one) / 60_000) < Math.floor(Date.parse(other) / 60_000)
 }
 
-/** For each version group, newest first: the latest time below it in the list, if it was begun before that time. Otherwise null. */
+/**
+ * For each version group, newest first: the latest time among the groups before it in the log, if the group began before that time.
+ * Otherwise null.
+ */
 export function mergedAfter(versionGroups: readonly VersionGroup[]): readonly (string | null)[] {
   let latest: string | null = null
   const times = versionGroups.toReversed().map(({ oldest, versions }) => {

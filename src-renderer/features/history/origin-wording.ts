@@ -1,4 +1,4 @@
-/** What the window says and quotes about the origin of a text. */
+/** Messages and quotations about the origin of a text. */
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteVersion, TextOrigin } from '../../../src-shared/ipc/history.ts'
 import { applyEdits, disjointEdits } from '../../../src-shared/markdown/edits.ts'

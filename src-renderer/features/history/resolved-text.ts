@@ -1,4 +1,4 @@
-/** What a choice in a review makes of the text. */
+/** Computes the text that results from a choice in a review. */
 import type { Text } from '@codemirror/state'
 import type { ConflictChoice, ReviewConflict } from '../../../src-shared/ipc/history.ts'
 import { textOf } from '../../session/difference.ts'

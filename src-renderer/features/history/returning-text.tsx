@@ -10,7 +10,10 @@ interface ReturningTextProps {
   readonly excerpt: string
 }
 
-/** Shows what "Put back" would insert, if that is not the excerpt. Asks only once it is in sight, as each answer walks a history. */
+/**
+ * Shows what "Put back" would insert, if that is not the excerpt. It is requested only once visible, because each request walks a
+ * history.
+ */
 export function ReturningText({ id, query, excerpt }: ReturningTextProps) {
   const container = useRef<HTMLDivElement>(null)
   const [isSeen, setSeen] = useState(false)

@@ -1,4 +1,4 @@
-/** What the review dialog calls a conflict and its sides. */
+/** The labels of a conflict and its sides in the review dialog. */
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Review } from '../../../src-shared/ipc/history.ts'
 import type { NameOf } from '../../bridge/status.ts'

@@ -20,7 +20,7 @@ export function useReviews(
 
 const none: readonly ConflictExcerpt[] = []
 
-/** The places of the conflicts among carried edits, fetched again whenever such edits come or go. */
+/** The positions of the conflicts among carried edits, fetched again whenever such edits come or go. */
 export function useCarriedConflicts(note: NoteSummary): readonly ConflictExcerpt[] {
   const { id, rev, index, pending, hasCarriedConflicts } = note
   const options = { version: [rev, index, pending], enabled: hasCarriedConflicts === true }
@@ -40,7 +40,7 @@ export function carriedSentence(count: number, isBesideOthers = false): string {
       )
 }
 
-/** The side whose version is all that the note has at a conflict, as with a property. Null: the note has something else. */
+/** The side whose version equals the current text of a conflict, as happens with a property. Null if neither does. */
 export function sideInUse(conflict: ReviewConflict): 'mine' | 'theirs' | null {
   const sides = ['mine', 'theirs'] as const
   return sides.find((side) => chosenText(conflict, side) === conflict.now) ?? null

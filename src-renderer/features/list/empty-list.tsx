@@ -1,4 +1,4 @@
-/** What the list says when it has no rows. */
+/** The empty states of the list. */
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { SearchResult } from '../../../src-shared/ipc/contract.ts'
 import { hasQuery, unknownOperator } from '../../../src-shared/notes/query.ts'

@@ -1,4 +1,4 @@
-/** Where a search found its words in PDFs. */
+/** Shows search hits in PDFs. */
 import { FileText } from 'lucide-react'
 import { type KeyboardEvent, type MouseEvent, useMemo } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
@@ -17,7 +17,7 @@ import { useRouter } from '../../workspace/router.ts'
 import { highlighted } from './highlighted.tsx'
 import './file-hits.css'
 
-/** The page that a row opens in place of its note, which lacks the words. */
+/** The PDF page that a row opens instead of its note, when only the PDF matches. */
 export function pageInstead(hit: SearchHit | null | undefined): FileHit | undefined {
   return hit?.isOnlyInFiles ? hit.files?.[0] : undefined
 }

@@ -1,7 +1,7 @@
 import { useCommands } from '../../commands/commands.ts'
 import { Button } from '../../ui/button.tsx'
 
-/** Offers to go on with a search that found nothing in the text that was deleted. */
+/** After a search without results, offers to search the deleted text. */
 export function FindDeletedButton() {
   const { run, labelOf } = useCommands()
   return (

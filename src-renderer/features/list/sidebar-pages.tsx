@@ -39,7 +39,7 @@ export function SidebarPages({ current }: { readonly current: PageRow | undefine
   )
 }
 
-/** The row of the open page. There is none while a list that the user chose afterwards is the one to highlight. */
+/** The sidebar row of the open page. None if the user has chosen a list since, because that list's row is highlighted instead. */
 export function useCurrentPageRow(): PageRow | undefined {
   const workspace = useWorkspace()
   const browse = useBrowse()

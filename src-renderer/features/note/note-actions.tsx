@@ -45,7 +45,7 @@ const ofTrashed: Groups = [
 /** A click must not take the focus from the text. */
 const leaveFocus = (event: MouseEvent): void => event.preventDefault()
 
-/** The toolbar of a note. In a narrow pane the buttons with `is-spare` leave their job to the menu. */
+/** The toolbar of a note. In a narrow pane the buttons with `is-spare` are hidden, and the menu offers their actions. */
 export function NoteActions({ note }: { readonly note: NoteSummary }) {
   const { button, keysOf, menuItem } = useCommands()
   const blocked = useReadOnlyReason()

@@ -1,8 +1,8 @@
-/** How much of the group's status the sidebar shows without being asked, and how much room it keeps for it. */
+/** Decides how much of the group's status the sidebar shows by default, and how much height it reserves for it. */
 import { fieldText, translateText } from '../../../src-shared/i18n/fields.ts'
 import type { MemberStatus, Status } from '../../../src-shared/ipc/status.ts'
 
-/** `syncing` passes by itself and comes with ordinary typing; `trouble` is worth the user's attention. */
+/** `syncing` is transient and comes with ordinary typing; `trouble` needs the user's attention. */
 export type GroupState = 'well' | 'syncing' | 'trouble'
 
 export interface Summary {
@@ -35,8 +35,8 @@ export function isAway({ isSelf, online, isApart, isJoining }: MemberStatus): bo
 }
 
 /**
- * The summary whose room is kept, so that the rows below stay in place while the user types: syncing borrows the room of the last
- * good state, and the room for trouble only grows until the trouble is over.
+ * The summary whose height is reserved, so that the rows below do not move while the user types. Syncing reuses the height of the
+ * last good state, and during trouble the height only grows.
  */
 export function roomFor(next: Summary, kept: Summary): Summary {
   if (next.state === 'syncing') return kept.state === 'trouble' ? noRoom : kept
@@ -50,7 +50,7 @@ export function roomFor(next: Summary, kept: Summary): Summary {
 
 export const noRoom: Summary = { state: 'well', sentence: '' }
 
-/** What the sentence says of who is there. */
+/** The facts behind the status sentence: whether there is a leader, and which devices are offline or joining. */
 export interface Presence {
   readonly hasLeader: boolean
   readonly offline: readonly string[]
@@ -66,7 +66,10 @@ export function presenceOf({ members, cluster }: Status): Presence {
   }
 }
 
-/** A device has begun or finished joining, or is back. Without a leader, the sentence waits for the election that follows. */
+/**
+ * Whether the shown sentence is outdated: a device has begun or finished joining, or is back online. Without a leader, a returning
+ * device counts only after the election.
+ */
 export function isContradicted(shown: Presence | null, now: Presence | null): boolean {
   if (shown === null || now === null) return false
   if (shown.joining.join() !== now.joining.join()) return true

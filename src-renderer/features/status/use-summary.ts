@@ -12,8 +12,9 @@ import {
 } from './group-state.ts'
 
 /**
- * The device's status sentence and its state; null until known. It follows the badge's rule, so that the two agree: less safety is shown
- * at once, anything else after it has settled. Nor does it wait when the devices' lines below it would contradict it.
+ * The device's status sentence and its state; null until known. It follows the badge's rule, so that the two agree: a drop in safety
+ * is shown at once, and other changes are debounced. A change is also shown at once if the devices' lines below it would contradict
+ * the old sentence.
  */
 export function useSummary(status: Status | null, isLost: boolean): Summary | null {
   const sentence = isLost

@@ -13,7 +13,7 @@ export function taskId({ noteId, key }: ListedTask): string {
   return `${noteId} ${key}`
 }
 
-/** `open`, plus the tasks of `before` that `stays` keeps, each behind the task that it followed. */
+/** `open`, plus the tasks of `before` for which `stays` holds, each after the task that it followed. */
 export function withKeptRows(
   open: readonly ListedTask[],
   before: readonly ListedTask[],

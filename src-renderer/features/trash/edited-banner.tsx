@@ -16,7 +16,7 @@ const titlesMax = 3
 const kept = createStoredList('quire.keptInTrash', (key) => typeof key === 'string')
 const keyOf = ({ id, updatedAt }: NoteSummary): string => `${id} ${updatedAt}`
 
-/** Tells of new words that are only in Trash, where nobody would look for them. */
+/** Warns of edits that exist only in a trashed note, where nobody would look for them. */
 export function EditedInTrashBanner() {
   const trash = useTrash()
   const blocked = useReadOnlyReason()

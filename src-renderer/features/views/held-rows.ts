@@ -1,4 +1,4 @@
-/** Where a view's rows and groups stand, for keeping them there while the user is at one. */
+/** The positions of a view's rows and groups, so that they can be kept in place while the user interacts with one. */
 
 import type { Cell, ViewResult, ViewRow } from '../../../src-shared/ipc/views.ts'
 import type { PositionOf } from '../../ui/held-entries.ts'
@@ -27,7 +27,7 @@ export function positionsIn({ groups }: Arrangement, indexOf: (key: string) => n
   }
 }
 
-/** Whether the rows of one result can be drawn in the places of the other's. */
+/** Whether two results show the same view, layout and grouping, so that the rows of one can keep the positions of the other. */
 export function isSameKind(one: ViewResult, other: ViewResult): boolean {
   return (
     other.failure === null &&
@@ -47,7 +47,7 @@ export function heldArrangement(shown: Arrangement, latest: ViewResult): Arrange
   return { groups, total: shown.total }
 }
 
-/** A row that the device no longer has, under the columns of a later result. */
+/** Rearranges the cells of an outdated row to match the columns of a later result. */
 export function underColumns(row: ViewRow, from: ViewResult, to: ViewResult): ViewRow {
   if (from.columns === to.columns) return row
   const cellIn = (id: string) => row.cells[from.columns.findIndex((each) => each.id === id)] ?? null

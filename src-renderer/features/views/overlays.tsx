@@ -1,4 +1,6 @@
-/** What holds typed text is drawn by the window, so that it stays when its view is drawn anew or goes. */
+/**
+ * Editors and dialogs that hold typed text are rendered at window level, so that they survive when their view is redrawn or removed.
+ */
 import type { ReactNode } from 'react'
 import { createStore, useStore } from '../../ui/store.ts'
 

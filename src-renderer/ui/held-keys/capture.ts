@@ -1,4 +1,4 @@
-/** Takes the user's input away from the page while keys wait. */
+/** Intercepts the user's input while keys are being held back. */
 import { matches } from '../keys.ts'
 import { fromKey, fromPaste, fromText, isPasteKey, type Press } from './held-input.ts'
 import { advance, canMoveOn, giveUp, hold, isHolding, isOverdue, keysWaitFor } from './held-keys.ts'
@@ -23,7 +23,10 @@ const compositionStartMs = 50
 
 let leadsElsewhere: (event: KeyboardEvent) => boolean = () => false
 
-/** Names the shortcuts that have no use for the awaited target, such as the one for a new note. */
+/**
+ * Sets the test for shortcuts that may bypass the held keys because they do not need the awaited target, such as the one for a new
+ * note.
+ */
 export function letOvertake(isSuch: typeof leadsElsewhere): void {
   leadsElsewhere = isSuch
 }

@@ -1,4 +1,4 @@
-/** Keys, texts and pastes as data, so that they can wait. */
+/** Key presses, texts and pastes as plain data, so that they can be queued. */
 import { isApple, isTypedWithAltGr, matches } from '../keys.ts'
 
 export type Press = Pick<

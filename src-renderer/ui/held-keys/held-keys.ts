@@ -1,4 +1,4 @@
-/** Keys wait while the focus is on its way, and then arrive whole and in order. See README.md. */
+/** Queues keys while the focus is moving to a target that is not ready, and then delivers them all in order. See README.md. */
 import { createStore } from '../store.ts'
 import { type HeldInput, textOf } from './held-input.ts'
 import { hasLostFocus, isComposing, removeField, showField } from './holding-field.ts'
@@ -35,7 +35,7 @@ let waitingSince = 0
 let isDelivering = false
 let timer: ReturnType<typeof setTimeout> | undefined
 
-/** Keys wait from now until `check` says otherwise. It is called now and then often, and may move the focus. */
+/** Holds keys back until `check` ends the wait. It is called at once and then repeatedly, and may move the focus. */
 export function keysWaitUntil(check: () => WaitState, options: WaitOptions = {}): void {
   const state = isComposing() ? 'waiting' : check()
   if (state === 'over') return
@@ -79,7 +79,7 @@ export function isHolding(): boolean {
   return waits.size > 0 || held.length > 0 || isDelivering
 }
 
-/** Whether a command that leads elsewhere may run before the wait is over. */
+/** Whether a command that navigates elsewhere may run before the wait is over. */
 export function canMoveOn(): boolean {
   return held.length === 0 && !isDelivering && [...waits].every(({ yields }) => yields)
 }
@@ -89,7 +89,7 @@ export function hold(input: HeldInput | (() => void)): void {
   held.push(input)
 }
 
-/** For a command that comes without a key event, from the native menu. */
+/** Runs a command from the native menu, which has no key event, in order with the held keys. */
 export function inTurn(action: () => void, mayOvertake: boolean): void {
   if (!isHolding() || (mayOvertake && canMoveOn())) action()
   else hold(action)

@@ -1,5 +1,5 @@
-/** The held keys are offered instead when no key has come and no wait has ended for this long. */
+/** After this long without a key or a finished wait, the held text is offered to the user instead of being delivered. */
 export const waitMsMax = 15_000
 
-/** In a wait that has lasted this long, Escape gives up. Earlier it is a key like any other. */
+/** Once a wait has lasted this long, Escape cancels it. Before that, Escape is held like any other key. */
 export const overdueMs = 3_000

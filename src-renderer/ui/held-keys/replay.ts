@@ -1,4 +1,4 @@
-/** Gives a held input to the focused element. A browser does nothing for an event that a script made, so its part is done here. */
+/** Replays a held input on the focused element. Browsers perform no default action for synthetic events, so that is done here. */
 import { isApple, matches } from '../keys.ts'
 import type { HeldInput, Press } from './held-input.ts'
 
@@ -11,7 +11,7 @@ export function isReplaying(): boolean {
   return isBusy
 }
 
-/** False: it has a text, and nothing took it. */
+/** False if the input has text that no element accepted. */
 export async function replay(input: HeldInput): Promise<boolean> {
   const { press } = input
   // What the listeners leave for a microtask comes before the browser's part.

@@ -9,7 +9,10 @@ export function isTooDeep(yaml: string): boolean {
   return signs > depthMax && isNestedDeeper(yaml, depthMax + 1)
 }
 
-/** The library builds a document by recursion, which deep nesting would overflow. Its tokens come without. */
+/**
+ * Measures the nesting on the token stream, which needs no recursion. The library builds a document recursively, so deep nesting
+ * would overflow the stack.
+ */
 export function isNestedDeeper(yaml: string, levelsMax: number): boolean {
   const parser = new Parser()
   for (const lexeme of new Lexer().lex(yaml)) {

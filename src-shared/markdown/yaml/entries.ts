@@ -1,4 +1,4 @@
-/** Splits YAML at the lines that begin with a name. Whether that was right shows when the entries are read. */
+/** Splits YAML at the lines that begin with a name. The split is a guess, which is verified when the entries are read. */
 import type { Span } from '../span.ts'
 
 export interface Line {

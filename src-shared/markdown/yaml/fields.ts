@@ -21,7 +21,7 @@ export interface Fields {
 const separateParsesMax = 4
 /** UTF-16 units of invalid YAML that the library reads again in parts. Beyond it, unusual values are plain text. */
 export const reparsedLengthMax = 40_000
-/** What the shortest part counts as. */
+/** Each reparsed part counts as at least this long against that limit. */
 export const reparsedLengthMin = 128
 
 export function readFields(text: string, span: Span = { from: 0, to: text.length }): Fields {

@@ -1,4 +1,7 @@
-/** Reads the usual forms of an entry without the YAML library, which would take seconds for 10,000 notes. Null: it is another. */
+/**
+ * Reads the usual forms of an entry without the YAML library, which would take seconds for 10,000 notes. Returns null for any other
+ * form.
+ */
 import type { Entry, Line } from './entries.ts'
 import {
   type Field,

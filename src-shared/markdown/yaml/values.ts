@@ -1,4 +1,4 @@
-/** What the reader of front matter gives: YAML's values, each with the place of its source. */
+/** The result of reading front matter: YAML values, each with its source range. */
 import type { Span } from '../span.ts'
 
 interface Written extends Span {

@@ -1,6 +1,7 @@
 /**
- * Lists what stands twice without a conflict. Mostly it is a segment that one side moved and reworded: it looks deleted there and
- * new elsewhere, so the other side's edit of it stays too. The texts do not say whether the two are one, so both stay in place.
+ * Reports duplicated text that has no conflict yet. Usually it is a segment that one side moved and reworded: it looks deleted in
+ * one place and new in another, so the other side's edit of it is kept too. The texts do not show whether the two are the same
+ * segment, so both stay.
  */
 import { countsOf, pushTo } from '../../base/collections.ts'
 import type { Span } from '../../markdown/span.ts'
@@ -14,7 +15,7 @@ import { mapThree, type Three } from '../three.ts'
 /** Fewer doubled letters than this are chance, unless they are a third of their segment. */
 const doubledLettersMin = 4
 
-/** So many doubled words are looked into, the longest first. One conflict accounts for all words of its segment. */
+/** Limit on the duplicated words that are examined, the longest first. One conflict covers all words of its segment. */
 export const doubledWordsMax = 100
 
 interface Line extends Span {

@@ -24,7 +24,10 @@ function linesOf({ text, fenced }: Outline): readonly Line[] {
   })
 }
 
-/** Lines that the sides have only on the other side of a fence. A line may follow its neighbours, which a side fenced or unfenced. */
+/**
+ * Finds lines that the merge put inside a fence although the sides have them only outside, or the reverse. A line may follow
+ * neighbors that a side fenced or unfenced.
+ */
 export function linesAcrossFences(merged: Outline, versions: Three<Outline>): readonly Span[] {
   if ([merged, ...versions].every(({ fenced }) => fenced.length === 0)) return []
   const keyOf = (text: string, isFenced: boolean) => `${isFenced} ${text}`

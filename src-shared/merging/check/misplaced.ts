@@ -1,4 +1,7 @@
-/** Checks cells against their columns, and items against their parents. A value that the merge made of two edits is not judged. */
+/**
+ * Finds table cells in the wrong column, and list items under the wrong parent. A value that the merge combined from two edits is
+ * not checked.
+ */
 import type { Span } from '../../markdown/span.ts'
 import type { Outline, Structure } from '../outline.ts'
 import { counterpartsOf } from '../structures/counterparts.ts'

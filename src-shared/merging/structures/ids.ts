@@ -1,4 +1,7 @@
-/** Ids of the parts of a table or list. A part of the base has its position there; a new part has a name, which both sides may give. */
+/**
+ * Ids of the parts of a table or list. A part of the base is identified by its position there, and a new part by a name, which can
+ * be the same on both sides.
+ */
 import type { Three } from '../three.ts'
 import { movedIn } from './order.ts'
 import type { Pairs } from './pairing.ts'

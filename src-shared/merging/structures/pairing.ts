@@ -1,4 +1,7 @@
-/** Finds which rows, columns or items of a side are those of the base. Their texts repeat, so there may be several readings. */
+/**
+ * Matches the rows, columns or items of a side to those of the base. Their texts may repeat, so there can be several interpretations
+ * ("readings").
+ */
 import { countsOf } from '../../base/collections.ts'
 import { isCorrection } from '../correspondence.ts'
 import { cellsMax } from '../matching.ts'
@@ -105,7 +108,7 @@ export function bestFirst(olds: readonly number[], news: readonly number[], scor
     .map(({ old, now }) => [old, now])
 }
 
-/** One way to understand what a side did. */
+/** One interpretation of what a side did. */
 export interface Reading {
   /** About the number of operations that it takes. */
   readonly cost: number

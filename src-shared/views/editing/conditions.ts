@@ -1,4 +1,7 @@
-/** A filter's expression as a row of property, operator and value, and back. What no row can express is never read as one. */
+/**
+ * A filter's expression as a row of property, operator and value, and back. An expression that no row can express exactly is never
+ * converted.
+ */
 import type { ValueType } from '../../ipc/views.ts'
 
 /** In a pattern `$` is the property and `#` the value. Of two that match, the first is taken. */

@@ -1,4 +1,4 @@
-/** A base's `filters` as the filter panel holds them: with rows that are not complete yet, and what is untouched as it was written. */
+/** A base's `filters` as the filter panel holds them: incomplete rows are allowed, and untouched rows keep their original form. */
 import { type Condition, readCondition, writeCondition } from './conditions.ts'
 import { inlineText, isFields, itemsIn, keysOf } from './yaml-data.ts'
 

@@ -6,7 +6,7 @@ import { storeFailureMessage } from '../../../core/cluster/failure.ts'
 import { digestHex } from '../../../logic/replicated/digest.ts'
 import type { StatusParts } from './status-parts.ts'
 
-/** The first facts needed for troubleshooting. */
+/** Storage diagnostics for troubleshooting: the log, the snapshot and the note files. */
 export function diagnosticsOf(member: StatusParts): Diagnostics {
   const { machine, comparison, proposer, files } = member
   const { index } = machine

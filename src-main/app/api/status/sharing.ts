@@ -1,4 +1,4 @@
-/** What the status says of edits that pass directly between devices. */
+/** The part of the status about edits that devices exchange directly, without a leader. */
 import type { DeviceId } from '../../../../src-shared/base/ids.ts'
 import { majority } from '../../../core/cluster/status-sentence.ts'
 import { carriedCount, takesParcels } from '../../../core/notes/carrying/carrier-rules.ts'
@@ -16,7 +16,7 @@ export function sharingIds({ self, selfId, roster }: StatusParts): readonly Devi
   return partners.length === 0 ? [] : [selfId, ...partners.map(({ id }) => id)]
 }
 
-/** How many of the pending edits another member holds too. */
+/** The number of pending edits that another member also holds. */
 export function carriedOf({
   machine,
   proposer,

@@ -43,7 +43,7 @@ export interface StatusInput {
   isUnreachable(id: DeviceId): boolean
 }
 
-/** What a membership tells about itself. */
+/** A membership's status reports. */
 export interface Reports {
   status(device: Omit<StatusInput, 'member'>): Status
   groupView(isUnreachable: StatusInput['isUnreachable']): GroupView

@@ -1,4 +1,4 @@
-/** Why a configuration was left as it was. */
+/** Why a configuration change was rejected. */
 export type ConfChangeError =
   | { readonly kind: 'already-joint' }
   | { readonly kind: 'nothing-to-leave' }

@@ -1,4 +1,4 @@
-/** Longer than most files here, because all its methods share the same few log indexes. */
+/** The raft log. Its methods are in one file because they all share the same few log indexes. */
 import { assert } from '../../../../src-shared/base/assert.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import type { Entry, Snapshot } from '../entry.ts'

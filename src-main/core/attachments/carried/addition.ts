@@ -1,4 +1,4 @@
-/** A pending addition that several devices hold, and what is left to do for it. Every holder reads that from the file table alone. */
+/** A pending file addition that several devices hold. Each of them decides from the file table alone whether it must still be proposed. */
 import type { DeviceId } from '../../../../src-shared/base/ids.ts'
 import { marked, numbered, portableFileName } from '../../../../src-shared/files/choosing.ts'
 import type { FileTable } from '../../../../src-shared/files/file.ts'
@@ -24,7 +24,7 @@ export function idOf({ client, at, file }: Omit<Addition, 'base'>): string {
   return `${client} ${at} ${file.hash} ${fileKey(file)}`
 }
 
-/** For one state of the table, returns the name under which an addition must be proposed, or null if it is over. */
+/** For one state of the table, returns the name under which an addition must be proposed, or null if it needs no proposal any more. */
 export function proposedNamesIn(table: FileTable): (addition: Addition) => NamedFile | null {
   let byHash: Map<string, FileRecord[]> | undefined
   return (addition) => {
@@ -47,7 +47,7 @@ export function proposedNamesIn(table: FileTable): (addition: Addition) => Named
   }
 }
 
-/** The name for a file whose own is taken. It has part of the hash, so that it takes no other file's name in turn. */
+/** The fallback name for a file whose name is taken. It includes part of the hash, so that it cannot collide in turn. */
 export function secondName(file: NamedFile, isTaken: (key: string) => boolean): NamedFile {
   const at = file.path.lastIndexOf('/') + 1
   const name = file.path.slice(at)

@@ -33,7 +33,7 @@ interface Held {
 
 /**
  * The pending additions that several devices hold: this device's own once it has shared them, and those of others. Each is stored
- * durably, and proposed until the file table shows that it is over [P6].
+ * durably, and proposed until the file table shows that it is settled [P6].
  */
 export class CarriedNames {
   readonly #ports: NamingPorts

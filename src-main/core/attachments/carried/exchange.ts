@@ -53,7 +53,7 @@ interface Peer {
   wasAway: boolean
 }
 
-/** A device that is cut off from its group offers the additions that it holds to every peer. Any device takes them. */
+/** A device that is cut off from its group offers the additions that it holds to every peer. Any device accepts them. */
 export class Exchange {
   readonly #ports: ExchangePorts
   readonly #files: Files

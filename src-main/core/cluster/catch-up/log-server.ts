@@ -43,7 +43,7 @@ interface Upload {
   stopClock(): void
 }
 
-/** Gives applied entries, or the snapshot that has replaced them, to members that have no leader to get them from. */
+/** Serves applied entries, or the snapshot that has replaced them, to members that have no leader. */
 export class LogServer {
   readonly #ports: LogServerPorts
   readonly #uploads = new Map<DeviceId, Upload>()

@@ -13,7 +13,7 @@ export interface UnreachedMembersPorts {
   changed(): void
 }
 
-/** Tracks members that are awake but unreachable, because of a firewall or a network with client isolation. */
+/** Tracks members that discovery finds but that cannot be connected to, because of a firewall or a network with client isolation. */
 export class UnreachedMembers {
   readonly #ports: UnreachedMembersPorts
   readonly #since = new Map<DeviceId, number>()

@@ -24,7 +24,7 @@ export interface ConfirmedMemoryPorts {
   lastSeen(id: DeviceId): string | null
 }
 
-/** Carries what the members have confirmed, and when they were last seen, from one run to the next [E4]. */
+/** Restores and saves what the members have confirmed, and when they were last seen, across restarts [E4]. */
 export class ConfirmedMemory {
   readonly #ports: ConfirmedMemoryPorts
   readonly #stored: Readonly<Record<DeviceId, Confirmed>>

@@ -1,4 +1,4 @@
-/** Reads dates as people and programs write them. */
+/** Parses dates in the formats that people and programs write. */
 
 export type ReadDate =
   /** ISO 8601 UTC. */

@@ -1,4 +1,4 @@
-/** What becomes of a note's notebook when its file has moved. */
+/** Decides a note's notebook after its file has moved. */
 import { formerNamesIn, namesOf, remembering } from '../../../../src-shared/links/note-names.ts'
 import { validateNotebook } from '../../../../src-shared/notes/fields.ts'
 import { notebookOfPath, splitNoteEnding } from '../../../../src-shared/notes/file-names.ts'

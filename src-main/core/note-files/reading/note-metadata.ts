@@ -57,7 +57,7 @@ export type Converted = Omit<ImportedNote, 'path' | 'text'> & {
   readonly warnings: readonly Reason[]
 }
 
-/** What a Markdown file says about itself. */
+/** The metadata that is found in a Markdown file. */
 export function metadataIn({ text, path }: Pick<ImportedNote, 'path' | 'text'>): Converted {
   const metadata = frontMatterMetadataOf(text)
   // Other devices derive the title from plain YAML themselves.

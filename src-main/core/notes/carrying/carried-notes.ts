@@ -30,7 +30,7 @@ import type { DocumentsPorts, OpenNotes } from '../documents/open-notes.ts'
 import { appliedIndexOf, fromShipment, type Shipment } from './parcel-codec.ts'
 import { interruptsLine, isTyping } from './typing.ts'
 
-/** What a device says of a note that it holds parcels of. */
+/** A device's announcement of the parcels that it holds for one note. */
 export interface Offer {
   readonly id: NoteId
   readonly index: number

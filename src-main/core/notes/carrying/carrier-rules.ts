@@ -7,8 +7,8 @@ import { unsealedOf } from '../../../logic/edits/queue.ts'
 export const carrierWaitMs = 1_000
 
 /**
- * Holders take turns by id. Two that propose at once are safe, but fill the log with repeats and tear each other's long commands,
- * which share one series per author.
+ * How long this device waits before it proposes parcels. Carriers take turns by id. Two that propose at once are safe, but fill the
+ * log with duplicates and interrupt each other's long commands, which share one series per author.
  */
 export function waitOf(selfId: DeviceId, online: readonly DeviceId[], carried: Carried): number {
   const holds = (id: DeviceId) =>

@@ -53,7 +53,7 @@ export function appliedIndexOf(note: Parameters<typeof touchedAt>[0] | null): nu
   return note === null ? 0 : touchedAt(note)
 }
 
-/** The receiver must hold every parcel before the last wanted one that it does not want [G5]. */
+/** Encodes the wanted parcels for a peer. The peer must already hold every earlier parcel that it did not ask for [G5]. */
 export function toShipment(
   { noteId: id, note, pending }: Document,
   carried: Carried,

@@ -10,9 +10,9 @@ import type { OpenNote } from '../documents/open-note.ts'
 import type { CarriedNotes } from './carried-notes.ts'
 import { appliedIndexOf, toShipment } from './parcel-codec.ts'
 
-/** Names parcels; the answer says which of them the peer wants. */
+/** Request that lists parcels; the response says which of them the peer wants. */
 export const offerRequest = 'parcels/offer'
-/** Brings them, in parts; the answer to the last one says which notes' parcels are durable. */
+/** Request that transfers parcels, in parts. The response to the last part says which notes' parcels are durable. */
 export const putRequest = 'parcels/put'
 
 /** One offer names at most this many parcels, and stops at about this much of their text, in UTF-16 units. */
@@ -20,7 +20,7 @@ export const offerKeysMax = 1_000
 const offerLengthMax = 1024 * 1024
 /** Fits a frame, also if every unit must be escaped. */
 export const partLengthMax = 128 * 1024
-/** One parcel may bring a whole note as its base, and another as its change. */
+/** A parcel may contain one whole note as its base, and another as its change. */
 export const shipmentsLengthMax = 4 * mergedBodyBytesMax
 const requestTimeoutMs = 20_000
 /** The pause after a round in which the peer did not take everything. */

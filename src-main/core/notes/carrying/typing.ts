@@ -1,4 +1,4 @@
-/** Edits that arrive wait for the user's typing. A merge by words would tear a half-typed sentence, and misplace the cursor. */
+/** Defers incoming edits while the user types. A merge by words would split a half-typed sentence, and misplace the cursor. */
 
 import { type Changes, lengthAfter } from '../../../../src-shared/notes/replicated/splice.ts'
 import type { Document } from '../../../logic/edits/document.ts'

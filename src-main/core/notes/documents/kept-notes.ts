@@ -9,7 +9,7 @@ export const keptNotesMax = 200
 
 const schema = z.object({ id: z.string(), title: z.string(), trashed: z.boolean() })
 
-/** Notes that this device wanted to delete permanently, and that stayed. Listed, across restarts, until the user dismisses them. */
+/** Notes whose permanent deletion by this device did not take effect. They are listed, across restarts, until the user dismisses them. */
 export class KeptNotes {
   readonly #stored: StoredList<KeptNote>
   readonly #changed: () => void

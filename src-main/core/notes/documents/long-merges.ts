@@ -25,7 +25,10 @@ export function longMerges(offload: Offload): LongMerges {
   }
 }
 
-/** A thread's copy of a document, with the state's text and the parcels of `before`. The outbox knows parcels by identity. */
+/**
+ * Makes a document that came back from a thread share the note's text and the parcels of `before`. The outbox compares parcels by
+ * identity.
+ */
 export function sharing(copy: Document, before: Document, note: Note | null): Document {
   const baseText = note?.body ?? ''
   const text = copy.text === baseText ? baseText : copy.text

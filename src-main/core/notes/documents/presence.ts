@@ -28,7 +28,7 @@ import { Coalesced } from '../../../logic/scheduling/coalesce.ts'
 import type { PeerReply, Peers } from '../../../network/transport/peer-requests.ts'
 
 export const presenceRequest = 'presence'
-/** The same, if a note has parcels. Earlier releases answer `unknown-ask`, and get the other. */
+/** The presence request for a note that has parcels. Earlier releases answer `unknown-ask`, and get the plain request instead. */
 export const carriedPresenceRequest = 'presence/carried'
 /** Limits per message: windows, and cursors per window. */
 export const presentNotesMax = 4

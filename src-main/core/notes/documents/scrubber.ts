@@ -5,7 +5,7 @@ import type { Outbox } from '../../../storage/outbox/outbox.ts'
 /** A scrub rewrites the whole outbox, so the deletions of this time share one. */
 const scrubEveryMs = 2_000
 
-/** Takes text that was deleted for good out of the outbox [O5]. */
+/** Erases permanently deleted text from the outbox [O5]. */
 export class Scrubber {
   readonly #outbox: Outbox
   #scrubbedAt = Number.NEGATIVE_INFINITY

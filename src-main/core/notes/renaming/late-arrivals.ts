@@ -16,7 +16,7 @@ import type { StoredList } from '../stored-list.ts'
 import type { Writes } from '../writes/writes.ts'
 import type { RenameJob } from './rename-job.ts'
 
-/** How far other members have come. */
+/** The replication progress of the other members. */
 export interface MemberProgress {
   isLinked(id: DeviceId): boolean
   /** Asks a linked member for its applied index; null: no answer. */

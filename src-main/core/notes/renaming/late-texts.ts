@@ -14,8 +14,8 @@ import type { LateArrivalsPorts } from './late-arrivals.ts'
 export type LateTextsPorts = Pick<LateArrivalsPorts, 'selfId' | 'documents' | 'writes' | 'state'>
 
 /**
- * The device that renames a tag rewrites the texts that it has. This rewrites those that it could not have, when the rename is
- * applied: on the renaming device, what others committed while the rename waited; on the others, their pending edits.
+ * The device that renames a tag rewrites the texts that it has. When the rename is applied, this rewrites the texts that it could not
+ * have seen: on the renaming device, what others committed while the rename waited; on the others, their pending edits.
  */
 export class LateTexts {
   readonly #ports: LateTextsPorts

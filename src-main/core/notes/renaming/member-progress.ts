@@ -18,7 +18,7 @@ interface Ports {
   readonly replication: Pick<ReplicationStatus, 'held'>
 }
 
-/** Finds out how far the other members have come. */
+/** Queries the replication progress of the other members. */
 export function memberProgress({ network, peers, replication }: Ports): MemberProgress {
   return {
     isLinked: (id) => network.isOnline(id),

@@ -3,7 +3,7 @@ import { userError } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { notNow } from '../../requests/errors.ts'
 
-/** The most renames that wait for the group, and the most whose late arrivals are watched for. */
+/** Limit on the renames that wait for the group, and on those that are watched for late arrivals. */
 export const renameJobsMax = 64
 
 export const tooManyRenames = notNow(

@@ -19,7 +19,7 @@ export interface RenameRequestsPorts extends StoredListPorts {
 
 const schema = renameJobSchema.pick({ id: true, what: true, from: true, to: true })
 
-/** [E30] Renames that were asked for and have changed nothing yet. Planning the links of a large notebook takes seconds. */
+/** [E30] Renames that were requested but have not changed anything yet. Planning the links of a large notebook takes seconds. */
 export class RenameRequests {
   readonly #ports: RenameRequestsPorts
   readonly #stored: StoredList<RenameRequest>

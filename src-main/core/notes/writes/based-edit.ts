@@ -28,8 +28,8 @@ import { doesNotFit } from './metadata-edit.ts'
 import type { Edited, PlannedEdit } from './planned-edit.ts'
 
 /**
- * A script makes its edits against a revision, not against the screen. They are rebased over the later committed changes and the
- * pending ones, so that they merge and never overwrite.
+ * A script makes its edits against a revision, not against the displayed text. They are rebased over the later committed changes and
+ * the pending ones, so that they merge and never overwrite.
  */
 
 export const tooLarge: ApiError = userError(

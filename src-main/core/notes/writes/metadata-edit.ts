@@ -29,7 +29,7 @@ export function withMetadataEdits(
   return ok(next)
 }
 
-/** `after`, with the edit time of `before`: for changes that organize a note, and leave what it says. */
+/** `after` with the edit time of `before`, for changes that organize a note without changing its content. */
 export function keepingDate(before: Document, after: Edited, at: string): Edited {
   const updatedAt = draftOfDocument(before)?.updatedAt
   if (!after.ok || updatedAt === undefined) return after

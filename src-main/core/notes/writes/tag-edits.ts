@@ -1,4 +1,4 @@
-/** A note's own tags and its `tags` property are one set, which the device that writes keeps so. */
+/** Keeps a note's own tags and its `tags` property in sync. The device that makes an edit is responsible for that. */
 import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
 import { frontMatterOf } from '../../../../src-shared/markdown/front-matter.ts'
 import { hasName, tagUnion } from '../../../../src-shared/notes/scope.ts'

@@ -16,7 +16,7 @@ export interface Excerpt extends Span {
   readonly text: string
 }
 
-/** A disputed passage of the merged text gives way to the chosen version. */
+/** Replaces a disputed passage of the merged text by the chosen version. */
 export interface Swap {
   readonly rejected: Excerpt
   /** A string, if the merged text does not have that version. */

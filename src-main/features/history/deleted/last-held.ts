@@ -1,4 +1,4 @@
-/** Finds the newest version of a note that held words which it has no longer. */
+/** Finds the newest version of a note that contained words which were deleted since. */
 import type { Slice } from '../../../../src-shared/base/time-slices.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import {
@@ -31,7 +31,7 @@ export interface Pace {
   isCanceled(): boolean
 }
 
-/** The phrase counts first. If no version has it, all its words on one line do, unless a line has them today. */
+/** Looks for the exact phrase first. If no version has it, looks for all its words on one line, unless the current text has such a line. */
 export async function lastHeld(
   history: NoteHistory,
   document: Document | undefined,

@@ -1,4 +1,4 @@
-/** Says how a deleted passage goes back into today's text [H9]. */
+/** Computes the edit that reinserts a deleted passage into the current text [H9]. */
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { type Changes, splice } from '../../../../src-shared/notes/replicated/splice.ts'
 import { mapRange } from '../../../logic/edits/map-range.ts'
@@ -22,7 +22,7 @@ export interface Reinsertion {
 /** Of a longer line that was edited, only the sentences of the match come back. In UTF-16 units. */
 export const wholeLineLengthMax = 200
 
-/** `deletion` leads away from `old`, which has the words at `match`, and `later` from there to today's text. */
+/** `old` has the words at `match`. `deletion` applies to `old`, and `later` leads from that result to the current text. */
 export function reinsertion(
   old: string,
   match: Span,

@@ -1,4 +1,4 @@
-/** Fits deleted table rows to the columns that their table has today [H9]. */
+/** Adapts deleted table rows to the current columns of their table [H9]. */
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { isHeadOfTable, type Segment, segmentsOf } from '../../../../src-shared/merging/segments.ts'
 import { rowOf } from '../../../../src-shared/merging/structures/table-readings.ts'

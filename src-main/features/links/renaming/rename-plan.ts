@@ -68,13 +68,13 @@ export interface RenamePlan {
   readonly repairs: readonly Repair[]
 }
 
-/** Earlier repairs that bear on a new one; see `RepairContext`. */
+/** Earlier link repairs that affect a new one; see `RepairContext`. */
 export interface Precedents {
   readonly preferred?: readonly Repair[]
   readonly earlier?: readonly Repair[]
 }
 
-/** Told after each note whose text is read for the plan, and then after each that is rewritten. */
+/** Called after each note whose text is read for the plan, and then after each that is rewritten. */
 export type OnProgress = (step: 'planning' | 'rewriting', done: number, total: number) => void
 
 export interface PlanPorts {
@@ -131,7 +131,7 @@ export function filingOf(note: ReadNote | null): string {
   return JSON.stringify([note?.fields.notebook, note?.tags.toSorted()])
 }
 
-/** The repairs that take these back. */
+/** The inverse of these repairs. */
 export function undoing(repairs: readonly Repair[]): readonly Repair[] {
   return repairs.map(({ id, rewrites }) => ({ id, rewrites: inverted(rewrites) }))
 }

@@ -1,4 +1,4 @@
-/** Remembers a name that an edit takes away. */
+/** Records a note's former name when an edit changes it. */
 import { namesOf, remembering } from '../../../../src-shared/links/note-names.ts'
 import type { LinkIndex } from '../../../core/link-index/link-index.ts'
 import { readDocument } from '../../../core/link-index/note-reader.ts'

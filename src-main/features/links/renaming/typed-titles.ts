@@ -1,6 +1,6 @@
 /**
- * Notes that are named by their first line. While a window types in that line the note keeps its name, so that no half-typed
- * word takes or loses links. Leaving the line is the rename.
+ * Notes that are named by their first line. While a window types in that line the note keeps its name, so that a half-typed word
+ * neither captures nor breaks links. The rename happens when the cursor leaves the line.
  */
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { type Outcome, ok } from '../../../../src-shared/base/outcome.ts'

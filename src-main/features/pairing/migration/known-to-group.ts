@@ -11,8 +11,8 @@ import type { NewGroup } from './new-group.ts'
 const fetchingMsMax = 20_000
 
 /**
- * A device that was restored from a backup has old things that look new, and new things that look old. The histories of the
- * group's notes tell which. They are fetched from the other members where needed.
+ * Tells which local changes the group already has, from the histories of its notes, fetched from other members where needed. Times
+ * cannot tell that for a device that was restored from a backup.
  */
 export class KnownToGroup {
   readonly #member: NewGroup

@@ -58,7 +58,7 @@ export function commonVersion(
   return null
 }
 
-/** For two notes that were made apart from the same file, and so have one id. Their times differ. */
+/** For two notes that were created independently from the same file, and so have the same id. Their times differ. */
 export function commonFirstVersion(
   local: readonly LocalVersion[],
   theirs: NoteHistory,

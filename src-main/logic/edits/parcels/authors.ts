@@ -1,4 +1,4 @@
-/** Finds the device behind a client id in the log. */
+/** Maps a client id in the log, which may be an alias, to its device. */
 import type { DeviceId } from '../../../../src-shared/base/ids.ts'
 import type { MemberTable } from '../../../../src-shared/members/member.ts'
 import { keyOf, type Stamp } from './parcel.ts'

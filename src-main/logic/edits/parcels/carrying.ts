@@ -1,6 +1,6 @@
 /**
- * Documents with parcels. Their queue begins with commands that only show the parcels' effect, so whatever reads a queue needs to
- * know nothing of parcels. This device's newer commands follow, and are not sent while a parcel is left [G6].
+ * Operations on documents with parcels. Their queue begins with stand-in commands that reproduce the parcels' effect, so code that
+ * reads a queue need not know about parcels. This device's newer commands follow, and are not sent while a parcel is left [G6].
  */
 import type { DeviceId } from '../../../../src-shared/base/ids.ts'
 import { unknownAuthor } from '../../../../src-shared/ipc/steps.ts'
@@ -50,7 +50,7 @@ const noReplay: Replay = {
   isKept: false,
 }
 
-/** False while the note is older than the queue, and while a sent command that stays home holds its seq. */
+/** False while the note's revision differs from the queue's base, or while a sent command that cannot be sealed is pending. */
 export function canCarry({ note, pending }: Document): boolean {
   const sent = pending.commands.slice(0, pending.sentCount)
   return (note?.rev ?? 0) === pending.base && !sent.some(staysHome)
@@ -78,7 +78,7 @@ export function seal(document: Document): Document {
   })
 }
 
-/** `seal` for a stored queue with parcels, whose note is not at hand. The sealed commands go on showing their own effect. */
+/** `seal` for a stored queue with parcels, when its note is not available. The newly sealed commands stay as their own stand-ins. */
 export function sealedQueue(pending: PendingNote): PendingNote {
   const owner = { pending, note: null, client: (pending.commands[0] as NoteCommand).client }
   const before = stackOf(owner)
@@ -106,8 +106,8 @@ export function receive(document: Document, arriving: ParcelList): Document {
 }
 
 /**
- * Ends a kept screen, as when the leader was lost in the middle of the parcels. A device that has not seen the first of them could
- * not arrive at the same text [G11].
+ * Recomputes the displayed text from all parcels, as is needed when the leader was lost midway through committing them. Otherwise a
+ * device that has not seen the first of them could not arrive at the same text [G11].
  */
 export function replayAll(document: Document): Document {
   return restacked(document, document.note, sealed(stackOf(document), document))
@@ -192,7 +192,7 @@ export function needsHistory(pending: PendingNote, note: Note, stamps: readonly 
   return pending.carried.parcels.some((each) => changesText(each) && standingOf(each) === 'assumed')
 }
 
-/** `peer` has confirmed every parcel. */
+/** Records that `peer` has confirmed every parcel. */
 export function heldBy(document: Document, peer: DeviceId): Document {
   const { pending } = document
   if (pending.carried === undefined || pending.carried.holders.includes(peer)) return document

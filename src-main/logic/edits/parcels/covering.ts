@@ -1,6 +1,6 @@
 /**
- * [G12] A purge covers the parcels that its author held. They are committed before it, and would otherwise count as changes that
- * it has not seen [A7].
+ * [G12] A purge also applies to ("covers") the parcels that its author held. They are committed before it, and would otherwise count
+ * as changes that the author had not seen [A7].
  */
 import type { DeviceId } from '../../../../src-shared/base/ids.ts'
 import type { NoteCommand, PurgeNote } from '../../../../src-shared/notes/replicated/command.ts'
@@ -21,8 +21,8 @@ export function coveringPurge(pending: PendingNote): PurgeNote | null {
 }
 
 /**
- * `after` is `before`, brought up to `note`. If only covered parcels were applied in between, its purge has seen `note`. Otherwise
- * it covers nothing from now on.
+ * `after` is `before`, updated to `note`. If only covered parcels were applied in between, its purge counts as having seen `note`.
+ * Otherwise the purge no longer covers any parcel.
  */
 export function withCoveredSeen(before: PendingNote, after: PendingNote, note: Note): PendingNote {
   const last = after.commands.at(-1)

@@ -12,8 +12,9 @@ import type { Carried } from './parcel.ts'
 import { aliasOf, slotOf } from './slots.ts'
 
 /**
- * Seals the rest under the former id: in an old copy of a data folder, it may be what that id has sealed since. `note`: as the new
- * id's group has it. If that group lacks something that the parcels need [G5], their effect becomes the new id's own edit.
+ * Seals the remaining commands under the former id, because in an old copy of a data folder they may be ones that this id has sealed
+ * since. `note`: as the new id's group has it. If that group lacks something that the parcels need [G5], their effect becomes an
+ * ordinary edit of the new id.
  */
 export function withParcelsUnder(now: DeviceId, left: PendingNote, note: Note | null): PendingNote {
   const lastSeq = note?.seqs[now]?.seq ?? 0
@@ -27,12 +28,15 @@ export function withParcelsUnder(now: DeviceId, left: PendingNote, note: Note | 
   return withCommands(queue, moved)
 }
 
-/** The commands that show the parcels become ordinary ones. Only for where no other holder can bring the parcels. */
+/** Turns the parcels' stand-in commands into ordinary ones. Use it only if no other device can deliver the parcels. */
 export function withoutParcels({ carried, ...pending }: PendingNote): PendingNote {
   return carried === undefined ? pending : { ...pending, sentCount: 0 }
 }
 
-/** What was really done, by whom: the parcels' commands, then the unsealed ones. Their text changes do not add up. */
+/**
+ * The commands as their authors made them: those of the parcels, then the unsealed ones. Their text changes cannot be applied in
+ * sequence.
+ */
 export function authoredCommands({ carried, commands }: PendingNote): readonly NoteCommand[] {
   if (carried === undefined) return commands
   return [...carried.parcels.map(({ command }) => command), ...commands.slice(carried.shownCount)]

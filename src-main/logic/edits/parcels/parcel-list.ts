@@ -1,4 +1,4 @@
-/** The texts that parcels were typed on. A list stores each as a change from the one before, so adding or removing re-encodes them. */
+/** The base texts of parcels. A list stores each as a diff from the one before, so adding or removing a parcel re-encodes them. */
 
 import { diff } from '../../../../src-shared/merging/diff.ts'
 import { type Changes, splice } from '../../../../src-shared/notes/replicated/splice.ts'
@@ -43,7 +43,7 @@ export function textAfterParcels({ start, parcels }: ParcelList, count = parcels
   return spliceAll(text, changes)
 }
 
-/** `parcel`, stored behind a list that has reached `reached`. */
+/** Encodes `parcel` for the end of a list whose last text is `reached`. `before` is the parcel's base text. */
 export function packed(parcel: Parcel, reached: string, before: string): Parcel {
   const { from, ...plain } = parcel
   if (parcel.command.kind === 'note.change' && reached !== before) {

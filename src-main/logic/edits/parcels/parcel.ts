@@ -49,7 +49,7 @@ export function byOrder(one: Parcel, other: Parcel): number {
   )
 }
 
-/** A command that may have to be withdrawn is never sealed. */
+/** Whether the command must not be sealed, because it may have to be withdrawn. */
 export function staysHome({ kind, replaces }: NoteCommand): boolean {
   return kind === 'note.purge' || kind === 'note.forget' || replaces !== undefined
 }
@@ -85,7 +85,7 @@ export interface Proposal {
   readonly run: RunMerge | null
 }
 
-/** What replaying the parcels has found, besides the text. */
+/** The results of replaying the parcels, besides the text. */
 export interface Findings {
   readonly checkpoints: readonly Checkpoint[]
   /** What the merges have listed, in the text that the committed note and the parcels give together. */
@@ -94,7 +94,7 @@ export interface Findings {
   readonly endsInMerge: boolean
 }
 
-/** What a document has worked out from its parcels. It is never stored. */
+/** The state that a document has computed from its parcels. It is never stored. */
 export interface Replay extends Findings {
   /** The screen has kept its text where a replay might give another, as while parcels are being applied. */
   readonly isKept: boolean

@@ -54,8 +54,8 @@ export function inSlot(
 }
 
 /**
- * Takes the parcel's seq and changes nothing. A text change still makes a revision: its successor may lie in a sleeping leader's
- * log, and would otherwise meet another text at its base.
+ * A no-op that consumes the parcel's seq. A text change still creates a revision: its successor may be in the log of an offline
+ * leader, and would otherwise be applied to a different base text.
  */
 export function withoutEffect(note: Note, command: NoteCommand): NoteCommand {
   if (command.kind !== 'note.change') return emptyCommand(command)

@@ -1,4 +1,4 @@
-/** Works out the text that the committed text and the parcels give together. */
+/** Computes the text that results from applying the parcels to the committed text. */
 
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { diff } from '../../../../src-shared/merging/diff.ts'
@@ -28,7 +28,10 @@ export function rewritesAmong(note: Note | null, { parcels }: ParcelList): reado
   )
 }
 
-/** The text of a note that was created twice. A template or a file gives way; any other text has no base, so both are kept. */
+/**
+ * The text of a note that was created twice. A second text that is only a template, or the same imported file, is dropped. Otherwise
+ * there is no merge base, so both are kept.
+ */
 export function createdAgain(text: string, origin: Origin | null, create: CreateNote): string {
   const hash = origin?.imported.text
   const isSameFile = hash !== undefined && create.origin !== null && hash === textHash(create.body)

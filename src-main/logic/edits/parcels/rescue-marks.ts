@@ -1,6 +1,6 @@
 /**
  * [G13] Parcels are rescued once. The new note names the last rescued parcel of each author in its field `rescued`, and so does its
- * tombstone. A holder that returns later then adds nothing, whatever has become of that note.
+ * tombstone. So a device that returns later with the same parcels adds nothing, whatever has happened to that note.
  */
 import type { NoteCommand, SetField } from '../../../../src-shared/notes/replicated/command.ts'
 import type { FieldValue } from '../../../../src-shared/notes/replicated/field-map.ts'
@@ -9,7 +9,7 @@ type Mark = Pick<NoteCommand, 'noteId' | 'client' | 'seq' | 'at'>
 
 export const rescuedField = 'rescued'
 
-/** So many fit a field. The oldest are dropped, and a late holder of their parcels rescues them again. */
+/** As many marks as fit in a field. The oldest are dropped, so a device that returns late with their parcels rescues them again. */
 export const rescueMarksMax = 40
 
 /** The field's value once `commands` are rescued too. */
@@ -25,7 +25,7 @@ export function withMarks(value: FieldValue | undefined, commands: readonly Mark
     .join(' ')
 }
 
-/** Those of `commands` that a note with this value does not hold. */
+/** Those of `commands` that this field value does not mark as rescued. */
 export function unmarked<T extends Mark>(
   commands: readonly T[],
   value: FieldValue | undefined,
@@ -51,7 +51,7 @@ export function isMarking(command: NoteCommand): command is SetField {
   return command.kind === 'note.set' && command.field === rescuedField
 }
 
-/** Whether the creation before these commands is a rescue, of parcels that a note with this value holds already. */
+/** Whether these commands mark only parcels that `value` has already, so that the creation before them repeats a rescue. */
 export function repeatsRescue(
   commands: readonly NoteCommand[],
   value: FieldValue | undefined,

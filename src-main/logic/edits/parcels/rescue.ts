@@ -27,7 +27,7 @@ export function rescueIdOf(noteId: NoteId): NoteId {
   return sha256Hex(`rescued parcels ${noteId}`).slice(0, 32)
 }
 
-/** The text edits that a note is not known to have had. */
+/** The text edits that are not known to have been applied to a note. */
 export interface Unreached {
   readonly parcels: readonly NoteCommand[]
   /** Only this device holds them. */
@@ -79,8 +79,8 @@ function reachedIn(
 }
 
 /**
- * The new note, which names the edits that it holds [G13]. A creation with the whole text does so itself, for holders that see
- * it before the next entry. The setting is for the case that another holder's creation comes first.
+ * The new note, which records the edits that it contains [G13]. A creation with the whole text includes that record, for devices that
+ * see it before the next entry. The separate field setting covers the case that another device's creation is applied first.
  */
 export function rescuedParcels(
   document: Document,
@@ -105,7 +105,7 @@ export function rescuedParcels(
   return withCommands(pending, [{ ...create, fields }, ...rest, set])
 }
 
-/** Records in a note that another holder has made that it holds these edits too. */
+/** Records, in a note that another device has created, that it contains these edits too. */
 export function withRescueMarked(
   document: Document,
   edits: readonly NoteCommand[],
@@ -117,8 +117,8 @@ export function withRescueMarked(
 }
 
 /**
- * Another holder has made the note already. Adds the lines that it lacks; the texts have no known base, so that is a conflict. The
- * note leaves the trash, because whoever moved it there had not seen them.
+ * For a rescue note that another device has created already. Adds the lines that it lacks; the texts have no known base, so that is a
+ * conflict. The note leaves the trash, because whoever moved it there had not seen them.
  */
 export function withRescued(document: Document, text: string, at: string): Document {
   const changes = union(document.text, text).fromTheirs

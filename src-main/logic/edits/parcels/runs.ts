@@ -1,15 +1,16 @@
 /**
- * A run is a series of parcels, each typed on the plain result of the one before. It is merged as one edit, because nobody chose the
- * boundaries within it.
+ * A run is a series of parcels, each typed directly on the result of the one before. It is merged as one edit, because the
+ * boundaries within it are arbitrary.
  *
- * Equal texts do not prove that. If two people add the same line and one then deletes it, the deletion fits the text of one addition,
- * and a run of the two would change nothing. So a parcel says that it was typed on a merge, and says it in its clock, which every
- * release passes on unchanged: it jumps to a multiple of `mergeClockStep`, where a parcel that goes on with a run adds one at most.
+ * Equal texts do not prove that parcels form a run. If two people add the same line and one then deletes it, the deletion fits the
+ * text of one addition, and a run of the two would change nothing. So a parcel that was typed on a merged text is marked in its
+ * clock, which every release passes on unchanged: the clock jumps to a multiple of `mergeClockStep`, whereas a parcel that continues
+ * a run adds at most one.
  */
 import type { DeviceId } from '../../../../src-shared/base/ids.ts'
 import type { Parcel } from './parcel.ts'
 
-/** What a device's screen holds, compared with the text that the last parcel leads to. */
+/** How a device's displayed text relates to the text after the last parcel. */
 export type Screen = 'last-run' | 'merge-with-equal-text' | 'merge'
 
 const mergeClockStep = 1_024

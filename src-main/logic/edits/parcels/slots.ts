@@ -27,7 +27,7 @@ export function slotOf(
   return isRemoved && seq > last ? { client: alias(client), seq: seq - last } : { client, seq }
 }
 
-/** assumed: its slot is taken, and nothing shows by which command. */
+/** Whether a parcel was applied. `assumed`: its slot is used, but it is unknown by which command. */
 export type Standing = 'waiting' | 'applied' | 'assumed' | 'displaced'
 
 /** Judges parcels by the applied note alone [G7]. `stamps`: commands that are known to have been applied to it. */

@@ -1,4 +1,4 @@
-/** Makes each side's automatic rewrites in the base and in the other side too, so that a merge sees only what people wrote. */
+/** Applies each side's automatic rewrites to the base and to the other side too, so that a merge sees only what people wrote. */
 import { countsOf } from '../../../../src-shared/base/collections.ts'
 import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
 import { propertyTagsOf } from '../../../../src-shared/notes/tags-property.ts'

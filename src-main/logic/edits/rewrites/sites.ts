@@ -1,4 +1,4 @@
-/** The places in a text that a rewrite may have changed, and which of them are the same in two versions. */
+/** Finds the links and tags in a text that a rewrite may have changed, and matches them between two versions. */
 import { linksOf } from '../../../../src-shared/markdown/links.ts'
 import { parseOnce } from '../../../../src-shared/markdown/parse.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
@@ -68,7 +68,7 @@ function occurrencesIn(text: string): Occurrence[] {
   return occurrences
 }
 
-/** For the sites of `base`, those that stand in their place in `side`, or in their line where that was moved. */
+/** Maps each site of `base` to the site at the same position in `side`, or in the same line if that line was moved. */
 export function counterparts(base: Version, side: Version): ReadonlyMap<Site, Site> {
   const pairs = new Map<Site, Site>()
   if (base.sites.length === 0 || side.sites.length === 0) return pairs

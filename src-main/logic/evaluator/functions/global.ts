@@ -1,4 +1,4 @@
-/** The functions that are called without a value before them. */
+/** The global functions, which are not called on a value. */
 
 import { unreadable, wrongType } from '../../../../src-shared/views/faults.ts'
 import { dateText, dayOf, fromEpoch, readDate, readDuration, toEpoch, totalMs } from '../dates.ts'

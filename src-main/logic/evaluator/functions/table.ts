@@ -108,7 +108,7 @@ export function functionNames(isGlobal: boolean): readonly string[] {
   return [...byName.keys()].filter((name) => overloadsOf(name, isGlobal).size > 0)
 }
 
-/** What stands in for a value whose own type lacks a function. Undefined: nothing does. */
+/** Converts a value whose type lacks a function to a type that has it. Undefined if there is none. */
 export function standIn(value: Value, overloads: Overloads, { vault }: Scope): Value | undefined {
   if (is(value, 'link') && overloads.has('file')) return vault.resolve(value)
   if (is(value, 'duration') && overloads.has('number')) return totalMs(value)

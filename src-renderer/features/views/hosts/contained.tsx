@@ -5,7 +5,7 @@ interface ContainedProps {
   readonly children: ReactNode
 }
 
-/** Keeps an error in one view from taking the window down with it. */
+/** An error boundary: an error in one view does not crash the window. */
 export class Contained extends Component<ContainedProps, { readonly hasFailed: boolean }> {
   override state = { hasFailed: false }
 

@@ -9,7 +9,7 @@ import { keysWaitUntil } from '../../../ui/held-keys/held-keys.ts'
 import { focusedElement } from '../../../ui/held-keys/holding-field.ts'
 import { fenceIdAt } from './fence-ids.ts'
 
-/** The fences whose view has yet to lead the user through its filter and columns. */
+/** Newly inserted fences, whose view has yet to guide the user through its filter and columns. */
 export const newFences = new Set<number>()
 
 type NewLayout = 'table' | 'cards' | 'board'

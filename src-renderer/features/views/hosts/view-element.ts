@@ -1,6 +1,6 @@
 /**
  * The element in which a view appears within a note. The window's React tree fills it through a portal for as long as it is in the
- * page, so whoever draws it need not say when it goes.
+ * page, so its creator need not unmount it.
  */
 import type { EditorView } from '@codemirror/view'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
@@ -46,7 +46,7 @@ export interface Mount {
   settle(): void
 }
 
-/** Those that are in the page. */
+/** The view elements that are currently in the page. */
 export const mounts = createStore<readonly Mount[]>([])
 
 const byElement = new WeakMap<Element, Mount>()

@@ -51,7 +51,7 @@ export function inOrder(lanes: readonly Lane[], kept: readonly Lane[]): readonly
   return [...first, ...rest]
 }
 
-/** What `groupOrder` must hold for the lanes to stand so: all up to the last that is `kept` or would vanish. */
+/** The `groupOrder` that gives this order of lanes: all lanes up to the last one that is `kept` or would otherwise vanish. */
 export function orderOf(lanes: readonly Lane[], kept: readonly Lane[]): readonly PropertyValue[] {
   const ids = new Set(kept.map(laneId))
   const last = lanes.findLastIndex(

@@ -52,7 +52,10 @@ export function lanesOf(
   return lanes
 }
 
-/** What puts a card into the lane of this value. A lane shows its time in the local zone, whichever one the note has. */
+/**
+ * The property change that moves a card into the lane of this value. A lane shows a time in the local zone, whichever zone the note
+ * uses.
+ */
 export function changeFor(value: Cell, written: PropertyValue): PropertyChange {
   const isLocalTime = draftOf(value, { type: 'text' })?.type === 'datetime'
   return isLocalTime
@@ -60,7 +63,7 @@ export function changeFor(value: Cell, written: PropertyValue): PropertyChange {
     : { kind: 'set', value: written }
 }
 
-/** A card that was moved, until the view's rows show it. */
+/** An optimistic move of a card, kept until the view's rows reflect it. */
 export interface Move {
   readonly row: ViewRow
   /** The key of its new lane. */

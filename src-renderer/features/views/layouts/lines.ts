@@ -70,8 +70,8 @@ interface GridSize {
 }
 
 /**
- * Where a key leads; null for other keys. A place keeps its column on a line with fewer cells, such as a group's heading, so
- * that going down a column does not leave it.
+ * The position that a key moves to; null for other keys. A position keeps its column on a line with fewer cells, such as a group's
+ * heading, so that going down a column does not leave it.
  */
 export function positionAfter(
   key: string,

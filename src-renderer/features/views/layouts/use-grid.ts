@@ -1,6 +1,6 @@
 /**
- * What the table, the cards and the list share: lines, the window on them, and a cursor. The grid itself has the focus and names
- * the cursor's cell as its active descendant, so it is one tab stop however its rows come and go.
+ * What the table, the cards and the list share: lines, the visible range of them, and a cursor. The grid itself has the focus and
+ * names the cursor's cell as its active descendant, so it is one tab stop however its rows come and go.
  */
 
 import {
