@@ -1,4 +1,4 @@
-/** Whatever reads notes sees carried edits, also of a note that exists only as another device's parcels. */
+/** Every reader of notes sees carried edits, also for a note that exists only as another device's parcels. */
 import { readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
@@ -17,7 +17,7 @@ afterEach(async () => {
   house = new Household()
 })
 
-test('list, search, tasks, links, an export and the mirror show them, and edits on top stand once', async () => {
+test('list, search, tasks, links, an export and the mirror show carried edits, and later edits appear once', async () => {
   const { desktop, ofLaptop, list, fresh } = await carriedPair(house)
   const page = { query: '', tag: 'maps', limit: 9, cursor: null }
   expect(value(await desktop.notes.list(page)).notes).toMatchObject([{ id: fresh, title: 'Route' }])
@@ -54,7 +54,7 @@ test('list, search, tasks, links, an export and the mirror show them, and edits 
   expect(await laptop.notes.all()).toHaveLength(2)
 })
 
-test('the doctor counts them and misses them, and a salvage exports them', async () => {
+test('the doctor counts carried edits and reports their loss, and a salvage exports them', async () => {
   const { desktop, ofDesktop, fresh } = await carriedPair(house)
   value(await desktop.notes.putText(fresh, { body: `${route}Camp\n`, baseRev: null }, saved))
   expect((await desktop.status()).outbox).toMatchObject({ pending: 5, carried: 4 })

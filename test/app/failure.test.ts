@@ -78,7 +78,7 @@ test('a full disk is reported, nothing is acknowledged, and writing resumes when
   await until('what was typed arrived', async () => (await textOf(device, id)) === edit.body)
 })
 
-test('a failed fsync stops this device for good and says why; the others go on', async () => {
+test('a failed fsync permanently stops this device with a reason, and the others continue', async () => {
   const dir = await house.newDir()
   const disk = new SickDisk(dir)
   const sick = await house.start('Sick', dir, { disk })

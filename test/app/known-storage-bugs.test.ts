@@ -1,4 +1,4 @@
-/** More of what people complain about elsewhere: whole stores lost, copies made, old data coming back. */
+/** Storage bugs that were reported in other notes apps: lost stores, duplicate notes, and old data that comes back. */
 import { cp, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'

@@ -1,4 +1,4 @@
-/** What people complain about in other notes apps, with real devices and their windows: none of it may be possible here. */
+/** Sync bugs that were reported in other notes apps, checked with real devices and their windows. */
 import { cp } from 'node:fs/promises'
 import { afterEach, expect, test } from 'vitest'
 import type { Device } from '../../src-main/app/device/open-device.ts'
@@ -242,7 +242,7 @@ test('reading notes and writing unchanged content add no log entry (siyuan#15329
   expect((await two.here.status()).cluster.commitIndex).toBe(before)
 })
 
-test('two edits within the same second are both kept: no window of time is a merge (notesnook#9763)', async () => {
+test('two edits within the same second are both kept: no time window decides a merge (notesnook#9763)', async () => {
   const two = await twoDevices()
   const id = await shared(two, 'one\n\ntwo\n')
   await Promise.all([

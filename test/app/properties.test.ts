@@ -78,7 +78,7 @@ test('a request is rejected for invalid YAML, a nested value, or beyond its limi
   expect(await request(device, id, name, items([...many, 'y']))).toMatchObject(error('malformed'))
 })
 
-test('a request says if it has changed nothing, and takes every undo that it returns', async () => {
+test('a request reports when it changed nothing, and every undo that it returns is accepted', async () => {
   const device = await house.start('Laptop')
   const long = Array.from({ length: 250 }, (_, at) => `item ${at}`)
   const body = note(`shelf: ""\nkit: [rope, 2.50]\nlong: [${long.join(',')}]`)
@@ -175,7 +175,7 @@ function editAll(device: Device, ids: readonly string[], side: 'here' | 'there')
   )
 }
 
-test('two devices, apart, edit cells of one row and move cards: both edits hold, and a clash is reviewed', async () => {
+test('two offline devices edit cells of one row and move cards: both edits are kept, and a conflict is listed', async () => {
   const { dirs, ids, ...first } = await twoDevices()
   await house.stop(first.there)
   await editAll(first.here, ids, 'here')

@@ -25,7 +25,7 @@ test('a fresh device is a group of one, and accepts a note at once', async () =>
   expect(status.trouble).toBeNull()
 })
 
-test('everything is there again after a restart', async () => {
+test('all data is still there after a restart', async () => {
   const dir = await house.newDir()
   const first = await house.start('Laptop', dir)
   const { id } = applied(await first.notes.create({ title: 'Kept', body: 'one' }, wait))
@@ -128,7 +128,7 @@ test('a note with only an edit date gets a creation date no later than that', as
   expect(summary).toMatchObject({ createdAt: updatedAt, updatedAt })
 })
 
-test('trash, restore and purge', async () => {
+test('a note is trashed, restored and purged', async () => {
   const device = await house.start('Laptop')
   const { id } = applied(await device.notes.create({ body: 'gone soon' }, wait))
   const all = { query: null, tag: null, limit: 10, cursor: null }
@@ -142,7 +142,7 @@ test('trash, restore and purge', async () => {
   expect(errorOf(await notesOn(device).restore(id, wait))).toMatchObject({ kind: 'not-found' })
 })
 
-test('a note of 8 MiB goes through in parts', async () => {
+test('a note of 8 MiB is committed in parts', async () => {
   const device = await house.start('Laptop')
   const body = `${'line of text\n'.repeat(600_000)}`
   const { id } = applied(await device.notes.create({ body }, wait))

@@ -132,7 +132,7 @@ test.each([
   expect(hits.map((hit) => hit.id)).toEqual([id])
 })
 
-test('restarts from the stored state do not put off the next snapshot', async () => {
+test('restarts from the stored state do not postpone the next snapshot', async () => {
   const { dir, device } = await begin()
   let current = device
   for (const count of [2_600, 2_600]) {

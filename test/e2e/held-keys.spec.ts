@@ -1,4 +1,4 @@
-/** Keys that are typed before their target is there. `slow-commands.spec.ts` tries every command; here are the kinds of key. */
+/** Keys that are typed before their target is ready. `slow-commands.spec.ts` tries every command; this file tries the kinds of key. */
 import AxeBuilder from '@axe-core/playwright'
 import { expect, type Page } from '@playwright/test'
 import { overdueMs, waitMsMax } from '../../src-renderer/ui/held-keys/limits.ts'

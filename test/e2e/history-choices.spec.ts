@@ -38,7 +38,7 @@ test('a conflict in a property offers two sides and says which is in use', async
   await expect.poll(device.text).toBe(rated(5))
 })
 
-test('a choice keeps an undisputed item, and its notice takes it back', async ({
+test('a choice keeps an undisputed item, and its notice undoes it', async ({
   page,
   device,
 }) => {
@@ -63,7 +63,7 @@ test('a choice keeps an undisputed item, and its notice takes it back', async ({
 })
 
 for (const way of ['restore', 'revert']) {
-  test(`the notice of a ${way} that renames a linked note stays, and takes all of it back`, async ({
+  test(`the notice of a ${way} that renames a linked note stays, and undoes all of it`, async ({
     page,
     device,
   }) => {

@@ -401,7 +401,7 @@ test('an old change is undone after a preview that warns of overlaps, and Undo b
   await expect.poll(device.text).toBe(texts[3])
 })
 
-test('one change of an entry is undone alone, and the notice takes that back', async ({
+test('one change of an entry is undone alone, and the notice reverts that', async ({
   page,
   device,
 }) => {

@@ -91,7 +91,7 @@ test('a note that another device moved to the top is followed with the next key'
   await expect(row).toBeInViewport()
 })
 
-test('the list follows an old note to the top when it is typed in; a tag rename is no edit from elsewhere', async ({
+test('the list scrolls to an old note that is typed in, and a tag rename is not shown as a remote edit', async ({
   page,
   device,
 }) => {

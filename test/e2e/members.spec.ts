@@ -73,7 +73,7 @@ async function showNotes(device: Device): Promise<void> {
     .click()
 }
 
-test('the first note is kept from its first letter on', async () => {
+test('the first note is saved from its first letter on', async () => {
   const page = pageOf(laptop)
   await text(page).focus()
   await page.keyboard.type('# Shopping\n\nmilk')
@@ -185,7 +185,7 @@ test('pin, tag and trash are the same on every device', async () => {
   await expect(pageOf(desktop).getByText('This note is in Trash.')).toBeHidden()
 })
 
-test('a device that is removed is out, and the others go on', async () => {
+test('a removed device leaves the group, and the others continue', async () => {
   const here = pageOf(laptop)
   await here.getByRole('button', { name: 'Manage devices' }).click()
   await here.getByRole('button', { name: 'Remove NAS…' }).click()

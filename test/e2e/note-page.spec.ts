@@ -7,7 +7,7 @@ import { svgPicture, test } from './support/editor-page.ts'
 const title = (page: Page) => page.getByRole('textbox', { name: 'Title', exact: true })
 const menuItem = (page: Page, name: string) => page.getByRole('menuitem', { name })
 
-test('one title on the edge of the text stands in for an equal heading, and arrows lead to it and back', async ({
+test('a single title aligned with the text replaces an equal heading, and arrow keys move to it and back', async ({
   editor,
   page,
 }) => {

@@ -1,4 +1,4 @@
-/** One shortcut has one meaning, no key that edits text deletes a note, and a notice names its note. */
+/** Each shortcut has one meaning, no key that edits text deletes a note, and a notice names its note. */
 import { expect, type Page } from '@playwright/test'
 import { press, runCommand, test } from './support/open-note.ts'
 
@@ -65,7 +65,7 @@ for (const { platform, main } of systems) {
   })
 }
 
-test('Delete in the list asks first, and typing on does not answer', async ({ page, device }) => {
+test('Delete in the list asks first, and further typing does not confirm', async ({ page, device }) => {
   await device.addAll(['Plan', 'Trip'].map((body, age) => ({ body, age })))
   await page.goto(device.open)
   await expect(page.locator('.cm-content')).toHaveText('Plan')

@@ -34,7 +34,7 @@ test('marks show when the mouse is released, so a click stays a click', async ({
   expect(await selected(page)).toBe('two')
 })
 
-test('a drag over nothing but hidden marks leaves a cursor', async ({ editor, page }) => {
+test('a drag that covers only hidden marks selects nothing', async ({ editor, page }) => {
   await editor.open('Start\n\nMMM**WWW** end')
   const { x, y, height } = await editor.boxOf('WWW')
   await page.mouse.move(x - 3, y + height / 2)

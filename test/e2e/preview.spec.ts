@@ -59,7 +59,7 @@ test('a swatch recolours a highlight, and a button copies code', async ({ editor
   await editor.expectLine('js', `${fence}js`)
 })
 
-test('lists hang, boxes tick, and quotes and rules show their marks at the cursor', async ({
+test('lists have hanging indents, checkboxes tick, and quotes and rules show their marks at the cursor', async ({
   editor,
   page,
 }) => {

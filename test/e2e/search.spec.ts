@@ -55,7 +55,7 @@ test('a misspelled search suggests the nearest word, and path: finds a note by i
   await expect(page.getByRole('option')).toHaveText([/^Bread/])
 })
 
-test('Enter right behind the last letter opens the first note that is found', async ({
+test('Enter right after the last letter opens the first result', async ({
   page,
   device,
 }) => {

@@ -1,6 +1,6 @@
 /**
- * Runs every command of the table on a slow device, and types at once. What is typed early must stand whole in the place where keys
- * go once everything has arrived, and no other note may change. `SEED=7` tries other delays, `COMMAND=note.new` one command.
+ * Runs every command of the table on a slow device, and types at once. What is typed early must arrive intact where keys go once
+ * loading has finished, and no other note may change. `SEED=7` tries other delays, `COMMAND=note.new` one command.
  */
 import { type Browser, expect, type Page } from '@playwright/test'
 import { type CommandId, commands, entryOf } from '../../src-shared/ipc/commands.ts'

@@ -119,7 +119,7 @@ test('a card that is moved to another time keeps its zone', async ({ page, devic
   await expect.poll(() => device.text(early)).toBe(call('2025-06-11T05:00:00-07:00'))
 })
 
-test('a second click on a row’s checkbox takes the first back', async ({ page, device, note }) => {
+test('a second click on a row’s checkbox reverts the first', async ({ page, device, note }) => {
   const [gas] = await device.addAll(bills)
   const body = shelf([...table, `filters: 'paid != true'`, byName])
   await note.open(body)
@@ -132,7 +132,7 @@ test('a second click on a row’s checkbox takes the first back', async ({ page,
   await expectTexts(device, [bill('open'), bill('open'), bill('open'), body])
 })
 
-test('a card that is moved out of its board keeps the keys', async ({ page, device, note }) => {
+test('a card that is moved out of its board keeps the keyboard focus', async ({ page, device, note }) => {
   const [gas] = await device.addAll(bills)
   const lanes = ['groupBy: state', 'groupOrder: [open, done, late]']
   const body = shelf(['type: board', ...lanes, unfinished, byName])
@@ -150,7 +150,7 @@ test('a card that is moved out of its board keeps the keys', async ({ page, devi
   await expect(page.getByRole('group', { name: marker }).getByRole('article')).toBeFocused()
 })
 
-test('a task stays under the pointer and keeps the focus, whatever comes and goes', async ({
+test('a task stays under the pointer and keeps the focus, while other tasks are added and removed', async ({
   page,
   device,
 }) => {

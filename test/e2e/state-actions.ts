@@ -81,7 +81,7 @@ export const openNote = async (page: Page, title: string): Promise<void> => {
   await page.getByRole('option', { name: title }).first().click()
 }
 
-/** Goes to a pane as a person would, whatever fits. */
+/** Navigates to a pane as a user would, at any window width. */
 export async function reveal(page: Page, pane: 'sidebar' | 'list' | 'main'): Promise<void> {
   const visible = page.locator(`[data-pane="${pane}"]`)
   if (await visible.isVisible()) return

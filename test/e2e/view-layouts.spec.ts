@@ -188,7 +188,7 @@ test('columns are sorted, summarized, resized and moved from their headings, and
   await expect(rowOf(page, 'Earthsea')).toBeVisible()
 })
 
-test('a card moves by mouse, keyboard and menu, keeps the focus, and leaves its column standing', async ({
+test('a card moves by mouse, keyboard and menu, keeps the focus, and its empty column stays', async ({
   page,
   device,
   note,

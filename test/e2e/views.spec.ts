@@ -327,7 +327,7 @@ test('the keys beside a view treat it as one block', async ({ editor, page }) =>
   await expect.poll(editor.saved).toBe(`above\n${fence}\nX\nbelow\n\nhi`)
 })
 
-test('a fault shows its place and spoils no other view, and `this` is the note that has the view', async ({
+test('an error shows its position and affects no other view, and `this` is the note that has the view', async ({
   editor,
   page,
   device,

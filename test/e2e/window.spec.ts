@@ -130,7 +130,7 @@ test('a title typed while disconnected is kept and sent on reconnecting', async 
   await expect(page.getByLabel('Title')).toHaveValue('After')
 })
 
-test('a main process that was restarted and counts anew gets the kept keystrokes once', async ({
+test('a main process that restarted with new version numbers gets the kept keystrokes once', async ({
   page,
   device,
 }) => {
@@ -288,7 +288,7 @@ test('find counts and steps through the matches, and receives keys typed right a
   await expect(text(page)).toBeFocused()
 })
 
-test('a line that is written from right to left hangs, and has its bar, on the right', async ({
+test('a right-to-left line has its hanging indent and quote bar on the right', async ({
   page,
   device,
 }) => {
@@ -383,7 +383,7 @@ test('a list of ten thousand notes scrolls, and renders only the visible rows', 
   )
 })
 
-test('two megabytes: typing stays local and arrives', async ({ page, device }) => {
+test('typing in a note of two megabytes is handled locally and saved', async ({ page, device }) => {
   const paragraph = 'Words that go on, as words do, from one end of the line to the other.\n'
   await device.add({ body: paragraph.repeat(Math.ceil(2_000_000 / paragraph.length)) })
   await page.goto(device.open)

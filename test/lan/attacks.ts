@@ -14,7 +14,7 @@ const fuzzPackets = 20_000
 const fuzzSeed = 7
 const grownMibMax = 50
 
-/** Whoever was removed, and somebody on the network who was never asked in. */
+/** Attacks by a removed device, and by an outsider on the network. */
 export async function attacks(scene: Scene, table: Table): Promise<void> {
   const { machines } = scene
   const victim = machines.at(-1)

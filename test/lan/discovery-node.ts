@@ -1,6 +1,6 @@
 /**
- * A device that does nothing but look around: discovery-node.ts NAME LISTEN PORT. Prints what it finds as one
- * line of JSON whenever that changes. Its clock runs ten times as fast as ours, so that what takes minutes takes seconds.
+ * A device that only runs discovery: discovery-node.ts NAME LISTEN PORT. Prints what it finds as one line of JSON whenever that
+ * changes. Its clock runs ten times as fast as ours, so that what takes minutes takes seconds.
  */
 
 import { bonjourMulticast } from '../../src-main/network/mdns/bonjour.ts'

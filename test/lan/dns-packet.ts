@@ -1,4 +1,4 @@
-/** Just enough of RFC 1035 and RFC 6762 to tell lies about services of ours. */
+/** Just enough of RFC 1035 and RFC 6762 to forge announcements of Quire's service. */
 
 export interface Answer {
   readonly name: string
@@ -11,7 +11,7 @@ const service = '_quire._tcp.local'
 const types = { a: 1, ptr: 12, txt: 16, srv: 33 } as const
 const cluster = 'f'.repeat(32)
 
-/** An authoritative answer to nobody's question. */
+/** An unsolicited authoritative response. */
 export function encodeAnswers(answers: readonly Answer[]): Uint8Array {
   const header = [0, 0, 0x84, 0, 0, 0, ...two(answers.length), 0, 0, 0, 0]
   const records = answers.flatMap(({ name, type, ttl, data }) => [
@@ -31,7 +31,7 @@ export function pointer(instance: string, ttl: number): Answer {
   return { name: service, type: types.ptr, ttl, data: labels(`${instance}.${service}`) }
 }
 
-/** Everything that makes a service one: that it is there, where it is, and what it says of itself. */
+/** All records of a service: its pointer, its address and its text fields. */
 export function serviceOf(
   instance: string,
   at: { readonly address: string; readonly port: number; readonly ttl: number },

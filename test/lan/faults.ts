@@ -1,6 +1,6 @@
 import type { Machine } from './machine.ts'
 
-/** Something that goes wrong for a while. `begin` answers what puts it right again. */
+/** A temporary fault. `begin` returns the function that ends it. */
 export interface Fault {
   readonly name: string
   /** From when on it is right until all must have the same again, and from when on they must have found each other. */

@@ -1,6 +1,6 @@
 /**
- * fuzzer.ts ADDRESS SEED COUNT: throws COUNT multicast packets at everybody: answers that are nearly right, cut, flipped,
- * spliced, and plain noise. Prints a line when all were sent, and ends.
+ * fuzzer.ts ADDRESS SEED COUNT: sends COUNT multicast packets: nearly valid, truncated, bit-flipped and spliced responses, and
+ * random bytes. Prints a line when all were sent, and ends.
  */
 import { createSocket } from 'node:dgram'
 import { setTimeout as wait } from 'node:timers/promises'

@@ -39,7 +39,7 @@ function lanTests(): void {
     await scene.ledger.begin(first)
   })
 
-  test.each(chosen)('%s: all is as before, and nothing is lost', async (name) => {
+  test.each(chosen)('%s: the group recovers, and nothing is lost', async (name) => {
     const fault = faults.find((each) => each.name === name)
     if (fault === undefined) throw new Error(`there is no fault ${name}`)
     const { machines, ledger } = scene

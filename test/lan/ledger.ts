@@ -8,7 +8,7 @@ interface Listed {
 
 const writeEveryMs = 150
 
-/** Every write that a device has acknowledged, as committed or as saved, and whether everybody has it. */
+/** Records every write that a device has acknowledged, as committed or as saved, and checks that all devices have it. */
 export class Ledger {
   readonly #bodies = new Map<string, string>()
   /** Lines of one note that everybody writes in. */
@@ -83,7 +83,7 @@ export class Ledger {
   }
 }
 
-/** Nothing waits anywhere, and all have the same notes at the same revisions. */
+/** Whether nothing is pending, and all devices have the same notes at the same revisions. */
 export async function areEqual(machines: readonly Machine[]): Promise<boolean> {
   const statuses = await Promise.all(
     machines.map(({ device }) => device.call<StatusBody>('GET', '/v1/status')),

@@ -1,7 +1,6 @@
 /**
- * `npm run test:lan [-- --rounds N]`: machines with a network of their own, real devices on them, and everything that goes
- * wrong on a real one. Prints a table of what was done; the last line counts what was acknowledged and is lost. With `real`:
- * see real/main.ts.
+ * `npm run test:lan [-- --rounds N]`: runs real devices in network namespaces, and injects the faults of a real network. Prints a
+ * table of the steps; the last line counts the acknowledged writes that were lost. With `real`: see real/main.ts.
  */
 import { parseArgs } from 'node:util'
 import { attacks } from './attacks.ts'

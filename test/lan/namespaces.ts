@@ -4,8 +4,8 @@ import { fileURLToPath } from 'node:url'
 import { slowed } from './slow-cable.ts'
 
 /**
- * A little network of its own: a switch and some machines, each a network namespace, so that no packet leaves them. The
- * names carry our process id; what a killed run left behind is removed by the next one.
+ * An isolated network: a switch and some machines, each a network namespace, so that no packet leaves them. The names carry our
+ * process id; what a killed run left behind is removed by the next one.
  */
 export interface Lan {
   /** 10.77.0.N is machine N, from 1. */
@@ -38,7 +38,7 @@ export interface Lan {
 const prefix = 'quire-lan-'
 const root = fileURLToPath(new URL('../..', import.meta.url))
 
-/** Null: this process may make namespaces. Else why not, in one line. */
+/** Null if this process may create namespaces; otherwise the reason, in one line. */
 export function namespacesSkipReason(): string | null {
   const probe = `${prefix}${process.pid}-probe`
   try {
@@ -51,7 +51,7 @@ export function namespacesSkipReason(): string | null {
   }
 }
 
-/** As above, for what takes filters too. */
+/** The same, for tests that also need packet filters. */
 export function filtersSkipReason(): string | null {
   const reason = namespacesSkipReason()
   if (reason !== null) return reason

@@ -8,7 +8,7 @@ const pairedMsMax = 8_000
 /** On the network of `namespaces.ts`: what a machine does not let in. */
 const multicastIn = 'udp dport 5353 drop'
 
-/** Devices find one another and become one group, by what was found and, where nothing can be, by what was typed. */
+/** Pairs the devices into one group: through discovery, or by typed addresses where discovery cannot work. */
 export async function pairAll({ machines, ledger }: Scene, table: Table): Promise<void> {
   const [first, ...joiners] = machines
   if (first === undefined) throw new Error('a network without a device')

@@ -1,6 +1,6 @@
 /**
- * port-forward.ts SOCKET PORT: lets somebody outside a machine reach a port of its loopback, for a local socket is a file and
- * belongs to no network.
+ * port-forward.ts SOCKET PORT: forwards a Unix socket to a loopback port inside a namespace. A Unix socket is a file, so it is
+ * reachable from outside.
  */
 import { connect, createServer } from 'node:net'
 

@@ -12,7 +12,7 @@ export interface Round {
   readonly convergedMs: number
 }
 
-/** Breaks something while everybody writes, puts it right, and waits until all is as if nothing had been. */
+/** Injects a fault while all devices write, ends it, and waits until the group has converged. */
 export async function round(
   fault: Fault,
   of: { machines: readonly Machine[]; ledger: Ledger; ms: number },

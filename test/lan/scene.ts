@@ -15,7 +15,7 @@ interface Nearby {
   }[]
 }
 
-/** A network with a device on each of its machines but the last, which is there for whoever means no good. */
+/** A network with a device on each machine except the last, which is for the attacker. */
 export interface Scene {
   readonly lan: Lan
   readonly machines: readonly Machine[]
@@ -24,7 +24,7 @@ export interface Scene {
   close(): Promise<void>
 }
 
-/** `prepare`: what the network is like when the devices are started. */
+/** `prepare` configures the network before the devices start. */
 export async function makeScene(
   names: readonly string[],
   prepare: (lan: Lan) => unknown = () => undefined,
@@ -67,7 +67,7 @@ export async function showCode({ device }: Machine): Promise<{ code: string; add
   return opened.body
 }
 
-/** Waits until a member finds the joiner that shows a code, and answers how it is named there. */
+/** Waits until a member discovers the joiner that shows a code, and returns its reference there. */
 export async function refOf(member: Machine, joiner: Machine): Promise<string> {
   let ref: string | undefined
   await until(`${member.name} to find ${joiner.name}`, async () => {
@@ -97,7 +97,7 @@ export async function status({ device }: Machine): Promise<StatusBody> {
   return (await device.call<StatusBody>('GET', '/v1/status')).body
 }
 
-/** Who leads, once all of them say the same. */
+/** The leader, once all devices agree on it. */
 export async function leader(machines: readonly Machine[]): Promise<Machine> {
   let found: Machine | undefined
   await until('a leader', async () => {
@@ -110,7 +110,7 @@ export async function leader(machines: readonly Machine[]): Promise<Machine> {
   return found
 }
 
-/** Each of them has a link to each other. */
+/** Whether every device has a link to every other. */
 export async function areLinked(machines: readonly Machine[]): Promise<boolean> {
   const ids = machines.map(({ device }) => device.deviceId)
   const views = await Promise.all(machines.map(status))
@@ -119,7 +119,7 @@ export async function areLinked(machines: readonly Machine[]): Promise<boolean> 
   )
 }
 
-/** How long a new note takes until each of them has it. */
+/** How long a new note takes to reach all devices. */
 export function noteEverywhere(machines: readonly Machine[], msMax: number): Promise<number> {
   return timed(async () => {
     const [first, ...others] = machines

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
 /**
- * Makes the cable of one machine slow, without a kernel that can: its end in the switch is moved to a bridge of its own, and
- * between the two bridges all packets pass through vde's wirefilter, which holds each back.
+ * Slows one machine's link without kernel support: its end in the switch is moved to a separate bridge, and all packets between the
+ * two bridges pass through vde's wirefilter, which delays them.
  */
 export function slowed(
   hub: string,

@@ -1,7 +1,6 @@
 /**
- * spoofer.ts ADDRESS: somebody on the network who means no good. Listens for names of devices, says goodbye for them,
- * claims that they moved to ADDRESS:6666, and makes up twenty thousand others. Prints a line when all was said once, and
- * goes on until it is killed.
+ * spoofer.ts ADDRESS: an attacker on the network. Listens for names of devices, forges goodbyes for them, claims that they moved to
+ * ADDRESS:6666, and makes up twenty thousand others. Prints a line after the first round, and continues until it is killed.
  */
 import { createSocket } from 'node:dgram'
 import { setTimeout as wait } from 'node:timers/promises'

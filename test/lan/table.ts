@@ -1,4 +1,4 @@
-/** What was done, line by line as it is done: whether it held, what it was, what was seen. */
+/** Prints one line for each step as it ends: whether it passed, its name, and what was observed. */
 export class Table {
   #broken = 0
 

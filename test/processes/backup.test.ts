@@ -179,7 +179,7 @@ test('a restore answers once it is applied, and repeating it changes nothing', a
   expect(await restore()).toEqual(second)
 })
 
-test('a backup interrupted by a kill is never taken for complete', async () => {
+test('a backup interrupted by a kill never counts as complete', async () => {
   await putFile('film.bin', randomBytes(30_000_000))
   const before = (await send(laptop, 'GET', '/v1/backups')).backups
   const partials = () =>

@@ -87,7 +87,7 @@ test('failing note files show in the status while writing goes on, until they ar
   expect((await status()).diagnostics.store.failure).toContain('Restart Quire')
 })
 
-test('a clean-up that fails is put off: the device starts and writes', async () => {
+test('a failed clean-up is postponed, and the device starts and writes', async () => {
   const { device, hold, failures, status, write } = deviceWithBusyFiles('cleanup')
   await device.start()
   await write('first')

@@ -1,4 +1,4 @@
-/** The notes of the desktop app, where a device without a window runs on them. */
+/** A headless device that runs on the desktop app's data directory. */
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

@@ -1,4 +1,4 @@
-/** A device is ready before it has read its log: whoever ends it then, or finds the log damaged, meets a clean end. */
+/** A device reports ready before it has read its log. It must exit cleanly if it is stopped then, or finds the log damaged. */
 import { existsSync, mkdtempSync, readdirSync, rmSync, truncateSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

@@ -11,7 +11,7 @@ async function reportedOn(device: HeadlessDevice): Promise<string[]> {
   return notes.flatMap(({ title, editedInTrash }) => (editedInTrash ? [title] : [])).sort()
 }
 
-test('the API tells of it in either order, after a kill, and beside a device of 7250330', async (context) => {
+test('the API reports an edit in Trash in either order, after a kill, and beside a device of 7250330', async (context) => {
   const programs = { Server: await releaseOrSkip(context, '7250330') }
   const group = await startGroup(['Desktop', 'Server', 'Laptop'], separable, programs)
   context.onTestFinished(group.close)

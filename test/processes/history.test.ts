@@ -1,6 +1,6 @@
 /**
- * Three devices and the local API alone: what was written apart is all there, told of, and can be chosen between; and every
- * version stays, with who made it.
+ * Three devices, through the local API only: offline edits are all kept, conflicts are reported and can be resolved, and every
+ * version keeps its author.
  */
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
@@ -184,7 +184,7 @@ test('live concurrent typing records no conflict', async () => {
   expect(await conflictRecordsOf(first, note.id)).toEqual([])
 })
 
-test('a text put on an old revision merges and never overwrites', async () => {
+test('a PUT on an old revision merges and never overwrites', async () => {
   const [first, second] = group.devices as [HeadlessDevice, HeadlessDevice]
   const note = await create(first, 'one\ntwo\nthree\n')
   const path = `/v1/notes/${note.id}`

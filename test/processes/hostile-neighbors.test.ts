@@ -1,4 +1,4 @@
-/** Two real devices, and on the same network somebody who was never asked in. */
+/** Two real devices, and an outsider on the same network. */
 
 import { execFile } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'

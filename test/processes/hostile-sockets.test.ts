@@ -1,4 +1,4 @@
-/** What any program on this machine, or on the network, can send to a port: none of it ends the process or keeps its owner out. */
+/** Hostile input on the ports, from this machine or the network: none of it ends the process or locks its owner out. */
 
 import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
@@ -179,7 +179,7 @@ test('a refused connection is not kept alive, and one that never finishes its re
   for (const socket of [slow, rejected]) socket.destroy()
 })
 
-test('a client that goes in the middle of a body, ours or its own, ends nothing but its call', async () => {
+test('a client that disconnects in the middle of a request or response body ends only its own call', async () => {
   const api = portOf(device.ready.api)
   const big = 'word '.repeat(400_000)
   expect((await device.call('POST', '/v1/notes', { body: big })).status).toBe(201)

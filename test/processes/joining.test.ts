@@ -1,4 +1,4 @@
-/** Real processes that die while one lets the other in. Where a device is on its way is read from its files. */
+/** Real processes that are killed during pairing. A device's progress is read from its files. */
 import { once } from 'node:events'
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { connect } from 'node:net'

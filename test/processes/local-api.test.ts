@@ -1,4 +1,4 @@
-/** The local API of a real headless device, asked well and badly. */
+/** The local API of a real headless device, with valid and invalid requests. */
 
 import { mkdtempSync, rmSync } from 'node:fs'
 import { request } from 'node:http'
@@ -189,7 +189,7 @@ test('an archived note keeps its date, stays in the default list, and is selecte
   expect(await list('quince+-is:archived')).toEqual([])
 })
 
-test('a put with an old base is merged, never an overwriting', async () => {
+test('a PUT with an old base is merged and never overwrites', async () => {
   const { id } = await newNote('one\ntwo\nthree')
   await device.call('PUT', `/v1/notes/${id}`, { body: 'ONE\ntwo\nthree', baseRev: 1 })
   await device.call('PUT', `/v1/notes/${id}`, { body: 'one\ntwo\nTHREE', baseRev: 1 })
@@ -268,7 +268,7 @@ const calls: readonly (readonly [string, string])[] = [
   ['PUT', '/v1/voters'],
 ]
 
-test('without the token, with another’s or with half of it every call is 401 and changes nothing', async () => {
+test('with a missing, foreign or partial token every call is 401 and changes nothing', async () => {
   const before = await device.call('GET', '/v1/notes')
   for (const [method, path] of calls) {
     for (const authorization of ['', 'Bearer wrong', `Bearer ${device.apiFile().token.slice(1)}`]) {

@@ -149,7 +149,7 @@ test('a device killed while it writes leaves whole files, and loses nothing of e
   expect(fs.readdirSync(join(folder, 'Many'))).toHaveLength(ids.length)
 })
 
-test('choosing the folder again doubles nothing, and the data directory is rejected', async () => {
+test('choosing the folder again duplicates nothing, and the data directory is rejected', async () => {
   const tree = () =>
     fs
       .readdirSync(folder, { recursive: true })

@@ -1,4 +1,4 @@
-/** Real devices that write apart, meet without a majority, and come home. */
+/** Real devices that edit offline, meet without a majority, and then rejoin the group. */
 import { expect, test } from 'vitest'
 import { create, edit, get } from '../features/upgrade/observe.ts'
 import { onlyWithin, separable } from '../support/circles.ts'

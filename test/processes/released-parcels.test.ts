@@ -70,7 +70,7 @@ test.concurrent('parcels that 7250330 stored are committed after the update, onc
   expect(await versionsOf(desktop, id)).toEqual(versions)
 })
 
-test.concurrent('a device of 7250330 and a current one carry each other’s edits, and either brings them home', async (context) => {
+test.concurrent('a device of 7250330 and a current one carry each other’s edits, and either commits them', async (context) => {
   const { group, desktop, home, laptop, tablet } = await travelers(context, ['Tablet'])
   context.onTestFinished(group.close)
   expect(await votersOf(group)).toEqual([...home, laptop])

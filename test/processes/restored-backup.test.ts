@@ -1,4 +1,4 @@
-/** Real devices, one of which comes back with the files of yesterday. */
+/** Real devices, one of which is restored from an older backup. */
 import { cpSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

@@ -1,6 +1,6 @@
 /**
- * Real input through real processes: every Markdown file that came with the dependencies, a file with a BOM and one that
- * is no text, on three devices; then what devices go through in a day.
+ * Real files through real processes: every Markdown file that came with the dependencies, a file with a BOM and a binary file, on
+ * three devices; then everyday faults.
  */
 import { createHash } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
@@ -159,7 +159,7 @@ test('the export from every device equals the import byte for byte', async () =>
   }
 })
 
-test('the same zip again changes nothing', async () => {
+test('importing the same zip again changes nothing', async () => {
   const before = await hashOf(0)
   const response = await group
     .device(0)

@@ -15,7 +15,7 @@ const longBytes = 300_000
 /** People bring this many different pictures; whoever brings one again brings the same bytes. */
 const picturesMax = 40
 
-/** What people added to a world, and which devices were seen to hold it. */
+/** The files that were added in a simulated world, and the devices that were seen to hold them. */
 export class AddedFiles {
   /** By the hash of the bytes: members that had them durably. */
   readonly #holders = new Map<string, Set<number>>()
@@ -70,7 +70,7 @@ export class AddedFiles {
   }
 }
 
-/** Somebody adds a picture to a note, or replaces one. */
+/** Adds a picture to a note, or replaces one. */
 export function addFileAt(world: World, member: Member): void {
   const { process, incarnation } = member
   if (
@@ -111,7 +111,7 @@ function picture(number: number): Buffer {
   return bytes
 }
 
-/** Somebody moves a file to the trash, takes it out again, or deletes it for ever. */
+/** Trashes, restores or purges a file. */
 export function markFileAt(world: World, member: Member): void {
   const { process } = member
   const files = [...(process?.machine.state.files.values() ?? [])]
@@ -124,7 +124,7 @@ export function markFileAt(world: World, member: Member): void {
     .catch((error: unknown) => world.accuse('deleting a file does not throw', String(error)))
 }
 
-/** What a member has whole and durable by now. */
+/** Records the contents that a member now holds completely and durably. */
 export async function seeFiles(
   world: World,
   member: Member,
@@ -147,7 +147,7 @@ function hasSound({ disk }: Member, hash: string): boolean {
 /** All bytes of all members are read for one look. */
 const pollMs = 1_000
 
-/** All is healed: what a device had is there, has its name, and comes to every other one. */
+/** After all faults have ended, checks that every added file has its name and reaches every device. */
 export async function examineAdded(
   world: World,
   members: () => readonly Member[],

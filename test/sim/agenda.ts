@@ -1,4 +1,4 @@
-/** Something that will happen at a moment of virtual time, in microseconds. */
+/** A scheduled event, at a virtual time in microseconds. */
 export interface Happening {
   readonly at: number
   /** Of two at one moment the one that was planned first comes first. */
@@ -21,7 +21,7 @@ export interface Incarnation {
   aheadMs: number
 }
 
-/** What is to come, soonest first: a binary heap. */
+/** The scheduled events, soonest first: a binary heap. */
 export class Agenda {
   readonly #heap: Happening[] = []
   #order = 0

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest'
 import { runCarrying } from './carrying.ts'
 
 // `npm run sim -- carrying --runs N` runs as many as there is time for.
-test('20 worlds of devices that meet in pairs: every word that was promised stands once', async () => {
+test('20 worlds of devices that meet in pairs: every acknowledged word is kept exactly once', async () => {
   const { counts, failed } = await runCarrying(20)
   expect(failed).toEqual([])
-  // The worlds are not kinder than meant.
+  // Guards against a vacuous pass: the simulation must really have carried edits and injected each kind of fault.
   expect(counts.carried).toBeGreaterThan(1_000)
   for (const name of [
     'crashes',

@@ -1,4 +1,4 @@
-/** Who belongs to the group changes: because people ask for it, or straight away. */
+/** Membership changes: requested through the app, or proposed to raft directly. */
 import type { ConfChangeSingle, ConfChangeV2 } from '../../src-main/consensus/raft/entry.ts'
 import { identityFor, memberContext } from './devices.ts'
 import type { Member } from './member.ts'
@@ -7,7 +7,7 @@ import type { World } from './world.ts'
 /** Devices of one run, the removed included. */
 const devicesMax = 9
 
-/** Somebody lets a device in, removes one, or wants others to lead or to vote. Whether and how that is done the app decides. */
+/** Asks the app to add or remove a device, or to change the leader or the voters. The app decides whether and how. */
 export function requestChange(world: World): void {
   const { dice } = world
   const host = dice.pick(world.all)
@@ -34,7 +34,7 @@ export function requestChange(world: World): void {
     .catch((error: unknown) => world.accuse('an ask does not throw', String(error)))
 }
 
-/** A device that is in no group yet comes in; one that was removed comes back as another. */
+/** Adds a device that is in no group yet. A removed device comes back under a new id. */
 export function invite(world: World, host: Member): void {
   const { process } = host
   if (process === null) return
@@ -53,7 +53,7 @@ export function invite(world: World, host: Member): void {
     .catch((error: unknown) => world.accuse('an ask does not throw', String(error)))
 }
 
-/** Who leads proposes any change that raft would take, by one or by several at once: more than the app ever asks for. */
+/** The leader proposes any change that raft accepts, simple or joint. That covers more than the app ever requests. */
 export function changeBare(world: World): void {
   const { dice } = world
   const leader = world.leader()

@@ -1,6 +1,6 @@
 /**
- * Directories are copied, and the copies come to life: beside the device, or in its place, as from a backup. Whoever met a
- * later life of the device refuses them, so they say nothing that counts; the device comes back as another.
+ * Copies data directories and starts the copies: beside the device, or in its place, as from a backup. Members that have seen a
+ * later incarnation reject a copy, so it has no effect; the device rejoins under a new id.
  */
 import { invite } from './churn.ts'
 import type { Member } from './member.ts'
@@ -29,7 +29,7 @@ export function copySomebody(world: World): void {
   schedule.after(1_000 * pollMs, 'looks', null, poll)
 }
 
-/** One at a time, and only where those who are left can agree to do without it. */
+/** Whether a device may be lost: only one at a time, and only if the remaining voters can commit its removal. */
 export function mayLose(world: World, member: Member): boolean {
   const conf = world.leader()?.confState()
   if (world.profile.churn === 'bare' || world.lost !== null || conf === undefined) return false
@@ -40,7 +40,7 @@ export function mayLose(world: World, member: Member): boolean {
   return conf.votersOutgoing.length === 0 && others.length > 1 && others.every(isThere)
 }
 
-/** It is gone for good. Its owner asks for its removal until that is done, and lets a new one in. */
+/** Destroys a device. Its owner requests its removal until that succeeds, and then adds a new one. */
 export function lose(world: World, member: Member): void {
   world.log(`${member.id} is lost`)
   world.end(member)

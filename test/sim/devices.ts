@@ -1,4 +1,4 @@
-/** Who the devices of a world are: keys that follow from a number, and what the log would say of them. */
+/** The identities of a world's devices: keys derived from a number, and their member records. */
 
 import { encodeMemberContext } from '../../src-main/logic/replicated/members/context.ts'
 import { type Credential, credentialOf } from '../../src-main/network/identity/credential.ts'
@@ -27,7 +27,7 @@ export function memberContext(id: number, by: number): Uint8Array {
   return encodeMemberContext({ id: nodeId, name, addresses: [], pin, by: String(by) })
 }
 
-/** Of a member that was there from the beginning, as an invitation would name it. */
+/** The member record of a founder, as an invitation would list it. */
 export function founderRecord(id: number): MemberRecord {
   const { nodeId, name, credential } = identityFor(id)
   const { pin } = credential

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest'
 import { runEditing } from './editing.ts'
 
 // `npm run sim -- editing --runs N` runs as many as there is time for.
-test('80 worlds of two to five devices: every word once, everywhere the same', () => {
+test('80 worlds of two to five devices converge, with every word exactly once', () => {
   const totals = runEditing(80)
   expect(totals.failed).toEqual([])
-  // The worlds are not kinder than meant: there were crashes, snapshots, and many words.
+  // Guards against a vacuous pass: the simulation must really have had crashes, snapshots and many words.
   expect(totals.tokens).toBeGreaterThan(5_000)
   expect(totals.crashes).toBeGreaterThan(10)
   expect(totals.installs).toBeGreaterThan(20)

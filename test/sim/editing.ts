@@ -1,4 +1,4 @@
-/** `npm run sim -- editing --runs N [--seed N]`: devices that type into the same notes, through every kind of trouble. */
+/** `npm run sim -- editing --runs N [--seed N]`: devices that type into the same notes, under every kind of fault. */
 import { type DiaryOutcome, runDiary } from './editing/diary.ts'
 import { type Outcome, World } from './editing/world.ts'
 import { firstSeed } from './group.ts'

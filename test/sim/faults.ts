@@ -1,4 +1,4 @@
-/** What befalls a world of itself: each trouble comes at its own pace, as the profile has it. */
+/** Fault injection: each kind of fault occurs at the rate that the profile sets. */
 import { dayHours } from '../../src-main/core/cluster/roles.ts'
 import { addFileAt, markFileAt } from './added-files.ts'
 import { changeBare, requestChange } from './churn.ts'

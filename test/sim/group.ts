@@ -1,6 +1,7 @@
 /**
- * `npm run sim -- --seeds N [--seed S] [--minutes M] [--workers W]`: whole groups through bad days, a seed each; new ones each
- * time, unless `--seed` says where to begin. Of one seed `--trace` tells the story, `--minimise` takes away what its fault does not need, and `--profile JSON` runs it with no other troubles.
+ * `npm run sim -- --seeds N [--seed S] [--minutes M] [--workers W]`: simulates whole groups under faults, one for each seed. The
+ * seeds are new each time, unless `--seed` gives the first. For a single seed, `--trace` prints its events, `--minimise` removes the
+ * faults that its failure does not need, and `--profile JSON` runs it with only the given faults.
  */
 import { availableParallelism } from 'node:os'
 import { minimizeSeed } from './minimize.ts'
@@ -53,7 +54,10 @@ export function add(totals: Totals, report: Report): void {
   totals.violations += report.violations.length
 }
 
-/** Seeds that were run again and again say nothing new: ten begin each second, more than a machine runs. */
+/**
+ * The first seed comes from the clock, because repeating seeds finds nothing new. It advances by ten a second, faster than a machine
+ * runs them.
+ */
 export function firstSeed(options: ReadonlyMap<string, string>, wallMs: number): number {
   return Number(options.get('seed') ?? Math.floor(wallMs / 100) % 2 ** 31)
 }

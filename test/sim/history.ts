@@ -1,6 +1,6 @@
 import { judgeNotes, type Read, readsMax, type Verdicts } from './checkers/linearizable.ts'
 
-/** What the people of a run wrote and what they were told: each insertion is one character that no other carries. */
+/** One insertion and its acknowledgement. Each insertion is a character that no other insertion has. */
 export interface Word {
   readonly character: string
   readonly member: number

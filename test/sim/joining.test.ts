@@ -215,7 +215,7 @@ test('joining resumes after a power cut that lost all unsynced writes', async ()
   expect(await Promise.all(machines.map((machine) => membersAt(world, machine)))).toEqual([2, 2])
 })
 
-test('the same seed is the same run of whole devices', async () => {
+test('the same seed gives the same run of whole devices', async () => {
   const hashes = [await runJoining(6), await runJoining(6)].map(({ hash }) => hash)
   expect(hashes[0]).toBe(hashes[1])
 })

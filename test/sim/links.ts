@@ -60,9 +60,8 @@ export interface LinksOptions
 }
 
 /**
- * What one process says to the others and hears from them: the frames, hellos and judgements of the real network, over ways
- * that have no sockets. Whoever is not known is judged by its hello before anything else of it is read, as in
- * introductions.ts; what is dropped here would have ended a link there.
+ * A process's simulated network. It uses the real frames, hellos and hello checks, without sockets. An unknown peer's hello is
+ * checked before anything else from it is read, as in introductions.ts; what is dropped here would have closed a link there.
  */
 export class Links implements MemberNetwork {
   readonly #options: LinksOptions

@@ -15,7 +15,7 @@ export function meet(world: World, ...circles: readonly (readonly Member[])[]): 
   for (const [from, to] of ways) if (isOpen(from, to)) world.network.heal(from.id, to.id)
 }
 
-/** Two are by themselves, and the others go on without them. Now and then one of the two reaches the others as well. */
+/** Partitions two members from the others. Sometimes one of the two can reach the others as well. */
 export function regroup(world: World): void {
   const { dice } = world
   world.partitions++
@@ -25,7 +25,7 @@ export function regroup(world: World): void {
   meet(world, [one, other], dice.chance(30) ? [one, ...rest] : rest)
 }
 
-/** When the faults have stopped, who is furthest behind meets who is furthest ahead, and must get all that this one has. */
+/** After the faults have stopped, the member that is furthest behind meets the one furthest ahead, and must catch up with it. */
 export async function lastMeeting(world: World): Promise<void> {
   world.injectsFaults = false
   for (const { disk } of world.all) disk.capacity = Number.POSITIVE_INFINITY

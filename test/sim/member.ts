@@ -1,4 +1,4 @@
-/** One member through all its lives: its disk, what its checkers know of it, and the process that runs just now. */
+/** One member across all its incarnations: its disk, the checkers' view of it, and its current process. */
 import type { ConfState, Entry, HardState } from '../../src-main/consensus/raft/entry.ts'
 import { emptyConfState } from '../../src-main/consensus/raft/log/memory-storage.ts'
 import type { BasicStatus } from '../../src-main/consensus/raft/raw-node.ts'

@@ -1,9 +1,9 @@
-/** `npm run sim -- --seed N --minimise`: takes trouble after trouble away from a seed that goes wrong, as long as it still does. */
+/** `npm run sim -- --seed N --minimise`: removes faults from a failing seed one by one, as long as it still fails. */
 import { Dice } from './editing/dice.ts'
 import { drawProfile, type Profile, quietProfile } from './profile.ts'
 import { runSeed } from './run.ts'
 
-/** The rule that a run breaks; null: none. */
+/** Returns the invariant that a run violates, or null. */
 export type Breaks = (profile: Profile) => Promise<string | null>
 
 /** Runs of one minimisation; each takes a fraction of a second. */
@@ -11,7 +11,7 @@ export const runsMax = 200
 /** A run is not made shorter than this. */
 const faultMsMin = 100
 
-/** The kindest profile that still breaks the same rule; null: the one given breaks none. */
+/** The profile with the fewest faults that still violates the same invariant; null if the given one violates none. */
 export async function minimized(given: Profile, breaks: Breaks): Promise<Profile | null> {
   const rule = await breaks(given)
   if (rule === null) return null
@@ -42,7 +42,7 @@ function kinderThan(profile: Profile): Partial<Profile>[] {
     .map((field) => ({ [field]: quietProfile[field] }))
 }
 
-/** What a profile has that a quiet world has not. */
+/** The fields in which a profile differs from the fault-free one. */
 export function faultsOf(profile: Profile): Partial<Profile> {
   const fields = Object.entries(profile) as [keyof Profile, unknown][]
   return Object.fromEntries(fields.filter(([field, value]) => value !== quietProfile[field]))

@@ -1,4 +1,4 @@
-/** `npm run sim -- mutants [--seeds N] [--only WORDS]`: plants each known bug in a private copy and looks who notices. */
+/** `npm run sim -- mutants [--seeds N] [--only WORDS]`: plants each known bug in a private copy and checks that a test detects it. */
 import { availableParallelism } from 'node:os'
 import { mutants as all } from './mutants/list.ts'
 import { type Mutant, plant } from './mutants/mutant.ts'

@@ -20,7 +20,7 @@ export interface NetworkOptions {
   injectsFaults(): boolean
 }
 
-/** Between every two members two ways, each of which loses, doubles, delays, reorders and is cut as it likes. Carries bytes. */
+/** A simulated network for bytes. Each direction between two members can lose, duplicate, delay and reorder messages, and be cut. */
 export class Network implements Transport {
   readonly #options: NetworkOptions
   /** Ways that are cut, and whether nobody is told. */

@@ -1,4 +1,4 @@
-/** What people do at their devices, and what they must never be told. */
+/** The actions of simulated users, and the responses that they must never get. */
 
 import { DiskFailed } from '../../src-main/storage/disk/disk.ts'
 import { asLoaded, isLoaded } from '../../src-shared/notes/evicted-text.ts'
@@ -24,12 +24,12 @@ function at(world: World, { process, incarnation }: Member): Process | null {
   return isThere && incarnation.pausedUntil <= world.schedule.now ? process : null
 }
 
-/** Somebody writes a character into a note of that device, or makes a note of it. Answers null when the device is not there. */
+/** Types a character into a note of that device, or creates a note with it. Returns null if the device is down. */
 export function writeAt(world: World, member: Member, waitMs = 5_000): Word | null {
   return put(world, member, { waitMs, filling: '' })
 }
 
-/** A text that travels in parts. */
+/** Pastes a text that is long enough to be sent in parts. */
 export function pasteAt(world: World, member: Member): void {
   put(world, member, { waitMs: 5_000, filling: 'x'.repeat(pasteLength) })
 }
@@ -126,7 +126,7 @@ function checkThere(
   world.accuse('what is applied is there', `the word of ${word.member} at ${word.called}`)
 }
 
-/** Somebody does what is not typing: a title, a tag, a field that the app knows or does not, or away with it and back again; now and then a rename. */
+/** Makes a metadata edit: a title, a tag, a known or unknown field, trash or restore, and sometimes a rename. */
 export function tidyAt(world: World, member: Member): void {
   const process = at(world, member)
   const notes = [...(process?.machine.state.notes.values() ?? [])]
@@ -153,7 +153,7 @@ export function tidyAt(world: World, member: Member): void {
     .catch((error: unknown) => world.accuse('a rename does not throw', String(error)))
 }
 
-/** Somebody throws a note away for ever, whatever others are about to write into it. */
+/** Purges a note, regardless of concurrent edits to it. */
 export function purgeAt(world: World, member: Member): void {
   const process = at(world, member)
   const notes = process === null ? [] : loadedAt(process)
@@ -166,7 +166,7 @@ export function purgeAt(world: World, member: Member): void {
     .catch((error: unknown) => world.accuse('a purge does not throw', String(error)))
 }
 
-/** Somebody asks for the newest there is: nothing that anybody was told before may be missing. */
+/** Makes a linearizable read, which must include every write that was acknowledged before. */
 export function readAt(world: World, member: Member): void {
   const process = at(world, member)
   if (process === null) return

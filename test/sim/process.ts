@@ -1,4 +1,4 @@
-/** One life of a member: the app's own member on the simulator's disk, clock and network. */
+/** One incarnation of a member: the app's own membership on the simulator's disk, clock and network. */
 
 import type { WholeMembership } from '../../src-main/app/membership/membership.ts'
 import { type MemberParts, openMembership } from '../../src-main/app/membership/membership.ts'
@@ -95,7 +95,7 @@ const quiet: Log = {
   error: () => undefined,
 }
 
-/** From the files to a member that takes part. Refused: the disk is damaged, or fails. */
+/** Starts a member from its files. Fails if the disk is damaged or failing. */
 export async function startProcess(options: ProcessOptions): Promise<Outcome<null, string>> {
   const { member, incarnation, clock, random, profile } = options
   const { disk } = member

@@ -1,8 +1,8 @@
 import type { Dice } from './editing/dice.ts'
 
 /**
- * What a seed's world is like. Each draws its own mix: worlds that have a little of everything find little, for each trouble
- * hides behind another (swarm testing, Groce et al. 2012). Times in milliseconds; a period of 0: never.
+ * The fault mix of a seed's world. Each seed draws its own, because worlds with a little of every fault find few bugs: the faults
+ * mask each other (swarm testing, Groce et al. 2012). Times are in milliseconds; a period of 0 means never.
  */
 export interface Profile {
   /** recoverable: once all is healed it must also come to rest. anything: nothing wrong may happen, but it may stand still. */
@@ -190,7 +190,7 @@ function drawDays(dice: Dice): Partial<Profile> {
   }
 }
 
-/** A world in which nothing goes wrong, for stories that bring their own trouble. */
+/** A world without faults, for scenarios that inject their own. */
 export const quietProfile: Profile = {
   kind: 'recoverable',
   founders: 3,

@@ -1,4 +1,7 @@
-/** What seeds have found, told as stories: a seed is another run as soon as anything is drawn in another order. */
+/**
+ * Bugs that seeds have found, written as explicit scenarios: a seed gives a different run as soon as the order of random draws
+ * changes.
+ */
 
 import { expect, test } from 'vitest'
 import { asLoaded, isLoaded } from '../../src-shared/notes/evicted-text.ts'
@@ -69,7 +72,7 @@ test('seed 19: a sequence number reused after data loss does not report the seco
   await endWell(world)
 })
 
-test('seed 696: a deletion made during a snapshot transfer holds, however long others made its line', async () => {
+test('seed 696: a deletion made during a snapshot transfer is kept, however much others extended its line', async () => {
   const world = await openStory({ snapshotEntries: 8, trailingEntries: 1 })
   const leader = await leaderOf(world)
   const [member] = others(world, leader)
@@ -103,7 +106,7 @@ test('seed 696: a deletion made during a snapshot transfer holds, however long o
   await endWell(world)
 })
 
-test('seed 901114: an edit of a text that the disk cannot give back is rejected, and the device says why', async () => {
+test('seed 901114: an edit of a text that the disk cannot read back is rejected, and the device says why', async () => {
   // One verb in a million may fail: then a process may stop because of its disk.
   const over = { textsIdleMs: 50, snapshotEntries: 1, trailingEntries: 1, brokenVerb: 1 }
   const world = await openStory({ ...over, kind: 'anything' })

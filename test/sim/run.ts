@@ -37,7 +37,7 @@ export interface Report {
 /** After all is healed the group must have come to rest within this, in ms of virtual time. */
 const restMsMax = 90_000
 
-/** One world from its seed to its end. */
+/** Runs the world of one seed to its end. */
 export async function runSeed(
   seed: number,
   log?: (line: string) => void,
@@ -68,7 +68,7 @@ export async function runSeed(
   }
 }
 
-/** Nothing more goes wrong: the group comes to rest, with everything that anybody was told. */
+/** Ends all faults, waits until the group is idle, and checks that everything acknowledged is there. */
 export async function rest(world: World): Promise<void> {
   world.injectsFaults = false
   world.log('healed')

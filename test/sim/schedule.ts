@@ -4,7 +4,7 @@ import { Agenda, type Incarnation } from './agenda.ts'
 /** Some ten milliseconds of the real clock. */
 const eventsPerTurn = 200
 
-/** Virtual time: what happens, and a running hash of it, by which a run is known again. */
+/** The event scheduler in virtual time, with a running hash of the events that identifies a run. */
 export class Schedule {
   readonly #agenda = new Agenda()
   #now = 0

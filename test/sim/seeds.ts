@@ -2,7 +2,7 @@ import { expect } from 'vitest'
 import { add, noTotals, type Totals } from './group.ts'
 import { runSeed } from './run.ts'
 
-/** Runs seeds from `first` on; the first that breaks a rule fails the test and says how to see it again. */
+/** Runs seeds from `first` on. The first that violates an invariant fails the test, with the command that reproduces it. */
 export async function runSeeds(first: number, count: number): Promise<Totals> {
   const totals = noTotals()
   for (let seed = first; seed < first + count; seed++) {

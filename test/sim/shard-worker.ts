@@ -1,4 +1,4 @@
-/** Runs the seeds that it is given, one after the other, and answers with what came of each. */
+/** Runs the seeds that it is given in order, and reports the result of each. */
 import { parentPort } from 'node:worker_threads'
 import { type WorldName, worlds } from './worlds.ts'
 

@@ -14,7 +14,7 @@ export interface Seeds {
 /** Every so many seeds are run a second time: the same seed must be the same run. */
 const twiceEvery = 100
 
-/** Runs seeds, so many at a time. Whoever is done takes the next one: some take a hundred times as long as others. */
+/** Runs seeds on several workers. A worker that is done takes the next seed, because some take a hundred times as long as others. */
 export async function runShards(
   seeds: Seeds,
   onReport: (report: Report) => void,

@@ -10,13 +10,13 @@ test('3 groups with faults violate no invariant and lose nothing acknowledged', 
   expect(totals.acknowledged).toBeGreaterThan(0)
 })
 
-test('8 worlds of devices that edit one note: every word once, everywhere the same', () => {
+test('8 worlds of devices that edit one note converge, with every word exactly once', () => {
   const totals = runEditing(8, 1_001)
   expect(totals.failed).toEqual([])
   expect(totals.tokens).toBeGreaterThan(300)
 })
 
-test('2 worlds of devices that meet in pairs: every word that was promised stands once', async () => {
+test('2 worlds of devices that meet in pairs: every acknowledged word is kept exactly once', async () => {
   const { counts, failed } = await runCarrying(2, 1_001)
   expect(failed).toEqual([])
   expect(counts.carried).toBeGreaterThan(0)

@@ -18,7 +18,7 @@ export interface Slowness {
 const reading: ReadonlySet<string> = new Set(['read', 'list'])
 const million = 1_000_000
 
-/** What a disk does with a call of a process: it takes its time, and sometimes it fails. A dead process never hears of it. */
+/** Delays a process's disk calls, and sometimes fails them. A call of a dead process never returns. */
 export function slowness(options: Slowness): (call: Call) => Promise<Fault | null> {
   const { schedule, dice, profile, incarnation } = options
   return (call) =>

@@ -8,7 +8,7 @@ export interface Wrongness {
   readonly wallOffMs: number
 }
 
-/** The time of one process: the world's, going a little wrong. Timers die with the process. */
+/** One process's clock: the world's time with a slight drift. Its timers die with the process. */
 export function virtualClock(
   schedule: Schedule,
   incarnation: Incarnation,

@@ -6,7 +6,7 @@ import { digestHex } from '../../src-main/logic/replicated/digest.ts'
 import { assert } from '../../src-shared/base/assert.ts'
 import type { Member } from './member.ts'
 
-/** Every Ready passes by the member on its way to the replica. */
+/** Lets the member's checkers observe every Ready before the replica gets it. */
 export function watchReadys(raw: RawNode, member: Member): void {
   const ready = raw.ready.bind(raw)
   raw.ready = () => {
@@ -16,7 +16,7 @@ export function watchReadys(raw: RawNode, member: Member): void {
   }
 }
 
-/** Everything that the machine takes in passes by the member afterwards. */
+/** Lets the member's checkers observe everything that the state machine has applied. */
 export function watchMachine(machine: StateMachine, member: Member, founders: number): void {
   const settled = (): void => member.settled(machine.index, digestHex(machine.state.digest))
   const apply = machine.apply.bind(machine)
@@ -41,7 +41,7 @@ export function watchMachine(machine: StateMachine, member: Member, founders: nu
   }
 }
 
-/** Counts what passes between members, holds it to [G8], and takes an older release out of it. */
+/** Counts the entries that pass between members, checks them against [G8], and disables catch-up for an older release. */
 export function watchCatchUp(
   app: WholeMembership,
   member: Member,

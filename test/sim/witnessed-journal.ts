@@ -16,7 +16,7 @@ export interface JournalWitness {
   snapshotSaved(metadata: SnapshotMetadata): void
 }
 
-/** The real journal, and somebody who hears what it is asked and what it says to be durable. */
+/** Wraps the real journal, and tells `witness` of each write when it is requested and when it is durable. */
 export function witnessed(journal: Journal, witness: JournalWitness): Journal {
   async function withWitness<T>(saving: Saving, work: () => Promise<T>): Promise<T> {
     witness.saving(saving)

@@ -1,6 +1,6 @@
 /**
- * A group of members in one process, in virtual time: what happens to whom is drawn from the seed. The stories of
- * scenarios/ drive the same world by hand.
+ * A group of members in one process, in virtual time, with events drawn from the seed. The tests in scenarios/ script the same
+ * world.
  */
 
 import type { Message } from '../../src-main/consensus/raft/message.ts'

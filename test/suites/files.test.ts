@@ -9,7 +9,7 @@ test('every test file belongs to a suite: give its folder or its name a row in t
   expect([...filesOf('quick'), ...filesOf('slow')].sort()).toEqual(testFiles())
 })
 
-test('every row of the table stands once, and covers a test file', () => {
+test('every row of the table is unique, and covers a test file', () => {
   const rows = [...quick, ...slow]
   const files = testFiles()
   expect(rows.filter((row, at) => rows.indexOf(row) !== at)).toEqual([])
@@ -41,7 +41,7 @@ test('the quick suite has browser tests, and tests of every module of the main p
   expect(files.some(isBrowserTest)).toBe(true)
 })
 
-test('there is a worker for each core, as far as the memory goes, and always one', () => {
+test('there is one worker for each core, limited by memory, and at least one', () => {
   const gib = 1024 ** 3
   expect([workersFor(2, 24 * gib), workersFor(16, 24 * gib)]).toEqual([2, 16])
   expect([workersFor(16, 4 * gib), workersFor(4, gib / 2)]).toEqual([4, 1])

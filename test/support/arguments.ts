@@ -29,7 +29,7 @@ export function parseIndex(text: string): number {
   return value
 }
 
-/** A size limit: what no number here can reach is no limit. */
+/** A size limit. A value above the safe integers means no limit. */
 export function parseLimit(text: string): number {
   const value = Number(parseId(text))
   return Number.isSafeInteger(value) ? value : Number.POSITIVE_INFINITY

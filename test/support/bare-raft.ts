@@ -31,7 +31,7 @@ function bareRaft(config: Partial<Config> = {}): Raft {
   return newRaft(settings.value)
 }
 
-/** The same in a role, by its own transitions and nothing else. */
+/** The same in the given role, reached through raft's own transitions only. */
 export function bareRaftAs(role: RoleName, config: Partial<Config> = {}): Raft {
   const raft = bareRaft(config)
   if (role === 'pre-candidate') becomePreCandidate(raft)

@@ -13,7 +13,7 @@ import { interactionCommands, newInteractionRunner } from './interaction/runner.
 import { newQuorumRunner } from './quorum-runner.ts'
 import { thirdParty } from './third-party.ts'
 
-/** What came of one file: its cases, or why it has none. */
+/** The result of one file: its cases, or why it has none. */
 export interface FileReport {
   readonly file: string
   readonly results: readonly Result[]
@@ -37,14 +37,14 @@ export function runFile(file: string): FileReport {
   return { file, results: runCases(parsed.value, handlerFor(parsed.value)), unreadable: null }
 }
 
-/** Puts what was printed in the place of what was expected. A case that threw stays as it is. */
+/** Replaces the expected output with the actual one. A case that threw stays as it is. */
 export function rewriteFile({ file, results }: FileReport): void {
   const text = readFileSync(file, 'utf8')
   const rewritten = rewrite(text, results)
   if (rewritten !== text) writeFileSync(file, rewritten)
 }
 
-/** Where the reference's data are: what the environment says, else beside the project. */
+/** The folder of the reference library's test data: from the environment, else beside the project. */
 export function referenceData(_projectRoot: string): string {
   return process.env.QUIRE_RAFT_DATA ?? thirdParty('raft')
 }

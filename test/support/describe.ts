@@ -19,7 +19,7 @@ import { describeWireError } from '../../src-main/consensus/raft/wire/errors.ts'
 import { describeChanges } from './conf-change-text.ts'
 import { quote } from './quote.ts'
 
-/** How scenarios show what raft says. One wrong blank is a failure: these texts are a format. */
+/** Formats a Ready for scenario files. The output is compared byte for byte, including white space. */
 
 export function describeReady(ready: Ready): string {
   const parts = [

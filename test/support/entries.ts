@@ -17,7 +17,7 @@ export function entriesOf(first: number, ...terms: readonly number[]): readonly 
   return terms.map((term, index) => entryOf(term, first + index))
 }
 
-/** `1/5 1/6 2/7`: terms and indexes, which name entries for good. */
+/** `1/5 1/6 2/7`: the term and index of each entry. */
 export function namesOf(entries: readonly Entry[]): string {
   return entries.map(({ term, index }) => `${term}/${index}`).join(' ')
 }

@@ -1,4 +1,4 @@
-/** A data directory of one device that was used for long, made by the parts that would have made it. */
+/** Fills one device's data directory as after long use, with the app's own modules. */
 
 import { appVersion } from '../../src-main/app/version.ts'
 import type { Log, Transport } from '../../src-main/consensus/replica/ports.ts'
@@ -29,7 +29,7 @@ export interface Filling {
 const batchMax = 500
 const words = 'lake ember quiet north paper river stone garden window letter amber field'.split(' ')
 
-/** The whole of it is on the disk, closed in good order, when this resolves. */
+/** Resolves when the directory is completely written and cleanly closed. */
 export async function fillDirectory(dataDir: string, filling: Filling): Promise<void> {
   const disk = new NodeDisk(dataDir)
   const random = seededRandom(7)

@@ -15,10 +15,7 @@ export interface GroupOptions {
 /** A quiet group needs a handful; messages that answer each other would go round for good. */
 const settlingRoundsMax = 1000
 
-/**
- * Several members and a network between them, in which nothing moves by itself and anything may be
- * lost.
- */
+/** Several members and a network between them. The test drives every step, and may drop any message. */
 export class Group {
   readonly #members = new Map<NodeId, Member>()
   readonly #cut = new Set<string>()

@@ -1,4 +1,4 @@
-/** A headless device as a real process, asked as a script would ask it: through api.json and the local API. */
+/** A headless device as a real process, called as a script would call it: through api.json and the local API. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -30,7 +30,7 @@ export interface DeviceHost {
   reach(url: string, init: RequestInit): Promise<Response>
 }
 
-/** This machine, and of it only loopback. */
+/** This machine, on loopback only. */
 export const here: DeviceHost = {
   args: ['--peer-host', '127.0.0.1', '--no-discovery'],
   spawn: (file, args) =>
@@ -219,7 +219,7 @@ export async function pair(member: HeadlessDevice, joiner: HeadlessDevice): Prom
   return added.body.deviceId
 }
 
-/** Polls, for these are other processes: nothing here could tell us when. */
+/** Polls, because other processes send no notification. */
 export async function until(
   what: string,
   holds: () => Promise<boolean> | boolean,
@@ -237,7 +237,7 @@ export async function until(
   }
 }
 
-/** The leading device of those that run; waits until there is one that all given agree on. */
+/** The leader among the running devices. Waits until all given devices agree on one. */
 export async function leaderOf(devices: readonly HeadlessDevice[]): Promise<HeadlessDevice> {
   let leader: HeadlessDevice | undefined
   await until('a leader', async () => {

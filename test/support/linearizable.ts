@@ -1,7 +1,7 @@
 /**
- * Is there one order in which all of this can have happened? The search of Wing and Gong with the memory of Lowe
- * (Testing for linearizability, 2017): operations are put in order one by one, each between its call and its answer,
- * and what was tried once, the same operations with the same content, is not tried again.
+ * A linearizability checker: the search of Wing and Gong with the memoization of Lowe (Testing for linearizability, 2017):
+ * operations are put in order one by one, each between its call and its answer, and what was tried once, the same operations with
+ * the same content, is not tried again.
  *
  * One history is about one object, which holds tokens: a note's letters, or its title as a single one. Objects are
  * judged one by one, which is as good as all at once (Herlihy and Wing 1990, locality).

@@ -1,7 +1,7 @@
 /**
- * A disk in memory that keeps the promises of the Disk port and no other. What was not synced may be
- * lost at a crash, in any subset of its sectors and of its names; a sync that failed has dropped what
- * it was asked to keep; writes may be short; space runs out to the byte.
+ * A disk in memory that gives only the guarantees of the Disk port. What was not synced may be lost at a crash, in any subset of its
+ * sectors and of its names; a sync that failed has dropped what it was asked to keep; writes may be short; space runs out to the
+ * byte.
  *
  * One file, because what a process sees, what is durable and what is pending must be seen together:
  * every file has a visible and a durable content and a list of what lies between the two, every
@@ -361,7 +361,7 @@ export class LyingDisk implements Disk {
   }
 }
 
-/** Keeps each pending thing with the same chance; the chance differs from crash to crash. */
+/** Decides which unsynced writes survive a crash, each with the same probability. The probability differs from crash to crash. */
 export function luck(random: Random): () => boolean {
   const chance = [0, 10, 50, 90, 100][random.below(5)] ?? 50
   return () => random.below(100) < chance
@@ -384,7 +384,7 @@ export interface Misdirected {
   readonly sectorBytes: number
 }
 
-/** A sector of one file lies over one of another, or of the same, and its own place was never written. */
+/** Simulates a misdirected write: a sector overwrites another, in the same or another file, and its own location is never written. */
 export function misdirect(
   disk: LyingDisk,
   { name, at, other, to, sectorBytes }: Misdirected,

@@ -37,10 +37,10 @@ export interface MemberOptions {
   readonly storage?: MemoryStorage
 }
 
-/** Ticks until an election, if the dice say nothing else. */
+/** Ticks until an election, without the random offset. */
 export const electionTick = 10
 
-/** One member and a driver for it that does all it is told to, at once and in order. */
+/** One member, with a driver that performs each Ready at once and in order. */
 export class Member {
   readonly id: NodeId
   readonly storage: MemoryStorage

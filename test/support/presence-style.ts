@@ -6,9 +6,8 @@ import { entryTypes } from '../../src-main/consensus/raft/wire/names.ts'
 const typeNames: readonly string[] = entryTypes
 
 /**
- * Messages as today's reference library writes them: a field is there only if it is set. Made with
- * a protobuf library, so that our reading is held to a second opinion; `packed` also packs lists of
- * ids, which a decoder must take.
+ * Encodes messages as today's reference library does: a field is present only if it is set. Uses a protobuf library, so that our
+ * decoder is checked against an independent encoder. `packed` also packs lists of ids, which a decoder must accept.
  */
 export function presenceMessage(message: Message, packed = false): Uint8Array {
   const writer = new BinaryWriter()

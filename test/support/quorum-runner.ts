@@ -37,7 +37,7 @@ const leftOut = 0
 const rejecting = 1
 const granting = 2
 
-/** Every case stands alone. */
+/** Every case is independent. */
 export function newQuorumRunner(): Handler {
   return (directive) => {
     const question = parseQuestion(directive)

@@ -50,7 +50,7 @@ export const hardStates: fc.Arbitrary<HardState> = fc.record({
 
 const idLists = fc.array(ids, { maxLength: 5 })
 
-/** Not one that a group can be in, but one that the wire can carry. */
+/** Any ConfState that the wire format can carry, valid or not. */
 export const confStates: fc.Arbitrary<ConfState> = fc.record({
   voters: idLists,
   learners: idLists,

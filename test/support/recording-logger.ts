@@ -1,6 +1,6 @@
 import type { Logger } from '../../src-main/consensus/raft/logger.ts'
 
-/** Keeps what is said, `LEVEL text`. */
+/** Records log lines as `LEVEL text`. */
 export class RecordingLogger implements Logger {
   readonly lines: string[] = []
 

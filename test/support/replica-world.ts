@@ -1,4 +1,4 @@
-/** Replicas over a journal in memory and a network that is a list: everything happens when the test says so. */
+/** Replicas with in-memory journals and a list as their network. The test drives every step. */
 
 import type {
   ConfState,
@@ -38,7 +38,7 @@ interface StoredSnapshot {
   readonly records: readonly StateRecord[]
 }
 
-/** Keeps what was saved apart from what is asked to be saved, so that a crash can forget the rest. */
+/** Keeps durable and pending writes apart, so that a crash can drop the pending ones. */
 export class MemoryJournal implements Journal {
   hardState: HardState = { term: 0, vote: 0n, commit: 0 }
   entries: Entry[] = []
@@ -110,7 +110,7 @@ interface Staged extends StagedSnapshot {
   readonly stored: StoredSnapshot
 }
 
-/** A snapshot that has arrived whole and is nobody's yet. */
+/** A snapshot that was received completely and is not installed yet. */
 export function stagedOf(
   stored: StoredSnapshot,
   discarded: (index: number) => void = () => undefined,

@@ -1,6 +1,6 @@
 import type { Random } from '../../src-shared/base/random.ts'
 
-/** Dice that fall the same way for the same seed (splitmix32). */
+/** A seeded random number generator (splitmix32). */
 export function seededRandom(seed: number): Random {
   let state = seed | 0
   const next = (): number => {

@@ -2,7 +2,10 @@ import { packed, unpacked } from '../../src-main/app/threads/packing.ts'
 import type { Offload } from '../../src-main/logic/scheduling/offload.ts'
 import type { Clock } from '../../src-shared/base/clock.ts'
 
-/** A thread as the app sees it: it copies both ways, and takes long enough for much to happen. A simulated paste goes there. */
+/**
+ * Simulates a worker thread: it copies arguments and results, and is slow enough for other events to interleave. Simulated pastes
+ * use it.
+ */
 export function slowOffload(clock: Pick<Clock, 'after'>): Offload {
   return {
     lengthMin: 60_000,

@@ -12,7 +12,7 @@ interface Pair {
   readonly far: Socket
 }
 
-/** Which way bytes wait: to the far end, back from it. */
+/** The directions in which bytes are held back: to the far end, and back from it. */
 export interface Stall {
   readonly there: boolean
   readonly back: boolean
@@ -20,7 +20,7 @@ export interface Stall {
 
 const flowing: Stall = { there: false, back: false }
 
-/** A way to a port of this machine that can be cut, or that holds bytes back; those come late then, and are never lost. */
+/** A proxy to a local port that can be cut, or can hold bytes back. Held bytes arrive late, and are never lost. */
 export class TcpProxy {
   readonly #server: Server
   readonly #pairs = new Set<Pair>()
@@ -108,7 +108,7 @@ function carry(from: Socket, to: Socket, isOpen: () => boolean): void {
   from.on('end', () => to.end())
 }
 
-/** Options for a Node process whose connections to these ports of this machine take other ones: ours. */
+/** Node options that redirect a process's connections to these local ports to the mapped ports. */
 export function detours(ports: ReadonlyMap<number, number>): readonly string[] {
   const source = `
     import net from 'node:net'

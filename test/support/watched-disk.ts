@@ -1,7 +1,7 @@
 import type { Disk, DiskEntry, DiskFailure } from '../../src-main/storage/disk/disk.ts'
 import { LyingDisk } from './lying-disk.ts'
 
-/** A lying disk that writes down what it was asked, dies or fails where a test wants it, and can be looked into. */
+/** A simulated disk that records its calls, fails or crashes where a test wants, and can be inspected. */
 export class WatchedDisk implements Disk {
   /** "verb name", in order. */
   calls: string[] = []

@@ -93,10 +93,7 @@ export function withoutEmptySnapshot(each: AnyMessage): AnyMessage {
   return each.snapshot?.metadata.index === 0 ? { ...each, snapshot: null } : each
 }
 
-/**
- * What a decoder with explicit presence leaves out because it was not there, filled in with what
- * that means.
- */
+/** Fills in the default values of the fields that a decoder with explicit presence leaves out. */
 export function complete(type: string, part: VectorJson): VectorJson {
   const filled: Record<string, VectorValue> = { ...defaults[type] }
   for (const [field, value] of Object.entries(part)) {
@@ -119,7 +116,7 @@ export function isSame(one: VectorValue, other: VectorValue | undefined): boolea
   )
 }
 
-/** Whether a number that we count with is above 2^53 - 1; ids may be. */
+/** Whether a numeric field other than an id is above 2^53 - 1. */
 export function hasTooLarge(part: VectorValue, field = ''): boolean {
   if (typeof part === 'object') {
     return Object.entries(part).some(([key, value]) => hasTooLarge(value, key))

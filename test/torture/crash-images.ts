@@ -36,9 +36,9 @@ interface Tally {
 }
 
 /**
- * A run on the real disk is recorded and turned into the disks that a power cut could have left:
- * every prefix of what was asked, with every subset of what was not synced. Then lives on the lying
- * disk, each ended by a cut between two of its calls, each begun where the last one ended.
+ * Records a run on the real disk, and builds the disk images that a power cut could have left: every prefix of the calls, with every
+ * subset of the unsynced writes. Then runs a series of incarnations on the simulated disk, each ended by a power cut between two
+ * calls and resumed by the next.
  */
 export async function tortureCrashImages(options: TortureOptions): Promise<TortureResult> {
   const random = seededRandom(options.seed)

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { canMount, cannotMount } from '../support/small-disks.ts'
 import { tortureEnospc } from './enospc.ts'
 
-test('[scenario 33] the space may run out at any byte: nothing is acknowledged, nothing is lost, it goes on', async ({
+test('[scenario 33] running out of space at any byte acknowledges nothing, loses nothing, and can be resumed', async ({
   skip,
 }) => {
   const result = await tortureEnospc({

@@ -19,8 +19,8 @@ const patienceMs = 120_000
 type Titles = ReadonlyMap<string, string>
 
 /**
- * A joiner is killed while it joins, at moments that are spread over the whole of it, and started again. Then there is one
- * group or there are two, each can agree or says what to do, and every note that was acknowledged is there.
+ * Kills a joiner at moments spread over the whole join, and restarts it. Afterwards there are one or two groups, each can commit or
+ * advises what to do, and every acknowledged note is there.
  */
 export async function tortureJoining(options: TortureOptions): Promise<TortureResult> {
   const { seed, effort, print, moments } = options

@@ -1,4 +1,4 @@
-/** A member's disk work in a process of its own: says what was acknowledged, line by line, until it is killed. */
+/** Runs a member's disk workload in its own process, and prints each acknowledged write until it is killed. */
 import { writeSync } from 'node:fs'
 import { DiskFailed } from '../../src-main/storage/disk/disk.ts'
 import { NodeDisk } from '../../src-main/storage/host/node-disk.ts'

@@ -2,7 +2,7 @@ import type { Entry, HardState } from '../../src-main/consensus/raft/entry.ts'
 import type { Journal, Recovered } from '../../src-main/consensus/replica/ports.ts'
 import { contentOf } from '../storage/wal/support/opening.ts'
 
-/** What a member must find again. Content follows from index and term, so terms say it all. */
+/** The state that a member must recover. An entry's content follows from its index and term, so only terms are stored. */
 export interface Model {
   /** Index of the newest snapshot; 0: none. */
   readonly snapshot: number
@@ -43,7 +43,7 @@ export function recordsAt(
   return [...records.values()].filter((record) => since > 0 || record.bytes !== null)
 }
 
-/** One promise of the journal: what is asked of it in one turn. */
+/** One journal operation: the calls of one event loop turn. */
 export interface Op {
   readonly saves: readonly { readonly hardState: HardState | null; readonly entries: Entry[] }[]
   /** Taken beside the saves: of our own state, or of another member's. */
@@ -53,7 +53,7 @@ export interface Op {
     | null
 }
 
-/** What may be found when the power went during `op`: every prefix of what it writes. */
+/** The states that a power cut during `op` may leave: every prefix of what it writes. */
 export function outcomesOf(model: Model, op: Op): Model[] {
   const found: Model[] = [model]
   let next = model
@@ -68,7 +68,7 @@ export function outcomesOf(model: Model, op: Op): Model[] {
   return op.snapshot === null ? found : [...found, ...found.map((each) => withSnapshot(each, op))]
 }
 
-/** What must be found once `op` was acknowledged. */
+/** The state that must be recovered once `op` was acknowledged. */
 export function afterOp(model: Model, op: Op): Model {
   return outcomesOf(model, op).at(-1) ?? model
 }
@@ -86,7 +86,7 @@ export function installedTerms(index: number, term: number): number[] {
   return [0, ...Array.from({ length: index }, () => term)]
 }
 
-/** Why what was recovered is none of the models; null when it is one. */
+/** Why the recovered state matches none of the models; null if it matches one. */
 export async function differs(
   recovered: Recovered,
   journal: Journal,
@@ -147,7 +147,7 @@ function sorted(record: Readonly<Record<string, string>>): [string, string][] {
   return Object.entries(record).sort(([a], [b]) => (a < b ? -1 : 1))
 }
 
-/** What a start found, as the model of the next life. */
+/** The recovered state, as the model for the next incarnation. */
 export function modelOf(recovered: Recovered, before: readonly Model[]): Model {
   const snapshot = recovered.snapshot?.index ?? 0
   const earlier = before.find((model) => model.snapshot === snapshot) ?? before[0] ?? emptyModel

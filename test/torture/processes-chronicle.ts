@@ -1,11 +1,11 @@
 import { judge, type Operation } from '../support/linearizable.ts'
 
-/** What somebody was told of a write. nothing: it may have been made, or be made yet. refused: it was not. */
+/** The response to a write. nothing: it may have been applied, or may still be. refused: it was not applied. */
 export type Acknowledgement = 'nothing' | 'refused' | 'saved' | 'applied'
 
 type Field = 'text' | 'title'
 
-/** One call about one note, on its way. */
+/** One call on one note, with its acknowledgement so far. */
 export interface Entry {
   readonly operation: { -readonly [K in keyof Operation]: Operation[K] }
   acknowledgement: Acknowledgement
@@ -27,12 +27,12 @@ export interface Note {
 /** A note is left in peace after so many calls, so that its history stays short enough to be judged. */
 const callsPerNoteMax = 250
 
-/** Every line of a text, with nothing else on it. A blank line or two marks on one are what nobody wrote. */
+/** The marks of a text, one on each line. A blank line, or two marks on one line, means corruption. */
 export function marksIn(text: string): readonly string[] {
   return text.split('\n').slice(0, -1)
 }
 
-/** Everything that anybody asked and was told, by note. Marks and titles are used once. */
+/** The history of all calls and responses, by note. Marks and titles are unique. */
 export class Chronicle {
   readonly #notes = new Map<string, NoteStory>()
   /** Creations whose note nobody was told of, by title. */

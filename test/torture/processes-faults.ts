@@ -23,7 +23,7 @@ export interface FaultOptions {
   readonly fail: (message: string) => void
 }
 
-/** What befalls devices, one after the other: two series of it run side by side, of processes and of what is around them. */
+/** Injects faults one after the other. Two injectors run side by side: one for processes, and one for their environment. */
 export class FaultInjector {
   readonly counts: FaultCounts = {
     kills: 0,

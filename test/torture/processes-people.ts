@@ -18,7 +18,7 @@ interface NoteBody {
   readonly pending?: number
 }
 
-/** Somebody at one device, who does one thing after the other until the signal. */
+/** A simulated user at one device, who performs one action after another until the signal aborts. */
 export class Person {
   readonly #name: string
   readonly #box: Box

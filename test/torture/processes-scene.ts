@@ -49,7 +49,7 @@ export class Box {
   }
 }
 
-/** Devices that reach each other only through proxies: one for each way. */
+/** Devices that reach each other only through proxies: one for each direction. */
 export class Scene {
   readonly boxes: readonly Box[]
   readonly hasDisks: boolean

@@ -14,8 +14,8 @@ const secondsOf = { short: 6, full: 60, long: 300 } as const
 const restMsMax = 60_000
 
 /**
- * Real devices under real troubles, kill -9 and stopped processes, cut and silent ways, full disks, while people write and
- * read at all of them. At the end everything that was acknowledged is there once, on all, and the history is linearizable.
+ * Runs real devices under real faults (kill -9, stopped processes, cut and stalled links, full disks) while users write and read on
+ * all of them. At the end every acknowledged write is on all devices exactly once, and the history is linearizable.
  */
 export async function tortureProcesses(options: TortureOptions): Promise<TortureResult> {
   const { seed, effort, print, minutes } = options

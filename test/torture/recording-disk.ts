@@ -1,6 +1,6 @@
 import type { Disk, DiskEntry } from '../../src-main/storage/disk/disk.ts'
 
-/** One thing that was asked of a disk, or a mark that the one who asks leaves between. */
+/** One recorded disk call, or a marker that the caller inserts between calls. */
 export type Recorded =
   | {
       readonly kind: 'write'
@@ -14,8 +14,8 @@ export type Recorded =
   | { readonly kind: 'begun' | 'acknowledged'; readonly op: number }
 
 /**
- * Hands everything on to a real disk and writes it down: changes when they are asked for, for they
- * may have happened from then on; syncs when they have come back, for only then they count.
+ * Forwards all calls to a real disk and records them. Changes are recorded when they are requested, because they may take effect
+ * from then on; syncs are recorded when they return, because only then do they count.
  */
 export class RecordingDisk implements Disk {
   readonly #disk: Disk
@@ -81,7 +81,7 @@ export class RecordingDisk implements Disk {
   }
 }
 
-/** Does again what was recorded. */
+/** Replays the recorded calls. */
 export async function replay(disk: Disk, recorded: Recorded): Promise<void> {
   switch (recorded.kind) {
     case 'write':

@@ -12,7 +12,7 @@ import {
 } from '../storage/wal/support/opening.ts'
 import { LyingDisk } from '../support/lying-disk.ts'
 
-/** A directory that nobody uses, and all that it must still say. */
+/** A closed directory, and the data that it must contain. */
 export interface Specimen {
   readonly disk: LyingDisk
   readonly segmentBytesMax: number
@@ -78,8 +78,8 @@ export type OpenResult =
   | { readonly kind: 'silent'; readonly reason: string }
 
 /**
- * Opens a directory that somebody changed. There are two right answers: a refusal that says where
- * and what to do, or all that was there, with a word about what was found.
+ * Opens a damaged directory. Two results are correct: an error with a location and advice, or all the data with a notice about the
+ * damage.
  */
 export async function responseOf(specimen: Specimen, disk: Disk): Promise<OpenResult> {
   const outcome = await open(disk, { segmentBytesMax: specimen.segmentBytesMax })
@@ -116,7 +116,7 @@ export async function responseOf(specimen: Specimen, disk: Disk): Promise<OpenRe
   return notices.length > 0 ? { kind: 'recovered' } : { kind: 'unnoticed' }
 }
 
-/** Doctor may not call a changed directory sound. */
+/** Whether doctor reports the directory as sound, which it must not for a damaged one. */
 export async function isCalledSound(disk: Disk): Promise<boolean> {
   return (await examineJournal(disk)).verdict === 'sound'
 }

@@ -1,6 +1,6 @@
 type Effort = 'short' | 'full' | 'long'
 
-/** What every torture gets and gives. */
+/** The options that all torture tests share. */
 export interface TortureOptions {
   readonly seed: number
   /** short: seconds, as a part of the tests. full: a few minutes. long: as long as it takes. */

@@ -14,10 +14,9 @@ interface Tally {
 }
 
 /**
- * Damages a directory that was closed cleanly, once in every way there is: every bit, 0x00 and 0xFF
- * at every offset, every length, every record doubled, dropped, swapped, every file missing or in the
- * place of another. Each time: all of it comes back, with a word about it, or a refusal that names
- * the place; never silence.
+ * Damages a cleanly closed directory in every possible way, one at a time: every bit flipped, 0x00 and 0xFF at every offset, every
+ * truncation, every record duplicated, dropped or swapped, every file missing or replaced by another. Each time, either all data
+ * comes back with a notice, or an error names the location. Silent loss is a failure.
  */
 export async function tortureWal(options: TortureOptions): Promise<TortureResult> {
   const random = seededRandom(options.seed)

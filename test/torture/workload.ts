@@ -15,10 +15,10 @@ import {
   recordsAt,
 } from './model.ts'
 
-/** Small, so that a short run closes many. */
+/** Small, so that a short run fills many segments. */
 export const segmentBytes = 2048
 
-/** What a member might do next: mostly append; now and then vote, be overwritten, take or be given a snapshot. */
+/** A random next operation: mostly an append; sometimes a vote, an overwrite, or a local or received snapshot. */
 export function nextOp(model: Model, random: Random): Op {
   const dice = random.below(100)
   const last = lastOf(model)
@@ -72,7 +72,7 @@ function conflict(model: Model, random: Random): Save {
   return { hardState: { ...model.hardState, term, vote: 0n }, entries }
 }
 
-/** Does it, all in one turn. Rejects with the first failure, after everything was answered. */
+/** Performs the operation in one event loop turn. Rejects with the first failure, after all its calls have settled. */
 export async function perform(journal: Journal, model: Model, op: Op): Promise<void> {
   const work: Promise<unknown>[] = op.saves.map((save) =>
     journal.save(save.hardState, save.entries),
@@ -129,7 +129,7 @@ export async function beginIncarnation(disk: Disk): Promise<Incarnation> {
   return { journal, model: emptyModel, clock }
 }
 
-/** Now and then time goes by between two operations, or while one is under way: enough for the mark to be written. */
+/** Sometimes advances the clock between two operations or during one, far enough for the mark to be written. */
 export function passTime(clock: FrozenClock, random: Random): void {
   if (random.below(4) === 0) clock.ring()
 }

@@ -151,7 +151,7 @@ test('a damaged note file is rebuilt, a damaged outbox is not', async () => {
   expect(await findingsOf(third)).toEqual({ verdict: 'repairable', files: [log] })
 })
 
-test('a history that does not read back to its end is repairable, and nothing else changes for it', async () => {
+test('a history file with an unreadable end is reported as repairable, and affects no other finding', async () => {
   const disk = await used()
   const name = `history/${noteId(1)}.hist`
   disk.tamper(name, encodeHeader())
@@ -239,7 +239,7 @@ test('an unknown file is mentioned, and an unreadable disk is not reported as in
   }
 })
 
-test('the notes of a damaged directory come out as far as they can be read, with the edits that waited', async () => {
+test('salvage exports the readable notes of a damaged directory, with their pending edits', async () => {
   const texts = async (disk: LyingDisk): Promise<string[]> =>
     (await salvaged(disk)).notes.map(({ body }) => body).sort()
   const disk = await used()

@@ -1,4 +1,4 @@
-/** Parcels on real devices, with only two of them: they take turns running, so neither has a majority, and the test is the link. */
+/** Parcels on two real devices. They take turns running, so neither has a majority, and the test passes parcels between them. */
 import type { Device } from '../../../src-main/app/device/open-device.ts'
 import { type Shipment, toShipment } from '../../../src-main/core/notes/carrying/parcel-codec.ts'
 import { keyOf } from '../../../src-main/logic/edits/parcels/parcel.ts'
@@ -18,7 +18,7 @@ export async function shipmentsOf(device: Device): Promise<Shipment[]> {
   return shipments
 }
 
-/** The same, without the notes whose edits stay home. */
+/** The same, without the notes whose edits cannot be sealed. */
 export async function sealedShipments(device: Device): Promise<Shipment[]> {
   const { documents, proposer } = await device.member()
   const shipments: Shipment[] = []

@@ -11,8 +11,8 @@ import { seededRandom } from '../../support/seeded-random.ts'
 const log = { debug() {}, info() {}, warn() {}, error() {} }
 
 /**
- * The directory of a device that is closed holds another note than its log says, under checksums that are all right: as if
- * memory had been damaged when it took its last snapshot.
+ * Changes a note in a closed device's snapshot and keeps all checksums valid, as if memory had been corrupted when the snapshot was
+ * taken.
  */
 export async function damageNote(
   dataDir: string,

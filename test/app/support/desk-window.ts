@@ -11,7 +11,7 @@ import type { Bridge } from '../../../src-shared/ipc/calls.ts'
 
 let windows = 0
 
-/** A window before a real device: its own session and editor state, without a screen. */
+/** A headless window on a real device, with its own session and editor state. */
 export class DeskWindow {
   readonly session: NoteSession
   readonly #name: string

@@ -21,7 +21,7 @@ import { LyingDisk } from '../../support/lying-disk.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
 import { value } from './devices.ts'
 
-/** The log of a group in one array: what is put in is committed, whoever put it there. */
+/** A group's log as one array: whatever is appended counts as committed. */
 export class FakeLog {
   readonly entries: Entry[] = []
 
@@ -33,7 +33,7 @@ export class FakeLog {
 /** Each has dice of its own: no id is given twice. */
 let incarnations = 0
 
-/** One device's edge without its group: documents, proposer and a real outbox, on a disk and a clock of the test's. */
+/** One device's editing layer without a group: documents, proposer and a real outbox, on a simulated disk and clock. */
 export class Desk {
   readonly clock = new ManualClock()
   readonly contact = new GroupContact(this.clock)
@@ -174,12 +174,12 @@ export class Desk {
   }
 }
 
-/** Lets everything happen that waits for no clock. */
+/** Runs the event loop until all work that needs no timer is done. */
 export async function turns(): Promise<void> {
   for (let n = 0; n < 20; n += 1) await new Promise((resume) => setImmediate(resume))
 }
 
-/** A device with a note that its group of one has agreed to. */
+/** A device with a note that its group of one has committed. */
 export async function deskWithNote(
   body: string,
 ): Promise<{ desk: Desk; log: FakeLog; id: string }> {

@@ -18,7 +18,7 @@ const pollMsMax = 50
 /** Elections and handovers take less waiting than with the app's tick. The tests of real processes keep that one. */
 const tickMs = 40
 
-/** Looks again and again until it is there; fails with what was seen last. */
+/** Polls until there is a result. On a timeout, fails with the last value seen. */
 export async function until<T>(
   what: string,
   check: () => Promise<T | null | undefined | false> | T | null | undefined | false,
@@ -53,7 +53,7 @@ export function applied(outcome: Outcome<Written, unknown>): { id: string; rev: 
   return written
 }
 
-/** Devices of one test, in directories of their own; all are closed and gone after it. */
+/** The devices of one test, each in its own directory. All are closed and deleted afterwards. */
 export class Household {
   readonly #open = new Set<Device>()
   readonly #dirs: string[] = []

@@ -19,7 +19,7 @@ import { seededRandom } from '../../support/seeded-random.ts'
 const log = { debug() {}, info() {}, warn() {}, error() {} }
 export const at = '2030-01-01T00:00:00.000Z'
 
-/** A machine whose texts rest, on its real files; beside it the same log in a state that keeps all in memory. */
+/** A state machine that evicts texts to its files, beside a reference state that keeps all texts in memory. */
 export class EvictionBench {
   disk = new LyingDisk()
   version = '1.0.0'

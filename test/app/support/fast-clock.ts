@@ -1,7 +1,7 @@
 import { systemClock } from '../../../src-main/storage/host/system-clock.ts'
 import type { Clock } from '../../../src-shared/base/clock.ts'
 
-/** The real time, which a test can make pass faster from some moment on: what was already waited for included. */
+/** A real-time clock that a test can speed up at any moment, also for timers that are already running. */
 export class FastClock implements Clock {
   #speed = 1
   #ahead = 0

@@ -35,7 +35,7 @@ const quiet = {
 
 export type Files = Readonly<Record<string, string | Uint8Array>>
 
-/** One device that takes in files and gives them out, alone in its group. */
+/** A device in a group of one, for tests of import and export. */
 export class ImportBench {
   readonly desk: Desk
   readonly #log = new FakeLog()

@@ -5,7 +5,7 @@ import { packed, unpacked } from '../../../src-main/app/threads/packing.ts'
 const lines = Array.from({ length: 2_000 }, (_, at) => (at % 7 === 0 ? '' : `Line ${at}\r`))
 const sent = <T>(value: T): T => unpacked(structuredClone(packed(value)))
 
-test('a long insertion travels as one text, and arrives as the one object that it was', () => {
+test('a long insertion is sent as one string, and keeps its object identity on arrival', () => {
   const changes = [3, [2, ...lines]]
   const value = { commands: [{ changes }], result: changes, bytes: Uint8Array.of(1, 2) }
   const before = structuredClone(value)
@@ -15,13 +15,13 @@ test('a long insertion travels as one text, and arrives as the one object that i
   expect(arrived.commands[0]?.changes).toBe(arrived.result)
 })
 
-test('a long list that is no insertion arrives as it was', () => {
+test('a long list that is not an insertion arrives unchanged', () => {
   for (const list of [lines, [0, ...lines, 'two\nlines'], [0, ...lines, 1]]) {
     expect(sent(list)).toEqual(list)
   }
 })
 
-test('anything else arrives as a structured clone does', () => {
+test('any other value arrives as its structured clone', () => {
   const values = fc.anything({ withMap: true, withSet: true, withTypedArray: true })
   fc.assert(fc.property(values, (value) => void expect(sent(value)).toEqual(value)))
 })

@@ -110,7 +110,7 @@ describe('an invalid message is rejected with a reason and changes nothing', () 
     expect(member.node.hasReady()).toBe(false)
   })
 
-  test('a proposed change of the configuration that cannot be read', () => {
+  test('an undecodable configuration change proposal is rejected', () => {
     const member = leaderOf()
     member.work()
     const entry = {

@@ -106,7 +106,7 @@ test('[B15] a late vote does not count as a pre-vote', () => {
 })
 
 test.each([false, true])(
-  '[B16] a voter alone leads after its Ready is done (pre-vote: %s)',
+  '[B16] a single voter becomes leader after its Ready is done (pre-vote: %s)',
   (preVoting) => {
     const member = new Member({ confState: votersAlone(1n), config: { preVote: preVoting } })
     member.node.campaign()
@@ -178,7 +178,7 @@ test('[B84] a candidate ignores read requests', () => {
   expect([member.work(), member.reads]).toEqual([[], []])
 })
 
-test('votes of members that are no voters do not count', () => {
+test('votes of non-voters do not count', () => {
   const member = candidate({}, { ...votersAlone(1n, 2n, 3n), learners: [4n] })
   member.receive(vote(4n))
   expect(member.role).toBe('candidate')

@@ -19,7 +19,7 @@ test('changing the election ticks back and forth does not shift the timeout', ()
   expect(member.tick(1)).toHaveLength(2)
 })
 
-test('a new role or term draws anew, and keeps the ticks of the driver', () => {
+test('a new role or term draws a new timeout, and keeps the driver’s election ticks', () => {
   const member = new Member({ config: halfWay })
   member.node.setElectionTick(40)
   member.receive(message('MsgHeartbeat', 2n, { to: 1n, term: 3 }))
@@ -47,7 +47,7 @@ test('the leader lease uses the driver’s election ticks, and started elections
   expect(member.node.basicStatus().campaigns).toBe(1)
 })
 
-test('leases need one election timeout for all', () => {
+test('lease-based reads need the same election timeout on all members', () => {
   const config = { checkQuorum: true, readOnlyOption: 'lease-based' } as const
   expect(() => new Member({ config }).node.setElectionTick(40)).toThrow('one election timeout')
 })

@@ -75,7 +75,7 @@ test('[B10] a pre-vote for a future term is granted regardless of vote and leade
 })
 
 test.each(['follower', 'pre-candidate', 'candidate', 'leader'] as const)(
-  '[B11] a %s gives a vote of a later term, and steps back into it',
+  '[B11] a %s grants a vote in a later term, and becomes a follower in it',
   (role) => {
     const raft = bareRaftAs(role)
     step(raft, request('MsgVote', raft.term + 1, 9, 9))
@@ -86,7 +86,7 @@ test.each(['follower', 'pre-candidate', 'candidate', 'leader'] as const)(
 )
 
 test.each(['follower', 'pre-candidate', 'candidate', 'leader'] as const)(
-  '[B11] a %s answers a pre-vote and stays as it is',
+  '[B11] a %s responds to a pre-vote without changing its state',
   (role) => {
     const raft = bareRaftAs(role)
     const before = [raft.role, raft.term, raft.vote]
@@ -99,7 +99,7 @@ test.each(['follower', 'pre-candidate', 'candidate', 'leader'] as const)(
 test.each<[VoteRequestType, boolean, string]>([
   ['MsgVote', true, 'follower'],
   ['MsgPreVote', false, 'candidate'],
-])('[B12] a granted %s puts off our own election: %s', (type, isReal, role) => {
+])('[B12] a granted %s resets the election timer: %s', (type, isReal, role) => {
   const member = new Member({ hardState: { term: 1 } })
   member.tick(electionTick - 1)
   const term = type === 'MsgVote' ? 1 : 2
@@ -237,7 +237,7 @@ describe('[B24] while the lease of a leader lasts', () => {
     expect(follower(0).receive(other as Message)).toEqual([])
   })
 
-  test('right after a start, with no leader known, votes are given', () => {
+  test('right after a start, with no known leader, votes are granted', () => {
     expect(isGranted(new Member({ config }).receive(request('MsgVote', 9, 9, 9)))).toBe(true)
   })
 })
@@ -252,7 +252,7 @@ test('the transfer context is the value that all members expect', () => {
   expect(new TextDecoder().decode(transferContext)).toBe('CampaignTransfer')
 })
 
-test('[B20] a member that was cut off comes back without raising a term', () => {
+test('[B20] a partitioned member rejoins without raising the term', () => {
   const group = new Group({ config: { preVote: true } })
   group.elect(1n)
   group.isolate(3n)

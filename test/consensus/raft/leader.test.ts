@@ -179,7 +179,7 @@ describe('[B35] proposals', () => {
 })
 
 describe('[B36] the commit index', () => {
-  test('is sent on at once to a peer that can use it', () => {
+  test('is sent at once to a peer that can use it', () => {
     const leader = leaderOf()
     leader.receive(acknowledge(2n, 1))
     const sent = leader.receive(acknowledge(3n, 1))
@@ -193,7 +193,7 @@ describe('[B36] the commit index', () => {
     expect(leader.receive(acknowledge(3n, 2))).toEqual([])
   })
 
-  test('is known to a peer by its heartbeat too', () => {
+  test('also reaches a peer through heartbeats', () => {
     const leader = leaderOf()
     leader.receive(acknowledge(2n, 1))
     leader.receive(acknowledge(3n, 1))

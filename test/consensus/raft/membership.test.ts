@@ -123,7 +123,7 @@ describe('[B70] a proposed change', () => {
     expect(leader.logger.hasLogged('not in joint state; refusing empty conf change')).toBe(true)
   })
 
-  test('of an earlier leadership holds up none of the next', () => {
+  test('of an earlier leadership does not block changes in the next', () => {
     const leader = alone(votersAlone(1n, 2n))
     leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
     leader.node.proposeConfChange(changeOf(auto, add(3n)))
@@ -223,7 +223,7 @@ test('[B72] an empty change leaves the joint configuration, whatever its context
   expect(member.node.applyConfChange(change)).toEqual(votersAlone(1n, 2n, 3n))
 })
 
-test('[B73] a change stands in the log as it was proposed, old or new form', () => {
+test('[B73] a change is stored in the log as it was proposed, in V1 or V2 form', () => {
   const leader = alone()
   const older = { ...v1('ConfChangeAddLearnerNode', 2n), id: 7n, context: Uint8Array.of(9) }
   leader.node.proposeConfChange(older)
@@ -341,7 +341,7 @@ describe('[B78] a leader that a change removes or demotes', () => {
   })
 })
 
-test('the first entry of all may be a change', () => {
+test('the first entry of the log may be a configuration change', () => {
   const member = new Member({ confState: votersAlone(1n) })
   expect(member.node.applyConfChange(v1('ConfChangeAddNode', 2n), 1)).toEqual(votersAlone(1n, 2n))
 })

@@ -1,4 +1,7 @@
-/** Node lives in src-main/consensus/replica, being asynchronous; its behaviours are numbered with those of the core, so they stand with them. */
+/**
+ * Node is asynchronous, so it lives in src-main/consensus/replica. Its behaviors are numbered with those of the core, so it is
+ * tested here.
+ */
 import { expect, test } from 'vitest'
 import type { ConfChangeType, ConfState } from '../../../src-main/consensus/raft/entry.ts'
 import { MemoryStorage } from '../../../src-main/consensus/raft/log/memory-storage.ts'
@@ -144,7 +147,7 @@ test('[B61] unprocessed ticks queue up to a bound and are then dropped with a wa
   expect(lines.filter((line) => line.includes('tick missed'))).toHaveLength(1)
 })
 
-test('[B61] ticks that came in one turn all count', async () => {
+test('[B61] all ticks of one event loop turn are counted', async () => {
   const { node } = nodeOf([1n, 2n])
   for (let n = 0; n < 9; n++) node.tick()
   await turn()
@@ -161,7 +164,7 @@ test('[B61] local messages from others and responses from non-members are ignore
   expect(node.step(newMessage('MsgAppResp', { from: 9n, to: 1n, term: 1 })).ok).toBe(true)
 })
 
-test('[B61] a node that a configuration left out proposes no more', async () => {
+test('[B61] a node that was removed from the configuration accepts no proposals', async () => {
   const alone = nodeOf([1n])
   drive(alone)
   alone.node.campaign()
@@ -196,7 +199,7 @@ test('[B61] a removed node does not wait for a leader to propose to', async () =
   expect(await node.propose(bytes)).toEqual({ ok: false, error: { kind: 'proposal-dropped' } })
 })
 
-test('everything that came in one turn comes out as one Ready', async () => {
+test('all input of one event loop turn comes out as one Ready', async () => {
   const alone = nodeOf([1n])
   const { readys } = drive(alone)
   alone.node.campaign()

@@ -70,7 +70,7 @@ describe('[B59] founding a group', () => {
     })
   })
 
-  test('is in force at once, and changes nothing when it is applied again', () => {
+  test('takes effect at once, and applying it again changes nothing', () => {
     const member = new Member({ confState: nobodyYet })
     member.node.bootstrap([1n, 2n].map((id) => ({ id, context: null })))
     expect(member.node.status().configuration.voters.incoming).toEqual([1n, 2n])
@@ -78,7 +78,7 @@ describe('[B59] founding a group', () => {
     expect(member.confState).toEqual(votersAlone(1n, 2n))
   })
 
-  test('lets a founder alone lead and commit', () => {
+  test('lets a single founder lead and commit', () => {
     const member = new Member({ confState: nobodyYet })
     member.node.bootstrap([{ id: 1n, context: null }])
     member.work()

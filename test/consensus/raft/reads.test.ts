@@ -113,7 +113,7 @@ describe('[B83] a read at a leader', () => {
 })
 
 describe('[B84] before the first commit of its term', () => {
-  test('a leader postpones reads, and serves them with the commit index of then', () => {
+  test('a leader postpones reads, and serves them with the commit index after that commit', () => {
     const leader = leaderOf()
     expect(params(leader, 'a')).toEqual([])
     leader.node.step(message('MsgReadIndex', 3n, { to: 1n, entries: [entryOf(0, 0, 'b')] }))
@@ -146,7 +146,7 @@ describe('[B84] before the first commit of its term', () => {
     expect(readsOf(single)).toEqual([[1, 'a']])
   })
 
-  test('a change that shrinks the quorum may be what commits', () => {
+  test('a change that shrinks the quorum can cause that first commit', () => {
     const leader = leaderOf({ confState: votersAlone(1n, 2n) })
     params(leader, 'a')
     change(leader, 'ConfChangeRemoveNode', 2n)
@@ -208,7 +208,7 @@ describe('[B85] confirmations', () => {
     expect(readsOf(leader)).toHaveLength(2)
   })
 
-  test('of learners count for nothing', () => {
+  test('of learners are ignored', () => {
     const leader = committedLeader({ confState: { ...votersAlone(1n, 2n), learners: [3n] } })
     const [fromVoter, fromLearner] = params(leader, 'a')
     leader.receive(responseTo(fromLearner))
@@ -231,7 +231,7 @@ describe('[B85] confirmations', () => {
     expect(readsOf(leader)).toEqual([[1, 'a']])
   })
 
-  test('of an older round prove nothing for the same request asked again', () => {
+  test('of an older round do not confirm a repeated request', () => {
     const leader = committedLeader()
     const [first] = params(leader, 'same')
     leader.receive(responseTo(first))
@@ -241,7 +241,7 @@ describe('[B85] confirmations', () => {
     expect(readsOf(leader)).toHaveLength(1)
   })
 
-  test('of an earlier leadership prove nothing for this one', () => {
+  test('of an earlier leadership do not confirm reads of this one', () => {
     const leader = committedLeader()
     const [old] = params(leader, 'same')
     leader.receive(message('MsgHeartbeat', 2n, { to: 1n, term: 2 }))
@@ -295,7 +295,7 @@ describe('[B85] confirmations', () => {
   })
 })
 
-test('[B86] a follower gives the context of a heartbeat back as it is', () => {
+test('[B86] a follower echoes the context of a heartbeat unchanged', () => {
   for (const context of [null, new Uint8Array(0), bytes('whatever a leader likes')]) {
     const [response] = new Member().receive(
       message('MsgHeartbeat', 2n, { to: 1n, term: 1, context }),

@@ -119,7 +119,7 @@ test('[B57] entries applied before a restart are not handed out again', () => {
 })
 
 test.each([1, 6])(
-  '[B57] a stored commit index of %i lies outside of the log: it stops',
+  '[B57] a stored commit index of %i outside the log stops the member',
   (commit) => {
     const after = { term: 1, index: 2 }
     expect(

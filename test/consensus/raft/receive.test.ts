@@ -53,7 +53,7 @@ test('[B29] the commit index advances only as far as the append proved a match',
   expect(member.commit).toBe(2) // and never back
 })
 
-test('[B30] a short append that comes late cuts nothing off', () => {
+test('[B30] a short, late append truncates nothing', () => {
   const member = follower([1, 2, 2, 2])
   const received = append({ index: 1, logTerm: 1, entries: entriesOf(2, 2) })
   expect(responseTo(member, received)).toEqual({ index: 2, reject: false })
@@ -130,7 +130,7 @@ test('[B69] an empty snapshot on another message type is ignored', () => {
   expect(member.confState).toEqual(votersAlone(1n, 2n, 3n))
 })
 
-test('[B69] a storage thread that answers with an empty snapshot has stored none', () => {
+test('[B69] an empty snapshot in a storage response counts as no snapshot', () => {
   const member = new Member({ config: { asyncStorageWrites: true } })
   member.step(message('MsgApp', 2n, { to: 1n, term: 5, entries: entriesOf(1, 5), commit: 0 }))
   const ready = member.node.ready()

@@ -38,7 +38,7 @@ function probing(options: MemberOptions = {}): Member {
   return leader
 }
 
-test('[B26] a new leader appends an empty entry and tries every peer from just before it', () => {
+test('[B26] a new leader appends an empty entry and probes every peer from just before it', () => {
   const leader = new Member({ entries: entriesOf(1, 1, 1), hardState: { term: 1 } })
   const sent = elect(leader)
   expect(leader.log).toBe('1/1 1/2 2/3')
@@ -164,7 +164,7 @@ test('[B31] a hint without a term makes the leader probe at the start of the fol
   expect(sent).toMatchObject([{ type: 'MsgApp', to: 2n, index: 4 }])
 })
 
-test('[B31] a leader goes back over its own entries of later terms than the hint, not one by one', () => {
+test('[B31] a leader skips all its entries of later terms than the hint at once', () => {
   const leader = new Member({
     confState: votersAlone(1n, 2n),
     entries: entriesOf(1, 1, 3, 3, 3, 5, 5, 5),
@@ -249,7 +249,7 @@ test.each<[string, MemberOptions['config'], readonly string[]]>([
     ['1,1', '1,1', '1,1'],
   ],
 ])(
-  '[B38] [B40] the window lets %s go, and as many as fit after each acknowledgement',
+  '[B38] [B40] the window allows %s, and as many more as fit after each acknowledgement',
   (_, config, expected) => {
     expect(messageSizes(config, [1, 3, 5])).toEqual(expected)
   },

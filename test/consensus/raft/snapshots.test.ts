@@ -73,7 +73,7 @@ test.each(memberships)(
   },
 )
 
-test('[B64] a snapshot of a group that this member is not in is left alone, with a warning', () => {
+test('[B64] a snapshot of a group that this member is not in is ignored, with a warning', () => {
   const member = new Member({ hardState: { term: 3 } })
   const responses = member.receive(snapMessage(snapshotOf(4, 7, votersAlone(2n, 3n))))
   expect(responses).toMatchObject([{ type: 'MsgAppResp', index: 0, reject: false }])
@@ -189,7 +189,7 @@ class BusyStorage extends MemoryStorage {
   }
 }
 
-test('[B66] while the snapshot is being made nothing is sent, and the next occasion tries again', () => {
+test('[B66] nothing is sent while the snapshot is being created, and it is retried later', () => {
   const storage = new BusyStorage()
   const leader = compactedLeader(storage)
   storage.busy = true
@@ -202,7 +202,7 @@ test('[B66] while the snapshot is being made nothing is sent, and the next occas
   expect(leader.receive(beat)).toMatchObject([{ type: 'MsgSnap', to: 2n }])
 })
 
-test('[B66] a log that begins after its beginning without a snapshot is a bug', () => {
+test('[B66] a compacted log without a snapshot is a bug', () => {
   class LosingStorage extends MemoryStorage {
     override snapshot(): Outcome<Snapshot, never> {
       return ok(snapshotOf(0, 0, votersAlone()))

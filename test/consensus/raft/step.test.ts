@@ -71,7 +71,7 @@ describe.each(roles)('%s', (role) => {
     ['MsgAppResp', 0n],
     ['MsgVoteResp', 0n],
     ['MsgTransferLeader', 0n],
-  ])('[B2] a %s of a later term makes it a follower in it, of %i', (type, leader) => {
+  ])('[B2] a %s of a later term makes the member a follower in that term, with leader %i', (type, leader) => {
     const member = memberAs(role)
     member.receive(received(type, 3, { snapshot: type === 'MsgSnap' ? snapshotOf(0, 0) : null }))
     expect([member.role, member.term, member.lead]).toEqual(['follower', 3, leader])
@@ -125,7 +125,7 @@ test.each(['MsgApp', 'MsgHeartbeat'] as const)(
   },
 )
 
-test('[B4] a leader that others can no longer hear is deposed by the member it lost', () => {
+test('[B4] a stale leader is deposed by the response of a member with a later term', () => {
   const config = { checkQuorum: true }
   const stuck = new Member({ id: 3n, hardState: { term: 5 }, config })
   const leader = memberAs('leader', { config })

@@ -27,7 +27,7 @@ test.each([
   ['a snapshot replaces the log', offer(3, 9), 'restored', '', 9],
   ['a snapshot of known entries only commits them', offer(2, 2), 'taken', '1/1 2/2 2/3', 2],
 ])(
-  '[G1] [G2] %s, in the sender’s term and without a word to it',
+  '[G1] [G2] %s, adopting the sender’s term and sending no response',
   (_, passed, taking, log, commit) => {
     const subject = member()
     expect(subject.node.takeCommitted(passed)).toBe(taking)
@@ -51,13 +51,13 @@ test.each([
   expect(subject.node.hasReady()).toBe(false)
 })
 
-test('a later snapshot of an earlier term than a committed entry has forked', () => {
+test('a later snapshot with a lower term than a committed entry is reported as a fork', () => {
   const subject = member()
   subject.node.learnCommitted(2, 2, 2)
   expect(subject.node.takeCommitted(offer(1, 9))).toBe('forked')
 })
 
-test('a candidate gives up and keeps its vote, and a leader takes nothing', () => {
+test('a candidate steps down and keeps its vote, and a leader ignores the entries', () => {
   const candidate = member()
   const leader = member()
   for (const each of [candidate, leader]) each.campaign()

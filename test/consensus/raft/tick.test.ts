@@ -50,7 +50,7 @@ test('[B8] it fires at the timeout and not a tick before', () => {
   expect(member.role).toBe('candidate')
 })
 
-test('[B8] two members rarely draw the same', () => {
+test('[B8] two members rarely draw the same timeout', () => {
   const random = seededRandom(3)
   const [one, other] = [1n, 2n].map((id) => new Member({ id, config: { random } }))
   if (one === undefined || other === undefined) throw new Error('two members')

@@ -138,7 +138,7 @@ describe('[B80] a transfer has no effect', () => {
 })
 
 describe('[B81] a transfer in progress', () => {
-  test('has proposals dropped until it is over', () => {
+  test('causes proposals to be dropped until it ends', () => {
     const leader = leaderWithOneBehind()
     transfer(leader, 3n)
     leader.tick(electionTick - 1)
@@ -147,7 +147,7 @@ describe('[B81] a transfer in progress', () => {
     expect([leader.role, mayPropose(leader)]).toEqual(['leader', true])
   })
 
-  test('is over when a later term comes, and not back with the next leadership', () => {
+  test('ends with a later term, and does not resume in the next leadership', () => {
     const leader = leaderWithOneBehind()
     transfer(leader, 3n)
     leader.receive(message('MsgVote', 2n, { to: 1n, term: 2, logTerm: 9, index: 9 }))

@@ -44,7 +44,7 @@ test('[B44] a proposal without data is never rejected and never counts', () => {
   expect(isAccepted(leader)).toBe(false)
 })
 
-test('[B45] the room comes back when entries are applied, not when they are committed', () => {
+test('[B45] the quota is released when entries are applied, not when they are committed', () => {
   const leader = leaderWith(2 * size)
   isAccepted(leader)
   isAccepted(leader)
@@ -87,7 +87,7 @@ test('[B45] a leader that was cut off keeps no more than the limit, however much
   expect(leader.storage.lastIndex()).toBe(1 + 16)
 })
 
-test('[B45] applying entries of earlier leaders, which never counted, leaves the count at nothing', () => {
+test('[B45] applying entries of earlier leaders leaves the uncommitted size at zero', () => {
   const leader = leaderWith(2 * size)
   const followed = new Member({ config: { maxUncommittedEntriesSize: 2 * size } })
   const entries = [1, 2, 3, 4, 5].map((index) => {
@@ -102,7 +102,7 @@ test('[B45] applying entries of earlier leaders, which never counted, leaves the
   expect([1, 2, 3].map(() => isAccepted(leader))).toEqual([true, true, false])
 })
 
-test('[B45] a new leadership starts its count from nothing', () => {
+test('[B45] a new leadership resets the uncommitted size', () => {
   const leader = leaderWith(2 * size)
   isAccepted(leader)
   isAccepted(leader)

@@ -23,7 +23,7 @@ test('consecutive appends to a member are merged, with the newest commit index',
   ])
 })
 
-test('proposals are joined in their order, and of acknowledgements the highest is enough', () => {
+test('proposals are batched in order, and only the highest acknowledgement is kept', () => {
   const proposal = (...sizes: number[]) =>
     newMessage('MsgProp', { ...between, entries: sizes.map((size) => entry(0, size)) })
   expect(batched([proposal(1), proposal(2)])).toEqual([proposal(1, 2)])
@@ -49,7 +49,7 @@ test('a batch ends at its limits', () => {
   expect(batched(many).map(({ entries }) => entries.length)).toEqual([batchEntriesMax, 1])
 })
 
-test('an acknowledgement is repeated only once the first is forgotten, a rejection always', () => {
+test('a duplicate acknowledgement is dropped until the first is forgotten, and a rejection never is', () => {
   const repetitions = new Repetitions()
   const sent = [response(4, true), response(4, true), response(4), response(4), response(5)]
   expect(sent.map((each) => repetitions.isOne(each))).toEqual([false, false, false, true, false])

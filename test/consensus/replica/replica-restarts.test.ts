@@ -161,7 +161,7 @@ test('a linearizable read waits for a majority, and is rejected without one', as
   expect(await alone).toEqual({ ok: false, error: { kind: 'no-majority' } })
 })
 
-test('stopping twice is stopping once', async () => {
+test('stopping is idempotent', async () => {
   const world = new ReplicaWorld(1)
   const { replica } = world.member(1)
   await replica.stop()

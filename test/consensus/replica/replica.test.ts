@@ -57,7 +57,7 @@ test('a vote blocked by a full disk is sent only once it is written', async () =
   expect([world.leader()?.id, journal.hardState.vote]).toEqual([1n, 1n])
 })
 
-test('a vote in a term that is known already is written like any other', async () => {
+test('a vote in an already known term is persisted too', async () => {
   const world = new ReplicaWorld(3)
   const { journal, replica } = world.member(2)
   replica.receive(request(3n, 5, 0)) // refused, for its log is shorter: only the term moves
@@ -68,7 +68,7 @@ test('a vote in a term that is known already is written like any other', async (
   expect(journal.hardState).toMatchObject({ term: 5, vote: 1n })
 })
 
-test('a vote is written although a commit index still waits to be', async () => {
+test('a vote is persisted while a commit index is still unsaved', async () => {
   const world = new ReplicaWorld(3)
   const leader = await world.elect(1)
   world.propose(leader, 'agreed')
@@ -122,7 +122,7 @@ test('a full disk is reported and cleared even when only a commit index is pendi
   expect(member.journal.hardState.commit).toBe(member.replica.applied)
 })
 
-test('a vote that waits for the disk is written, whatever was promised after it', async () => {
+test('a vote that waits for the disk is persisted, even if a repeated vote follows it', async () => {
   const world = new ReplicaWorld(3)
   const { journal, replica } = world.member(2)
   journal.hold()
@@ -172,7 +172,7 @@ test.each([
   ['full', diskFull],
   ['read-only', diskReadOnly],
 ] as const)(
-  'nothing is acknowledged while the disk is %s; it goes on by itself when that is over',
+  'nothing is acknowledged while the disk is %s; work resumes automatically afterwards',
   async (reason, failure) => {
     const world = new ReplicaWorld(1)
     const leader = await world.elect(1)
@@ -208,7 +208,7 @@ test.each([2, 3])(
   },
 )
 
-test('a broken disk is final: nothing is tried again, nothing acknowledged (the 2018 fsync lesson)', async () => {
+test('a broken disk is fatal: nothing is retried or acknowledged (PostgreSQL’s fsync bug of 2018)', async () => {
   const world = new ReplicaWorld(1)
   const leader = await world.elect(1)
   leader.journal.failWith = diskBroken
@@ -224,7 +224,7 @@ test('a broken disk is final: nothing is tried again, nothing acknowledged (the 
   expect(world.propose(leader, 'more')).toBe(false)
 })
 
-test('a network that throws instead of losing stops the member', async () => {
+test('a transport that throws stops the member', async () => {
   const world = new ReplicaWorld(2)
   world.sent.push = () => {
     throw new Error('a bug')
@@ -234,7 +234,7 @@ test('a network that throws instead of losing stops the member', async () => {
   expect(world.member(1).halted?.message).toBe('a bug')
 })
 
-test('a machine that cannot apply stops the member', async () => {
+test('a state machine that fails to apply stops the member', async () => {
   const world = new ReplicaWorld(1)
   const leader = await world.elect(1)
   leader.machine.apply = async () => {
@@ -245,7 +245,7 @@ test('a machine that cannot apply stops the member', async () => {
   expect(leader.halted?.message).toBe('a newer version is needed')
 })
 
-test('the commit index alone costs no write of its own, and is on disk soon after all is quiet', async () => {
+test('the commit index causes no write of its own, and is saved soon after the group goes idle', async () => {
   const world = new ReplicaWorld(1)
   const leader = await world.elect(1)
   await world.run(commitFlushTicks + 1)
@@ -261,7 +261,7 @@ test('the commit index alone costs no write of its own, and is on disk soon afte
   expect(leader.journal.hardState.commit).toBe(last)
 })
 
-test('a clean stop leaves the commit index on disk, and ends when it is there', async () => {
+test('a clean stop waits until the commit index is on disk', async () => {
   const world = new ReplicaWorld(1)
   const { replica, journal } = await world.elect(1)
   world.propose(world.member(1), 'x')

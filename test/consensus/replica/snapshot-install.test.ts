@@ -1,4 +1,4 @@
-/** The state of another member takes the place of one's own. */
+/** Installing another member's snapshot in place of the local state. */
 import { expect, test } from 'vitest'
 import type { SnapshotMetadata } from '../../../src-main/consensus/raft/entry.ts'
 import { emptyConfState } from '../../../src-main/consensus/raft/log/memory-storage.ts'
@@ -78,7 +78,7 @@ function offering(world: ReplicaWorld) {
   return { offer, thrownAway }
 }
 
-test('a snapshot that is not needed is thrown away when the next one comes, or at the end', async () => {
+test('an unneeded snapshot is discarded when the next one arrives, or at shutdown', async () => {
   const world = new ReplicaWorld(3)
   const { offer, thrownAway } = offering(world)
   await offer(1)
@@ -161,7 +161,7 @@ test('a snapshot counts as installed once its hard state is on disk and the stat
   expect([replica.applied, machine.restores]).toEqual([5, 1])
 })
 
-test('seed 700696: our own snapshot records the configuration of its index, though that of a later one is in force already', async () => {
+test('seed 700696: a local snapshot records the configuration at its index, even if a later one is already active', async () => {
   const world = new ReplicaWorld(3, { ...limits, entries: 1 })
   const leader = await world.elect(1)
   await world.run(2)
@@ -259,7 +259,7 @@ test('a local snapshot waits until the state machine has finished applying', asy
   ])
 })
 
-test('entries that arrive in one turn with a snapshot are in the log behind it', async () => {
+test('entries that arrive in the same turn as a snapshot are appended after it', async () => {
   const world = new ReplicaWorld(3, limits)
   const leader = await world.elect(1)
   world.isolate(3)

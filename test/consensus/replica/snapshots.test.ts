@@ -237,7 +237,7 @@ test('33 (etcd#2819): a snapshot on a full disk does not stop the member; a brok
 })
 
 test.each([{ entries: 1 }, { bytes: 1 }])(
-  'a log that is needed is kept longer than %o, but not for ever',
+  'a log that must be retained is kept longer than %o, but not forever',
   (limits) => {
     const { snapshots } = acceptor(limits, () => true)
     const due = Array.from({ length: heldBackFactor }, () => {

@@ -125,7 +125,7 @@ test('a joining device brings its images, and each note still shows the right on
   expect((await waitForText('mine')).equals(png('mine'))).toBe(true)
 })
 
-test('a file is deleted by command, comes back from the trash, and its bytes go when no name is left', async () => {
+test('a file is trashed and restored by command, and its bytes are removed with its last name', async () => {
   const dir = await household.newDir()
   const device = await household.start('Files', dir)
   const note = applied(await device.notes.create({ body: 'see ![[b.png]]' }, wait)).id

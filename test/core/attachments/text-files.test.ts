@@ -15,7 +15,7 @@ async function put(device: Device, path: string, content: string | Buffer): Prom
   return value(await device.files.put(path, [Buffer.from(content)], wait)).info.hash
 }
 
-test('a file is read as text up to the limit, or says why it is not', async () => {
+test('a file is read as text up to the limit, or fails with a reason', async () => {
   const device = await household.start('Laptop')
   const read = async (path: string) => readText(await device.member(), path)
   const longest = '\ufeff'.padEnd(baseLengthMax, '书')

@@ -38,7 +38,7 @@ async function member() {
   return { disk, state, sent, chosen, receive }
 }
 
-test('a choice is stored, and only news is passed on', async () => {
+test('a choice is stored, and only new choices are sent to peers', async () => {
   const { disk, sent, chosen, receive } = await member()
   chosen.onConnected('2')
   chosen.choose('3')
@@ -54,7 +54,7 @@ test('a choice is stored, and only news is passed on', async () => {
   expect(await readChosenVoters(disk)).toEqual({})
 })
 
-test('a choice ahead of the log is kept, and ends for good once its member has lost the vote', async () => {
+test('a choice ahead of the log is kept, and is dropped permanently once its member no longer votes', async () => {
   const { state, chosen, receive } = await member()
   await receive({ 4: 11 })
   chosen.tick()

@@ -121,7 +121,7 @@ test('no change is proposed without a reachable majority', async () => {
   expect(leader.proposed).toEqual([])
 })
 
-test('an id that was removed is never let in again', async () => {
+test('a removed id is never admitted again', async () => {
   const leader = new Leader()
   leader.tombstones.add('4')
   const response = await leader.peers.handle('2', 'group/add', joiner('4'))

@@ -141,7 +141,7 @@ test('a joiner with notes brings them along, or declines and keeps its code', as
   expect(thrown.body).toBe('thrown away')
 })
 
-test('windows stay open while their device joins, and go on under the group', async () => {
+test('windows stay open while their device joins, and keep working in the group', async () => {
   const a = await house.start('A')
   const b = await house.start('B')
   const { id } = applied(await b.notes.create({ body: 'typed' }, wait))
@@ -156,7 +156,7 @@ test('windows stay open while their device joins, and go on under the group', as
   expect(steps).toHaveLength(1)
 })
 
-test('a removed device is cut off, falls silent and stays readable', async () => {
+test('a removed device is disconnected, stops sending and stays readable', async () => {
   const [a, b, c] = await house.group('A', 'B', 'C')
   if (a === undefined || b === undefined || c === undefined) throw new Error('three')
   const { id } = applied(await a.notes.create({ body: 'shared' }, wait))
@@ -197,7 +197,7 @@ test('a device removed while offline learns of it on connecting, and remembers a
   await house.settled([a, b, again])
 })
 
-test('the leader removes itself: it hands over first', async () => {
+test('a leader that removes itself transfers leadership first', async () => {
   const devices = await house.group('A', 'B', 'C')
   const [status] = await house.settled(devices)
   const leader = devices.find(({ id }) => id === status?.cluster.leaderId)

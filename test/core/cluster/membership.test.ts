@@ -48,7 +48,7 @@ async function frozen() {
   return { a, b, d, idOfC, dirOfC: dirs[0], note: id }
 }
 
-test('the frozen group: C sleeps while D joins; C wakes and learns of D, D comes to vote and to lead, A dies: C and D go on', async () => {
+test('C sleeps while D joins, wakes and learns of D; D becomes voter and leader; A dies, and C and D continue', async () => {
   const { a, b, d, dirOfC, note } = await frozen()
   // A fourth voter would need three of four: it stays a copy while three are enough.
   expect(await roleOf(a, d.id)).toBe('learner')
@@ -69,7 +69,7 @@ test('the frozen group: C sleeps while D joins; C wakes and learns of D, D comes
   await until('D has it', async () => (await textOf(d, note)) === 'C and D go on')
 })
 
-test('the frozen group: C never returns, is removed, and D votes in its place at once', async () => {
+test('C sleeps while D joins and never returns; once C is removed, D replaces it as a voter at once', async () => {
   const { a, b, d, idOfC } = await frozen()
   await until('D is known to be up to date', async () => {
     const { members, cluster } = await b.status()

@@ -121,7 +121,7 @@ test('voters are swapped at most once a day', () => {
   expect(nextRoleChange({ ...tired, isSettled: false })).toBeNull()
 })
 
-test('only when majorities of the old and of the new voters are awake', () => {
+test('voters are swapped only when majorities of the old and of the new voters are online', () => {
   const away = { active: false }
   const five = [voter('3', offline), voter('4', away), voter('5', away), copy('6'), copy('7')]
   // Of 1, 2, 4, 5 and the copy three would be awake: a majority of the new ones alone.

@@ -136,7 +136,7 @@ test('the status makes no claim about files that a device may lack', () => {
   expect(sentence(view)).toBe('The text of all notes is on both devices.')
 })
 
-test('nobody has caught up yet', () => {
+test('the status names a device that is catching up when no other has the notes', () => {
   expect(sentence(group([self, other('NAS', { holdsAll: false })]))).toBe(
     'All notes are saved here. NAS is catching up.',
   )

@@ -38,7 +38,7 @@ test('the explanation claims only what the uptime hours show', () => {
   ).toBe('NAS votes because it is always online. Desktop and Laptop vote.')
 })
 
-test('there is no explanation up to three devices, and five voters get one of the cost', () => {
+test('up to three devices need no explanation, and with five voters the cost is explained', () => {
   const names = ['A', 'B', 'C', 'D', 'E'].map((name) => device(name, 'voter', 9))
   expect(sentenceOf(...names.slice(0, 3))).toBeNull()
   expect(votingOf(names, 5)).toMatchObject({

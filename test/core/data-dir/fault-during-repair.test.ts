@@ -1,4 +1,4 @@
-/** A start repairs what a fault has left. A second fault during or after that repair must find the device as sound. */
+/** A start repairs the effects of a fault. A second fault during or after that repair must do no harm either. */
 import { createHash } from 'node:crypto'
 import { expect, test } from 'vitest'
 import { settleLayout, takeOver } from '../../../src-main/core/data-dir/layout.ts'

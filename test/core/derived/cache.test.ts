@@ -76,7 +76,7 @@ test('[Z1] search and facts equal a full scan under edits, evictions, purges and
   await fc.assert(property, { numRuns: 25 })
 })
 
-test('a search is right about every other note when one is changed or purged while it reads', async () => {
+test('a search gives correct results for the other notes when one is changed or purged during it', async () => {
   const notes = fc.uniqueArray(put, { selector: (note) => note.id, minLength: 4 })
   const property = fc.asyncProperty(
     notes,
@@ -140,7 +140,7 @@ test('after a restart nothing is parsed, and metadata, words and properties need
   expect([shelf.parses, shelf.reads.size]).toEqual([0, 0])
 })
 
-test('[Z1] a pending text reaches no file, and is not parsed again when it is committed', async () => {
+test('[Z1] a pending text is not written to the cache, and is not parsed again when it is committed', async () => {
   const shelf = await derivedAndRestarted(Shelf.of([{ id: 'a', text: 'old' }]))
   const isStored = async () => Buffer.concat([...(await shelf.files()).values()]).includes('quince')
   shelf.type('a', 'quince')
@@ -178,7 +178,7 @@ test.each([
   [manyTextsMin - 1, 0],
   [manyTextsMin, 1],
 ])(
-  'counting a phrase in %i evicted texts makes %i passes over all, and a slow disk cuts nothing short',
+  'counting a phrase in %i evicted texts makes %i passes over all, and a slow disk does not truncate the result',
   async (count, passes) => {
     const shelf = await derivedAndRestarted(
       Shelf.of(numbered(count, (n) => (n % 2 === 0 ? 'oat milk' : 'milk oat'))),

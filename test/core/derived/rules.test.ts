@@ -37,7 +37,7 @@ test('`rulesVersion` changes whenever sample texts give other results', () => {
   ])
 })
 
-test.each(samples)('the one parse gives the links to files too: %#', (text) => {
+test.each(samples)('the single parse also finds the links to files: %#', (text) => {
   expect(deriveText(text).fileLinks).toEqual(linksIn(text).filter((link) => pathIn(link) !== null))
 })
 

@@ -16,7 +16,7 @@ function unreadNotes() {
 }
 
 test.each(['[[Garden]]', '[a](Garden.md)', '[a]: Garden.md', null])(
-  'a note that had no link may link once its text is %s, until it is read',
+  'a note without links counts as possibly linking once its text is %s, until it is indexed',
   (text) => {
     const { links, queue, write } = unreadNotes()
     write('a', 'no [link]')
@@ -28,7 +28,7 @@ test.each(['[[Garden]]', '[a](Garden.md)', '[a]: Garden.md', null])(
   },
 )
 
-test('only the texts that changed are looked through again, up to the limit of unread notes', () => {
+test('only the texts that changed are scanned again, up to the limit of unread notes', () => {
   const { links, heldText, write } = unreadNotes()
   for (let n = 0; n < unreadScannedMax; n++) write(String(n), 'words')
   expect(links.mayExist()).toBe(false)

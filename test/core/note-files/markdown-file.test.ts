@@ -49,7 +49,7 @@ test('arbitrary bytes either round-trip or are rejected', () => {
   )
 })
 
-test('a byte order mark is kept beside the text; a second one is text', () => {
+test('a byte order mark is stored separately from the text, and a second one counts as text', () => {
   const once = decodedMarkdown(Buffer.from('\ufeff# Title'))
   expect(once).toEqual({ ok: true, value: { text: '# Title', bom: true } })
   const twice = decodedMarkdown(Buffer.from('\ufeff\ufeffx'))

@@ -38,7 +38,7 @@ const unit = fc.constantFrom(
 )
 const text = fc.string({ unit, maxLength: 30 })
 
-test('indexed search finds the same as a full scan, whatever changes and however far indexing is', async () => {
+test('indexed search equals a full scan, after any changes and at any stage of indexing', async () => {
   const step = fc.record({
     id: fc.constantFrom('a', 'b', 'c'),
     body: fc.option(text),
@@ -73,7 +73,7 @@ function passes(term: string, text: string): boolean {
   )
 }
 
-test('a signature excludes no text that a letter finds, and an accented query excludes unaccented texts', () => {
+test('a signature never excludes a text that matches, and an accented query excludes unaccented texts', () => {
   const letters = Array.from({ length: 0x2200 }, (_, code) => String.fromCharCode(code))
   const all = letters.flatMap((letter) => [letter, letter.normalize('NFD')]).join('\n')
   const missed = letters.flatMap((letter) =>
@@ -85,7 +85,7 @@ test('a signature excludes no text that a letter finds, and an accented query ex
   expect([passes('ré', 'resume'), passes('sø', 'so')]).toEqual([false, false])
 })
 
-test('each of many texts keeps its own signature, and counting a word reads none but those of the page', async () => {
+test('each of many texts keeps its own signature, and counting a word reads only the texts of the result page', async () => {
   const texts = Array.from(
     { length: 300 },
     (_, n) => [`${1000 + n}`, n % 3 === 1 ? `a${n}milk` : 'oats'] as const,
@@ -164,7 +164,7 @@ const fragment = fc.constantFrom(
   '\n> ',
 )
 
-test('whatever the reader sees is found, with and without the index', async () => {
+test('all visible text is found, with and without the index', async () => {
   const body = fc.array(fragment, { maxLength: 8 }).map((fragments) => fragments.join(''))
   const property = fc.asyncProperty(body, fc.nat(8), fc.nat(8), async (text, from, length) => {
     const seen = [...plainTextOf(text)]
@@ -223,7 +223,7 @@ test('the index is built when no note has changed for `deriveQuietMs`, before an
 test.each([
   [warmUpNotesMin - 1, false],
   [warmUpNotesMin, true],
-])('an index of %i notes runs searches of its own once it is built: %s', async (notes, isRun) => {
+])('an index of %i notes runs warm-up searches once it is built: %s', async (notes, isRun) => {
   const texts = new Map(Array.from({ length: notes }, (_, n) => [`note${n}`, 'in the garden']))
   const { shelf, reads } = indexOf(texts)
   shelf.cache.start()

@@ -53,7 +53,7 @@ async function searchIn(notes: readonly SampleNote[], request: SearchRequest, cl
 const search = async (...request: Parameters<typeof searchIn>) => (await searchIn(...request)).hits
 const ids = (hits: readonly { id: string }[]): readonly string[] => hits.map((hit) => hit.id)
 
-test('finds whatever the case, in titles and texts, titles first', async () => {
+test('search ignores case in titles and texts, and lists title matches first', async () => {
   const notes = [note('a', 'Shopping', 'eggs and MILK'), note('b', 'Milk prices', 'nothing')]
   expect(ids(await search(notes, { query: 'milk', limit: 10 }, free))).toEqual(['b', 'a'])
 })
@@ -63,7 +63,7 @@ test('finds words inside text that has no spaces', async () => {
   expect(ids(await search(notes, { query: '天気', limit: 10 }, free))).toEqual(['a'])
 })
 
-test('an accent is the same accent composed and decomposed', async () => {
+test('composed and decomposed accents match each other', async () => {
   const notes = [note('a', '', 'cafe\u0301'), note('b', '', 'caf\u00e9')]
   expect(ids(await search(notes, { query: 'CAF\u00c9', limit: 10 }, free))).toEqual(['a', 'b'])
 })
@@ -258,7 +258,7 @@ test('matches outside the scope and beyond the limit are counted', async () => {
   expect(found.hits).toHaveLength(7)
 })
 
-test('without counting, the page is the same, and no text behind it is read', async () => {
+test('without counting, the result page is the same, and no text beyond it is read', async () => {
   const notes = Array.from({ length: 30 }, (_, n) =>
     note(String(n), n === 29 ? 'Same' : '', 'the same'),
   )
@@ -348,7 +348,7 @@ test('a phrase is marked in the source across its markup', () => {
   ])
 })
 
-test('title:, file: and path: look only there', async () => {
+test('title:, file: and path: search only their field', async () => {
   const notes = [
     note('a', 'Plum cake', 'flour', {
       notebook: 'Kitchen/Sweet',

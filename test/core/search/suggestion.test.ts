@@ -35,13 +35,13 @@ test('prefers fewer errors, then the more frequent word', async () => {
   expect(await near('statione', 'stationary stationary', 'stations')).toBe('stations')
 })
 
-test('suggests nothing that would find nothing, and no word from Trash', async () => {
+test('suggests no query without results, and no word from Trash', async () => {
   expect(await near('plum bred', 'plum', 'bread')).toBe(null)
   expect(await near('plum bread', 'plum', 'bread')).toBe(null)
   expect(await near('secert', { text: 'secret', trashed: true })).toBe(null)
 })
 
-test('the limits of length, errors and words', async () => {
+test('suggestions respect the limits on length, errors and words', async () => {
   const word = (length) => 'abcdefghijklmnopqrstuvwxy'.repeat(2).slice(0, length)
   const wrong = (length, errors) => 'z'.repeat(errors) + word(length).slice(errors)
   for (const [length, errors, isFound] of [

@@ -126,7 +126,7 @@ test('a snapshot with a lost or changed record is rejected, and none of it is ap
   await expect(restored(2, without)).rejects.toThrow(SnapshotUnreadable)
 })
 
-test('an entry of a newer version stops applying for ever, and nothing behind it is applied', async () => {
+test('an entry of a newer version stops applying, and no later entry is applied', async () => {
   const bench = new Bench()
   await bench.run(create(1))
   const newer = Uint8Array.of(99, 1, 2, 3)

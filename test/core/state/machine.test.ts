@@ -49,7 +49,7 @@ async function applyAll(length: number) {
   return { machine, reported }
 }
 
-test('edits let other calls in whenever they have copied more than `turnLengthMax`', async () => {
+test('edits yield to other calls whenever they have copied more than `turnLengthMax`', async () => {
   const half = turnLengthMax({ ...noOffload, lengthMin }) / 2
   const eventsAt = async (length: number) => (await applyAll(length)).reported.join(' ')
   expect(await eventsAt(half)).toBe('applied settled applied applied settled pause applied settled')

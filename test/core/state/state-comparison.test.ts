@@ -24,7 +24,7 @@ const hash = (letter: string): string => letter.repeat(64)
 const at = (index: number, letter: string): StateHash => ({ index, hash: hash(letter) })
 const of = (id: string, ...hashes: StateHash[]) => ({ id, hashes })
 
-test('hashes are kept of the newest indexes, and before them of those that all devices have', () => {
+test('hashes are kept at the newest indexes, and before those at indexes that all devices share', () => {
   const hashes = new StateHashes()
   const last = hashEvery * (hashesRetained + 3) + 5
   const digest = newDigest()

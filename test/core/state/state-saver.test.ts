@@ -35,7 +35,7 @@ test('the state is written after the delay, and an unchanged one is not', async 
   expect(bench.disk.calls).toBe(calls)
 })
 
-test('the state stays behind entries that a start must replay, also at a close', async () => {
+test('the stored state does not pass entries that a start must replay, also at a close', async () => {
   const { saver, seen, write, after } = await started()
   seen.needsReplay = true
   expect(await after(saveAfterMs)).toBe(null)

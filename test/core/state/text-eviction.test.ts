@@ -112,7 +112,7 @@ test('a damaged file of a note is written anew from the snapshot', async () => {
   expect(bench.failures).toEqual([])
 })
 
-test('a text that nothing on the disk has any more stops the member, and is never guessed at', async () => {
+test('a text that is in no file any more stops the member, and is never guessed', async () => {
   const bench = await EvictionBench.begin()
   await bench.run(create(1, 'one'))
   await bench.settle()

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url'
 
 const root = fileURLToPath(new URL('../../..', import.meta.url))
 
-/** A copy of what is shipped, so that nobody's build and nobody's test disturb each other. */
+/** A private copy of the built window, so that concurrent builds and tests do not disturb each other. */
 export const windowUnderTest = join(root, '.data/window-under-test')
 
 /** The window is tested as it is shipped: built. A build that is up to date is not repeated. */

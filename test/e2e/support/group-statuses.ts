@@ -85,7 +85,7 @@ export const groups = {
   ]),
 }
 
-/** The newcomer of `catchingUp`, as discovery lists it while it shows a code. */
+/** The joining device of `catchingUp`, as discovery lists it while it shows a code. */
 export const nearbyPi = {
   ref: 'a',
   name: pi.name,

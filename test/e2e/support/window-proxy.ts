@@ -19,7 +19,7 @@ export type Delivery = (deliver: () => void) => void
 
 const atOnce: Delivery = (deliver) => deliver()
 
-/** A response that never comes. */
+/** A response that never arrives. */
 export const never = () => new Promise<never>(() => {})
 
 /**

@@ -1,4 +1,4 @@
-/** The questions of `quire backup` and `quire restore`, and what a script gives instead. */
+/** The prompts of `quire backup` and `quire restore`, and how scripts bypass them. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
@@ -14,7 +14,7 @@ async function device() {
   return (args: string[], options?: RunOptions) => quire(['--data-dir', dir, ...args], options)
 }
 
-test('between two groups, a terminal is asked and a script is refused', async () => {
+test('with backups of two groups, a terminal gets a prompt and a script gets an error', async () => {
   const disk = await house.newDir()
   for (const owner of ['Ann', 'Ben']) {
     const run = await device()

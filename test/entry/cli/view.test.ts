@@ -53,7 +53,7 @@ test('a base is a file here, an attachment, or standard input', async () => {
   expect((await view(['-'], { stdin: base })).lines).toEqual(lines)
 })
 
-test('a note stands for its first view, and is `this` in it', async () => {
+test('a note’s name selects its first view, with the note as `this`', async () => {
   expect((await view(['Ines'])).lines).toEqual(['file name\t=Price', 'Amber\t-2.5'])
   expect((await view(['Shelf'])).lines).toEqual(['file path', 'Shelf.md'])
   expect((await view(['Note'])).lines).toEqual(['file path', 'Old/Note.md'])

@@ -32,7 +32,7 @@ test('the built headless device starts from cached code', () => {
   expect(loaded(join(root, 'dist/headless/main.cjs')).anew).toEqual([])
 })
 
-test('a cache that is cut short, or is no cache, only costs time', () => {
+test('a truncated or invalid cache only slows the start', () => {
   const dir = mkdtempSync(join(tmpdir(), 'quire-cached-'))
   onTestFinished(() => rmSync(dir, { recursive: true, force: true }))
   const main = join(dir, 'main.cjs')

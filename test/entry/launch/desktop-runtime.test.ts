@@ -17,7 +17,7 @@ test('the runtime is where path.txt says, if the file is there', () => {
   expect(findElectron(lookup({}))).toBe(null)
 })
 
-test('ELECTRON_OVERRIDE_DIST_PATH goes before the package', () => {
+test('ELECTRON_OVERRIDE_DIST_PATH takes precedence over the package', () => {
   const env = { ELECTRON_OVERRIDE_DIST_PATH: '/opt/electron' }
   expect(findElectron(lookup({ '/opt/electron/electron': '' }, env))).toBe('/opt/electron/electron')
   const named = { '/m/electron/path.txt': 'Electron.app', '/opt/electron/Electron.app': '' }

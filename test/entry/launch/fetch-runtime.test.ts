@@ -41,7 +41,7 @@ async function fetched(listener: RequestListener, silentMs: number, checksum = s
 
 const sum = createHash('sha256').update(archive).digest('hex')
 
-test('a slow network is waited for as long as something comes', async () => {
+test('a slow download continues as long as data arrives', async () => {
   const chunks = 8
   const silentMs = 2_000
   const response = await fetched(async (_request, response) => {

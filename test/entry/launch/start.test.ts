@@ -11,7 +11,7 @@ test.each([
   ['is not there', null],
   ['cannot run here', '#!/bin/sh\nkill -TRAP $$\n'],
 ])(
-  'where Electron’s runtime %s, npm start opens the app in the browser, and ends in order',
+  'where Electron’s runtime %s, npm start opens the app in the browser, and shuts down cleanly',
   async (_reason, runtime) => {
     const folder = mkdtempSync(join(tmpdir(), 'quire-start-'))
     const opened = join(folder, 'opened')

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { z } from 'zod'
 import { readJson } from '../../../src-main/entry/serve/body.ts'
 
-test('requests that arrive in one pass of the event loop go on together, in their order', async () => {
+test('requests that arrive in one pass of the event loop are processed together, in order', async () => {
   const events: string[] = []
   const requests = ['1', '2'].map(async (body) => {
     const headers = { 'content-type': 'application/json' }

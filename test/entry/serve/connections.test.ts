@@ -34,7 +34,7 @@ test('an authenticated client may pipeline more requests', () => {
   expect(requestMany(2 * pipelinedMax)).not.toContain(false)
 })
 
-test('beyond `connectionsMax` the oldest connection that has not proven itself is told to retry', () => {
+test('beyond `connectionsMax` the oldest connection that is not authenticated is told to retry', () => {
   const { connections, socket } = connection()
   connections.proven(socket)
   const others = Array.from({ length: connectionsMax }, () => new PassThrough())

@@ -24,7 +24,7 @@ test('no collection is forced while somebody types, and one in the first pause',
   expect(collect).toHaveBeenCalledTimes(1)
 })
 
-test('the collections of a start wait for the rest after many changes too', () => {
+test('after many changes, the startup garbage collection also waits until the process is idle', () => {
   const clock = new ManualClock()
   const collect = vi.fn()
   let isBusy = true
@@ -37,7 +37,7 @@ test('the collections of a start wait for the rest after many changes too', () =
   expect(collect).toHaveBeenCalledTimes(1)
 })
 
-test('only a large heap is held back, and only until the rest', () => {
+test('heap growth is limited only for a large heap, and only while the process is busy', () => {
   expect(growthPercent(true, largeHeapBytes)).toBe(0)
   expect(growthPercent(true, largeHeapBytes + 1)).toBe(busyGrowthPercent)
   expect(growthPercent(false, largeHeapBytes + 1)).toBe(0)
@@ -47,7 +47,7 @@ test.each([
   [manyChangesMin - 1, 0],
   [manyChangesMin, 1],
   [5 * manyChangesMin, 1],
-])('%i changes in a row are followed by %i collections at rest', (changes, collections) => {
+])('%i changes in a row are followed by %i collections when idle', (changes, collections) => {
   const clock = new ManualClock()
   const collect = vi.fn()
   let activeMs = 0

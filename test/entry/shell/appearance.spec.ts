@@ -1,4 +1,4 @@
-/** What the desktop app looks like around its page. */
+/** The appearance of the desktop app around its page. */
 import { expect } from '@playwright/test'
 import { test } from './support/fixture.ts'
 

@@ -1,4 +1,4 @@
-/** What goes on without a window, and how the app ends when nobody asks it to. */
+/** What the app does without a window, and how it exits without a user's request. */
 import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect } from '@playwright/test'

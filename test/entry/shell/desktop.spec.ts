@@ -1,4 +1,4 @@
-/** Starting and stopping the desktop app, and what goes wrong. */
+/** Starting and stopping the desktop app, including failures. */
 import { existsSync, readdirSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect } from '@playwright/test'
@@ -60,7 +60,7 @@ test('a second launch during startup opens no second window and leaves no proces
   await expect.poll(commands).toEqual([])
 })
 
-test('Ctrl-C in the terminal of npm start ends the app once, and in order', async ({ machine }) => {
+test('Ctrl-C in the terminal of npm start shuts the app down once, and cleanly', async ({ machine }) => {
   const app = machine.start([], {
     command: [...nodeWithTypes, join(root, 'src-main/entry/launch/start.ts')],
     env: { ELECTRON_OVERRIDE_DIST_PATH: dirname(runtime ?? '') },

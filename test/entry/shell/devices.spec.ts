@@ -1,4 +1,4 @@
-/** The desktop app with a second device: closing and quitting while something is only here, and erasing. */
+/** The desktop app with a second device: closing and quitting with unsynced edits, and erasing. */
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, type Page } from '@playwright/test'

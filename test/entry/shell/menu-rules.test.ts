@@ -41,7 +41,7 @@ describe.each(['linux', 'win32', 'darwin'])('on %s', (platform) => {
     expect(ids.sort()).toEqual(commands.map(({ id }) => id).sort())
   })
 
-  test('menus are short, two levels deep at most, and have lines only between rows', () => {
+  test('menus are short, two levels deep at most, and have separators only between rows', () => {
     for (const { label, submenu } of barOf(platform)) {
       for (const menu of menusIn(submenu)) {
         expect(rowsOf(menu).length, label).toBeLessThanOrEqual(menuRowsMax)
@@ -83,7 +83,7 @@ describe.each(Object.keys(languageNames))('in %s', (language) => {
   })
 })
 
-test('the keys are the customary ones, and stand behind a Chinese label', async () => {
+test('mnemonics are the customary ones, and follow a Chinese label', async () => {
   const bar = barOf('linux')
   expect(bar.map(({ label }) => label).join(' ')).toBe(
     '&File &Edit &Note F&ormat &View &Go &Devices &Window &Help',

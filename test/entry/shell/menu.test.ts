@@ -37,7 +37,7 @@ function items(platform: string, shortcuts = {}) {
   return { menus, all, did }
 }
 
-test('every command of the window stands in the native menu once, by the same name and keys', () => {
+test('every command of the window is in the native menu once, with the same name and keys', () => {
   const { all } = items('linux')
   for (const command of commands) {
     const found = all.filter((item) => item.id === command.id)

@@ -32,7 +32,7 @@ test('a window shows the app and nothing else', () => {
   }
 })
 
-test('https, http and mailto links go outside, as they were meant', () => {
+test('https, http and mailto links open externally, unchanged', () => {
   for (const [text, address] of [
     ['https://example.org/a?b#c', 'https://example.org/a?b#c'],
     ['http://192.0.2.1:8080', 'http://192.0.2.1:8080/'],
@@ -44,7 +44,7 @@ test('https, http and mailto links go outside, as they were meant', () => {
   }
 })
 
-test('no link starts a program, opens a file or reaches for a share', () => {
+test('no link starts a program, opens a file or accesses a network share', () => {
   for (const text of [
     'file:///etc/passwd',
     'file://server/share',

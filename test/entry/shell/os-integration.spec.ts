@@ -1,4 +1,4 @@
-/** What people expect of a desktop app: quick notes, links, windows, the tray, spelling, copying. */
+/** Desktop integration: quick notes, links, windows, the tray, spelling, copying. */
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'

@@ -119,7 +119,7 @@ test('on Windows a data folder with a space is quoted once in the command that r
   expect(opensAtLogin('win32')).toBe(true)
 })
 
-test('on Windows Ctrl-C quits in order', () => {
+test('on Windows Ctrl-C quits cleanly', () => {
   runOn('win32')
   const once = vi.spyOn(process, 'once').mockReturnValue(process)
   preparePlatform()
@@ -154,7 +154,7 @@ test('web images use the proxy that the system names', async () => {
   expect(await proxyFor('https://example.com/')).toEqual({ host: 'cache.example', port: 3128 })
 })
 
-test('the shell speaks the chosen language, else the first of the system’s that it knows', async () => {
+test('the shell uses the chosen language, else the first supported system language', async () => {
   onTestFinished(() => setLanguage('en', {}))
   system.languages = ['fr-FR', 'de-AT', 'en-GB']
   await applyLanguage('system')

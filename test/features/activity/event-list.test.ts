@@ -35,7 +35,7 @@ test('an import is one event that counts each note once and names the first', ()
   expect(list.all).toMatchObject([{ count: 50_000, notes: ids.slice(0, activityNotesMax) }])
 })
 
-test('a run ends after its longest pause, and at its greatest length', () => {
+test('a run of events ends at the pause limit, and at the length limit', () => {
   const paused = new EventList()
   for (const ms of [0, runGapMs, 2 * runGapMs + 1]) paused.add({ kind: 'backup' }, time(ms))
   expect(lines(paused)).toEqual(['backup 2', 'backup 1'])

@@ -1,4 +1,4 @@
-/** The activity log on a simulated disk, with a membership that the test plays. */
+/** The activity log on a simulated disk, with a fake membership. */
 import { crc32 } from 'node:zlib'
 import { expect, test } from 'vitest'
 import {
@@ -190,7 +190,7 @@ test('the file is rewritten when it would exceed its lines, and the longest line
   expect(await readActivity(disk)).toMatchObject({ lines: 1, events: [longest] })
 })
 
-test('of an oversized file the end is read', async () => {
+test('only the end of an oversized file is read', async () => {
   const line = async (id: number) => bytesOf((await fileWith([event(id)])).disk)
   const disk = await diskWith(
     Buffer.concat([await line(1), Buffer.alloc(fileBytesMax), await line(2)]),

@@ -15,7 +15,7 @@ afterEach(async () => {
   house = new Household()
 })
 
-test('a restored device has the carried edits, and their author does not bring them again', async () => {
+test('a restored device has the carried edits, and their author does not commit them again', async () => {
   const { desktop, ofLaptop, fresh } = await carriedPair(house)
   const disk = await house.newDir()
   const { path, notes } = value(await backupsOn(desktop).create(disk))

@@ -1,4 +1,4 @@
-/** Damage on the device costs what it hits, and never the backup. */
+/** Damage on the device loses only the damaged item, and never fails the backup. */
 
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'

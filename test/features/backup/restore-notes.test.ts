@@ -5,7 +5,7 @@ import { backupsOn, notesOn } from '../../app/support/operations.ts'
 const house = new Household()
 afterAll(() => house.close())
 
-test('a note that was edited and trashed since the backup comes out of Trash with its text of then', async () => {
+test('a note that was edited and trashed since the backup comes out of Trash with its text from the backup', async () => {
   const device = await house.start('Laptop')
   const { id } = applied(await device.notes.create({ body: 'Roof\nTiles.\n' }, wait))
   const { path } = value(await backupsOn(device).create(await house.newDir()))

@@ -14,7 +14,10 @@ export interface RawEntry {
   readonly mode?: number
 }
 
-/** A zip with whatever names and lies a test wants; packers refuse to make most of them. `repeats`: how often each stands in the list. */
+/**
+ * Builds a zip with arbitrary names and false headers, most of which zip tools refuse to write. `repeats`: how often each entry is
+ * listed.
+ */
 export function rawZip(entries: readonly RawEntry[], repeats = 1): Uint8Array {
   const chunks: Buffer[] = []
   const list: Buffer[] = []

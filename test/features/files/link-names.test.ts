@@ -16,7 +16,7 @@ async function withFiles(paths: readonly string[]) {
   return { device, note, find }
 }
 
-test('an attached file takes no link away from one of the same name in another folder', async () => {
+test('an attached file does not capture the links to a file of the same name in another folder', async () => {
   const { device, note, find } = await withFiles(['2024/Statement.pdf'])
   const attach = async (content: string) => {
     const bytes = Buffer.from(content).toString('base64')

@@ -1,4 +1,4 @@
-/** Older versions of a note, forgotten by command: on every device, off or new, and never what a review needs. */
+/** Deleting a note's older versions: on every device, including offline and new ones, but never the versions that a review needs. */
 
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -1,4 +1,4 @@
-/** The past of notes on real devices: kept where it was made, fetched where a snapshot left it out. */
+/** Note history on real devices: stored where it was made, and fetched where a snapshot left it out. */
 
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'

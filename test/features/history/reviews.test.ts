@@ -1,4 +1,4 @@
-/** What a person is shown of a merge, and what a choice does to the text. */
+/** What a review shows of a merge, and how a choice changes the text. */
 import { expect, test } from 'vitest'
 import { reviewedElsewhere } from '../../../src-main/core/notes/writes/write-requests.ts'
 import { withMerges } from '../../../src-main/features/history/remerge.ts'

@@ -89,7 +89,7 @@ test.concurrent.for(orders)('the order makes no difference: %s, %s, %s', async (
 test.concurrent.for([
   ['with its top folder and no source', below('Top', vault), { source: '' }],
   ['into a notebook', vault, { notebook: 'Old/Archive' }],
-])('a vault that was imported %s is mirrored as it lies', async ([, files, from], context) => {
+])('a vault that was imported %s is mirrored with its layout unchanged', async ([, files, from], context) => {
   const house = household(context)
   const device = await house.start('Laptop')
   await importVault(device, files, from)

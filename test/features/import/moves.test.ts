@@ -97,7 +97,7 @@ test('a zip under another name that contains the vault’s folder is the same va
   ])
 })
 
-test('another vault, a single file and a part of an import take no note for moved', async () => {
+test('another vault, a single file or a partial import marks no note as moved', async () => {
   const device = await imported()
   await importVault(device, { 'Recipes/Soup.md': soup, 'Note.md': 'Other' }, { source: 'Other' })
   value(await upload(device, 'Journey.md', rome))
@@ -108,7 +108,7 @@ test('another vault, a single file and a part of an import take no note for move
   )
 })
 
-test('a file that cannot be read is not gone', async () => {
+test('an unreadable file does not count as deleted', async () => {
   const device = await imported()
   const report = await importVault(device, {
     ...moved,

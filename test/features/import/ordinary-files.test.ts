@@ -91,7 +91,7 @@ test('keeps the accents of UTF-8 that has one stray byte, and rejects what is no
 
 const clean = '---\ntitle: Café\ntags: [a, b]\ncreated: 2020-03-04T05:06:00Z\n---\nText\n'
 
-test('files that are spelled differently give the title, tags and date of a clean one', async () => {
+test('files in other spellings give the same title, tags and date as a clean one', async () => {
   const bench = await ImportBench.open()
   const report = await bench.import({
     'clean.md': clean,

@@ -98,7 +98,7 @@ test('undo trashes new notes, reverts changed ones, and keeps every edit', async
   })
 })
 
-test('after an undo, an export comes again once', async () => {
+test('after an undo, importing the same export again adds each note once', async () => {
   const device = await house.start('Laptop')
   const enex = enexOf(
     enexNote('Twin', 'a', enexResource('p.png', 'png')),

@@ -61,7 +61,7 @@ test.each([
   ['trash', 'joiner'],
   ['purge', 'member'],
   ['purge', 'joiner'],
-] as const)('an old %s on the %s takes no note of the other device', async (kind, where) => {
+] as const)('an old %s on the %s removes no note of the other device', async (kind, where) => {
   const [member, joiner] = await strangers()
   const [old, keeper] = where === 'member' ? [member, joiner] : [joiner, member]
   await importVault(old, vault)

@@ -293,7 +293,7 @@ test('a disk failure is not reported as a bad zip', async () => {
   expect(full.fileNames()).toEqual([])
 })
 
-test('a disk that fails while a file is read ends the import, and is not that file’s fault', async () => {
+test('a disk that fails while a file is read ends the import, and is not reported as a bad file', async () => {
   const disk = new WatchedDisk()
   // More than is read ahead.
   const zip = rawZip([{ name: 'a.md', data: 'text'.repeat(100_000) }])

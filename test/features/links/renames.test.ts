@@ -114,7 +114,7 @@ test.each([
     [{ notebook: 'Other', name: 'Trip' }, { notebook: null }],
     'Trip.md',
   ],
-])('%s is not taken for an undo', async (_title, steps, path) => {
+])('%s is not mistaken for an undo', async (_title, steps, path) => {
   const device = await house.start('Laptop')
   const id = await create(device, { title: 'Plan' })
   const renames = await renamesOf(device)

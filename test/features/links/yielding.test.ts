@@ -1,4 +1,4 @@
-/** Real renames against people's edits: on devices that were apart, and in saves from an older text. */
+/** Real renames merged with people's edits: on devices that were offline, and in saves from an older text. */
 
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -77,7 +77,7 @@ test('attachments keep their names, and stay in a folder that is moved', async (
   ])
 })
 
-test('a restored device takes up its old folder, with what was written after the backup', async () => {
+test('a restored device resumes its old folder, with what was written after the backup', async () => {
   const first = await alone()
   const text = '# Books\n\nDune, Emma, Ulysses and Walden\n'
   const id = await create(first, text)
@@ -111,7 +111,7 @@ test('a note that is purged and restored at once gets its file back', async () =
   ])
 })
 
-test('two mirrors that another tool keeps alike give one note for a file, even if it comes before its note', async () => {
+test('two mirrors that another tool keeps in sync give one note for a file, even if it arrives before its note', async () => {
   const [one, two] = await Promise.all([house.start('Laptop'), house.start('Desktop')])
   const here = await mirrored(one)
   const there = await mirrored(two)
@@ -143,7 +143,7 @@ test('two mirrors that another tool keeps alike give one note for a file, even i
   }
 })
 
-test('files that are saved one by one into two mirrors that another tool keeps alike give one note each', async () => {
+test('files that are saved one by one into two mirrors that another tool keeps in sync give one note each', async () => {
   const devices = await house.group('Laptop', 'Desktop')
   const dirs = await Promise.all(devices.map((device) => mirrored(device)))
   const names = Array.from({ length: Number(process.env.FILES ?? 10) }, (_, at) => `Day ${at}.md`)

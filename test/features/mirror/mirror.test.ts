@@ -103,7 +103,7 @@ test('a save at a former path edits its note only if it resembles it', async () 
   await soon(count).toBe(2)
 })
 
-test('stopping and starting again doubles nothing, whichever side has changed', async () => {
+test('stopping and starting again duplicates nothing, whichever side has changed', async () => {
   const rest = '\n\nOne two three four five\n'
   const a = await create(`A${rest}`)
   const b = await create(`B${rest}`)
@@ -225,7 +225,7 @@ test.for([true, false])(
   },
 )
 
-test('a device that is erased while its folder is first taken in stops mirroring', async () => {
+test('a device that is erased during the first import of its folder stops mirroring', async () => {
   const [other, removed] = await house.group('Desktop', 'Old')
   device = removed
   await create('Secret\n')

@@ -59,7 +59,7 @@ test('pairing ends the warning, and a former group does not bring it back', asyn
   expect(await choose(office)).toContain('“Laptop”')
 })
 
-test('a restored device takes up the folder of the lost one without a warning', async () => {
+test('a restored device resumes the folder of the lost one without a warning', async () => {
   const lost = await house.start('Laptop')
   await choose(lost)
   const { path } = value(await backupsOn(lost).create(await house.newDir()))

@@ -72,7 +72,7 @@ describe('[I7] the merge base', () => {
   test.for([
     [pastMs - 60_000, `Shopping\n${list}${tea}`],
     [pastMs, `Shopping\n${list}`],
-  ])('it outlives a crash and a stop, for its time (%i ms)', async ([ms, result]) => {
+  ])('the merge base survives a crash and a stop until it expires (%i ms)', async ([ms, result]) => {
     await settled(device.put(id, list + tea))
     device.crash()
     await device.choose(null)
@@ -100,7 +100,7 @@ describe.for(['sensitive', 'exfat'])('[I8] kept files (%s)', (kind) => {
     },
   )
 
-  test('the oldest and the latest stay, for their time', async () => {
+  test('the oldest and the latest are kept until they expire', async () => {
     for (let n = 0; n <= keptNotesMax; n++) await settled(device.put(id, `${list}${n}\n`))
     const texts = kept().map((path) => device.files.text(at(path)))
     expect([texts.length, texts.includes(list), texts.includes(`${list}0\n`)]).toEqual([
@@ -115,7 +115,7 @@ describe.for(['sensitive', 'exfat'])('[I8] kept files (%s)', (kind) => {
   })
 })
 
-describe.for([true, false])('[I9] deleting for good (mirroring: %s)', (isOn) => {
+describe.for([true, false])('[I9] permanent deletion (mirroring: %s)', (isOn) => {
   const places = (word) => [
     ...kept().filter((path) => device.files.text(at(path)).includes(word)),
     ...[...device.desk.disk.files()]
@@ -161,7 +161,7 @@ test.for([
 test.for([
   [reservedMs - 60_000, ['List (2).md']],
   [reservedMs, ['List.md']],
-])('[I6] a former path is reserved for its time (%i ms)', async ([ms, result]) => {
+])('[I6] a former path is reserved for a limited time (%i ms)', async ([ms, result]) => {
   await settled(device.edit(id, { kind: 'trash' }))
   await device.jump(ms)
   await settled(device.create('List\n\nOther\n'))
@@ -226,7 +226,7 @@ describe('while mirroring is off', () => {
   })
 })
 
-test('a file that is moved over another one costs that note nothing', async () => {
+test('a file that is moved over another one loses neither note', async () => {
   await settled(device.create('Plan\n\nDig the beds\n'))
   await settled(device.files.rename(at('Plan.md'), at('List.md')))
   expect([text(), device.ids().length, names()]).toEqual([list, 2, ['List (2).md', 'List.md']])
@@ -242,7 +242,7 @@ test('a moved folder keeps its records; in another folder, a file of the same na
   expect([text(), device.files.paths('/other')]).toEqual(['All new\n', ['All new.md', 'List.md']])
 })
 
-test('a runaway stops the mirror until it is confirmed or undone', async () => {
+test('a flood of new files pauses the mirror until it is confirmed or undone', async () => {
   const flood = (folder) => {
     for (let n = 0; n <= runawayNotesMin; n++)
       device.files.save(at(`${folder}/${n}.md`), `Note ${n}\n`)
@@ -279,7 +279,7 @@ test('a runaway stops the mirror until it is confirmed or undone', async () => {
 })
 
 describe('file systems', () => {
-  test('a folder of another spelling multiplies no note where each spelling has its own inode', async () => {
+  test('a differently spelled folder duplicates no note where each spelling has its own inode', async () => {
     await start('exfat')
     device.files.makeFolder(at('work'))
     await device.rename({ id, notebook: 'Work' })

@@ -1,4 +1,4 @@
-/** Two mirrors that another tool keeps alike: a file, and the note that the other device has made of it, race to this device. */
+/** Two mirrors that another tool keeps in sync: a file, and the note that the other device has made of it, race to this device. */
 import { beforeEach, expect, test } from 'vitest'
 import { derivedId } from '../../../src-main/logic/matching/derived-id.ts'
 import { mirrorSource } from '../../../src-main/logic/matching/mirror-twins.ts'

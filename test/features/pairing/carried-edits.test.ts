@@ -1,4 +1,4 @@
-/** Carried edits stand once, whichever of their holders get new ids. */
+/** Carried edits are applied once, whichever of their carriers get new ids. */
 import { cp } from 'node:fs/promises'
 import { afterEach, expect, test } from 'vitest'
 import type { Device } from '../../../src-main/app/device/open-device.ts'
@@ -75,7 +75,7 @@ test('a run of parcels that conflicts in a recovered group leaves one review, wh
   ])
 })
 
-test('an author that rejoins its group under a new id brings nothing twice', async () => {
+test('an author that rejoins its group under a new id commits nothing twice', async () => {
   const { desktop, ofLaptop, list } = await carriedPair(house)
   // Desktop alone has no majority, so it takes the old Laptop to commit. A copy of its folder from before then rejoins.
   const copy = await house.newDir()

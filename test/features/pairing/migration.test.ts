@@ -1,4 +1,4 @@
-/** What a device has when it moves to another group comes along, and nothing else does. */
+/** A device that moves to another group migrates all its current data, and nothing else. */
 
 import { cp, readdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -83,7 +83,7 @@ test('a device whose join is revoked during migration keeps its notes, in whiche
   expect((await again.notes.all()).map((note) => note.id)).toEqual([id])
 })
 
-test('a device starts although a full disk does not let its joining go on', async () => {
+test('a device starts even if a full disk blocks its unfinished join', async () => {
   const dir = await house.newDir()
   await house.stop(await house.start('B', dir))
   await cp(join(dir, 'identity'), join(dir, 'joining/identity'), { recursive: true })
@@ -280,7 +280,7 @@ test('a device that returns to a recovered group brings its titles and tags, and
   await until('only that of the trash', async () => (await filesOf(back)).join() === 'bin.txt')
 })
 
-test('a backup that was put back can be recovered from once more', async () => {
+test('a restored backup can be used for a second recovery', async () => {
   const { a, b, dirOfA } = await two()
   const { id } = applied(await a.notes.create({ body: 'one' }, wait))
   await house.stop(b)
@@ -318,7 +318,7 @@ test('a device whose log lost its end keeps the name of a file that it had not s
   expect(await filesOf(truncated)).toEqual([info.path])
 })
 
-test('a file whose last bytes arrive after the move is rejected, not called saved', async () => {
+test('a file whose last bytes arrive after the move is rejected, not reported as saved', async () => {
   const a = await house.start('A')
   const b = await house.start('B')
   async function* slowly() {
@@ -329,7 +329,7 @@ test('a file whose last bytes arrive after the move is rejected, not called save
   expect(errorOf(await b.files.put('large.txt', slowly(), now)).kind).toBe('not-now')
 })
 
-test('a note that merging gave more than `tagsMax` tags keeps no device from joining', async () => {
+test('a note with more than `tagsMax` merged tags does not prevent joining', async () => {
   const { a, b } = await two()
   const { id } = applied(await a.notes.create({ body: 'one' }, wait))
   await until('B has it', () => textOf(b, id))
@@ -369,7 +369,7 @@ test('a title and a file added offline are carried over, though the group delete
   await until('A has the file again', async () => (await filesOf(a)).join() === 'scan.txt')
 })
 
-test('a device that types the code of a member while it adds another does one of the two', async () => {
+test('a device that types the code of a member while it adds another completes only one of the two operations', async () => {
   const [host] = (await house.group('H', 'G')) as [Device]
   const a = await house.start('A')
   const b = await house.start('B')

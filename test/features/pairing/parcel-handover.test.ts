@@ -39,7 +39,7 @@ test('under a new id, parcels keep their authors and the rest is sealed under th
   expect(moved.commands).toMatchObject([{ client: '4', seq: 0 }])
 })
 
-test('a parcel whose predecessor the group lacks becomes an own edit, and does not wait for ever', async () => {
+test('a parcel whose predecessor the group lacks becomes a local edit, and does not wait forever', async () => {
   const { note, pending } = await carrying(2)
   const moved = inherited(pending, note, { before: '3', now: '4' })
   expect([textOf(moved), moved.carried]).toEqual(['milk\neggs\ntea', undefined])

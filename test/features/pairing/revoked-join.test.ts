@@ -95,7 +95,7 @@ test('a device that cannot join reports it, and is removed at once', async () =>
   applied(await joiner.notes.create({ body: 'it goes on' }, wait))
 })
 
-test('a device that is being added adds none', async () => {
+test('a device that is joining cannot add another', async () => {
   const { disk, joiner, add } = await scene()
   const third = value(await (await house.start('Desktop')).pairing.open())
   const adding = add()

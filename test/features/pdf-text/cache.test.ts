@@ -1,4 +1,4 @@
-/** The cache of PDF texts, on a disk that can be looked into and a clock that the test moves. */
+/** The cache of PDF texts, on an inspectable disk and a manual clock. */
 import { afterEach, expect, test } from 'vitest'
 import { WordTable } from '../../../src-main/core/derived/word-table.ts'
 import { pdfLimits } from '../../../src-main/features/pdf-text/limits.ts'
@@ -203,7 +203,7 @@ test('[P13] a PDF that is deleted while it is read leaves nothing', async () => 
   expect(disk.fileNames()).toEqual([])
 })
 
-test('[P11] a slow PDF is overtaken', async () => {
+test('[P11] a slow PDF does not block later ones', async () => {
   const slow = pdfOf(['Slow.'])
   const { clock, holds, reads, states } = setUp([slow, lease])
   let release = () => {}

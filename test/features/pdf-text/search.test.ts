@@ -102,7 +102,7 @@ test('a PDF that no note links to is listed apart, unless only a deleted note do
     expect(await unlinked(query), query).toEqual([])
 })
 
-test('such a PDF is found by its name too, also a scan, which counts as unsearchable', async () => {
+test('an unlinked PDF is found by its name too, also a scan, which counts as unsearchable', async () => {
   const request = { query: 'zebra', limit: 1, files: true, within: { kind: 'all' } }
   const unsearchable = async () => (await run(device, 'notes/search', request)).unsearchableFiles
   expect(await unsearchable()).toBe(0)

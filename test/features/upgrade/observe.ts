@@ -1,4 +1,4 @@
-/** What a device shows through the local API, in the terms that every release has. */
+/** What a device shows through the local API, using only fields that every release has. */
 import { type HeadlessDevice, until } from '../../support/headless-device.ts'
 
 export async function get(device: HeadlessDevice, path: string) {

@@ -1,14 +1,14 @@
 /**
- * `npm run test:lan -- real [WORDS]`: the networks that people really have, with the programs that are on them: one line for
- * each scenario, with the time until a new note is everywhere or what the person is told. Needs root, and a machine of its own.
- * QUIRE_SLOW_MINUTES=10 looks at the slow network for as long.
+ * `npm run test:lan -- real [WORDS]`: realistic networks, with the programs that commonly run on them. Prints one line for each
+ * scenario: the time until a new note is on all devices, or the message for the user. Needs root and a dedicated machine.
+ * QUIRE_SLOW_MINUTES=10 sets how long the slow network is tested.
  */
 import { namespacesSkipReason } from '../namespaces.ts'
 import { Table } from '../table.ts'
 import { installPrograms } from './programs.ts'
 import { scenarios } from './scenarios.ts'
 
-/** Answers how many scenarios failed. `message`: only those whose name has them. */
+/** Returns how many scenarios failed. `message`: runs only those whose name contains it. */
 export async function real(message: string): Promise<number> {
   const print = (line: string) => void process.stdout.write(`${line}\n`)
   const reason = namespacesSkipReason()

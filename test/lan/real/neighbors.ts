@@ -1,4 +1,4 @@
-/** The other programs of a machine, each as it comes, and none of them seen by the machine that runs the scenarios. */
+/** Other programs on a machine, in their default configuration, and isolated from the host that runs the scenarios. */
 import type { ChildProcess } from 'node:child_process'
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -50,7 +50,7 @@ function privateSettings(lan: Lan, machine: number, folder: string): void {
   process.once('exit', () => rmSync(machineDir, { recursive: true, force: true }))
 }
 
-/** ufw as it comes: it lets multicast DNS in and drops all else that nobody asked for. */
+/** ufw with its defaults: it admits multicast DNS and drops all other unsolicited traffic. */
 export function prepareUfw(lan: Lan, machine: number): void {
   privateSettings(lan, machine, 'ufw')
 }
@@ -70,7 +70,7 @@ async function done(child: ChildProcess, what: string): Promise<void> {
   if (code !== 0) throw new Error(`${what} ended with ${code}: ${text}`)
 }
 
-/** firewalld as it comes: its zone for public places lets in neither multicast DNS nor anything else. */
+/** firewalld with its defaults: its public zone admits neither multicast DNS nor anything else. */
 export async function firewalld(lan: Lan, machine: number): Promise<ChildProcess> {
   const address = 'unix:path=/run/dbus/system_bus_socket'
   const bus = `dbus-daemon --system --address=${address} --nopidfile --fork`
@@ -120,7 +120,7 @@ const udp = 17
 const tcp = 6
 const multicastPort = 5353
 
-/** A VPN that all is sent through, as the routes have it; at its other end everything is counted and nothing answered. */
+/** A full-tunnel VPN. Its far end counts all packets and answers none. */
 export async function fullTunnel(lan: Lan, machine: number): Promise<Tunnel> {
   const options = 'TUN:10.8.0.2/24,tun-name=tun0,iff-no-pi,iff-up'
   const child = lan.program(machine, 'socat', ['-u', options, '-'])

@@ -12,7 +12,7 @@ const packages: Readonly<Record<string, string>> = {
   'vde-wirefilter': '/usr/bin/wirefilter',
 }
 
-/** Installs what is missing, and says so. For a machine of its own: some of these start with the machine from then on. */
+/** Installs the missing programs, and prints that. Use a dedicated machine: some of them start at boot from then on. */
 export function installPrograms(print: (line: string) => void): void {
   const missing = Object.entries(packages)
     .filter(([, path]) => !isThere(path))

@@ -11,10 +11,7 @@ const tripMs = 4 * cableMs
 const tripsMax = { leader: 2, follower: 2.5 }
 const settleMsMax = 60_000
 
-/**
- * Every cable becomes so slow that a round trip takes a second. After a moment one device leads, and goes on leading while
- * all of them write.
- */
+/** Slows every link to a round trip of one second. A leader must be elected soon, and stay leader while all devices write. */
 export async function slowLinks(
   lan: Lan,
   machines: readonly Machine[],

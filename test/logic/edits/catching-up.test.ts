@@ -1,4 +1,4 @@
-/** A device takes in what the group did while it did not look: its own commands among those of others, in one step. */
+/** A device catches up with the group in one step, including its own commands among those of others. */
 import { expect, test } from 'vitest'
 import { emptyCommand } from '../../../src-main/logic/edits/empty-command.ts'
 import { proposals } from '../../../src-main/logic/edits/sending.ts'
@@ -17,7 +17,7 @@ function settled(log: Log): Desk {
   return Desk.open(log, one).type('', '.').settle()
 }
 
-test('own commands of every kind, with those of others behind them, are confirmed at once', () => {
+test('local commands of every kind are confirmed at once, also when remote ones follow them', () => {
   const log = started()
   const desk = settled(log).editMetadata({ kind: 'title', title: 'T' }).type('.', 'a')
   for (const each of desk.send()) log.apply(each)
@@ -57,7 +57,7 @@ test('a device recognises its own creation after others have edited the note', (
   expect(desk.settle().log.note.body).toBe('theirs x mine')
 })
 
-test('a second creation under one id, by the same device too, is kept as an edit that has yet to leave', () => {
+test('a second creation of an id, even by the same device, becomes an unsent edit', () => {
   const log = new Log()
   Desk.create(log, one, 'eggs\n').settle()
   const again = Desk.create(log, one, 'milk\n', { at: '2026-11-20T12:00:00.000Z' })
@@ -82,7 +82,7 @@ test('a metadata edit with an already used sequence number is applied under the 
   expect(log.note).toMatchObject({ title: 'T', fields: { pinned: true } })
 })
 
-test('edits whose number went to an empty command are still applied when a power cut restores them', () => {
+test('edits whose seq was consumed by an empty command are still applied when a power cut restores them', () => {
   const log = started()
   const desk = settled(log).type('.', 'a')
   const [sent] = desk.send()

@@ -19,7 +19,7 @@ import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { replacing } from '../../../src-shared/notes/replicated/splice.ts'
 import { at, type Log, noteId } from '../replicated/commands.ts'
 
-/** A device at its desk: one document, typed into by hand, its outbox always durable at once. */
+/** A test device with one document and an outbox that is durable at once. */
 export class Desk {
   readonly log: Log
   readonly client: string

@@ -7,7 +7,7 @@ export function started(body = 'hello'): Log {
   return log
 }
 
-/** A desk that the group has counted a command of, so that it may have several in flight. */
+/** A desk that has had one command applied, so that it may have several in flight. */
 export function settled(log: Log, client = one): Desk {
   return Desk.open(log, client).type('', '.').settle()
 }

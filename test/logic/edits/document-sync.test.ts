@@ -120,7 +120,7 @@ test('a device that was offline catches up from the ring of recent changes in on
   expect(desk.text).toBe(log.note.body.replace('start', 'start mine'))
 })
 
-test('beyond the ring one bounded diff from the kept base leads on, and nothing typed is lost (rule 5)', () => {
+test('beyond the ring of recent changes, a bounded diff from the base is used, and nothing typed is lost (rule 5)', () => {
   const log = started('one\ntwo\nthree\n')
   const desk = Desk.open(log, one).type('two', ' MINE')
   const other = Desk.open(log, two)
@@ -131,7 +131,7 @@ test('beyond the ring one bounded diff from the kept base leads on, and nothing 
   expect(log.note.body).toBe(`one${'x'.repeat(70_000)}\ntwo MINE\nthree theirs\n`)
 })
 
-test('beyond the ring a deletion holds, however long others made its line', () => {
+test('beyond the ring a deletion is kept, however much others extended its line', () => {
   const log = started('one two three')
   const desk = Desk.open(log, one).type('two ', 'III', 5)
   Desk.open(log, two).type('one', 'x'.repeat(70_000)).settle()
@@ -140,7 +140,7 @@ test('beyond the ring a deletion holds, however long others made its line', () =
   expect(log.note.body).toBe(`one${'x'.repeat(70_000)} two III`)
 })
 
-test('beyond the ring an own command that arrived is not typed a second time', () => {
+test('beyond the ring a local command that was applied is not repeated', () => {
   const log = started('one\ntwo\n')
   const desk = settled(log).type('two', ' FIRST')
   for (const each of desk.send()) log.apply(each)
@@ -186,7 +186,7 @@ test('without a ring, a command whose sequence number was already used is renumb
   expect(log.note.body).toContain('CONFIRMED')
 })
 
-test('a member that lost its cache keeps the newer text on the screen until the log is that far again', () => {
+test('a member that lost its cache keeps the newer text on the screen until the log has caught up', () => {
   const log = started()
   const desk = settled(log).type('.', 'mine')
   const old = { ...log.note, rev: 1, body: 'hello' }

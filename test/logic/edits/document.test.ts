@@ -35,7 +35,7 @@ test('[Q2] a sent command is not composed with later typing', () => {
   expect(desk.pending.commands).toMatchObject([sent, { seq: 2, base: 2, changes: [7, [0, 'b']] }])
 })
 
-test('[Q1] metadata rides in the same queue and does not count as a revision', () => {
+test('[Q1] metadata commands share the queue and do not count as revisions', () => {
   const desk = Desk.open(started(), one)
     .type('hello', '!')
     .editMetadata({ kind: 'title', title: 'T' })
@@ -98,7 +98,7 @@ test('a new note’s creation absorbs typing until it is sent', () => {
   expect(log.note.body).toBe('# Abcd')
 })
 
-test('a note deleted before its creation left leaves nothing behind', () => {
+test('a note deleted before its creation was sent leaves nothing behind', () => {
   const desk = Desk.create(new Log(), one, 'x').editMetadata({ kind: 'purge' })
   expect(desk.pending.commands).toEqual([])
   expect(draftOfDocument(desk.document)).toBe(null)
@@ -198,7 +198,7 @@ test('commands in flight stay within the limit, for limits of one and four', () 
   }
 })
 
-test('a creation goes alone, and so does the first command after an opening', () => {
+test('a creation is sent alone, and so is the first command after opening', () => {
   const desk = Desk.create(new Log(), one, 'x')
   desk.send()
   desk.editMetadata({ kind: 'set', field: 'pinned', value: true })
@@ -211,7 +211,7 @@ test('a creation goes alone, and so does the first command after an opening', ()
   expect(again.send()).toMatchObject([{ seq: 2 }])
 })
 
-test('a mapped command is proposed in its new form as soon as the outbox knew its number as sent', () => {
+test('a mapped command is proposed in its new form as soon as the outbox has its seq marked as sent', () => {
   const log = started()
   const desk = settled(log).type('.', 'a')
   desk.send()

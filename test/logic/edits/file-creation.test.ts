@@ -58,7 +58,7 @@ test('the creation takes the other device’s note out of the trash', () => {
   expect(log.note).toMatchObject({ body: file, trashed: false })
 })
 
-test('a file that is created in several commands stays single', () => {
+test('a file that is created in several commands is not duplicated', () => {
   const log = new Log()
   const long = `${'x'.repeat(bodyBytesMax)}\nThe end\n`
   created(log, '1', long).settle()

@@ -1,4 +1,4 @@
-/** What people complain about in other notes apps, each as a scenario that must not be possible here. */
+/** Sync bugs that were reported in other notes apps, each as a scenario that must be impossible here. */
 import { expect, test } from 'vitest'
 import { bury } from '../../../src-main/logic/edits/rejected-commands.ts'
 import { create, Log, one, two } from '../replicated/commands.ts'

@@ -1,4 +1,4 @@
-/** What a device wrote while it was apart, from the merge until the group has it. */
+/** Offline edits, from their merge until the group has committed them. */
 import { expect, test } from 'vitest'
 import { advance } from '../../../src-main/logic/edits/advance.ts'
 import type { PendingNote } from '../../../src-main/logic/edits/pending.ts'
@@ -18,7 +18,7 @@ function sync(desk: Desk): Desk {
   return desk
 }
 
-test('equal replacements are kept once at any time, equal insertions are two', () => {
+test('equal replacements are always kept once, and equal insertions twice', () => {
   const { log, mine, theirs } = begun('- [ ] tea\n')
   theirs.type('- [', 'x', 1).type('tea', '!').settle()
   mine.type('- [', 'x', 1).type('tea', '!').settle()

@@ -1,4 +1,4 @@
-/** The commands that wait on a device: what joins, what does not, and what a purge may take away. */
+/** The queue of pending commands: which are combined, which are not, and which a purge may drop. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { draftOfDocument } from '../../../src-main/logic/edits/document.ts'
@@ -85,7 +85,7 @@ test('a burst has the time of its last keystroke', () => {
   expect((joined?.at ?? '') > (first?.at ?? '')).toBe(true)
 })
 
-test('a note whose creation has left is purged for everyone, not only here', () => {
+test('a note whose creation was sent is purged on all devices, not only locally', () => {
   const log = new Log()
   const desk = Desk.create(log, one, 'x')
   const creation = desk.send()

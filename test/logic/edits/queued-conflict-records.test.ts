@@ -1,4 +1,4 @@
-/** A merge receipt travels with a command of the queue, whatever becomes of the others. */
+/** A conflict record stays attached to a command of the queue, whatever happens to the other commands. */
 import { expect, test } from 'vitest'
 import { advance } from '../../../src-main/logic/edits/advance.ts'
 import { resolve } from '../../../src-main/logic/edits/resolving.ts'

@@ -1,4 +1,4 @@
-/** Words that the old note cannot take become a note of their own. */
+/** Edits that cannot be applied to their note become a new note. */
 import { expect, test } from 'vitest'
 import { handleResult } from '../../../src-main/logic/edits/rejected-commands.ts'
 import { create, Log, one } from '../replicated/commands.ts'

@@ -19,7 +19,7 @@ test('a mark covers the earlier edits of its author in its note, and no others [
   expect(withMarks(value, [edit(2, 20)])).toBe(value)
 })
 
-test('a seq that was used again is not covered, but one before a change of the clock is', () => {
+test('a mark does not cover a reused seq, but covers one from before a clock change', () => {
   const value = withMarks(undefined, [edit(3, 30)])
   const again = [edit(2, 50), edit(3, 51)]
   expect(unmarked(again, value)).toEqual(again)

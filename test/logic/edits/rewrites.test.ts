@@ -184,7 +184,7 @@ test.each<[string, string, readonly Step[], readonly Step[], string]>([
 test.each([
   [deletion, 'Keep.'],
   [replace('Garden', 'Shed'), 'Keep.\n\nSee [[Shed]] today.'],
-])('live typing that meets a rewrite leaves no stray name: %#', (person, text) => {
+])('live typing that is concurrent with a rewrite leaves no stray name: %#', (person, text) => {
   expect(merged(note, [yard], [person], { contact: 'live' }).text).toBe(text)
   expect(merged(note, [person], [yard], { contact: 'live' }).text).toBe(text)
 })

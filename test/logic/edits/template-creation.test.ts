@@ -43,7 +43,7 @@ test('an untouched template adds nothing to the note that exists', () => {
   expect(log.note.rev).toBe(rev)
 })
 
-test('words typed right behind the time keep that time, and need no review if nobody else has written', () => {
+test('words typed right after the template’s time keep that time, and need no review if nobody else has written', () => {
   const log = new Log()
   created(log, '1', '08:15').settle()
   reconnect(created(log, '2', '19:40').type('19:40', ' on the train'))
@@ -51,7 +51,7 @@ test('words typed right behind the time keep that time, and need no review if no
   expect(log.note.conflicts).toEqual([])
 })
 
-test('a template that ends with the time stays single when both add a line to it', () => {
+test('a template that ends with the time is not duplicated when both add a line to it', () => {
   const log = new Log()
   const desk = (client: string, time: string, text: string) => {
     const body = `# Friday\nCreated ${time}`
@@ -63,7 +63,7 @@ test('a template that ends with the time stays single when both add a line to it
   expect(log.note.body).toBe('# Friday\nCreated 08:15\nRan by the river.\nDinner with Mira.')
 })
 
-test('the template stays single after a restart, and after more revisions than the note remembers', () => {
+test('the template is not duplicated after a restart, and after more revisions than the note remembers', () => {
   const log = new Log()
   const early = created(log, '1', '08:15').settle()
   for (let n = 0; n <= recentChangesMax; n++) early.type('## Notes\n', `Line ${n}\n`).settle()

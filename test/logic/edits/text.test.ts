@@ -93,7 +93,7 @@ const pair = text().chain((before) =>
   fc.record({ before: fc.constant(before), a: changesOf(before), b: changesOf(before) }),
 )
 
-test('two edits of one text come to the same text in either order (TP1), surrogate pairs whole', () => {
+test('concurrent edits converge in either order (TP1), and split no surrogate pair', () => {
   fc.assert(
     fc.property(pair, ({ before, a, b }) => {
       const one = splice(splice(before, a), map(b, a))
@@ -120,7 +120,7 @@ test('of two insertions at one position the one mapped with `before` comes first
   expect(splice(splice('xy', a), map(b, a, true))).toBe('xBAy')
 })
 
-test('composing many in pairs is composing them in a row', () => {
+test('composing pairwise equals composing in sequence', () => {
   let length = 0
   const row: Changes[] = []
   for (let at = 0; at < 37; at++) {
@@ -184,13 +184,13 @@ test('a change set that does not add up, or splits a pair, does not fit', () => 
   expect(misfit([[2, '😀😀']], '😀')).toBe(null)
 })
 
-test('the sections of a change set are bounded, exactly', () => {
+test('the number of sections in a change set is limited at the exact bound', () => {
   const row = (count: number) => Array.from({ length: count }, (_, at) => (at % 2 === 0 ? 1 : [1]))
   expect(parseChanges(row(sectionsMax))).not.toBe(null)
   expect(parseChanges(row(sectionsMax + 1))).toBe(null)
 })
 
-test('a change set of many sections splits into several that come to the same', () => {
+test('a change set of many sections splits into several with the same effect', () => {
   fc.assert(
     fc.property(edit(), fc.integer({ min: 3, max: 6 }), ({ before, changes }, max) => {
       const chunks = split(changes, max)

@@ -37,7 +37,7 @@ test('a window’s merge information is sent with its edit, as a separate comman
   expect(pushed).toMatchObject({ ok: true, value: { pending: { commands } } })
 })
 
-test('a note that merging made longer than anybody may type can be shortened still', () => {
+test('a note that a merge made longer than the edit limit can still be shortened', () => {
   const document = opened()
   const text = 'x'.repeat(mergedBodyBytesMax + 9)
   const long = { ...document, text, pending: { ...document.pending, baseText: text } }

@@ -34,7 +34,7 @@ const bases = {
   valueDepthMax: (n) => formula(`"a".repeat(${n}).split("").reduce([acc], 0)`),
 }
 
-test.each(Object.entries(bases))('%s holds at its edge', (name, base) => {
+test.each(Object.entries(bases))('%s is enforced at its exact bound', (name, base) => {
   const max = { ...limits, baseLengthMax }[name]
   expect([limitOf(base(max)), limitOf(base(max + 1))]).toEqual([null, name])
 })
@@ -45,7 +45,7 @@ test('the last of 17 sort keys decides a tie', () => {
   expect(rows.map(({ path }) => path)).toEqual(['B.md', 'A.md'])
 })
 
-test('the steps of a row and of a view hold at their edges', () => {
+test('the step limits of a row and of a view are enforced at their exact bounds', () => {
   const budget = new Budget(limits.rowStepsMax + 10)
   budget.spend(limits.rowStepsMax)
   expect(() => budget.spend(1)).toThrow('rowStepsMax')
@@ -54,7 +54,7 @@ test('the steps of a row and of a view hold at their edges', () => {
   expect(() => budget.spend(1)).toThrow('viewStepsMax')
 })
 
-test('the cells of a response hold at their edge', () => {
+test('the limit on the cells of a response is enforced at its exact bound', () => {
   const size = limits.resultSizeMax / many.vault.files.length
   const environment = (units: number) => {
     const text = 'four'.repeat(units)
@@ -91,7 +91,7 @@ test.each([
   expect(limitOf(formula(expression))).toBe(limit)
 })
 
-test('rows that are each within their steps end at those of the view', () => {
+test('rows that are each within the row’s step limit still stop at the view’s', () => {
   expect(limitOf({ filters: 'file.ext.repeat(400000).isEmpty()' }, many)).toBe('viewStepsMax')
 })
 
@@ -111,7 +111,7 @@ test('aliases cannot multiply a filter', () => {
   expect(limitOf(`k0: &k0 a\n${levels.join('')}filters: *k30`)).toBe('basePartsMax')
 })
 
-test('only the first causes are reported', () => {
+test('only a limited number of errors is reported', () => {
   const names = times(problemsMax + 1, (n) => `f${n}`)
   const formulas = Object.fromEntries(names.map((name) => [name, '"a" * 2']))
   const base = { formulas, views: [{ order: names.map((name) => `formula.${name}`) }] }

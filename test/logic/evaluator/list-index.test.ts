@@ -29,7 +29,7 @@ test.each([
   expect(plain(large, { filters, views: [{ limit: 1 }] })).toMatchObject({ value: { total } })
 })
 
-test('a list has the same items with an index as without, on both sides of its least length', () => {
+test('a list has the same items with an index as without, below and above the length that is indexed', () => {
   const environment = environmentOf({ 'A.md': '', 'Shelf/B.md': '' })
   const { vault } = environment
   const texts: Value[] = ['A', 'a', 'A.md', '[[A]]', 'gone', '1', '', null]

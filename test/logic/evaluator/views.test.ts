@@ -36,7 +36,7 @@ test('rows are in the natural order of their names, and empty cells come last in
   expect(sorted('pages', 'ASC')).toEqual(['book 9', 'Éclair', 'Book 10', 'Fig'])
 })
 
-test('a column of texts says if it has too few values to be sure of that', () => {
+test('a text column reports when it has too few values to infer its type', () => {
   const vault = environmentOf(
     { 'A.md': note('zip: "1"; own: x; none: ""'), 'B.md': note('zip: "2"') },
     'A',
@@ -210,7 +210,7 @@ views:
     filters: formula.double > 300
 `
 
-test('a fault touches only what uses it, and has its place in the base', () => {
+test('an error affects only what uses the faulty part, and has its position in the base', () => {
   const of = (view: string) => shown(environment, partlyWrong, { view })
   expect(of('Fine')).toMatchObject({ total: 6, failure: null, problems: [] })
   expect(of('Filter')).toMatchObject({

@@ -54,7 +54,7 @@ test.each([
   }
 })
 
-test('the file that a note was imported from needs less resemblance, but some', async () => {
+test('the file that a note was imported from matches with less resemblance, but not with none', async () => {
   const imported = note('b/Plan.md', 'none', { originPath: 'a/caf\u00e9.md' })
   expect(await matched([file('a/cafe\u0301.md', loose)], [imported])).toEqual([0])
   expect(await matched([file('a/caf\u00e9.md', other)], [imported])).toEqual([-1])
@@ -67,7 +67,7 @@ test('an inode decides first, if the note’s file is gone', async () => {
   expect(await matched(files, [atPath, note('a.md', 'present', { inode: '7' })])).toEqual([0])
 })
 
-test('a title stands for a name', async () => {
+test('a file’s title matches like its name', async () => {
   const files = [file('x.md', text, { title: 'PLAN' })]
   expect(await matched(files, [note('Plan.md', 'none')])).toEqual([0])
 })

@@ -18,7 +18,7 @@ const text = (count: number, stem = 'word') =>
 const edited = (count: number) => `${text(100 - count)} ${text(count, 'other')}`
 const hundred = countWords(text(100))
 
-test('marks are no words, and each Chinese or Japanese character and each emoji is one', () => {
+test('Markdown marks are not words, and each Chinese or Japanese character and each emoji is one', () => {
   expect(wordsOf('- [x] Größe 42, 東京へgo 😀')).toEqual([
     'x',
     'Größe',
@@ -40,7 +40,7 @@ test('repeated words count as often as they occur', () => {
 test.each([
   ['isClose', isClose, closeDistanceMax],
   ['isVersion', isVersion, versionDistanceMax],
-])('%s holds up to its distance', (_name, fits, max) => {
+])('%s holds up to its distance limit', (_name, fits, max) => {
   expect(fits(hundred, countWords(edited(100 * max)))).toBe(true)
   expect(fits(hundred, countWords(edited(100 * max + 1)))).toBe(false)
 })

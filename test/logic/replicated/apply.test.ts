@@ -45,7 +45,7 @@ test('[A1] only the next seq of (client, note) is applied, and a repeat gets its
   expect(log.note.body).toBe('hello world')
 })
 
-test('[A1] seqs count for each client by itself', () => {
+test('[A1] seqs are counted separately for each client', () => {
   const log = new Log()
   log.apply(create())
   expect(log.apply(change({ client: two })).result).toEqual({ kind: 'gap', expected: 1 })
@@ -152,7 +152,7 @@ test('metadata changes leave the last edit time alone', () => {
   expect(log.note.updatedAt).toBe(later)
 })
 
-test('an ordinary edit leaves the merges that wait for a review', () => {
+test('an ordinary edit keeps the unreviewed conflict records', () => {
   const log = new Log()
   log.apply(create())
   for (const base of [1, 2]) {
@@ -167,7 +167,7 @@ test('an ordinary edit leaves the merges that wait for a review', () => {
   expect(log.note).toMatchObject({ body: 'xxhello!', conflicts })
 })
 
-test('a command that changes nothing is counted and leaves the note otherwise as it was (siyuan#18906: rename storms)', () => {
+test('a no-op command consumes its seq and otherwise leaves the note unchanged (siyuan#18906: rename storms)', () => {
   const log = new Log()
   log.apply(create({ title: 'T' }))
   const before = log.note
@@ -217,7 +217,7 @@ test('[A4] the ring of recent changes is bounded in count and size, and has no g
   expect(log.note).toMatchObject({ body: '', recent: [] })
 })
 
-test('the ring leads from the newest text back to every one that it remembers', () => {
+test('the ring of recent changes can rebuild every text that it covers', () => {
   fc.assert(
     fc.property(text(), fc.infiniteStream(fc.nat(1000)), (body, dice) => {
       const log = new Log()

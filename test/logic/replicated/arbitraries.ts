@@ -29,7 +29,7 @@ export function text(lengthMax = 12): fc.Arbitrary<string> {
     .map((characters) => characters.join(''))
 }
 
-/** A change set that fits the text, in the one form, with any mixture of adjacent sections. */
+/** A canonical change set that fits the text, with any mixture of adjacent sections. */
 export function changesOf(before: string): fc.Arbitrary<Changes> {
   const step = fc.record({ length: fc.nat(6), kept: fc.boolean(), insert: text(3) })
   return fc.array(step, { maxLength: 6 }).map((steps) => {

@@ -1,4 +1,4 @@
-/** What no well-behaved device sends: refused, and alike on every device, whichever way it came by its state. */
+/** Invalid input that no correct device sends. Every member rejects it alike, however it reached its state. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { type Applied, applyEntry } from '../../../src-main/logic/replicated/apply-entry.ts'
@@ -121,7 +121,7 @@ test.each([
   expect(sameOnAll(entry)).toMatchObject(['note', { kind }])
 })
 
-test('a time of any kind is data: from the far future it is applied like any other', () => {
+test('any time is accepted, even one in the far future', () => {
   const entry = tuple('change', noteId, one, 2, '9999-12-31T23:59:59.999Z', 1, [text, [0, '!']])
   expect(sameOnAll(entry)).toMatchObject(['note', { kind: 'applied', rev: 2 }])
 })

@@ -1,4 +1,4 @@
-/** The chain of a note: whoever has its newest link can tell the true past from any other. */
+/** A note's hash chain: its newest link is enough to verify a history. */
 import { expect, test } from 'vitest'
 import { applyNote } from '../../../src-main/logic/replicated/apply.ts'
 import { newState } from '../../../src-main/logic/replicated/state.ts'

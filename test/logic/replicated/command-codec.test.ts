@@ -97,7 +97,7 @@ const anyCommand: fc.Arbitrary<Command> = fc.oneof(
   }),
 )
 
-test('[C2] every command comes back equal', () => {
+test('[C2] every command round-trips through the codec', () => {
   fc.assert(
     fc.property(anyCommand, (command) => {
       expect(through(command)).toEqual(command)
@@ -140,7 +140,7 @@ test('a body of 8 MiB with any content is accepted, and takes no more than its s
   }
 })
 
-test('a change of as many sections as there may be passes, with texts of every kind between them', () => {
+test('a change with the maximum number of sections and all kinds of text round-trips', () => {
   const changes = Array.from({ length: sectionsMax }, (_, i) =>
     i % 2 === 0 ? 12_345 : ([i % 3, `\r${i % 7 === 0 ? '😀' : ''}`, 'b'] as [number, ...string[]]),
   )

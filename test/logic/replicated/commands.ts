@@ -14,7 +14,7 @@ export const one = '1001'
 export const two = '1002'
 export const at = '2026-11-20T10:00:00.000Z'
 
-/** Where a note came from that says "hello". */
+/** The origin of a note whose imported text is "hello". */
 export function originAt(path: string, bom = false): Origin {
   return { path, bom, imported: { source: '', text: textHash('hello'), rev: 1 } }
 }
@@ -47,7 +47,7 @@ export function command<K extends NoteCommand['kind']>(
   return { kind, noteId, client: one, at, ...rest } as unknown as Extract<NoteCommand, { kind: K }>
 }
 
-/** A field of the note is set; null takes it away. */
+/** A command that sets a field; null unsets it. */
 export function setting(
   field: string,
   value: SetField['value'],

@@ -1,4 +1,4 @@
-/** Merge receipts: who is told of what was merged while devices were apart, and how a review ends. */
+/** Conflict records: which offline merges get one, and how a review ends. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { advance } from '../../../src-main/logic/edits/advance.ts'
@@ -186,7 +186,7 @@ test('a conflict record out of order or over its limit is rejected by every memb
   expect(wrong({ changes: [[0, 'x'.repeat(conflictRecordLengthMax - 1)]] })).toBe('applied')
 })
 
-test('both and done leave the text; the review is over on every device', () => {
+test('choosing both or done keeps the text, and ends the review on every device', () => {
   for (const as of ['both', 'done'] as const) {
     const { log, mine, theirs, receipt } = merged()
     choose(theirs, { receipt: receipt.index, as, changes: null }).settle()
@@ -323,7 +323,7 @@ test('two devices setting the same title record no conflict', () => {
   expect(log.note).toMatchObject({ title: 'List', conflicts: [] })
 })
 
-test('renaming one after the other, or twice before it leaves, loses no title (siyuan#18906)', () => {
+test('sequential renames, or two before the first is sent, lose no title (siyuan#18906)', () => {
   const { log, mine, theirs } = begun()
   for (let round = 0; round < 20; round++) {
     mine.catchUp().editMetadata({ kind: 'title', title: `Mine ${round}` })

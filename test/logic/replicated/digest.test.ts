@@ -1,4 +1,4 @@
-/** What devices compare: nothing may differ in one state and not in its digest. */
+/** The digest that devices compare: every difference between states must change it. */
 import { expect, test } from 'vitest'
 import {
   noteFingerprint,

@@ -116,7 +116,7 @@ test('a record with an impossible retention point is rejected', () => {
   }
 })
 
-test('an edit that was made at a version which is forgotten meanwhile is merged, word for word', () => {
+test('an edit that is based on a version which was forgotten meanwhile is merged by words', () => {
   const log = new Log()
   log.apply(create({ client: '1', body: 'start' }))
   const left = Desk.open(log, one)

@@ -76,13 +76,13 @@ test('a purge of an older format leaves the tombstone and the digest of 0.4.0', 
   ])
 })
 
-test('a purge of format 4 holds only for the note as its author saw it [A7]', () => {
+test('a purge of format 4 applies only if the note is unchanged since its author saw it [A7]', () => {
   const state = withTrashedNote()
   expect(applyEntry(state, inFormat4(purge, 0), third).result.kind).toBe('invalid')
   expect(state.notes.has(noteId)).toBe(true)
 })
 
-test('it changes nothing while the text is evicted [W1]', () => {
+test('a purge changes nothing while the text is evicted [W1]', () => {
   const state = withTrashedNote()
   exchangeNote(state, asEvicted(state.notes.get(noteId)))
   expect([applyEntry(state, inFormat4(purge, 2), third).kind, state.format]).toEqual(['evicted', 1])

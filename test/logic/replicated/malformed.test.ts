@@ -1,4 +1,4 @@
-/** What is read from a log or a snapshot is right in every field, or it is none. */
+/** Data from a log or a snapshot is rejected unless every field is valid. */
 import { expect, test } from 'vitest'
 import { decodeEntry, encodeCommand } from '../../../src-main/logic/replicated/command-codec.ts'
 import type { Command } from '../../../src-main/logic/replicated/command-tuple.ts'

@@ -67,7 +67,7 @@ function read(records: Iterable<Uint8Array>) {
 const partsOf = (state: NotesState) => Buffer.concat(state.series.get(one)?.parts ?? [])
 const bytesOf = (state: NotesState) => [...encodeState(freeze(state))].map((record) => record.bytes)
 
-test('[S2] a state comes back equal, down to the digest, and makes the same bytes again', () => {
+test('[S2] a state round-trips with its digest, and encodes to the same bytes again', () => {
   fc.assert(
     fc.property(text(), (body) => {
       const state = fullState(body)
@@ -141,7 +141,7 @@ test('[S1] every record has its own key, and a note on its own makes the same re
   expect(encodeNote(note)).toEqual(records[3])
 })
 
-test('a record that is missing, there twice, or not the one that was counted is noticed', () => {
+test('a missing, duplicated or substituted record is detected', () => {
   const whole = bytesOf(fullState())
   for (let at = 0; at < whole.length; at++) {
     expect(read(whole.toSpliced(at, 1)).ok, `without ${at}`).toBe(false)
@@ -163,7 +163,7 @@ test('a note whose ring of changes has a gap or ends at another revision is reje
   expect([reads(ring.slice(0, 2)), reads(ring.toSpliced(1, 1))]).toEqual([false, false])
 })
 
-test('any byte that is wrong in a header is noticed or harmless, never an exception', () => {
+test('any wrong byte in a header is detected or harmless, and never throws', () => {
   const whole = bytesOf(fullState())
   fc.assert(
     fc.property(fc.nat(whole.length - 1), fc.nat(), fc.nat(255), (at, position, byte) => {
@@ -237,7 +237,7 @@ test('a single record gives its note back, and a cut one gives none', () => {
   expect(noteIn(bytes.subarray(0, 40))).toBeNull()
 })
 
-test('ten thousand files are few records, and a later snapshot has only those in which one changed', () => {
+test('ten thousand files take few records, and a later snapshot has only the changed ones', () => {
   const state = fullState()
   const file = (n: number, changedAt: number): FileRecord => ({
     source: '',

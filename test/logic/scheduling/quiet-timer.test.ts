@@ -27,7 +27,7 @@ function started(work = async () => undefined) {
   return { timer, runs, pass }
 }
 
-test('changes at the limit of a flood delay the work by `waitMsMax` at most', async () => {
+test('changes at exactly the flood rate delay the work by at most `waitMsMax`', async () => {
   const { runs, pass } = started()
   await pass(6, floodChangesPerSecond)
   expect(runs).toEqual([5_000])

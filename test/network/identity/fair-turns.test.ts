@@ -15,7 +15,7 @@ function scene() {
   return { clock, served, comes }
 }
 
-test('1,200 tries of a long code fit into its time, however many come', async () => {
+test('1,200 tries of a long code fit into its lifetime, however many are attempted', async () => {
   const { clock, served, comes } = scene()
   for (let ms = 0; ms < windowMs; ms += longTryMs) {
     comes('10.0.0.1')

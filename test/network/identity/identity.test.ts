@@ -37,7 +37,7 @@ test('a new device has an id of its own and is alone in a cluster of its own', (
   expect(other.clusterId).not.toBe(fields.clusterId)
 })
 
-test('every start counts up by one and keeps everything else', async () => {
+test('every start increments the boot counter and changes nothing else', async () => {
   const disk = new WatchedDisk()
   expect(await createIdentity(disk, fileVault, fields)).toEqual({ ...fields, bootCounter: 1 })
   expect(await opened(disk)).toEqual({ ...lasting, bootCounter: 2 })

@@ -8,14 +8,14 @@ interface End {
   isOpen: boolean
 }
 
-/** Two ends of one connection in memory: whole messages, in order, each in a turn of its own. */
+/** Two ends of an in-memory connection. Messages arrive whole, in order and asynchronously. */
 export function linkPair(): [PairingLink, PairingLink] {
   const a: End = { ears: null, waiting: [], isOpen: true }
   const b: End = { ears: null, waiting: [], isOpen: true }
   return [side(a, b, shownPin), side(b, a, typedPin)]
 }
 
-/** Of the member, and of the joiner. */
+/** The pins of the member and of the joiner. */
 export const typedPin = 'a'.repeat(64)
 export const shownPin = 'b'.repeat(64)
 
@@ -59,7 +59,7 @@ export function dialTo(window: PairingWindow): DialPairing {
   }
 }
 
-/** Lets everything that needs no time happen. */
+/** Runs all work that needs no timer. */
 export async function settle(): Promise<void> {
   for (let turn = 0; turn < 200; turn++) await Promise.resolve()
 }

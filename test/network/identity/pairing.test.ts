@@ -373,7 +373,7 @@ test('the proof is tied to the channel: both ends are given the same pins', asyn
   expect(seen).toEqual([[typedPin, shownPin]])
 })
 
-test('garbage at the window ends the connection and leaves the code as it was', async () => {
+test('garbage sent to the pairing window closes the connection and leaves the code valid', async () => {
   const { window, code, pair } = scene()
   for (const bytes of [
     new Uint8Array(0),

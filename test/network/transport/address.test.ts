@@ -24,7 +24,7 @@ test('addresses round-trip through parsing and formatting', () => {
   }
 })
 
-test('[47] a link-local address keeps the interface that makes it useful, and only there', () => {
+test('[47] a link-local address keeps its zone, and other addresses do not', () => {
   const parsed = parseAddress('[fe80::aa%enp3s0]:4711')
   expect(parsed).toEqual({ ok: true, value: { host: 'fe80::aa%enp3s0', port: 4711 } })
   // To the other side our interface's name means nothing.
@@ -86,7 +86,7 @@ test('only this machine is loopback', () => {
   }
 })
 
-test('a Host header must be a literal address: a name may be pointed at us', () => {
+test('a Host header must be an IP address, to prevent DNS rebinding', () => {
   for (const header of ['127.0.0.1:1', '[::1]:1']) expect(isLiteralHost(header)).toBe(true)
   for (const header of [
     undefined,

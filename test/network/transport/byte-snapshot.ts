@@ -27,7 +27,7 @@ export function snapshotMessage(from: string, to: string, term = 3) {
   })
 }
 
-/** Bytes that tell where they come from. */
+/** Bytes that identify their offset. */
 export function pattern(size: number): Uint8Array {
   return Uint8Array.from({ length: size }, (_, at) => (at * 31 + (at >> 8)) & 255)
 }

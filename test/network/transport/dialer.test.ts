@@ -112,7 +112,7 @@ test('the address of a connected member is not dialled for other members', () =>
   expect(dials.map(({ address }) => address)).toEqual(['127.0.0.1:2'])
 })
 
-test('a member that lets us in and hangs up at once is not redialled at once', async () => {
+test('a member that accepts and then closes at once is not redialed at once', async () => {
   const { dialer, dials, clock } = scene(['127.0.0.1:1'], () => true)
   dialer.refresh()
   for (let again = 0; again < 5; again++) {

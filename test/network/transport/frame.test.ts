@@ -177,7 +177,7 @@ test('a chunk with any flipped bit in its bytes is known as damaged', () => {
   }
 })
 
-test('a table too large for a hello loses its oldest tombstones, never the living', () => {
+test('a table too large for a hello loses its oldest tombstones, never current members', () => {
   const living = Array.from({ length: 40 }, (_, at) =>
     member(String(at + 1), { name: 'n'.repeat(64), addresses: ['a'.repeat(250)] }),
   )

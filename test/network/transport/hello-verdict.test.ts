@@ -60,7 +60,7 @@ test('a removed device is told who removed it, and at which entry', () => {
   })
 })
 
-test('an older copy is told so, also after it was removed for that', () => {
+test('an outdated copy is told that it is outdated, also after it was removed for that', () => {
   const members = [member('1'), member('2', { removedAt: 77, removedBy: '3' })]
   const incarnations = new Map([['2', { boot: 5, session: 'a'.repeat(32), acknowledged: 40 }]])
   const reasonFor = (boot, lastIndex) =>
@@ -223,7 +223,7 @@ test('implausibly large numbers are rejected', () => {
   }
 })
 
-test('entries must stand right behind the index, without gaps, in terms that never fall', () => {
+test('entries must follow the index without gaps, and their terms must not decrease', () => {
   const entry = (index: number, term: number): Entry => ({
     type: 'EntryNormal',
     index,

@@ -266,7 +266,7 @@ test('a frame of 1 MiB is read, one byte more closes with 1009', async () => {
   expect(peer.closed).toBe(1009)
 })
 
-test('fragments without end close with 1008', async () => {
+test('endless fragments close the link with 1008', async () => {
   const { a } = await scene()
   const peer = await greeted(a)
   for (let at = 0; at <= fragmentsMax; at++) {
@@ -276,7 +276,7 @@ test('fragments without end close with 1008', async () => {
   expect(peer.closed).toBe(1008)
 })
 
-test('a compressed frame is not understood: it cannot inflate', async () => {
+test('a compressed frame is rejected without being inflated', async () => {
   const { a } = await scene()
   const peer = await rawPeer(a.address, { perMessageDeflate: true })
   expect(peer.socket.extensions).toBe('')

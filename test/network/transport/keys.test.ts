@@ -154,7 +154,7 @@ test('[N10] nothing is sent to a host with another key at a member’s old addre
   expect(received).toEqual([])
 })
 
-test('a handshake that comes byte by byte is cut off like one that never comes', async () => {
+test('a handshake that arrives byte by byte times out like a silent one', async () => {
   const { clock, a } = await scene()
   const socket = await rawSocket(a.address)
   socket.resume()

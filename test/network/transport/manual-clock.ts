@@ -6,7 +6,7 @@ interface Alarm {
   readonly call: () => void
 }
 
-/** Time that moves when the test says so. */
+/** A clock that only advances when the test moves it. */
 export class ManualClock implements Clock {
   #now = 1_000
   readonly #alarms = new Set<Alarm>()

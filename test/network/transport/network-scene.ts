@@ -126,7 +126,7 @@ export async function device(id: string, options: DeviceOptions): Promise<Device
   return made
 }
 
-/** Everybody in everybody's table, with addresses. */
+/** Puts every device, with its address, into every device's member table. */
 export function acquaint(...devices: readonly Device[]): void {
   const table = devices.map((each) => member(each.id, { addresses: [each.address] }))
   for (const each of devices) each.table = [...table]
@@ -142,7 +142,7 @@ function isLinkedToAll(self: Device, all: readonly Device[]): boolean {
   return all.every(({ id }) => id === self.id || self.network.isOnline(id))
 }
 
-/** Stops it as a killed process would: nobody is told. */
+/** Stops a device like a killed process, without notifying its peers. */
 export async function kill(victim: Device): Promise<void> {
   await victim.listener.close()
   await victim.network.close()
@@ -157,7 +157,7 @@ export async function closeAll(): Promise<void> {
 
 const turnsMax = 200_000
 
-/** Lets sockets do their work until something holds; time itself stands still. */
+/** Runs the event loop until the condition holds. The clock does not advance. */
 export async function until(holds: () => boolean): Promise<void> {
   for (let turn = 0; turn < turnsMax; turn++) {
     if (holds()) return
@@ -166,12 +166,12 @@ export async function until(holds: () => boolean): Promise<void> {
   throw new Error(`it never held: ${holds}`)
 }
 
-/** Lets what is on its way arrive: a loopback socket needs a few turns of the event loop. */
+/** Lets data in transit arrive: a loopback socket needs a few turns of the event loop. */
 export async function quiet(turns = 300): Promise<void> {
   for (let turn = 0; turn < turns; turn++) await new Promise((next) => setImmediate(next))
 }
 
-/** Moves time in steps, with room for the sockets in between. */
+/** Advances the clock in steps, and lets the sockets work in between. */
 export async function pass(clock: ManualClock, ms: number, step = 250): Promise<void> {
   for (let left = ms; left > 0; left -= step) {
     clock.advance(Math.min(step, left))

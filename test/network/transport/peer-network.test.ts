@@ -80,7 +80,7 @@ test('[N4] simultaneous dials leave one link and lose no message', async () => {
   }
 })
 
-test('a message to a member that is away is reported, not kept', async () => {
+test('a message to an offline member is reported as undeliverable, not queued', async () => {
   const clock = new ManualClock()
   const a = await device('1', { clock })
   a.table = [member('1'), member('2', { addresses: ['127.0.0.1:9'] })]
@@ -322,7 +322,7 @@ test('the leader’s table reaches every connected member', async () => {
   expect(b.received.statuses).toEqual([{ from: '1', table }])
 })
 
-test('a snapshot arrives beside its message', async () => {
+test('a snapshot arrives together with its message', async () => {
   const { a, b } = await pair()
   const bytes = pattern(5 * snapshotChunkBytes + 3)
   const { reader, closed } = byteReader(bytes)
@@ -335,7 +335,7 @@ test('a snapshot arrives beside its message', async () => {
   expect(closed()).toBe(1)
 })
 
-test('a snapshot survives a broken link: it goes on where it stood', async () => {
+test('a snapshot transfer resumes at its offset after a broken link', async () => {
   const { clock, a, b } = await pair()
   const bytes = pattern(20 * snapshotChunkBytes)
   const { reader, reads } = byteReader(bytes)
@@ -414,7 +414,7 @@ test('closing sends a goodbye and leaves no timer or socket', async () => {
   expect(clock.alarms).toBe(0)
 })
 
-test('no line of the log carries a whole address', async () => {
+test('no log line contains a full address', async () => {
   const { clock, a, b } = await pair()
   await kill(b)
   await pass(clock, 5_000)

@@ -68,7 +68,7 @@ test('[N15] a pipe is refused to strangers, to the removed, and to members that 
   for (const id of ['2', '3', '9']) expect(await upgradeStatus(a.address, headers, id)).toBe(403)
 })
 
-test('a member that cannot be reached for a pipe is not tried again while its link stands', async () => {
+test('a member that cannot be reached for a pipe is not retried while its link lasts', async () => {
   let calls = 0
   const connect = async () => {
     calls += 1

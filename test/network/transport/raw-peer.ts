@@ -18,7 +18,7 @@ function keyOf(id: string) {
   return { key, cert, rejectUnauthorized: false }
 }
 
-/** A WebSocket that says what the test wants, well-behaved or not. */
+/** A WebSocket peer that sends whatever the test wants, valid or not. */
 export class RawPeer {
   readonly socket: WebSocket
   readonly received: PeerFrame[] = []
@@ -81,7 +81,7 @@ export async function upgradeStatus(
   return status === null ? null : Number(status[1])
 }
 
-/** Sends bytes, answers the first that come back, or nothing when the socket is closed. */
+/** Sends bytes and returns the first that come back, or nothing if the socket is closed. */
 export async function rawExchange(
   address: string,
   text: string,
@@ -103,7 +103,7 @@ function splitAddress(address: string): { host: string; port: number } {
   return { host, port: Number(port) }
 }
 
-/** As far as a handshake with a member's key. */
+/** Connects and completes the TLS handshake with a member's key, and nothing more. */
 export async function rawSecure(address: string, id: string = usual): Promise<Socket> {
   const socket = connectSecurely({ ...splitAddress(address), ...keyOf(id) })
   socket.on('error', () => undefined)
@@ -111,7 +111,7 @@ export async function rawSecure(address: string, id: string = usual): Promise<So
   return socket
 }
 
-/** As far as TCP, and not a byte further. */
+/** Opens a TCP connection, and sends nothing. */
 export async function rawSocket(address: string): Promise<Socket> {
   const socket = connect(splitAddress(address))
   socket.on('error', () => undefined)

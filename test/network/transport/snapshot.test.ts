@@ -202,7 +202,7 @@ test('a transfer resumes after a broken link', async () => {
   expect(Math.min(...reads.slice(before))).toBeGreaterThanOrEqual(3 * snapshotChunkBytes)
 })
 
-test('a link that breaks after every few chunks delays it and nothing else', async () => {
+test('a link that breaks after every few chunks only delays the transfer', async () => {
   const { sender, onWire, cut, heal, receivers, bytes, settled } = scene(13 * snapshotChunkBytes)
   let passed = 0
   onWire((whole, frame) => {

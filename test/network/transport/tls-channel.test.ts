@@ -136,7 +136,7 @@ test('only TLS 1.3 is spoken', async () => {
   connected.value.socket.destroy()
 })
 
-test('plain bytes get no plain bytes of ours back', async () => {
+test('a plaintext client gets no plaintext response', async () => {
   const { port } = await serving()
   const socket = connectPlainly({ host: '127.0.0.1', port })
   let received = ''
@@ -172,7 +172,7 @@ test('TLS sessions cannot be resumed', async () => {
   expect(accepted).toEqual([client.pin])
 })
 
-test('a server that shows another key is known by that, and one without TLS 1.3 is left', async () => {
+test('a server with another key is identified by it, and one without TLS 1.3 is rejected', async () => {
   const { clock, port } = await serving()
   const connected = await tlsChannel(clock, client).connect('127.0.0.1', port, 3_000)
   expect(connected.ok && connected.value.proof.pin).not.toBe(client.pin)

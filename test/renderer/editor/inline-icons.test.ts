@@ -12,7 +12,7 @@ test('an icon is small in both directions', () => {
   expect(isIconSize(1, iconSizeMax + 1)).toBe(false)
 })
 
-test('only a dark drawing on a transparent ground is ink', () => {
+test('only a dark drawing on a transparent background counts as ink', () => {
   const clear = [0, 0, 0, 0]
   expect(isDarkInk([inkBrightnessMax, 0, 0, 255, ...clear])).toBe(true)
   expect(isDarkInk([inkBrightnessMax + 1, 0, 0, 255, ...clear])).toBe(false)

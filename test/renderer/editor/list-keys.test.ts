@@ -40,7 +40,7 @@ beforeAll(() => void vi.useFakeTimers({ toFake: ['Date'] }))
 afterAll(() => void vi.useRealTimers())
 
 /** It parses the beginning of a text at once, and the rest when there is time. */
-test('Enter goes on with a list that the editor has not parsed yet', () => {
+test('Enter continues a list that the editor has not parsed yet', () => {
   const text = `${'words\n\n'.repeat(1_000)}- one`
   let state = EditorState.create({
     doc: text,
@@ -54,7 +54,7 @@ test('Enter goes on with a list that the editor has not parsed yet', () => {
 
 const enter = markdownKeys.find(({ key }) => key === 'Enter')?.run as unknown as StateCommand
 
-test('a list that is indented with Tabs goes on with them', () => {
+test('a list that is indented with tabs continues with tabs', () => {
   expect(after(enter, '- one\n\t- two|')).toBe('- one\n\t- two\n\t- |')
 })
 
@@ -99,7 +99,7 @@ test.each([
   ['- one\n\t- a\n- two|', '- one\n\t- a\n\t- two|'],
   ['- one\n\t- a\n\t- b|\n\t\t- c', '- one\n\t- a\n\t\t- b|\n\t\t\t- c'],
   ['> - one\n> - two|\n- other', '> - one\n>   - two|\n- other'],
-])('Tab in %j nests as Markdown has it', (before, result) => {
+])('Tab in %j nests by Markdown’s rules', (before, result) => {
   expect(after(nest, before)).toBe(result)
 })
 
@@ -114,7 +114,7 @@ test.each([
 })
 
 test.each(['|', 'plain|', '  plain|', '- one|', '> quote|'])(
-  'no Tab leaves the text from %j',
+  'Tab in %j never moves the focus out of the text',
   (marked) => {
     const tab = markdownKeys.find(({ key }) => key === 'Tab')
     for (const command of [tab?.run, tab?.shift] as unknown as StateCommand[]) {

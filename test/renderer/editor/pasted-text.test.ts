@@ -50,7 +50,7 @@ test('HTML is converted up to its limit, unless it is one cell of a spreadsheet'
   )
 })
 
-test('blocks are parted from the text around them, and stay in their quote', () => {
+test('pasted blocks are separated from the text around them, and stay in their quote', () => {
   const around = { lineAbove: '', before: '> said', after: ' more', lineBelow: '' }
   expect(fitted('**word**', around)).toBe('**word**')
   expect(fitted('- a\n- b', around)).toBe('\n> \n> - a\n> - b\n> \n> ')

@@ -45,7 +45,7 @@ test('case and whole words apply to a pattern', () => {
   expect(replaced('ab', 'a)(b', '', { wholeWord: true })).toBe('invalid')
 })
 
-test('more matches than the limit are an error, so that Replace all never does a part', () => {
+test('more matches than the limit are an error, so that Replace all never replaces only some', () => {
   expect(replaced('a'.repeat(patternMatchesMax), 'a', '')).toBe('')
   expect(replaced('a'.repeat(patternMatchesMax + 1), 'a', '')).toBe('too-many')
 })
@@ -61,7 +61,7 @@ test('replacing gives what JavaScript gives, and splits no character', () => {
   )
 })
 
-test('a pattern is stopped at the time limit, and an overtaken one never answers', () => {
+test('a pattern is stopped at the time limit, and a superseded one gives no result', () => {
   vi.useFakeTimers()
   onTestFinished(() => void vi.useRealTimers())
   const workers = [0, 1].map(() => ({

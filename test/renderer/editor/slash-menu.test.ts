@@ -12,7 +12,7 @@ test('a slash is a command at the start of a line or a cell, or before a clear n
   expect(isClearCommand('Dig ', 'table'.slice(0, clearLengthMin))).toBe(true)
 })
 
-test('behind words, Enter never takes an entry for a slash with a few letters', () => {
+test('after words, Enter never accepts a menu entry for a slash with only a few letters', () => {
   const typed = fc.string({ unit: fc.constantFrom(...'hnot'), maxLength: clearLengthMin - 1 })
   fc.assert(
     fc.property(fc.stringMatching(/^[\w ]*\w $/), typed, (before, letters) => {

@@ -26,7 +26,7 @@ test.each<[FileFilter['choice'], string, number[]]>([
   expect(sizes(filterFiles(files, { choice, query }, String))).toEqual(expected)
 })
 
-test('PDFs are no other files, and those that a search misses are listed apart', () => {
+test('PDFs are not listed under other files, and unsearchable ones are listed separately', () => {
   const mixed = [
     { path: 'a.zip', type: 'application/zip' },
     { path: 'b.pdf', search: { state: 'searchable' } },

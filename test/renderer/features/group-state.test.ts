@@ -41,7 +41,7 @@ test.each([
   expect(sentenceOf({ steady } as Status)).toMatch(said)
 })
 
-test('syncing keeps the room, and trouble gives none back until it is over', () => {
+test('syncing keeps the reserved height, and during trouble it only grows', () => {
   const steps: readonly [GroupState, sentence: string, room: string][] = [
     ['well', 'On all.', 'On all.'],
     ['syncing', 'Your edits are syncing.', 'On all.'],
@@ -59,7 +59,7 @@ test('syncing keeps the room, and trouble gives none back until it is over', () 
   }
 })
 
-test('the sentence waits, unless a device joins, has joined, or is back in a group that has a leader', () => {
+test('the sentence is debounced, unless a device joins, has joined, or returns to a group with a leader', () => {
   const presence = (change: object, leaderId: string | null = '1') => {
     const status = groups.allHere as Status
     const members = status.members.map((each) => (each.isSelf ? each : { ...each, ...change }))

@@ -86,7 +86,7 @@ test('a locked document closes at once, and a failed one is opened anew', () => 
   expect(log).toEqual(['open locked', 'close locked', 'open a', 'open a', 'close a'])
 })
 
-test('Find takes a search’s one phrase without quotes, and several terms as they are', () => {
+test('Find gets a search’s single phrase without quotes, and several terms as they are', () => {
   expect(findFor('"three months"')).toEqual({ text: 'three months', query: 'three months' })
   expect(findFor('cat "no dogs"')).toEqual({ text: 'cat "no dogs"', query: ['cat', 'no dogs'] })
 })

@@ -50,7 +50,7 @@ function browsing() {
   return { requests, browse, device, found: () => browse.get().found }
 }
 
-test('a letter is searched for at once, those typed meanwhile together, and hits are counted in a pause', async () => {
+test('the first letter is searched at once, letters typed meanwhile are batched, and hits are counted in a pause', async () => {
   const { requests, browse, found } = browsing()
   for (const query of ['m', 'mi', 'mil', 'milk']) browse.search(query)
   await vi.advanceTimersByTimeAsync(20)
@@ -70,7 +70,7 @@ test('a count that ran out of time is made again until it is complete', async ()
   expect([requests, found().isComplete]).toEqual([['milk', 'count milk', 'count milk'], true])
 })
 
-test('a page is never shown as the whole count, and the number changes once for a further letter', async () => {
+test('the page size is never shown as the total, and the count changes once for a further letter', async () => {
   const { browse } = browsing()
   const visible = new Set<string>()
   browse.subscribe(() => {
@@ -84,7 +84,7 @@ test('a page is never shown as the whole count, and the number changes once for 
   expect([...visible]).toEqual(['at least 50', '1000', '500'])
 })
 
-test('if the count is lost, the number of the query before does not stay', async () => {
+test('if the count fails, the previous query’s count is not shown', async () => {
   const { browse, device } = browsing()
   browse.search('m')
   await vi.advanceTimersByTimeAsync(settledMs)

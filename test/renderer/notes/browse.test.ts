@@ -75,7 +75,7 @@ test('a notebook shows only its notes, and its count leaves out trashed ones', (
   ])
 })
 
-test('spellings that differ only in case are one tag and one notebook, written as most have it', () => {
+test('spellings that differ only in case are one tag and one notebook, shown in the most frequent spelling', () => {
   const all = map(
     note('a', { tags: ['food'], notebook: 'work' }),
     note('b', { tags: ['Food'], notebook: 'Work' }),
@@ -86,7 +86,7 @@ test('spellings that differ only in case are one tag and one notebook, written a
   expect(ids(rowsOf(all, { kind: 'notebook', notebook: 'Work' }, '', []))).toHaveLength(3)
 })
 
-test('notebooks stand below the one that they lie in, with those that hold nothing yet', () => {
+test('notebooks are listed below their parent, including empty ones', () => {
   const all = map(note('a', { notebook: 'Work/Plans/2026' }), note('b', { notebook: 'Garden' }))
   const notebooks = notebookRows(sidebarCountsOf(all), ['Work 2', 'work/Ideas'])
   expect(notebooks.map(({ name, depth, notes }) => [depth, name, notes])).toEqual([

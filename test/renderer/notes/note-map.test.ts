@@ -28,7 +28,7 @@ const filters = fc.constantFrom<Filter>(
 )
 const sorts = fc.constantFrom('edited' as const, 'created' as const, 'title' as const)
 
-test('rows and counts that follow changes equal those made from all notes', () => {
+test('incrementally updated rows and counts equal those computed from all notes', () => {
   const batches = fc.array(fc.array(change, { maxLength: 4 }), { maxLength: 12 })
   const property = fc.property(batches, filters, sorts, fc.boolean(), (all, filter, sort, back) => {
     const viewOf = (byId: ReadonlyMap<string, NoteSummary>) => ({

@@ -1,4 +1,4 @@
-/** A main process as a session sees it, and a window on its text. */
+/** A fake main process for a session, and a window on its text. */
 import { ChangeSet, type EditorState, Text, type Transaction } from '@codemirror/state'
 import { LostConnection } from '../../../src-renderer/bridge/bridge.ts'
 import { NoteSession } from '../../../src-renderer/session/session.ts'
@@ -11,7 +11,7 @@ import type { TextStep } from '../../../src-shared/ipc/steps.ts'
 
 export const id = 'a'.repeat(32)
 
-/** The main process's side of one note, with every answer and event in the test's hands. */
+/** The main process's side of one note. The test controls every response and event. */
 export class Authority {
   text = Text.of([''])
   since: number

@@ -116,7 +116,7 @@ test('a text whose lines end with a carriage return alone shows as lines, and ke
   expect(view.session.status.get().unsent).toBe(0)
 })
 
-test('a foreign change moves the cursor with its text', async () => {
+test('a remote change moves the cursor with its text', async () => {
   const authority = new Authority('one two')
   const view = await openView(authority)
   view.dispatch(view.state.update({ selection: { anchor: 4 } }))

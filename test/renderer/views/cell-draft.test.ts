@@ -122,7 +122,7 @@ test('a text that is no date or no checkbox is refused', () => {
   expect(pasted(true, 'checkbox', 'maybe')).toMatch(/true/)
 })
 
-test('a list changes only the items that differ, and a comma in a link parts none', () => {
+test('a list changes only the items that differ, and a comma in a link does not split an item', () => {
   expect(pasted([link('Le Guin, U.'), 'a'], 'list', '[[Le Guin, U.]], b')).toEqual({
     kind: 'items',
     add: ['b'],

@@ -46,7 +46,7 @@ function setUp() {
   return { note, notices, writes, connection }
 }
 
-test('an edit shows until the rows have it, and Undo takes it back', async () => {
+test('an edit shows until the rows have it, and Undo reverts it', async () => {
   const { note, notices, writes } = setUp()
   const written = writes.write(typed('Reading'))
   expect(writes.get().get(key)).toMatchObject({ shown: 'Reading', error: null })
@@ -123,7 +123,7 @@ test.each([
   ['8.50', '8.5'],
   ['2024-01-15 09:30:00', '2024-01-15T09:30'],
   ['', ''],
-])('%j, seen as %j, is no news', async (stored, seen) => {
+])('%j, seen as %j, is not reported as an unseen value', async (stored, seen) => {
   const { note, notices, writes } = setUp()
   note.text = front(stored)
   await writes.write({ ...typed('Reading'), seen: [seen] })

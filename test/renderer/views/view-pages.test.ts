@@ -51,7 +51,7 @@ test('the page of a followed note is loaded wherever it goes', async () => {
   expect(pages.get().pages.get(4)?.at(-1)?.path).toBe('Note 0')
 })
 
-test('a refresh that changes nothing tells nobody', async () => {
+test('a refresh that changes nothing keeps the same state object', async () => {
   const { pages } = await setUp()
   const before = pages.get()
   await pages.refresh()
@@ -118,7 +118,7 @@ test('the cursor’s row may move, and leaves only when the user removes it', as
   expect(pages.get().pages.get(0)?.[1].path).toBe('Note 1')
 })
 
-test('the pointer does not hold back the answer to a new search', async () => {
+test('the pointer does not hold back the results of a new search', async () => {
   const { device, pages, first } = await setUp()
   pages.setInUse({ ...notInUse, pointed: 'Note 0' })
   device.names.shift()

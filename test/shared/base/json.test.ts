@@ -19,7 +19,7 @@ test('counts are whole numbers from 0 to 2^53 − 1', () => {
   for (const other of [-1, 0.5, 2 ** 53, Number.NaN, '1', null]) expect(isCount(other)).toBe(false)
 })
 
-test('fields are objects and nothing else', () => {
+test('only objects count as fields', () => {
   expect(isFields({})).toBe(true)
   for (const other of [null, [], 'x', undefined]) expect(isFields(other)).toBe(false)
 })

@@ -57,7 +57,7 @@ test('a path written into a link reads back unchanged', () => {
   }
 })
 
-test('links are changed where they stand, and nothing else is', () => {
+test('links are rewritten in place, and no other text changes', () => {
   const text =
     '![a.png](a.png) [[a.png|a.png]] <img src="a.png"> b.png\n[a.png]: a.png\n![](<a.png>)![](b.png)'
   expect(relinked(text, (link) => (link === 'a.png' ? 'a-2.png' : null))).toBe(
@@ -65,7 +65,7 @@ test('links are changed where they stand, and nothing else is', () => {
   )
 })
 
-test('a path leads from the folder of its note, and never out of the top', () => {
+test('a path resolves from its note’s folder, and never above the root', () => {
   expect(joinedPath('a/b', '../c.png')).toBe('a/c.png')
   expect(joinedPath('a/b', '/c.png')).toBe('c.png')
   expect(joinedPath('a', '../../c.png')).toBeNull()
@@ -159,7 +159,7 @@ test('a link that was copied into another note still finds its file', () => {
   }
 })
 
-test('a link in code is neither a use nor changed', () => {
+test('a link in code is neither counted as a use nor rewritten', () => {
   const text = '`[[a.png]]`\n\n```\n![](a.png)\n```\n'
   expect(used(text, ['a.png'])).toEqual([])
   expect(relinked(text, () => 'b.png')).toBe(text)

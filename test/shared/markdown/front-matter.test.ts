@@ -59,7 +59,7 @@ test.each([
   expect(listUnder(matter('up: [[A]], [[B]]', lines, 'x: {'), 'tags')).toEqual(items)
 })
 
-test('the text goes on behind the closing line, whatever the line ends are', () => {
+test('the body starts after the closing line, whatever the line ends are', () => {
   for (const lineEnd of ['\n', '\r\n', '\r']) {
     const text = ['---', 'title: a', 'tags:', '- b', '---', 'body', 'more'].join(lineEnd)
     const read = frontMatterOf(text)

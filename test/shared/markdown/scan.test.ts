@@ -83,7 +83,7 @@ test('one parse gives every part', () => {
   expect(plainTextOf(text)).toBe('A\nb #c ')
 })
 
-test('a text that cannot hold the thing is not parsed', () => {
+test('a text that cannot contain the construct is not parsed', () => {
   const parse = () => expect.unreachable()
   for (const find of [linksOf, tagsOf, blockIdsOf, tasksOf]) {
     expect(find('# Title\n\nSome **words**.\n- item', parse)).toEqual([])

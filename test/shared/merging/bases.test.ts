@@ -166,7 +166,7 @@ const clean: readonly (readonly [string, string, string, string, string])[] = [
 ]
 
 describe.each(Object.entries(layouts))('in the layout %s', (_, layout) => {
-  test.each(clean)('both edits hold: %s', (_, base, committed, ours, result) => {
+  test.each(clean)('both edits are kept: %s', (_, base, committed, ours, result) => {
     const merged = merge(layout(base), layout(committed), layout(ours))
     expect({
       ...merged,
@@ -200,7 +200,7 @@ test.each([
   ['the kind of a group', 'filters:\n  and: [x]', 'filters:\n  or: [x]', 'filters:\n  not: [x]'],
   ['the name of a view', view(''), view('', 'B'), view('', 'C')],
   ['the type of a value', 'a: 1', 'a: [1, 2]', 'a:\n  b: 1'],
-])('two changes of %s are a conflict, and the later stands', (_, base, committed, ours) => {
+])('two changes of %s are a conflict, and the later wins', (_, base, committed, ours) => {
   expect(merge(fence(base), fence(committed), fence(ours))).toMatchObject({
     text: fence(ours),
     conflicts: [{}],

@@ -68,7 +68,7 @@ function conflictsOf(texts: Three<string>) {
   return { text, listed }
 }
 
-test('a block that fails the check stands in both versions, and the text around it is merged', () => {
+test('a block that fails the check is kept in both versions, and the text around it is merged', () => {
   // A line that is not indented keeps this list from being merged as a tree.
   const lists = [
     '- tent\n- pegs\nand rope',
@@ -87,7 +87,7 @@ test('a block that fails the check stands in both versions, and the text around 
   ).toEqual({ text: note('at six', both, 'at ten'), listed: [[lists[1], lists[2], both]] })
 })
 
-test('two items that each side put under the other stand in both versions', () => {
+test('two items that each side put under the other are kept in both versions', () => {
   const one = '- Ann\n  - Bob'
   const other = '- Bob\n  - Ann'
   const both = `${one}\n\n${other}`

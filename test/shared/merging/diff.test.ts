@@ -128,7 +128,7 @@ test('two texts without a common ancestor are both kept, line by line', () => {
   )
 })
 
-test('equal lines of both are there once', () => {
+test('lines that both texts have appear once', () => {
   const both = union('# Title\nmilk\neggs', '# Title\nbread\neggs')
   expect(splice('# Title\nmilk\neggs', both.fromTheirs)).toBe('# Title\nmilk\nbread\neggs')
 })

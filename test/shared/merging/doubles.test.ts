@@ -1,4 +1,4 @@
-/** A line never stands twice without a listed conflict. */
+/** A line is never duplicated without a listed conflict. */
 import { expect, test } from 'vitest'
 import { remerged } from '../../../src-main/features/history/remerge.ts'
 import { doubledWordsMax } from '../../../src-shared/merging/check/doubles.ts'
@@ -60,7 +60,7 @@ test('a line that both moved and reworded is listed', () => {
   expect(quotedConflicts(base, one, other)).toHaveLength(1)
 })
 
-test('a line that both reworded alike, and one moved, stands once', () => {
+test('a line that both reworded alike, and one moved, appears once', () => {
   const base = `- take 5 mg\n${rest}`
   const moved = `${rest}- take 15 mg\n`
   const edited = `- take 15 mg\n${rest}`

@@ -1,4 +1,4 @@
-/** What a person would want when two devices were apart. Each holds in either order of arrival. */
+/** The result that a person would expect after two devices edited offline. Each case holds in either order of arrival. */
 export interface Case {
   readonly name: string
   readonly base: string

@@ -26,7 +26,7 @@ test('no word is invented, and none is lost or doubled without a conflict', {
   })
 })
 
-test('a change that both sides made stands once, or a conflict is listed', {
+test('a change that both sides made appears once, or a conflict is listed', {
   timeout: 3_600_000,
 }, () => {
   expectNoFaults((random) => {
@@ -37,7 +37,7 @@ test('a change that both sides made stands once, or a conflict is listed', {
   })
 })
 
-test('a number that is made of two others is found, and a list’s numbering is not', () => {
+test('the checker reports a number that was spliced from two others, but not a list’s numbering', () => {
   const sides = ['1. Take 15 mg at 10:30', '1. Take 50 mg at 9:15, 1 or 5 times']
   expect(inventedWords('2. Take 150 mg at 10:15, 1.5 times', sides)).toEqual([
     '150',

@@ -74,7 +74,7 @@ test('the merged words do not depend on which side came first', () => {
   )
 })
 
-test('a fault of one order of the sides is avoided in both, and the conflict names the right sides', () => {
+test('a fault that occurs in one order of the sides is avoided in both, and the conflict names the right sides', () => {
   const base = '```\n- to rain lamp\n'
   const one = '``` north\n'
   const other = 'south\n- to rain lamp\n'

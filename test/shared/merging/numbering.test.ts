@@ -39,7 +39,7 @@ test('an unchanged text keeps its numbers, whatever its lists are like', () => {
   )
 })
 
-test('a list that counts up is counted, and one whose numbers are all 1 is not', () => {
+test('an ascending list is merged without its numbers, and one numbered all 1 keeps them', () => {
   const textsOf = (text: string) => withoutNumbers(segmentsOf(text)).map(({ text }) => text)
   expect(textsOf('1. a\n2. b\n')).not.toContain('2. b')
   expect(textsOf('1. a\n1. b\n')).toEqual(['1. a', '1. b'])

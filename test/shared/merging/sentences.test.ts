@@ -1,4 +1,4 @@
-/** Two people who write on in one line. Each case holds in either order of arrival. */
+/** Two people who keep typing in one line. Each case holds in either order of arrival. */
 import { expect, test } from 'vitest'
 import { merge } from '../../../src-shared/merging/merge.ts'
 
@@ -89,7 +89,7 @@ test.each([
   expect(inBothOrders(base, one, other).map(({ text }) => text)).toEqual([result, result])
 })
 
-test('a question mark does not give way to a full stop', () => {
+test('a question mark is not replaced by a period', () => {
   for (const { text, conflicts } of inBothOrders('We meet', 'We meet?', 'We meet at six.')) {
     expect(text.split('\n').sort()).toEqual(['We meet at six.', 'We meet?'])
     expect(conflicts).toHaveLength(1)
@@ -112,7 +112,7 @@ test.each([
   ['- It rains.|\n', '\n- Take a coat.', '\n- Stay here.\n- Take a coat.'],
   ['下雨了。|', '带上外套。', '待在这里。带上外套。'],
   ['- 下雨了。|', '带上外套。', '待在这里。带上外套。'],
-])('a sentence that both added stands once: %j, %j, %j', (text, one, other) => {
+])('a sentence that both added appears once: %j, %j, %j', (text, one, other) => {
   const [base, short, long] = ['', one, other].map((added) => text.replace('|', added))
   for (const merged of inBothOrders(base, short, long))
     expect(merged).toEqual({ text: long, conflicts: [] })

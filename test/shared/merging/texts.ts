@@ -1,4 +1,4 @@
-/** Notes as people write them, and what two of them may do to one while they are apart. */
+/** Generated notes, and the offline edits that two people may make to one. */
 import fc from 'fast-check'
 
 const word = fc.constantFrom(
@@ -89,7 +89,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   ),
 )
 
-/** A text and two edits of it; each side's new words are its own, so that none is taken for another's. */
+/** A text and two edits of it. Each side's new words are unique to it, so that they cannot be confused. */
 export const editedOffline = fc
   .tuple(
     fc.array(line, { minLength: 1, maxLength: 12 }),

@@ -123,7 +123,7 @@ test('an image contributes only its alt text, not its width or file name', () =>
   ).toBe('Sunday Red door')
 })
 
-test('a star in a list of the front matter is a letter, though YAML takes it for an alias', () => {
+test('a star in a front matter list is kept as text, though YAML takes it for an alias', () => {
   expect(derivedTitle('---\ntitle: [*draft]\n---\nfirst')).toBe('first')
 })
 

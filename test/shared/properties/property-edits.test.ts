@@ -96,7 +96,7 @@ test('any text that is typed is read back, and the other lines keep their bytes'
   })
 })
 
-test('a key in a value changes one character', () => {
+test('typing one key in a value changes one character', () => {
   const { all, property } = open('a: "one two"')
   expect(setText(all, property, 'one, two', 'double')).toEqual({ from: 29, to: 29, insert: ',' })
 })

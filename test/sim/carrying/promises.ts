@@ -1,4 +1,4 @@
-/** What was written, and which devices have promised to keep it. */
+/** Tracks what was written, and which devices have acknowledged it. */
 import { carriersOf } from '../../../src-main/core/notes/carrying/carrier-rules.ts'
 import type { Device } from './device.ts'
 

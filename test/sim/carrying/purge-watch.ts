@@ -1,4 +1,4 @@
-/** A purged note is rescued only if an edit of it never reached the group. The judge knows the whole log, which no device does. */
+/** A purged note is rescued only if an edit of it never reached the group. The checker knows the whole log, which no device does. */
 import { authoredCommands } from '../../../src-main/logic/edits/parcels/handover.ts'
 import { writesText } from '../../../src-main/logic/edits/queue.ts'
 import type { Device } from './device.ts'

@@ -3,7 +3,7 @@ import type { GroupLog } from './group-log.ts'
 import { type Fact, timesIn } from './promises.ts'
 import { diaryId, entryLines } from './writer.ts'
 
-/** What is wrong with the group's notes in the end. `mayConflict`: devices changed the same lines. */
+/** The violations in the group's final notes. `mayConflict`: devices changed the same lines. */
 export function faultsOf(log: GroupLog, facts: readonly Fact[], mayConflict: boolean): string[] {
   const notes = [...log.state.notes.keys()].flatMap((id) => loadedNote(log.state, id) ?? [])
   const faults = log.repeated.map(({ at, client }) => `repeated: the edit of ${client} at ${at}`)

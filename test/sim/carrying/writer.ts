@@ -1,4 +1,7 @@
-/** What people do. Without rivals, nobody changes a line that another device wrote, so no merge has a reason to keep a word twice. */
+/**
+ * The simulated users' edits. Without rivals, nobody changes a line that another device wrote, so no merge has a reason to keep a
+ * word twice.
+ */
 import { resolve } from '../../../src-main/logic/edits/resolving.ts'
 import { templateMark } from '../../../src-main/logic/edits/template-creation.ts'
 import { replacing } from '../../../src-shared/notes/replicated/splice.ts'

@@ -1,6 +1,6 @@
 import type { Profile } from '../profile.ts'
 
-/** What one member holds once nothing moves any more. */
+/** What one member stores once the group is idle. */
 export interface Held {
   readonly id: number
   /** Entries in memory. */
@@ -21,7 +21,7 @@ const quarantinedFilesMax = 8
 const outboxBytesMin = 2_000_000
 const outboxBytesPerUnit = 16
 
-/** Neither the log nor the snapshots nor the outbox grow without end. Answers what does. */
+/** Checks that the log, the snapshots and the outbox stay bounded. Returns the violations. */
 export function boundsBroken(held: Held, profile: Profile): string[] {
   const { id, entries, files, outboxBytes, textLength } = held
   const broken: string[] = []

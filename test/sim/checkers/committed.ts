@@ -8,12 +8,12 @@ interface Committed {
   seenIn: number
 }
 
-/** What is committed, by index, as far as anybody has said so. */
+/** The entries that any member has reported as committed, by index. */
 export type CommittedLog = (Committed | undefined)[]
 
 /**
- * What is committed once is committed for ever: the same entry at an index everywhere (state machine safety, paper §5.4.3),
- * never cut off by whoever knew of it. Keeps `committed` for others to look at.
+ * State machine safety (paper §5.4.3): a committed entry is the same on every member, and a member that knew it to be committed
+ * never truncates it. Fills `committed` for the other checkers.
  */
 export function committedStays(accuse: Accuse, committed: CommittedLog): Checker {
   return {

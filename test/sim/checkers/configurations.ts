@@ -1,7 +1,7 @@
 import type { ConfState } from '../../../src-main/consensus/raft/entry.ts'
 import type { Accuse, Checker } from './witness.ts'
 
-/** At one index all members have the same configuration, whether they came to it by changes or by a snapshot. */
+/** At one index all members have the same configuration, whether they reached it by changes or by a snapshot. */
 export function configurationsAgree(accuse: Accuse): Checker {
   const known = new Map<number, string>()
   return {

@@ -1,8 +1,8 @@
 import type { Accuse, Checker } from './witness.ts'
 
 /**
- * Where the app decides who votes, several change at once only because one takes the place of another (thesis §4.3): at no
- * moment do fewer vote than before or after. `exchanged` is told once of each.
+ * When the app chooses the voters, a joint change only swaps one for another (thesis §4.3), so the number of voters never dips.
+ * `exchanged` is called once for each swap.
  */
 export function votersAreExchanged(accuse: Accuse, exchanged: () => void): Checker {
   const known = new Set<number>()

@@ -7,7 +7,7 @@ import { ManualClock } from '../../network/transport/manual-clock.ts'
 import type { LyingDisk } from '../../support/lying-disk.ts'
 import type { Accuse, Checker } from './witness.ts'
 
-/** The files of the notes follow the state: they never claim to hold what is not applied. */
+/** The note files never claim an index that is not applied yet. */
 export function filesStayBehind(accuse: Accuse): Checker {
   return {
     settled(member, { index }) {
@@ -18,7 +18,7 @@ export function filesStayBehind(accuse: Accuse): Checker {
   }
 }
 
-/** Once all is written they are the state. Answers what is wrong, or null. */
+/** Checks that the flushed note files equal the state. Returns the difference, or null. */
 export async function filesDiffer(disk: LyingDisk, notes: readonly Note[]): Promise<string | null> {
   const stored = new Map<NoteId, Note>()
   const store = new NoteStore(disk.copy(), { clock: new ManualClock(), dir: 'notes' })

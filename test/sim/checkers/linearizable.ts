@@ -9,7 +9,7 @@ export interface Read {
   readonly found: ReadonlyMap<string, readonly Word[]>
 }
 
-/** Reads beyond this are not kept: judging takes longer than all the rest of a run. */
+/** Limit on the recorded reads: checking them takes longer than the rest of a run. */
 export const readsMax = 200
 
 export interface Verdicts {
@@ -20,9 +20,8 @@ export interface Verdicts {
 }
 
 /**
- * Note by note: is there one order in which what people wrote and what they then read can have happened? Words that somebody
- * took away are left out, with every look at them, and so are those that a device rescued into another note: the others
- * must make sense without them.
+ * Checks each note's writes and reads for linearizability. Words that were deleted, or rescued into another note, are left out of
+ * both writes and reads.
  */
 export function judgeNotes(
   words: readonly Word[],

@@ -2,8 +2,8 @@ import { fingerprint } from './log-model.ts'
 import type { Accuse, Checker } from './witness.ts'
 
 /**
- * Two logs with an entry of the same index and term are the same up to there (paper §5.3): the entry is the same and so is
- * the term of the one before it, which by induction is all there is to say.
+ * Log matching (paper §5.3): two entries with the same index and term are equal, and so are the terms before them. By induction the
+ * logs are equal up to there.
  */
 export function logsMatch(accuse: Accuse): Checker {
   const known = new Map<string, { readonly before: number; readonly fingerprint: number }>()

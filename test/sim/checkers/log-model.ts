@@ -1,7 +1,7 @@
 import { crc32 } from 'node:zlib'
 import type { Entry } from '../../../src-main/consensus/raft/entry.ts'
 
-/** What a log says, in numbers: the checkers' own copy, built from what passes by. */
+/** The checkers' own compact copy of a log, built from the events that they observe. */
 export class LogModel {
   #start = 0
   #startTerm = 0
@@ -55,7 +55,7 @@ export class LogModel {
   }
 }
 
-/** Tells entries apart by what they carry. */
+/** A hash of an entry's data. */
 export function fingerprint(entry: Entry): number {
   const head = crc32(`${entry.type} ${entry.term}`)
   // Node's crc32 gives 0 for some empty arrays, whatever it starts from.

@@ -1,7 +1,10 @@
 import type { Applied } from '../../../src-main/logic/replicated/apply-entry.ts'
 import type { Accuse } from './witness.ts'
 
-/** A command takes effect once, at one index of the log, however often it was proposed; a device's commands in its order (thesis §6.3). */
+/**
+ * A command takes effect once, at one log index, however often it was proposed, and a device's commands take effect in order (thesis
+ * §6.3).
+ */
 export function takesEffectOnce(
   accuse: Accuse,
 ): (id: number, applied: Applied, index: number) => void {

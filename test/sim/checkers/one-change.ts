@@ -1,6 +1,6 @@
 import type { Accuse, Checker } from './witness.ts'
 
-/** A leader takes in a change of the configuration only when all before it are applied (thesis §4.1). */
+/** A leader accepts a configuration change only when all earlier ones are applied (thesis §4.1). */
 export function oneChangeAtATime(accuse: Accuse): Checker {
   return {
     ready(member, { entries }) {

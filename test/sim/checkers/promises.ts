@@ -1,6 +1,9 @@
 import type { Accuse, Checker } from './witness.ts'
 
-/** A vote, a request for one and an acknowledgement leave only when they are on disk (thesis §3.8); a member votes once a term through all its lives. */
+/**
+ * Votes, vote requests and acknowledgements are sent only once they are durable (thesis §3.8). A member votes once per term, across
+ * restarts.
+ */
 export function promisesAreKept(accuse: Accuse): Checker {
   const votes = new Map<string, bigint>()
 

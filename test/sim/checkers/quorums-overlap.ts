@@ -2,7 +2,7 @@ import type { ConfState } from '../../../src-main/consensus/raft/entry.ts'
 import { formatConfState } from './configurations.ts'
 import type { Accuse, Checker } from './witness.ts'
 
-/** Whoever may decide by a configuration shares a member with whoever may by the one before it (thesis §4.1, §4.3). */
+/** Every quorum of a configuration overlaps every quorum of the one before it (thesis §4.1, §4.3). */
 export function quorumsOverlap(accuse: Accuse): Checker {
   const inForce = new Map<number, ConfState>()
   return {

@@ -1,6 +1,6 @@
 import type { Accuse, Checker, Saving, Witnessed } from './witness.ts'
 
-/** What the journal called durable is there after a crash; term, vote and commit never go back (thesis §3.8). */
+/** What the journal reported as durable survives a crash; term, vote and commit index never go back (thesis §3.8). */
 export function nothingDurableIsLost(accuse: Accuse): Checker {
   return {
     recovered(member, { hardState, snapshot, entries }) {

@@ -1,6 +1,6 @@
 import type { Accuse, Checker } from './witness.ts'
 
-/** Entries are applied in order, each once in a life; at one index all members have the same state, however they came to it. */
+/** Entries are applied in order, each once per incarnation. At one index all members have the same state, however they reached it. */
 export function statesAgree(accuse: Accuse): Checker {
   const digests = new Map<number, string>()
   const last = new Map<number, number>()

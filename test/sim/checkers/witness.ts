@@ -11,7 +11,7 @@ import type { Ready } from '../../../src-main/consensus/raft/ready.ts'
 import type { Recovered } from '../../../src-main/consensus/replica/ports.ts'
 import type { LogModel } from './log-model.ts'
 
-/** What was asked of the journal and is not durable for sure. */
+/** A journal write that was requested and is not known to be durable. */
 export type Saving =
   | {
       readonly kind: 'save'
@@ -20,7 +20,7 @@ export type Saving =
     }
   | { readonly kind: 'install'; readonly metadata: SnapshotMetadata }
 
-/** A member through all its lives. */
+/** What the checkers know of a member, across all its incarnations. */
 export interface Witnessed {
   readonly id: number
   /** What raft believes its log to be, whether it is on disk or not. */
@@ -40,7 +40,7 @@ export interface Witnessed {
   readonly isRotten: boolean
 }
 
-/** One rule. Each method is called when that has happened, after the models of the member have moved. */
+/** Checks one invariant. Each method is called after its event, once the member's models are updated. */
 export interface Checker {
   recovered?(member: Witnessed, recovered: Recovered): void
   /** Before the models move. */
@@ -59,5 +59,5 @@ export interface Checker {
   settled?(member: Witnessed, state: { readonly index: number; readonly digest: string }): void
 }
 
-/** Tells of a broken rule: the run stops after this event. */
+/** Reports a violated invariant. The run stops after this event. */
 export type Accuse = (rule: string, what: string) => void

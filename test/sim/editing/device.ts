@@ -36,7 +36,7 @@ interface Write {
   readonly pending: PendingNote
 }
 
-/** One install: its state, its outbox on a disk that takes its time, its documents and its windows. */
+/** One install: its state, its outbox on a slow disk, its documents and its windows. */
 export class Device {
   readonly id: string
   readonly #inFlight: number

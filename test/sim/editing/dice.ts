@@ -1,4 +1,4 @@
-/** Dice of a seed: the same seed rolls the same for ever (xorshift128, Marsaglia 2003, seeded by splitmix). */
+/** A seeded random number generator (xorshift128, Marsaglia 2003, seeded by splitmix). */
 export class Dice {
   readonly #state = new Uint32Array(4)
 

@@ -1,6 +1,6 @@
 import type { Token, Tokens } from './tokens.ts'
 
-/** What two texts began with, what a device wrote apart, what the others had by then, and what it made of both. */
+/** The inputs and the result of one three-way merge. */
 export interface Merge {
   readonly base: string
   readonly mine: string
@@ -8,7 +8,7 @@ export interface Merge {
   readonly merged: string
 }
 
-/** Looks at each merge as it is made: later nobody could say where a word came from. */
+/** Checks each merge when it is made, because later the origin of a word cannot be traced. */
 export class Merges {
   readonly #tokens: Tokens
   /** Words that neither side had. */

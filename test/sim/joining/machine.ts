@@ -4,7 +4,7 @@ import type { Incarnation } from '../agenda.ts'
 import type { Share } from './share.ts'
 import { addressOf } from './wires.ts'
 
-/** A computer with Quire on it, through all lives of the process. */
+/** A simulated computer with Quire on it, across all restarts of the process. */
 export class Machine {
   readonly number: number
   readonly name: string
@@ -29,7 +29,7 @@ export class Machine {
   }
 }
 
-/** What somebody wrote, and was told that it is kept. */
+/** A word that a user wrote, and that was acknowledged. */
 export interface Word {
   readonly text: string
   readonly noteId: string

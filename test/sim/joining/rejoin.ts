@@ -1,4 +1,4 @@
-/** From every state there is a way back that the window names: here somebody reads it, and takes it. */
+/** In every state the window names a way to recover. Here a simulated user reads that advice and follows it. */
 import { joiningMs } from '../../../src-main/network/identity/pairing.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'
 import type { Machine } from './machine.ts'
@@ -14,7 +14,7 @@ const pollMs = 5_000
 const roundsMax = 6
 const lastResort = 'if your other devices are lost'
 
-/** Where to go on from here, as the person in front of it reads it. */
+/** The recovery steps that the status text advises. */
 export function stepsNamed({ trouble, sentence, device }: Status): readonly RejoinStep[] {
   const advice = trouble ?? sentence
   const steps: RejoinStep[] = []
@@ -52,7 +52,7 @@ async function isQuiet(world: JoiningWorld): Promise<boolean> {
   return true
 }
 
-/** Waits first, as the window says; then goes the ways that it names until every device can be used. */
+/** Waits first, as the window advises, and then follows its steps until every device is usable. */
 export async function rejoin(world: JoiningWorld): Promise<void> {
   const until = world.schedule.now + 1_000 * (world.isMaimed ? maimedMsMax : settleMsMax)
   while (world.schedule.now < until && !(await isQuiet(world))) {

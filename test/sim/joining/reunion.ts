@@ -1,4 +1,4 @@
-/** In the end all devices come together in one group, as a person would have them, and every word is there. */
+/** The final phase: all devices are paired into one group, as a user would do it, and every word must be there. */
 
 import type { Status } from '../../../src-shared/ipc/status.ts'
 import { membersOn } from '../../app/support/operations.ts'

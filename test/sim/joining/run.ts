@@ -1,4 +1,4 @@
-/** One seed: devices are added by code while everything goes wrong that a household knows. */
+/** Runs one seed: devices are added by code while everyday faults occur. */
 import { membersOn } from '../../app/support/operations.ts'
 import type { Report } from '../run.ts'
 import type { Machine } from './machine.ts'

@@ -3,7 +3,7 @@ import type { SharedDirectory } from '../../../src-main/storage/host/ownership.t
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { Machine } from './machine.ts'
 
-/** A network share without locks, on which a data directory lies: whoever opens it there finds only what others wrote down. */
+/** A data directory on a network share without locks: a process sees only the records that others wrote. */
 export class Share {
   #record: OwnerRecord | null = null
   #isHeartbeatRequested = false

@@ -1,6 +1,6 @@
 /**
- * A network in memory, in virtual time, where the app expects TLS over TCP: everything above the secure channel is the real
- * thing, from the upgrade to the last frame. Bytes arrive in order or not at all; a way that is cut keeps them until it heals.
+ * An in-memory network in virtual time that replaces TLS over TCP. Everything above the secure channel is the real code, from the
+ * upgrade to the last frame. Bytes arrive in order or not at all; a cut route holds them until it heals.
  */
 import { createServer, type Server } from 'node:http'
 import { Duplex } from 'node:stream'

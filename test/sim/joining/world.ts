@@ -1,6 +1,6 @@
 /**
- * Whole devices that find together: the app's own installs with their files, codes and network, on disks, clocks and wires
- * that are made up. What is asked of them is what a window can ask.
+ * A world of whole devices that pair: the app's own installs with their files, codes and network code, on simulated disks, clocks
+ * and wires. They are driven only through calls that a window can make.
  */
 import { checkedClock, openLocked } from '../../../src-main/app/device/open-device.ts'
 import type { Log } from '../../../src-main/consensus/replica/ports.ts'

@@ -4,7 +4,7 @@ const layout = 'src-main/core/data-dir/layout.ts'
 const memberships = 'src-main/app/membership/current-membership.ts'
 const tests = ['test/sim/joining.test.ts']
 
-/** Bugs in how devices come together, and in the way back when that went wrong. */
+/** Bugs in pairing, and in recovering from a failed pairing. */
 export const joiningMutants: readonly Mutant[] = [
   {
     name: 'an exchange of memberships that a crash cut short is not finished',

@@ -13,7 +13,7 @@ import { slowMutants } from './slow.ts'
 import { speedMutants } from './speed.ts'
 import { votersMutants } from './voters.ts'
 
-/** Every bug that the tests are known to see. */
+/** All mutants: bugs that the tests are known to detect. */
 export const mutants: readonly Mutant[] = [
   ...raftMutants,
   ...replicaMutants,

@@ -3,7 +3,7 @@ import type { Mutant } from './mutant.ts'
 const judge = 'src-main/network/transport/hello-verdict.ts'
 const copies = ['test/sim/scenarios/cloned-devices.test.ts']
 
-/** Bugs in who belongs to the group and who may speak in it. */
+/** Bugs in membership and in peer authorization. */
 export const memberMutants: readonly Mutant[] = [
   {
     name: 'a second process with one start count is welcome',

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { WorldName } from '../worlds.ts'
 
-/** Exact text that is in the file once, and what takes its place. */
+/** A text that occurs exactly once in the file, and its replacement. */
 export interface Edit {
   readonly file: string
   readonly from: string
@@ -25,7 +25,7 @@ export function editsOf(mutant: Mutant): readonly Edit[] {
   return [mutant, ...(mutant.also ?? [])]
 }
 
-/** Plants it below `root`; answers how to take it out again. Throws when a place is not there exactly once. */
+/** Applies the mutant below `root`, and returns a function that reverts it. Throws unless each text occurs exactly once. */
 export function plant(root: string, mutant: Mutant): () => void {
   const before = new Map<string, string>()
   const after = new Map<string, string>()

@@ -4,7 +4,7 @@ const core = ['test/consensus/raft/election-tick.test.ts']
 const pace = ['test/core/cluster/timing/election-pace.test.ts']
 const paceFile = 'src-main/core/cluster/timing/election-pace.ts'
 
-/** Bugs in how long a leader is waited for where messages take long. */
+/** Bugs in the election timeout on slow networks. */
 export const slowMutants: readonly Mutant[] = [
   {
     name: 'a leader is to be heard as soon as on a quiet network',

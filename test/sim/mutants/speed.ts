@@ -4,7 +4,7 @@ const rest = ['test/sim/scenarios/idle-group.test.ts']
 const batching = ['test/consensus/replica/batching.test.ts']
 const index = ['test/core/search/search-index.test.ts']
 
-/** Bugs in what saves work: a group at rest, messages in batches, the search index. */
+/** Bugs in optimizations: the idle group, message batching, the search index. */
 export const speedMutants: readonly Mutant[] = [
   {
     name: 'a follower does not rest with its leader',

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import type { WorldName } from '../worlds.ts'
 import type { Mutant } from './mutant.ts'
 
-/** Seeds that a mutant may survive and still be found. */
+/** The most seeds that are run to detect a mutant. */
 export const seedsMax = 2_000
 /** By the real clock: a seed, or test files together, that take longer have no end. */
 const seedMsMax = 90_000
@@ -16,13 +16,13 @@ export interface Verdict {
   readonly seeds: number
 }
 
-/** Runs what must notice the mutant that is planted in `directory`. */
+/** Runs the check that must detect the mutant planted in `directory`. */
 export function tryMutant(directory: string, mutant: Mutant, seeds: number): Promise<Verdict> {
   const { tests, world } = mutant
   return tests === undefined ? trySeeds(directory, seeds, world) : tryTests(directory, tests)
 }
 
-/** One seed after the other, up to the first that goes wrong. */
+/** Runs seeds in order, up to the first that fails. */
 export async function trySeeds(
   directory: string,
   seeds: number,

@@ -5,7 +5,7 @@ const hours = 'src-main/core/cluster/uptime.ts'
 const changes = 'src-main/core/cluster/group-changes.ts'
 const stories = ['test/sim/scenarios/voters.test.ts']
 
-/** Bugs in who votes, and in how one takes the place of another. */
+/** Bugs in choosing and swapping voters. */
 export const votersMutants: readonly Mutant[] = [
   {
     name: 'who gives its place away does so before anybody takes it',

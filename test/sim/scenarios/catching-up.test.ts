@@ -45,7 +45,7 @@ function ask(world: World, from: Member, to: Member, name: string, body: unknown
 }
 
 test.each(paths)(
-  '[G1] [G3] members pass %s from one to the next, and follow nobody',
+  '[G1] [G3] members pass %s from one to the next, without following a leader',
   async (_, over) => {
     const { world, taker, third, giver } = await apart(over)
     meet(world, [taker, giver])
@@ -60,7 +60,7 @@ test.each(paths)(
   },
 )
 
-test.each(paths)('[G2] who took %s of a later term deposes the earlier leader', async (_, over) => {
+test.each(paths)('[G2] a member that took %s of a later term deposes the earlier leader', async (_, over) => {
   const world = await openStory({ founders: 5, ...over })
   const stale = await leaderOf(world)
   await writeThrough(world, stale)
@@ -150,7 +150,7 @@ test.each(paths)(
   },
 )
 
-test('entries that are not committed stay with the giver', async () => {
+test('uncommitted entries are not passed on', async () => {
   const { world, taker, giver } = await apart({}, async (world, leader) => {
     await write(world, leader)
     await world.run(500)
@@ -165,7 +165,7 @@ test('entries that are not committed stay with the giver', async () => {
   await endWell(world)
 })
 
-test('learners give and take, and a change of members passes like any entry', async () => {
+test('learners send and receive entries too, and a membership change is passed on like any entry', async () => {
   const world = await openStory({ founders: 5 })
   const leader = await leaderOf(world)
   const [learner, demoted, voter, last] = others(world, leader)
@@ -278,7 +278,7 @@ test('[G8] an answer is dropped if its sender has turned out to be removed meanw
   expect(appliedAt(taker)).toBe(before)
 })
 
-test('a log that lacks the addition of a member gives it nothing, for it may have forked', async () => {
+test('a member whose log lacks a device’s addition sends it nothing, because the log may have forked', async () => {
   const { world, giver } = await apart({ newcomers: 1 })
   const { roster } = giver.process
   const [known] = roster.addressBook()

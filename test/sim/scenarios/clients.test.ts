@@ -11,7 +11,7 @@ function oneOf(members: readonly Member[]): Member {
   return first
 }
 
-test('43 (atomix#466): a device whose leader changes under every write comes through with all of them', async () => {
+test('43 (atomix#466): a device whose leader changes under every write commits all of them', async () => {
   const world = await openStory()
   const writer = oneOf(others(world, await leaderOf(world)))
   const words: (Word | null)[] = []

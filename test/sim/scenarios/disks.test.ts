@@ -3,7 +3,7 @@ import { memberContext } from '../devices.ts'
 import { writeAt } from '../people.ts'
 import { endWell, leaderOf, onSync, openStory, others, writeThrough } from './story.ts'
 
-test('26 (etcd#14370): alone, nothing is acknowledged before the log is on disk', async () => {
+test('26 (etcd#14370): in a group of one, nothing is acknowledged before the log is on disk', async () => {
   const world = await openStory({ founders: 1 })
   const only = await leaderOf(world)
   await writeThrough(world, only)
@@ -19,7 +19,7 @@ test('26 (etcd#14370): alone, nothing is acknowledged before the log is on disk'
   await endWell(world)
 })
 
-test('27 (etcd#13766): whatever the moment of the crash, data and applied index are of one moment', async () => {
+test('27 (etcd#13766): after a crash at any moment, the data matches the applied index', async () => {
   const world = await openStory({ snapshotEntries: 5, trailingEntries: 2, segmentBytes: 2_048 })
   for (let round = 0; round < 12; round++) {
     for (const member of world.running) writeAt(world, member)
@@ -31,7 +31,7 @@ test('27 (etcd#13766): whatever the moment of the crash, data and applied index 
   await endWell(world)
 })
 
-test('29 (etcd#5230): torn writes are cut off, and nothing before them', async () => {
+test('29 (etcd#5230): a torn write is truncated, and nothing before it', async () => {
   const world = await openStory({ sectorBytes: 64, syncMsMax: 30, verbUsMax: 2_000 }, 3)
   for (let round = 0; round < 25; round++) {
     const member = world.dice.pick(world.all)
@@ -59,7 +59,7 @@ test('33 (canonical/raft#321): a leader whose disk is full hands over, and loses
   await endWell(world)
 })
 
-test('34 (PostgreSQL 2018): after a failed fsync a member promises nothing more, and starts anew from its disk', async () => {
+test('34 (PostgreSQL 2018): after a failed fsync a member acknowledges nothing more, and restarts from its disk', async () => {
   const world = await openStory({ brokenVerb: 1 })
   const leader = await leaderOf(world)
   await writeThrough(world, leader)

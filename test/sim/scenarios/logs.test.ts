@@ -101,7 +101,7 @@ test('36 (etcd-io/raft#31, #36): a long uncommitted tail is overwritten, by entr
   }
 })
 
-test('37 (etcd-io/raft#54): a follower whose answers were lost again and again is not left behind by a full window', async () => {
+test('37 (etcd-io/raft#54): a follower whose answers were lost again and again is not left behind by a full in-flight window', async () => {
   const world = await openStory()
   const leader = await leaderOf(world)
   const behind = oneOf(others(world, leader))

@@ -121,7 +121,7 @@ test('17 (etcd db54973, hashicorp/raft#483): an isolated learner requests no vot
   await endWell(world)
 })
 
-test('18 (etcd#19563): a promotion outlives the loss of all power in the moment after it', async () => {
+test('18 (etcd#19563): a promotion survives a power cut on all members right after it', async () => {
   const world = await openStory({ founders: 3, newcomers: 1 })
   const leader = await leaderOf(world)
   await change(leader, [['AddLearnerNode', 4]])

@@ -171,7 +171,7 @@ test('51 (vorta#2537): a leader whose clock hid a sleep serves no read before a 
   await endWell(world)
 })
 
-test('40 (etcd#22214): a disk that never answers one member holds up no read of the others', async () => {
+test('40 (etcd#22214): one member’s stalled disk blocks no read on the others', async () => {
   const world = await openStory()
   const leader = await leaderOf(world)
   const stuck = oneOf(others(world, leader))

@@ -12,7 +12,7 @@ import { type Profile, quietProfile } from '../profile.ts'
 import { rest } from '../run.ts'
 import { World } from '../world.ts'
 
-/** A group in which nothing goes wrong by itself, with a leader that has committed. */
+/** A group without random faults, whose leader has committed an entry. */
 export async function openStory(over: Partial<Profile> = {}, seed = 1): Promise<World> {
   const world = new World({ seed, profile: { ...quietProfile, ...over } })
   world.injectsFaults = false
@@ -21,7 +21,7 @@ export async function openStory(over: Partial<Profile> = {}, seed = 1): Promise<
   return world
 }
 
-/** Waits for somebody who leads and has committed in its term. */
+/** Waits for a leader that has committed in its term. */
 export async function leaderOf(world: World, without: readonly number[] = []): Promise<Member> {
   const leads = (member: Member): boolean => {
     const commit = member.status()?.hardState.commit ?? 0
@@ -34,7 +34,7 @@ export async function leaderOf(world: World, without: readonly number[] = []): P
   return leaders[0] as Member
 }
 
-/** Somebody writes, and is told that the group has it. */
+/** Writes, and waits until the write is acknowledged as committed. */
 export async function writeThrough(world: World, member: Member, ms = 20_000): Promise<void> {
   const word = writeAt(world, member, ms)
   expect(word, `member ${member.id} takes a word`).not.toBe(null)
@@ -42,7 +42,7 @@ export async function writeThrough(world: World, member: Member, ms = 20_000): P
   expect(done, `the word of ${member.id} is applied; ${world.violations}`).toBe(true)
 }
 
-/** No message to it or from it. */
+/** Drops all messages to and from the member. */
 export function isolate(world: World, member: Member): void {
   for (const { id } of world.all) {
     world.network.cut(member.id, id)
@@ -54,7 +54,7 @@ export function others(world: World, member: Member): Member[] {
   return world.all.filter(({ id }) => id !== member.id)
 }
 
-/** From now on the disk of the member's process does this instead of a sync; null: it never answers. */
+/** Replaces the sync of the member's disk with this fault from now on; null: the sync never returns. */
 export function onSync(member: Member, fault: Fault | null): void {
   const usual = member.disk.fault
   member.disk.fault = (call) => {
@@ -63,7 +63,7 @@ export function onSync(member: Member, fault: Fault | null): void {
   }
 }
 
-/** Only this member may ask for votes; of everything else decides `rule`. */
+/** Drops the vote requests of all other members. `rule` filters the remaining messages. */
 export function onlyCandidate(
   world: World,
   id: number,
@@ -77,7 +77,7 @@ export function onlyCandidate(
 
 export type Change = readonly ['AddNode' | 'RemoveNode' | 'UpdateNode' | 'AddLearnerNode', number]
 
-/** Asks this member for a change of who belongs to the group; none: the way out of a joint configuration. */
+/** Proposes a configuration change on this member. An empty list leaves a joint configuration. */
 export function change(
   member: Member,
   changes: readonly Change[],
@@ -96,7 +96,7 @@ export function change(
   })
 }
 
-/** Voters and learners, and in brackets the voters of before, as this member has applied them. */
+/** Voters and learners, and in brackets the outgoing voters, as this member has applied them. */
 export function confOf(member: Member): string {
   const { voters, learners, votersOutgoing } = member.confState()
   const before = votersOutgoing.length === 0 ? '' : ` (${votersOutgoing.join(' ')})`
@@ -110,10 +110,10 @@ export async function confBecomes(world: World, members: readonly Member[], conf
   )
 }
 
-/** It never starts again by itself. */
+/** The member is not restarted automatically. */
 export const forGood = Number.POSITIVE_INFINITY
 
-/** Heals everything, waits for rest, and looks at everything there is to look at. */
+/** Ends all faults, waits until the group is idle, and checks all invariants. */
 export async function endWell(world: World): Promise<void> {
   world.network.censor = (message) => message
   await rest(world)

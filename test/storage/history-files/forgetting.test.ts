@@ -1,4 +1,4 @@
-/** Older versions that were forgotten by command: gone from the disk, and what is kept is whole, proven and shared. */
+/** Deleting older versions: they leave the disk, and the retained ones stay complete, verifiable and available to peers. */
 import { expect, test } from 'vitest'
 import type { HistoryFrame } from '../../../src-main/storage/history-files/frames.ts'
 import { fetchedBytesMax, type History } from '../../../src-main/storage/history-files/history.ts'

@@ -86,7 +86,7 @@ test('verifying the history of a long text yields after copying `charsPerTurn`',
   expect(rests).toBe(3)
 })
 
-test('far more revisions than the note itself remembers, with texts in full here and there', async () => {
+test('far more revisions than the note remembers are kept, with periodic full texts', async () => {
   const disk = new LyingDisk()
   const { history } = openHistory(disk)
   const author = new Author().begin('', history)

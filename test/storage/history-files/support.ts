@@ -13,7 +13,7 @@ import type { LyingDisk } from '../../support/lying-disk.ts'
 
 export { completeName, noteId, readHistory }
 
-/** A note that is edited, with every text it ever had, and the histories that hear of it. */
+/** Edits one note, remembers every text that it had, and reports its commands to histories. */
 export class Author {
   readonly state: NotesState = newState()
   readonly texts: string[] = ['']

@@ -1,4 +1,4 @@
-/** Takes the lock of the directory named in its arguments, says so, and holds it until it dies. */
+/** Locks the directory named in its arguments, prints that, and holds the lock until it is killed. */
 import { lockDirectory } from '../../../src-main/storage/host/directory-lock.ts'
 
 const locked = await lockDirectory(process.argv[2] ?? '')

@@ -45,7 +45,7 @@ test('an owner that could not reach the share for a while ends before the files 
   expect([(await acquiring).ok, did]).toEqual([true, ['the owner ends', 'the second renews']])
 })
 
-test('of two that start together one renews the files', async () => {
+test('of two processes that start together, one renews the files', async () => {
   const { did, pass, start } = await scene()
   const both = [start('one'), start('the other')]
   await pass(2 * signMsMax)

@@ -25,7 +25,7 @@ test('a new directory and its created parents are private to the owner', async (
   await privateDirectory(path)
 })
 
-test('an open directory is closed when it is empty or ours, and left alone when it is another’s', async () => {
+test('a directory that others can access is made private if it is empty or ours, and left alone otherwise', async () => {
   const open = (name: string, holding?: string): string => {
     const path = join(root, name)
     mkdirSync(path)

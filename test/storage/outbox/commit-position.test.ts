@@ -1,4 +1,4 @@
-/** What the outbox lets go of, and what a start shows then. */
+/** When the outbox drops commands, and what a start shows afterwards. */
 import { expect, test } from 'vitest'
 import { draftOfDocument } from '../../../src-main/logic/edits/document.ts'
 import { asLoaded } from '../../../src-shared/notes/evicted-text.ts'

@@ -53,12 +53,12 @@ export function pendingNote(id: string, parts: Partial<PendingNote> = {}): Pendi
   return { noteId: id, base: 1, baseText: '', commands, sentCount: 0, ...parts }
 }
 
-/** Nothing of it is pending any more. */
+/** A record without pending commands. */
 export function nothingOf(id: string, baseText = ''): PendingNote {
   return pendingNote(id, { baseText, commands: [] })
 }
 
-/** Settles every promise; answers the failures. */
+/** Waits for every promise, and returns the rejections. */
 export async function failures(promises: readonly Promise<void>[]): Promise<unknown[]> {
   const settled = await Promise.allSettled(promises)
   return settled.filter((each) => each.status === 'rejected').map((each) => each.reason)

@@ -1,4 +1,4 @@
-/** Journals with snapshots, and one of another member as it comes in. */
+/** Journals with snapshots, and snapshots as they arrive from another member. */
 import type {
   Journal,
   SnapshotReader,
@@ -23,7 +23,7 @@ export async function bytesOf(reader: SnapshotReader, chunk = 7): Promise<Buffer
   return Buffer.concat(chunks)
 }
 
-/** What another member would send. */
+/** The bytes of a snapshot as another member would send them. */
 export async function donated(
   index: number,
   records: Record<string, string>,
@@ -50,7 +50,7 @@ export async function receive(
   await reader.close()
 }
 
-/** What a start that restores the state on the way ends up with, and how often it began. */
+/** Opens the journal with a restore callback. Returns the restored state, and how often the restore began. */
 export async function restored(disk: LyingDisk) {
   let begun = 0
   let content: Record<string, string> = {}

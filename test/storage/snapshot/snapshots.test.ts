@@ -179,7 +179,7 @@ test('a key above its limit is a bug', async () => {
   await expect(journal.saveSnapshot(metadata(2), records, 0)).rejects.toThrow('key')
 })
 
-test('the log behind the snapshot before the newest is released, and no more than was allowed', async () => {
+test('the log before the spare snapshot is released, but no further than allowed', async () => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk, small)
   const firstRetained = async (): Promise<number> =>
@@ -334,7 +334,7 @@ test('[scenario 27] a snapshot’s index and data are written atomically in one 
   expect(before).toBeGreaterThan(0)
 })
 
-test('[scenario 28] the log never names a snapshot that is not there: cut after every call', async () => {
+test('[scenario 28] after a power cut at any disk call, the log never names a missing snapshot', async () => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk, small)
   for (let n = 1; n <= 40; n++) await journal.save(hardState(1, n), entries(n, n))

@@ -43,7 +43,7 @@ test.each([
   ['cut short', (whole: Uint8Array) => whole.subarray(0, whole.length >> 1)],
   ['all zeros', (whole: Uint8Array) => new Uint8Array(whole.length)],
 ])(
-  '[scenario 49] (lowdb#352, lowdb#549) files that are %s after a power cut keep nothing from starting, and are made anew',
+  '[scenario 49] (lowdb#352, lowdb#549) files that are %s after a power cut do not prevent a start, and are rebuilt',
   async (_, damage) => {
     const disk = new WatchedDisk()
     const first = begun(disk)

@@ -16,7 +16,7 @@ export function fileOf(number: number): string {
   return `${dir}/${noteId(number)}.json`
 }
 
-/** Calls of the disk so far. */
+/** The number of disk calls so far. */
 export function count(disk: WatchedDisk, verb: string): number {
   return disk.calls.filter((call) => call.startsWith(`${verb} `)).length
 }
@@ -55,14 +55,14 @@ export function opened(disk: WatchedDisk): Opened {
   return { store: new NoteStore(disk, { clock, dir, failed }), clock, failures }
 }
 
-/** As the store of a new group begins: there are no notes. */
+/** Opens an empty store, as for a new group. */
 export function begun(disk: WatchedDisk): Opened {
   const fresh = opened(disk)
   fresh.store.reconcile([], 0)
   return fresh
 }
 
-/** What the directory says to one who starts now: notes by id, and what is damaged. */
+/** What a start would read from the directory: notes by id, and the damaged files. */
 export async function loaded(disk: WatchedDisk) {
   const { store } = opened(disk)
   const { files, damaged } = await scan(disk, dir)
@@ -72,7 +72,7 @@ export async function loaded(disk: WatchedDisk) {
   return { store, damaged, notes, found }
 }
 
-/** Until whatever the clock set off has ended: the lying disk takes no time, only turns. */
+/** Waits until the work that timers have started is done. The simulated disk needs only event loop turns. */
 export async function settled(): Promise<void> {
   for (let turn = 0; turn < 50; turn++) await new Promise((resolve) => setImmediate(resolve))
 }

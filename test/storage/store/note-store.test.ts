@@ -21,7 +21,7 @@ test('opening writes nothing, and a store that nothing happens to writes nothing
   expect(disk.calls).toEqual([])
 })
 
-test('a reflected note is there after a restart, with everything it had', async () => {
+test('a stored note survives a restart with all its fields', async () => {
   const disk = new WatchedDisk()
   const { store } = begun(disk)
   const full = note(1, 7, {
@@ -128,7 +128,7 @@ test('above a limit of pending text, notes are written without delay', async () 
   expect(store.waiting()).toBe(0)
 })
 
-test('a round of many notes is one fsync of the directory', async () => {
+test('a round of many notes takes one fsync of the directory', async () => {
   const disk = new WatchedDisk()
   const { store } = begun(disk)
   for (let number = 0; number <= roundNotesMax; number++) store.reflect(note(number, number + 1))
@@ -138,7 +138,7 @@ test('a round of many notes is one fsync of the directory', async () => {
   expect(count(disk, 'syncDir')).toBe(1 + 2)
 })
 
-test('the durable index is the one below the first that waits', async () => {
+test('the durable index is just below the oldest unwritten change', async () => {
   const disk = new WatchedDisk()
   const { store, clock } = opened(disk)
   store.reconcile([], 0)
@@ -184,7 +184,7 @@ test('a note whose file is up to date is not written again', async () => {
   expect(count(disk, 'sync')).toBe(syncs)
 })
 
-test('replayed states of a note that the file is ahead of are not written either', async () => {
+test('replayed states that are older than a note’s file are not written', async () => {
   const disk = new WatchedDisk()
   const first = opened(disk)
   first.store.reflect(note(1, 9))
@@ -249,7 +249,7 @@ test('a pending write of a note that the replaced state lacks leaves no file', a
   expect(notes).toEqual([note(3, 30)])
 })
 
-test('until a reconciled state is on the disk nothing is called durable', async () => {
+test('nothing is reported as durable until a reconciled state is on disk', async () => {
   const disk = new WatchedDisk()
   const { store, clock } = opened(disk)
   store.reconcile([note(1, 50)], 60)
@@ -289,7 +289,7 @@ test('a write rejected by a full disk does not later overwrite newer data', asyn
   expect((await loaded(disk)).notes).toEqual([note(1, 2)])
 })
 
-test('the file of a note that was purged goes, also where the round that made it failed', async () => {
+test('the file of a purged note is removed, even if the round that wrote it failed', async () => {
   const disk = new WatchedDisk()
   const { store } = begun(disk)
   await store.flush()

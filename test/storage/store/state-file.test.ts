@@ -332,7 +332,7 @@ test('a snapshot after a start drops the parts of a command that was completed b
   await expectRight(bench)
 })
 
-test('a start from the stored state saves its commit index, so that losing the file takes nothing back', async () => {
+test('a start from the stored state saves its commit index, so that losing the file does not lower it', async () => {
   const bench = await saved()
   await bench.append(bench.entriesOf(typed(bench, 3, '!')), 3)
   await bench.machine.db.write()

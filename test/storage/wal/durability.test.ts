@@ -1,4 +1,4 @@
-/** What a save promises, whatever else is going on: kept whole, in order, and only when it is true. */
+/** The guarantees of a save under any faults: it is atomic, ordered, and acknowledged only when durable. */
 import { expect, test } from 'vitest'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import { entries, entry, hardState, metadata, opened, state } from './support/opening.ts'

@@ -71,7 +71,7 @@ test('a directory that was not closed cleanly is intact, with a remark', async (
   expect(findings.map((finding) => finding.severity)).toEqual(['note'])
 })
 
-test('a disk that cannot be read is not called sound', async () => {
+test('an unreadable disk is not reported as sound', async () => {
   const disk = await closed()
   disk.fault = ({ verb, name }) =>
     verb === 'read' && name === segment ? { kind: 'fail', failure: 'broken' } : null

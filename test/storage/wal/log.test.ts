@@ -155,7 +155,7 @@ test('[scenario 34] after the first failed sync nothing is acknowledged, even if
 })
 
 test.each(['full', 'read-only'] as const)(
-  '[scenario 34] a sync that fails with %s is as final as any',
+  '[scenario 34] a sync that fails with %s is fatal too',
   async (failure) => {
     const disk = new LyingDisk()
     const { journal } = await opened(disk)
@@ -166,7 +166,7 @@ test.each(['full', 'read-only'] as const)(
   },
 )
 
-test('[scenario 33] a full disk acknowledges nothing and the same batch goes through when there is space', async () => {
+test('[scenario 33] a full disk acknowledges nothing and the same batch succeeds when there is space', async () => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
   await journal.save(null, entries(1, 2))
@@ -308,7 +308,7 @@ test('[scenario 33] a torn tail on a read-only disk waits, and nothing is saved 
   expect((await opened(torn.crash(() => false))).recovered.entries).toEqual(entries(1, 4))
 })
 
-test('[scenario 29] bytes behind the end that a later record calls durable are damage, not a torn tail', async () => {
+test('[scenario 29] unreadable bytes that a later record marks as durable are damage, not a torn tail', async () => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
   const name = 'wal/0000000001-0000000000000001'

@@ -31,7 +31,7 @@ function syncsOfMark(disk: LyingDisk): () => number {
   return () => count
 }
 
-test('the mark names a batch a moment after it is durable, and costs no sync while more come', async () => {
+test('the mark covers a batch shortly after it is durable, and needs no sync while more batches follow', async () => {
   const disk = new LyingDisk()
   const clock = new FrozenClock()
   const { journal } = await opened(disk, { clock })
@@ -127,7 +127,7 @@ test('[scenario 33] a mark that failed on a full disk is written when there is s
   await journal.save(null, entries(4, 4))
 })
 
-test('[scenario 34] a mark that cannot be synced is a failure like any other, and after it nothing is written', async () => {
+test('[scenario 34] a mark that cannot be synced is fatal, and nothing is written after it', async () => {
   const disk = new LyingDisk()
   const clock = new FrozenClock()
   const { journal } = await opened(disk, { clock })
@@ -271,7 +271,7 @@ test('truncating an idle member’s log is detected at every length', async () =
   expect([...kinds].sort()).toEqual(['behind-its-mark', 'header'])
 })
 
-test('the mark is written as it was before a start that failed half way, and as often as it takes', async () => {
+test('a start that is interrupted at any disk call while it writes the mark can be repeated', async () => {
   const disk = new LyingDisk()
   const first = await opened(disk)
   await first.journal.save(null, entries(1, 3))

@@ -1,4 +1,4 @@
-/** What a start puts right: at once or as soon as the disk lets it, and so that nothing of it comes back. */
+/** Repairs at startup: made at once or as soon as the disk allows it, and durable. */
 import { expect, test } from 'vitest'
 import { replaceFile } from '../../../src-main/storage/disk/durable.ts'
 import {
@@ -104,7 +104,7 @@ test('seed 801361410: a power cut during a start does not exceed the limit of qu
   expect(calls).toBeGreaterThan(10)
 })
 
-test('[scenario 34] a start whose first sync fails is rejected, also where the disk calls itself full', async () => {
+test('[scenario 34] a start whose first sync fails is rejected, even if the error says that the disk is full', async () => {
   for (const failure of ['broken', 'full'] as const) {
     const disk = await torn()
     disk.fault = ({ verb }) => (verb === 'sync' ? { kind: 'fail', failure } : null)

@@ -48,7 +48,7 @@ test('[scenario 26] nothing is acknowledged before it is on the disk: a group of
   }
 })
 
-test('[scenario 29] records behind a hole of zeros are not read: the log ends where the hole begins', async () => {
+test('[scenario 29] records after a hole of zeros are not read: the log ends where the hole begins', async () => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
   await journal.save(null, entries(1, 1))
@@ -64,7 +64,7 @@ test('[scenario 29] records behind a hole of zeros are not read: the log ends wh
   expect((await opened(torn.crash(() => false))).recovered.entries).toEqual(entries(1, 4))
 })
 
-test('[scenario 29] a last record that is there in part, at every length, is a torn tail', async () => {
+test('[scenario 29] a partial last record of any length is a torn tail', async () => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
   await journal.save(null, entries(1, 2))
@@ -80,7 +80,7 @@ test('[scenario 29] a last record that is there in part, at every length, is a t
   }
 })
 
-test('[scenario 30] a snapshot and a new segment are named durably before anything counts on them', async () => {
+test('[scenario 30] a snapshot and a new segment are named durably before anything depends on them', async () => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk, { segmentBytesMax: 600 })
   for (let n = 1; n <= 20; n++) {

@@ -1,4 +1,4 @@
-/** The log as a row of files: what each says for those before it, when they may go, and what may not be mixed. */
+/** The log as a sequence of segments: what each repeats from earlier ones, when they may be deleted, and which must not be mixed. */
 import { expect, test } from 'vitest'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import { entries, hardState, metadata, openError, opened, state } from './support/opening.ts'
@@ -55,7 +55,7 @@ test.each([false, true])(
   },
 )
 
-test('[J5] a file of the log that the disk fails to remove is a failure like any other', async () => {
+test('[J5] a failure to remove a segment is fatal like any other', async () => {
   const disk = new LyingDisk()
   const journal = await inSegments(disk, 9)
   await journal.saveSnapshot(metadata(4), state({ a: '4' }), 9)
@@ -81,7 +81,7 @@ test('a new leader’s entries survive the removal of the segments they overwrot
   expect(recovered.entries).toEqual(entries(8, 8, 2))
 })
 
-test('between a snapshot and the log not one entry may be missing', async () => {
+test('a gap between a snapshot and the log is rejected', async () => {
   const disk = new LyingDisk()
   const journal = await inSegments(disk, 9)
   await journal.saveSnapshot(metadata(4), state({ a: '4' }), 0)
@@ -161,7 +161,7 @@ test('a log spliced from two diverged logs is rejected at the seam', async () =>
   expect(await openError(disk)).toMatchObject({ kind: 'damaged', offset: seam, entryIndex: 2 })
 })
 
-test('the log is long while more than two segments are kept only for the spare snapshot', async () => {
+test('the log counts as long while more than two segments are kept only for the spare snapshot', async () => {
   const journal = await inSegments(new LyingDisk(), 12)
   const isLongAfter = async (index) => {
     await journal.saveSnapshot(metadata(index), state({ a: `${index}` }), index)

@@ -142,7 +142,7 @@ test('the check removes leftovers in snap/ and keeps the parents of the spare', 
   expect(await filesIn(disk)).toEqual([parent, spare, newest])
 })
 
-test('power goes at any moment of the check: the next start has the newest snapshot, and ends the work', async () => {
+test('after a power cut at any moment of the check, the next start has the newest snapshot and finishes the check', async () => {
   const rotten = await specimen()
   flipBit(rotten, spare, 8 * 100)
   let isOver = false

@@ -46,7 +46,7 @@ test('a flipped bit in the last batch is never mistaken for a torn write', async
   }
 })
 
-test('a change in the last batch is noticed before a torn write as well', async () => {
+test('corruption in the last batch is detected even if a torn write follows it', async () => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
   await journal.save(hardState(1, 0), entries(1, 2))
@@ -62,7 +62,7 @@ test('a change in the last batch is noticed before a torn write as well', async 
   expect(await openError(torn)).toMatchObject({ kind: 'damaged', offset: at, entryIndex: 3 })
 })
 
-test('[scenario 29] a missing sector is damage if the very next batch calls it durable', async () => {
+test('[scenario 29] a missing sector is damage if the very next batch marks it as durable', async () => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
   await journal.save(null, entries(1, 1))
@@ -76,7 +76,7 @@ test('[scenario 29] a missing sector is damage if the very next batch calls it d
   expect(await openError(copy)).toMatchObject({ kind: 'damaged', offset: at, entryIndex: 2 })
 })
 
-test('[scenario 29] whatever sectors of the last write are missing, it is torn, and all before it is there', async () => {
+test('[scenario 29] whichever sectors of the last write are missing, it counts as torn, and all earlier data is kept', async () => {
   for (const sector of [tornSectorBytes, 512, 4096]) {
     const { disk, log, lastBatchAt } = await killed()
     const chunks: [number, number][] = []

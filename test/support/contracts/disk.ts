@@ -4,7 +4,7 @@ import { type Disk, DiskFailed } from '../../../src-main/storage/disk/disk.ts'
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text)
 const text = (from: Uint8Array): string => new TextDecoder().decode(from)
 
-/** What every Disk keeps to; run on the real one and on the lying one. */
+/** The contract of the Disk port, run against the real disk and the simulated one. */
 export function diskContract(name: string, make: () => Promise<Disk>): void {
   const it = (claim: string, run: (disk: Disk) => Promise<void>): void => {
     test(`${name}: ${claim}`, async () => run(await make()))

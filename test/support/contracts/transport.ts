@@ -16,7 +16,7 @@ export interface TransportGroup {
   isolate(id: string): Promise<void>
 }
 
-/** What every way to the other members must keep: the real one and those that tests put in its place. */
+/** The contract of the Transport port, run against the real transport and its test doubles. */
 export function transportContract(name: string, connected: () => Promise<TransportGroup>): void {
   test(`${name}: a message arrives once, unchanged, at the member it is for and at no other`, async () => {
     const group = await connected()

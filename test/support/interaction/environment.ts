@@ -14,7 +14,7 @@ export interface Recipient {
   readonly drops: boolean
 }
 
-/** Members in one process, with every message between them in one list. Nothing moves by itself. */
+/** Members in one process, with every message between them in one list. The script drives every step. */
 export class Environment {
   readonly output = new Output()
   readonly nodes: ScriptedNode[] = []

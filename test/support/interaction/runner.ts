@@ -55,7 +55,7 @@ const commands: ReadonlyMap<string, Command> = new Map<string, Command>([
   ['transfer-leadership', transferLeadership],
 ])
 
-/** What tells a file of this kind from others. */
+/** The command names that identify an interaction file. */
 export const interactionCommands: ReadonlySet<string> = new Set(commands.keys())
 
 function keyAt(directive: Directive, position: number): string {

@@ -1,7 +1,7 @@
 import type { StepError } from '../../../src-main/consensus/raft/raw-node.ts'
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
 
-/** What a command answers instead of doing its work: part of the expected output, not a failure. */
+/** An error that a command prints as its result. It is part of the expected output, not a test failure. */
 export class ScriptError extends Error {
   override readonly name = 'ScriptError'
 }
@@ -21,7 +21,7 @@ export function describeStepError(error: StepError | string): string {
   return error.kind === 'malformed' ? error.claim : (texts[error.kind] ?? error.kind)
 }
 
-/** The value of what went well; the error of what did not ends the command. */
+/** Returns the outcome's value, or ends the command with its error. */
 export function orError<T>(outcome: Outcome<T, StepError | string>): T {
   if (!outcome.ok) throw new ScriptError(describeStepError(outcome.error))
   return outcome.value

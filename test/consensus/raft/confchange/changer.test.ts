@@ -85,7 +85,7 @@ test('[B76] one by one or through a joint configuration, the same changes end in
   )
 })
 
-test('a change never leaves a membership that breaks a rule, and never touches the one it began with', () => {
+test('a change never produces an invalid membership, and never mutates its input', () => {
   const step = fc.record({
     how: fc.constantFrom('simple', 'enter', 'enter-auto', 'leave'),
     list: fc.array(change, { maxLength: 4 }),
@@ -174,7 +174,7 @@ test('a voter that is demoted in a joint configuration votes in the outgoing hal
   expect(left.progress.has(3n)).toBe(false)
 })
 
-test('a change of mind within one joint change counts: demoted and promoted again is a voter', () => {
+test('demoting and promoting a member within one joint change leaves it a voter', () => {
   const joint = must(enterJoint(basis(grown('v1 v2')), true, changes('l2 v2')))
   expect(describeConfiguration(joint.configuration)).toBe('voters=(1 2)&&(1 2) autoleave')
 })

@@ -59,7 +59,7 @@ function show({ configuration, progress }: Membership): string {
   return `${describeConfiguration(configuration)}\n${describeProgressMap(progress)}`
 }
 
-test('[B76] a restored configuration records itself as it was restored', () => {
+test('[B76] a restored configuration gives back the same ConfState', () => {
   fc.assert(
     fc.property(confState, (state) => {
       const restored = restore({ lastIndex: 7, limit }, state)
@@ -71,7 +71,7 @@ test('[B76] a restored configuration records itself as it was restored', () => {
   )
 })
 
-test('restoring is the same as making the changes that lead there', () => {
+test('restoring gives the same membership as applying the changes that lead to it', () => {
   fc.assert(
     fc.property(confState, (state) => {
       const restored = restore({ lastIndex: 7, limit }, state)

@@ -33,7 +33,7 @@ test.each<[ConfChangeTransition, number, Transition]>([
   }
 })
 
-test('the older form of a change is a simple one with the same context', () => {
+test('a V1 change is a simple change with the same context', () => {
   const context = Uint8Array.of(7)
   const old: ConfChange = { kind: 'v1', id: 9n, type: 'ConfChangeRemoveNode', nodeId: 3n, context }
   const changes = [{ type: 'ConfChangeRemoveNode', nodeId: 3n }]

@@ -37,7 +37,7 @@ test('[B46] unacknowledged entries handed out for applying stay below the limit'
   expect(applyNext(log)).toBe('1/5 1/6')
 })
 
-test('[B46] a hand-out that the limit cut short pauses, though there are bytes left', () => {
+test('[B46] applying pauses after the limit cut a batch short, even if some bytes are left', () => {
   const log = logWith(3 * one - 1)
   expect(applyNext(log)).toBe('1/1 1/2')
   expect(log.hasNextCommitted(true)).toBe(false)
@@ -45,7 +45,7 @@ test('[B46] a hand-out that the limit cut short pauses, though there are bytes l
   expect(applyNext(log)).toBe('1/3')
 })
 
-test('[B46] at the limit nothing more goes, one byte below it the next entry does', () => {
+test('[B46] no entry is handed out at the limit, and the next one is at one byte below it', () => {
   const appliedThenCommitted = (room: number) => {
     const log = logWith(room, 5)
     expect(applyNext(log)).toBe(namesOf(entries.slice(0, 5)))
@@ -73,7 +73,7 @@ test('[B46] acknowledging more than was handed out leaves zero outstanding', () 
   expect(applyNext(log)).toBe('')
 })
 
-test('[B46] a single entry above the limit still goes, one at a time', () => {
+test('[B46] an entry above the limit is still handed out, one at a time', () => {
   const log = logWith(1)
   expect(applyNext(log)).toBe('1/1')
   expect(applyNext(log)).toBe('')

@@ -119,7 +119,7 @@ test('[B89] compacting a compacted index is rejected, and compacting beyond the 
   expect(() => storage().compact(7)).toThrow()
 })
 
-test('[B89] a snapshot is newer than the one before and within the log; making it compacts nothing', () => {
+test('[B89] a new snapshot must be newer than the last and within the log, and compacts nothing', () => {
   const made = storage()
   const data = Uint8Array.of(1)
   expect(made.createSnapshot(3, null, data)).toEqual(outOfDate)

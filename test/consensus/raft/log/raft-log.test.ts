@@ -85,7 +85,7 @@ test.each([
   },
 )
 
-test('[B50] a slice that goes back, or beyond the end, is a bug', () => {
+test('[B50] a slice with reversed bounds, or beyond the end, is a bug', () => {
   const log = logOf({ stable: [1, 1], unstable: [1] })
   expect(() => log.slice(2, 1, unlimited)).toThrow()
   expect(() => log.slice(1, 5, unlimited)).toThrow('end')
@@ -103,7 +103,7 @@ function modelSlice(entries: readonly Entry[], low: number, high: number, sizeMa
   return fitting
 }
 
-test('[B50] slices, their limits and the scan in pages are those of a plain array', () => {
+test('[B50] slices, size limits and paged scans match those of a plain array', () => {
   const texts = fc.array(fc.string({ maxLength: 12 }), { maxLength: 8 })
   const cut = fc.nat({ max: 1000 })
   fc.assert(
@@ -149,7 +149,7 @@ test('[B42] the size limit spans stable and unstable entries, and one entry is a
   expect(lengths).toEqual([1, 1, 1, 2, 2, 3, 4])
 })
 
-test('[B48] a scan stops when it has seen enough', () => {
+test('[B48] a scan can be stopped early', () => {
   const pages: string[] = []
   logOf({ stable: [1, 1], unstable: [2, 2] }).scan({ low: 1, high: 5 }, 0, (page) => {
     pages.push(namesOf(page))
@@ -196,7 +196,7 @@ test.each<[string, number, number, readonly number[], number, number | null, str
   expect([all(log), log.committed]).toEqual([after, committed])
 })
 
-test('[B29] an append that contradicts a committed entry is a bug, not a reason to forget it', () => {
+test('[B29] an append that contradicts a committed entry is a bug, and never truncates it', () => {
   const log = logOf({ stable: [1, 2, 3], committed: 2 })
   expect(() => log.maybeAppend({ term: 1, index: 1 }, entriesOf(2, 4), 2)).toThrow('committed')
   expect(all(log)).toBe('1/1 2/2 3/3')
@@ -228,7 +228,7 @@ test.each<[readonly number[], number, number, number, number]>([
   })
 })
 
-test('[B31] where the log is compacted nothing is known, and the search ends there', () => {
+test('[B31] the conflict search stops where the log is compacted', () => {
   const log = logOf({ after: 5, stable: [4, 4] })
   expect(log.lastPossibleMatch({ term: 1, index: 7 })).toEqual({ term: 1, index: 5 })
   expect(log.lastPossibleMatch({ term: 0, index: 7 })).toEqual({ term: 0, index: 4 })
@@ -243,7 +243,7 @@ test('[B33] the commit index never falls, and never passes the end of the log', 
   expect(() => log.commitTo(4)).toThrow('[L3]')
 })
 
-test('[B55] nothing is committed by term 0, by another term or backwards', () => {
+test('[B55] a commit with term 0, a mismatching term or a lower index is ignored', () => {
   const log = logOf({ stable: [1, 2, 3], committed: 1 })
   expect(log.maybeCommit({ term: 0, index: 9 })).toBe(false)
   expect(log.maybeCommit({ term: 2, index: 3 })).toBe(false)
@@ -252,7 +252,7 @@ test('[B55] nothing is committed by term 0, by another term or backwards', () =>
   expect(log.committed).toBe(2)
 })
 
-test('[B55] term 0 names no entry, not even in a log that has one of that term', () => {
+test('[B55] term 0 matches no entry, even in a log that has an entry of that term', () => {
   const log = logOf({ unstable: [0] })
   expect(log.maybeCommit({ term: 0, index: 1 })).toBe(false)
   expect(log.committed).toBe(0)
@@ -280,7 +280,7 @@ test('[B55] the applied index never decreases or passes the commit index', () =>
   expect(log.applied).toBe(3)
 })
 
-test('[B54] committed entries are handed out once, from behind the last that was', () => {
+test('[B54] committed entries are handed out once, starting after the last one handed out', () => {
   const log = logOf({ stable: [1, 1, 1], unstable: [1, 1], committed: 4 })
   const handed = log.nextCommitted(true)
   expect(namesOf(handed)).toBe('1/1 1/2 1/3 1/4')
@@ -300,7 +300,7 @@ test('[B54] with asynchronous writes nothing is applied before it is written her
   expect(namesOf(log.nextCommitted(true))).toBe('1/1 1/2 1/3 1/4')
 })
 
-test('[B54] nothing is handed out on top of a state that a snapshot is about to replace', () => {
+test('[B54] no entry is handed out while a snapshot is pending', () => {
   const log = logOf({ stable: [1, 1], committed: 2 })
   log.restore(snapshotOf(1, 5))
   expect([log.nextCommitted(true), log.hasNextCommitted(true)]).toEqual([[], false])

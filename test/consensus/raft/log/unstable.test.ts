@@ -34,7 +34,7 @@ test('[B49] first and last index come from the unstable entries or snapshot', ()
   expect(known({ snapshot: at4, entries: [1] })).toEqual([5, 5])
 })
 
-test('[B49] a term is known of the entries and of the snapshot itself', () => {
+test('[B49] terms are known for the unstable entries and the snapshot’s index', () => {
   const terms = (given: Given) => [3, 4, 5, 6].map((index) => unstable(given).term(index))
   expect(terms({ entries: [2] })).toEqual([null, null, 2, null])
   expect(terms({ snapshot: at4 })).toEqual([null, 1, null, null])

@@ -13,7 +13,7 @@ test('(§7) a member snapshots its applied state by itself, and its log starts a
   expect(group.member(3n).texts).toEqual(['a', 'b', 'c'])
 })
 
-test('(§7) a snapshot knows the index and term of the last entry in it: the append behind it finds its match', () => {
+test('(§7) a snapshot records the index and term of its last entry, so the next append matches', () => {
   const member = new Member({ after: { term: 2, index: 5 }, hardState: { term: 3, commit: 5 } })
   const append = { to: 1n, term: 3, index: 5, entries: entriesOf(6, 3) }
   expect(member.receive(message('MsgApp', 2n, { ...append, logTerm: 2 }))).toMatchObject([
@@ -62,7 +62,7 @@ test('(§7) a member that receives a snapshot of a prefix of its log keeps the l
   expect([member.log, member.commit]).toEqual(['1/1 1/2 1/3 1/4', 3])
 })
 
-test('(§7) members go on from a snapshot as from the entries it stands for', () => {
+test('(§7) members continue from a snapshot as they would from the entries that it replaces', () => {
   const group = new Group()
   group.elect(1n)
   group.isolate(3n)

@@ -73,7 +73,7 @@ test('(§5.2) a member votes once in a term, for the first candidate that asks',
   expect(member.receive(vote(3n, 2))).toMatchObject([{ type: 'MsgVoteResp', reject: false }])
 })
 
-test('(§5.2, thesis §3.8) its vote outlives a restart', () => {
+test('(§5.2, thesis §3.8) a member’s vote survives a restart', () => {
   const member = new Member()
   member.receive(vote(2n, 1))
   member.restart()
@@ -81,7 +81,7 @@ test('(§5.2, thesis §3.8) its vote outlives a restart', () => {
   expect(member.receive(vote(3n, 1))).toMatchObject([{ reject: true }])
 })
 
-test('(§5.2, thesis §3.8) no vote leaves before it is written', () => {
+test('(§5.2, thesis §3.8) no vote is sent before it is written', () => {
   const member = new Member({ config: { asyncStorageWrites: true } })
   member.step(vote(2n, 1))
   const { messages } = member.node.ready()
@@ -114,7 +114,7 @@ test('(§5.2) a candidate that hears a leader of an earlier term stays one', () 
   expect([member.role, member.term]).toEqual(['candidate', 4])
 })
 
-test('(§5.2) a split vote ends in a timeout and a new election, one term on', () => {
+test('(§5.2) a split vote ends in a timeout and a new election, in the next term', () => {
   const group = new Group()
   // Two campaign at once, and each has only its own vote.
   group.loses = ({ type }) => type === 'MsgVote'

@@ -71,7 +71,7 @@ test('(thesis §4.1) a second change is replaced by an empty entry until the fir
   expect(group.member(1n).confState.learners).toEqual([4n, 5n])
 })
 
-test('(thesis §4.1) a new leader changes nothing before all that it found in its log is applied', () => {
+test('(thesis §4.1) a new leader accepts no change until all inherited entries are applied', () => {
   const leader = new Member({ entries: entriesOf(1, 1), hardState: { term: 1 } })
   leader.campaign()
   leader.receive(message('MsgVoteResp', 2n, { to: 1n, term: 2 }))
@@ -249,7 +249,7 @@ test('(§6, thesis §4.3) an election in a joint configuration needs both majori
   expect(group.member(4n).role).toBe('leader')
 })
 
-test('(§6, thesis §4.3) the second entry leaves the old configuration behind, by itself if asked to', () => {
+test('(§6, thesis §4.3) the second entry leaves the joint configuration, automatically if requested', () => {
   const group = new Group()
   group.elect(1n)
   joiner(group, 4n)

@@ -16,7 +16,7 @@ test('(thesis §9.6) a pre-candidate keeps its term and vote', () => {
   ])
 })
 
-test('(thesis §9.6) only with the consent of a majority does it raise its term and campaign', () => {
+test('(thesis §9.6) a pre-candidate raises its term and campaigns only with a majority of pre-votes', () => {
   const member = new Member({ hardState: { term: 4 }, ...preVote })
   member.campaign()
   const requests = member.receive(message('MsgPreVoteResp', 2n, { to: 1n, term: 5 }))
@@ -24,7 +24,7 @@ test('(thesis §9.6) only with the consent of a majority does it raise its term 
   expect(requests.map(({ type }) => type)).toEqual(['MsgVote', 'MsgVote'])
 })
 
-test('(thesis §9.6) rejected by a majority, it follows again in its old term', () => {
+test('(thesis §9.6) a pre-candidate that a majority rejects returns to follower in its old term', () => {
   const member = new Member({ hardState: { term: 4 }, ...preVote })
   member.campaign()
   for (const from of [2n, 3n]) {

@@ -79,7 +79,7 @@ test('(§5.4.2, figure 8c-d) an old entry on a majority is not committed, and ma
   expect(group.member(3n).log.startsWith('1/1 3/2 5/3')).toBe(true)
 })
 
-test('(§5.4.2, figure 8e) with an entry of its own term on a majority, all before it is safe', () => {
+test('(§5.4.2, figure 8e) once an entry of the leader’s term is on a majority, all earlier entries are committed', () => {
   const group = figure8()
   group.isolate(5n)
   group.elect(1n)
@@ -154,7 +154,7 @@ test('(§5.6) ticks at any pace commit nothing twice and lose nothing', () => {
   expect(group.member(1n).texts.length).toBeGreaterThan(10)
 })
 
-test('(thesis §3.8) an acknowledgement leaves only after the entries are written', () => {
+test('(thesis §3.8) an acknowledgement is sent only after the entries are written', () => {
   const member = new Member({ config: { asyncStorageWrites: true } })
   member.step(message('MsgApp', 2n, { to: 1n, term: 1, entries: entriesOf(1, 1) }))
   const { messages } = member.node.ready()

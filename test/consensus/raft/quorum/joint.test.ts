@@ -39,7 +39,7 @@ test('a joint quorum commits the furthest index on a majority of either half', (
   )
 })
 
-test('a joint vote is settled exactly when no open vote can change it', () => {
+test('a joint vote is decided exactly when no outstanding vote can change the result', () => {
   fc.assert(
     fc.property(joint, votes, (voters, cast) => {
       const open = allVoters(voters).filter((id) => cast[Number(id)] === undefined)

@@ -30,7 +30,7 @@ test('two quorums always share a voter, and one voter fewer is no quorum', () =>
   }
 })
 
-test('the committed index is the furthest that all of some majority have reached', () => {
+test('the committed index is the highest that some majority has reached', () => {
   fc.assert(
     fc.property(members, indexes, (voters, acked) => {
       const ackedBy = (id: NodeId) => acked[Number(id)]
@@ -54,7 +54,7 @@ test('reusing the scratch buffer does not affect the result', () => {
   )
 })
 
-test('a vote is won when no open vote can lose it any more, and lost when none can win it', () => {
+test('a vote is won or lost as soon as the outstanding votes cannot change the result', () => {
   fc.assert(
     fc.property(members, votes, (voters, cast) => {
       const open = voters.filter((id) => cast[Number(id)] === undefined)
@@ -73,7 +73,7 @@ test('a vote is won when no open vote can lose it any more, and lost when none c
   )
 })
 
-test('ids of all 64 bits are voters like any other', () => {
+test('ids that use all 64 bits work as voters', () => {
   const voters = [1n, 2n ** 53n + 1n, 2n ** 64n - 3n]
   const acked = new Map([
     [2n ** 53n + 1n, 7],

@@ -45,7 +45,7 @@ test('ids are hexadecimal in a configuration and decimal in a status', () => {
   expect(describeProgressMap(progress)).toBe('18446744073709551613: StateProbe match=0 next=1\n')
 })
 
-test('a configuration without anybody has empty brackets', () => {
+test('an empty configuration is shown with empty brackets', () => {
   const nobodyYet = {
     voters: { incoming: [], outgoing: [] },
     learners: [],

@@ -17,7 +17,7 @@ test('[B41] a window of no messages is always full', () => {
   expect(new Inflights({ messages: 0, bytes: unlimited }).isFull()).toBe(true)
 })
 
-test('[B38] the limit in bytes is soft: the message that reaches it is let in, the next one is not', () => {
+test('[B38] the byte limit is soft: the message that reaches it is accepted, and the next is not', () => {
   const inflights = new Inflights({ messages: 100, bytes: 100 })
   inflights.add(1, 99)
   expect(inflights.isFull()).toBe(false)
@@ -58,7 +58,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   { weight: 1, arbitrary: fc.constant({ clear: true as const }) },
 )
 
-test('[B41] the ring turns and grows like a plain list would', () => {
+test('[B41] the ring buffer wraps and grows, and behaves like a plain list', () => {
   fc.assert(
     fc.property(
       fc.integer({ min: 1, max: 9 }),

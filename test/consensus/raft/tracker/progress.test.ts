@@ -37,7 +37,7 @@ test.each<[ProgressState, boolean, boolean]>([
   expect(isPaused(progress({ state, appendsPaused }))).toBe(paused)
 })
 
-test('[B37] a probing peer gets one append with entries, and empty ones without end', () => {
+test('[B37] a probing peer gets one append with entries, and any number of empty ones', () => {
   const peer = progress({ next: 4, match: 3 })
   appendSent(peer, 0, 0)
   expect(isPaused(peer)).toBe(false)
@@ -116,7 +116,7 @@ test.each([
   [5, true, 5, 6],
   [9, true, 9, 10],
 ])(
-  '[B40] an acknowledgement of %i with match 3 and next 5 is news: %s',
+  '[B40] an acknowledgement of %i with match 3 and next 5 advances the progress: %s',
   (index, isNews, match, next) => {
     const peer = progress({ match: 3, next: 5, appendsPaused: true })
     expect(acknowledged(peer, index)).toBe(isNews)

@@ -96,7 +96,7 @@ test.each([
   expect(decodeHardState(hex(`0801 1002 1803 ${unknown}`))).toEqual({ ok: true, value })
 })
 
-test('fields come in any order, the last value of a number counts, and parts of a list add up', () => {
+test('fields may come in any order, the last value of a scalar wins, and parts of a list are concatenated', () => {
   const value = { term: 5, vote: 2n, commit: 3 }
   expect(decodeHardState(hex('1803 0801 1002 0805'))).toEqual({ ok: true, value })
   expect(decodeConfState(hex('0801 0a020203 0804'))).toMatchObject({
@@ -165,14 +165,14 @@ function nested(depth: number): Uint8Array {
   return bytes
 }
 
-test('messages within messages may go as deep as the limit and no deeper', () => {
+test('nested messages are accepted up to the depth limit', () => {
   expect(decodeMessage(nested(nestingMax)).ok).toBe(true)
   for (const depth of [nestingMax + 1, 3000]) {
     expect(decodeMessage(nested(depth))).toMatchObject({ error: { kind: 'too-deep' } })
   }
 })
 
-test('unknown groups within groups may go as deep as the limit and no deeper', () => {
+test('nested unknown groups are accepted up to the depth limit', () => {
   const groups = (depth: number) => hex('a306'.repeat(depth) + 'a406'.repeat(depth))
   expect(decodeHardState(groups(nestingMax)).ok).toBe(true)
   for (const depth of [nestingMax + 1, 100_000]) {

@@ -46,7 +46,7 @@ test('a holder counts only once it has confirmed the bytes, and never makes a no
   expect(['1', '2'].filter(a.attachments.hasFiles('note'))).toEqual(['1'])
 })
 
-test('the holders of a removed author’s file bring it once', async () => {
+test('the carriers of a removed author’s file commit it once', async () => {
   const { world, b, c, name } = await carried()
   await world.meet([b, c])
   world.commit({ removed: '1' })
@@ -115,7 +115,7 @@ test.each([
   expect(b.paths).toEqual(isRescued ? [name] : [])
 })
 
-test('a device that is ahead takes no file whose name was deleted and used again', async () => {
+test('a device that is ahead does not accept a carried file whose name was deleted and reused', async () => {
   const world = await World.of(3)
   const [a, b, c] = world.devices
   await a.import('plan.png', 'first')
@@ -129,7 +129,7 @@ test('a device that is ahead takes no file whose name was deleted and used again
   expect(world.paths).toEqual(['plan.png'])
 })
 
-test('a device that is behind keeps a file whose name it still sees taken', async () => {
+test('a device that is behind keeps a carried file whose name still looks taken to it', async () => {
   const world = await World.of(2)
   const [a, b] = world.devices
   world.add(fileOf('plan.png', 'old'))
@@ -165,7 +165,7 @@ test('of two imported files with one name each author sees its own, a third devi
   expect(await c.shows(both[0])).toBe('of B')
 })
 
-test('a file whose name the group has given away gets one second name from all holders', async () => {
+test('a file whose name is taken in the group gets the same fallback name from all carriers', async () => {
   const world = await World.of(3)
   const [a, b, c] = world.devices
   await a.import('plan.png', 'of A')
@@ -218,7 +218,7 @@ const step = fc.oneof(
   fc.record({ kind: fc.constantFrom('restart', 'purge', 'replace', 'remove'), who: device }),
 )
 
-test('[P6] whoever meets whom, a file that a remaining device holds is added exactly once', async () => {
+test('[P6] for any sequence of meetings, a file that a remaining device holds is added exactly once', async () => {
   const steps = fc.array(step, { minLength: 10, maxLength: 30 })
   const catchingUp = fc.constantFrom('entries', 'snapshot')
   const property = fc.asyncProperty(steps, catchingUp, async (all, by) => {

@@ -41,7 +41,7 @@ test.each([
   expect(b.paths).toEqual([])
 })
 
-test('nothing is taken from a removed device or a stranger, but its files are taken from a member', async () => {
+test('files are not accepted from a removed or unknown device, but a member may pass on a removed device’s files', async () => {
   const world = await World.of(3)
   const [, b] = world.devices
   world.commit({ removed: '1' })
@@ -71,7 +71,7 @@ test('after a failed fsync a device confirms nothing more', async () => {
   expect((await offer(b, additions(1))).ok).toBe(false)
 })
 
-test('beside an earlier release the author keeps its file, asks rarely, and brings it itself', async () => {
+test('beside an earlier release the author keeps its file, rarely retries the offer, and commits it itself', async () => {
   const world = await World.of(2)
   const [a, b] = world.devices
   b.isOld = true

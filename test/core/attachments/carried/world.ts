@@ -1,4 +1,4 @@
-/** The real attachments of a few devices around one log. The test says who meets whom, and who reaches the group. */
+/** Real attachment modules of a few devices around one log. The test decides which devices meet, and which reach the group. */
 import { createHash } from 'node:crypto'
 import { Attachments } from '../../../../src-main/core/attachments/attachments.ts'
 import type { Document } from '../../../../src-main/logic/edits/document.ts'

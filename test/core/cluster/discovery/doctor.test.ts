@@ -75,7 +75,7 @@ test('the peer port is expected closed on a lone device and open on one with mem
   expect(found({ port: null, members: [nas] }, 'Incoming connections')?.state).toBe('bad')
 })
 
-test('multicast: switched off, not even our own call, only our own, and others', () => {
+test('the multicast finding distinguishes off, blocked, no other device, and devices found', () => {
   const state = (multicast: Partial<DoctorInput['multicast']>) => {
     const info = { multicast: { ...well.multicast, others: 0, ...multicast } }
     return found(info, 'Device discovery')

@@ -91,7 +91,7 @@ test('[E4] confirmations and "last seen" survive restarts without contact', asyn
   expect([has(2, 8), has(1, 8), has(2, 9)]).toEqual([true, false, false])
 })
 
-test('version 1 of the file keeps its form', async () => {
+test('version 1 of the file keeps its format', async () => {
   const members = `{"2":{"index":9,"seen":"${seen}","files":{"index":8,"lacks":["${hashOf(1)}"]}},"3":{"index":4,"seen":null,"files":null}}`
   expect((await textOf(await usedDisk())).replace(/\d+}$/, 'N}')).toBe(
     `{"version":1,"confirmed":{"device":"1","applied":10,"members":${members}},"crc32":N}`,
@@ -149,7 +149,7 @@ test('no index beyond the applied log is stored', async () => {
   expect((await run(disk)).confirmed()).toEqual([10, 0])
 })
 
-test(`news is written at most every ${confirmedEveryMs} ms, and never synced`, async () => {
+test(`changes are written at most every ${confirmedEveryMs} ms, and never synced`, async () => {
   const disk = await newDisk()
   disk.sync = disk.syncDir = () => Promise.reject(new Error('synced'))
   const { clock, report, tick } = await run(disk)

@@ -21,7 +21,7 @@ const rung = (
     { members, applied: more.applied ?? index },
   )
 
-test('one device alone is never more than saved', () => {
+test('a note on a lone device is reported as saved, never as safe', () => {
   const alone = { members: ['1'], applied: 9 }
   expect(durabilityOf(new ReplicationStatus('1'), { index: 5, pending: 0 }, alone)).toEqual({
     state: 'saved',

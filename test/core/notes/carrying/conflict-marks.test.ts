@@ -77,7 +77,7 @@ test('while the parcels are committed one by one, the conflict has exactly one m
   }
 })
 
-test('a conflict with an edit that the other device brings from home is marked too', async () => {
+test('a conflict with an edit that the other device got from the group is marked too', async () => {
   const { stage, a, b, home } = await Stage.withNote(plan)
   await stage.write(a, swap('noon', 'ten'))
   await stage.write(home, swap('noon', 'three'))

@@ -45,7 +45,7 @@ const others = {
   'a tag': (_stage: Stage, device: Device) => device.writes.edit(id, { tags: ['health'] }, now),
 }
 
-test('a note is reported exactly if it has an edit that was not seen, by every way and in every order', async () => {
+test('a note is reported exactly if it has an unseen edit, for every delivery path and order', async () => {
   const story = fc.record({
     edit: fc.constantFrom(null, ...Object.keys(edits)),
     other: fc.constantFrom(...Object.keys(others)),

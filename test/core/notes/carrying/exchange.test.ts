@@ -25,7 +25,7 @@ test('a long text travels in parts that fit a frame, and later edits travel with
   expect(b.textOf(id) === `Start\n${long} end`).toBe(true)
 })
 
-test('more parcels than one offer names arrive in several', async () => {
+test('more parcels than fit in one offer arrive in several offers', async () => {
   const { stage, a, b } = await Stage.withNote('Start\n')
   const ids = Array.from({ length: offerKeysMax + 1 }, (_, at) => String(at).padStart(32, 'f'))
   await Promise.all(ids.map((each) => a.writes.create({ ...blank, body: each }, now, each)))
@@ -92,7 +92,7 @@ test('a holder waits for each connected holder with a lower id', () => {
   expect(waitOf('20', ['8', '30'], carried)).toBe(0)
 })
 
-test('of two holders that come home together, one proposes', async () => {
+test('of two carriers that rejoin the group together, one proposes', async () => {
   const { stage, a, b } = await Stage.withNote('Start\n')
   for (const device of [a, b, a]) {
     await stage.write(device, (text) => `${text}${device.id}\n`)

@@ -19,7 +19,7 @@ const carriers = (device) => carriersOf(device.documents.get(id).pending, ['1', 
 const sentBy = (stage: Stage, noteId = id) =>
   stage.log.historyOf(noteId, Number.POSITIVE_INFINITY).map(({ client, seq }) => `${client}/${seq}`)
 
-test('two devices write in turn, and either brings each edit once, under its author [G4]', async () => {
+test('two devices write in turn, and either one commits each edit once, under its author [G4]', async () => {
   const { stage, a, b, home } = await Stage.withNote(list)
   await stage.write(home, swap('tent', 'tent\n- stove'))
   await stage.write(a, add('One.'))
@@ -51,7 +51,7 @@ test('a device that is alone, or with an older release, seals nothing', async ()
   expect(stage.requests.map(({ body }) => body)).toEqual([[]])
 })
 
-test('a parcel travels with those that it was typed on [G5]', async () => {
+test('a parcel is sent together with the parcels that it is based on [G5]', async () => {
   const { stage, a, b, home } = await Stage.withNote(list)
   home.led(false)
   await stage.write(a, add('One.'))
@@ -63,7 +63,7 @@ test('a parcel travels with those that it was typed on [G5]', async () => {
   expect(stage.note.body).toBe(`${list}One. Two.\n`)
 })
 
-test('parcels are taken only by a device that has the same committed note [G5]', async () => {
+test('parcels are accepted only by a device that has the same committed note [G5]', async () => {
   const { stage, a, b, home } = await Stage.withNote(list)
   await stage.write(home, swap('Monday', 'Sunday'))
   await stage.lead(a)
@@ -146,7 +146,7 @@ test('the badge names a device only once its disk has every edit [G9]', async ()
   expect(carriers(a)).toEqual([])
 })
 
-test('commands in a sleeping leader’s log keep their seqs, and meet no other text', async () => {
+test('commands in an offline leader’s log keep their seqs, and are never applied to another text', async () => {
   const { stage, a, b, home } = await Stage.withNote(list)
   await stage.write(a, add('One.'))
   await stage.lead(a)
@@ -190,7 +190,7 @@ test('a run that conflicts is reported at once, and ends with one review of all 
   ])
 })
 
-test('of two review choices the first wins, and typing behind the second stays', async () => {
+test('of two review choices the first wins, and text typed after the second is kept', async () => {
   const { stage, a, b, home } = await Stage.withNote(list)
   await stage.write(home, swap('Monday', 'Friday'))
   await stage.write(a, swap('Monday', 'Sunday'))
@@ -237,7 +237,7 @@ test.each([false, true])('a seq that is used twice loses no text; snapshot: %s',
   ])
 })
 
-test('a daily note that both create stands once, with the words of both', async () => {
+test('a daily note that both devices create exists once, with the words of both', async () => {
   const { stage, a, b } = await Stage.withNote(list)
   const daily = 'd'.repeat(32)
   for (const [device, time] of [
@@ -292,7 +292,7 @@ test('a note that is purged after its parcels were applied stays purged', async 
   expect([stage.log.state.notes.size, b.noteIds]).toEqual([0, []])
 })
 
-test('a rename’s move stays home, and later typing passes it', async () => {
+test('a rename’s move is not sealed, and later typing is carried without it', async () => {
   const { stage, a, b, home } = await Stage.withNote(list)
   await home.writes.editMetadata(id, { kind: 'tags', add: ['old'], remove: [] }, now)
   await stage.lead(a, b)
@@ -310,7 +310,7 @@ test('a rename’s move stays home, and later typing passes it', async () => {
   expect(stage.note).toMatchObject({ body: `${list}One.\n`, tags: ['new'] })
 })
 
-test('a parcel that the group refuses holds up nothing', async () => {
+test('a parcel that the group rejects blocks nothing', async () => {
   const { stage, a, b, home } = await Stage.withNote(list)
   const tags = (from: number) => Array.from({ length: 100 }, (_, at) => `t${from + at}`)
   await a.writes.editMetadata(id, { kind: 'tags', add: ['one too many'], remove: [] }, now)
@@ -324,7 +324,7 @@ test('a parcel that the group refuses holds up nothing', async () => {
   expect([stage.note.body, stage.note.tags.length]).toEqual([`${list}One.\n`, 1_000])
 })
 
-test('a run is committed as it was shown, with no line of another device within it', async () => {
+test('a run is committed as it was shown, without another device’s line in between', async () => {
   const { stage, a, b, home } = await Stage.withNote('# Today\n\n## Tasks\n')
   await stage.write(home, add('Thanks, Ann'))
   await stage.write(a, add('- buy tea and milk'))

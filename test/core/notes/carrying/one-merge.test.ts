@@ -1,4 +1,7 @@
-/** [G10] The way by which two edits meet changes neither the text nor the conflicts. `SEED` and `RUNS` choose the generated cases. */
+/**
+ * [G10] The path by which two edits reach each other changes neither the text nor the conflicts. `SEED` and `RUNS` choose the
+ * generated cases.
+ */
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { merge } from '../../../../src-shared/merging/merge.ts'

@@ -244,7 +244,7 @@ test('a device that is stopped as the purge arrives rescues nothing at its start
   }
 })
 
-test('beside an older member the log tells what reached the group, and a snapshot does not', async () => {
+test('beside an older member, committed edits are not rescued after a return by log, but are after a return by snapshot', async () => {
   for (const [way, rescues] of [
     ['by log', 0],
     ['by snapshot', 1],

@@ -80,7 +80,7 @@ test('a deletion is not joined to an equal addition when the parcels between the
   expect(stage.note).toMatchObject({ body: list, conflicts: [] })
 })
 
-test('both tick a task, and one who has seen that unticks it', async () => {
+test('a task that both ticked is unticked by a device that has seen both ticks', async () => {
   const { stage, a, b } = await Stage.withNote(list)
   for (const device of [a, b]) await stage.write(device, swap('[ ]', '[x]'))
   await stage.meet(a, b)
@@ -151,7 +151,7 @@ test('the ranges of conflicts follow later edits, and are found again after a re
 })
 
 test.each([1, 2])(
-  'a conflict from before the seal stays beside a later one; %i parcels',
+  'a conflict from before sealing is kept beside a later one; %i parcels',
   async (count) => {
     const { stage, a, b, home } = await Stage.withNote('Take 5 mg\n\n## Trip\n\nWe leave at 6\n')
     await stage.write(a, (text) => text.replace('5', '15').replace('6', '7'))

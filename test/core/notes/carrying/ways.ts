@@ -1,4 +1,4 @@
-/** The ways by which two edits meet. Each plays many cases at once, one note for each. */
+/** The paths by which two edits reach each other. Each runs many cases at once, one note for each. */
 import { textAt } from '../../../../src-main/core/notes/writes/based-edit.ts'
 import { remerged } from '../../../../src-main/features/history/remerge.ts'
 import { loadedNote } from '../../../../src-main/logic/replicated/state.ts'

@@ -1,4 +1,4 @@
-/** Two real devices that were apart, and two that write the same at one moment. */
+/** Merges between two real devices: after offline edits, and after identical simultaneous edits. */
 import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { afterAll, expect, test } from 'vitest'

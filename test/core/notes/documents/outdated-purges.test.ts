@@ -83,7 +83,7 @@ test('beside an older member, every proposal of a purge waits until the device h
   expect(gate.seenOf(purge)).toBe(null)
 })
 
-test('the notice lists the newest notes that stayed, also after a restart', async () => {
+test('the notice lists the newest notes that were not purged, also after a restart', async () => {
   const ports = { disk: new LyingDisk(), log: console, isClosed: () => false }
   const keptNotes = new KeptNotes(ports, () => undefined)
   await keptNotes.open()

@@ -13,7 +13,7 @@ async function starter(name: string) {
   return () => house.start(name, dir, { listen })
 }
 
-test('a name that is used again after an offline rename keeps its notes, though another device carries edits home first', async () => {
+test('a name that is used again after an offline rename keeps its notes, though another device commits carried edits first', async () => {
   const startA = await starter('A')
   const startB = await starter('B')
   const startC = await starter('C')

@@ -5,7 +5,7 @@ import { linksOn } from '../../../app/support/operations.ts'
 const house = new Household()
 afterAll(() => house.close())
 
-test('what an offline device filed in a removed notebook or tag stays there, and the rest stays out', async () => {
+test('what an offline device filed in a removed notebook or tag stays there, and other notes stay out of it', async () => {
   const dirs = [await house.newDir(), await house.newDir()]
   let one = await house.start('One', dirs[0])
   let two = await house.start('Two', dirs[1])

@@ -1,4 +1,4 @@
-/** What a device does while another thread works on a long text. */
+/** How a device behaves while another thread works on a long text. */
 
 import { expect, onTestFinished, test } from 'vitest'
 import { threadTriesMax } from '../../../../src-main/core/notes/writes/planned-edit.ts'
@@ -20,7 +20,7 @@ async function finish({ clock }: Desk): Promise<void> {
   await turns()
 }
 
-test('an edit behind a long one waits until that is encoded, and both arrive in order', async () => {
+test('an edit after a long one waits until that is encoded, and both arrive in order', async () => {
   const { desk, log, id } = await deskWithNote('start\n')
   await desk.writes.putText(id, { baseRev: null, body: 'begin\n' }, now)
   await desk.commit(log)
@@ -35,7 +35,7 @@ test('an edit behind a long one waits until that is encoded, and both arrive in 
   expect(desk.machine.state.notes.get(id)).toMatchObject({ body: `begin\n${page}`, title: 'Long' })
 })
 
-test('a long command that a thread decodes gives the state that others reach without one', async () => {
+test('a long command that a thread decodes gives the same state as on members without a thread', async () => {
   const { desk, log, id } = await deskWithNote('start\n')
   const other = await Desk.open('2', undefined, log)
   other.offload = slowOffload(other.clock)
@@ -130,7 +130,7 @@ test('a note purged elsewhere while a thread compares its text is not written to
   expect(await putting).toMatchObject({ ok: false, error: { kind: 'not-found' } })
 })
 
-test('a write whose thread returns after the device has closed is not called saved', async () => {
+test('a write whose thread returns after the device has closed is not reported as saved', async () => {
   const house = new Household()
   onTestFinished(() => house.close())
   let whileWorking = async (): Promise<void> => undefined

@@ -1,4 +1,4 @@
-/** The module `electron` for tests of single modules, above all of what they do on macOS and Windows. It only keeps what it is told. */
+/** A mock of `electron` for tests of single modules, mainly for macOS and Windows. It only records its calls. */
 import { EventEmitter } from 'node:events'
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'

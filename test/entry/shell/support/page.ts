@@ -48,7 +48,7 @@ export function pasteFiles(page: Page, files: readonly PastedFile[]): Promise<vo
   }, encoded)
 }
 
-/** From now on the page says, when it is to close, that so many notes are not saved. */
+/** Makes the page report this many unsaved notes when it is asked to close. */
 export function holdNotes(page: Page, notes: number): Promise<void> {
   const left: Unconfirmed = notes === 0 ? null : { notes, why: 'The disk of this device waits.' }
   return page.evaluate((response) => void globalThis.quire.onLeaving(async () => response), left)

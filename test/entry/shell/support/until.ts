@@ -1,12 +1,12 @@
 import { setTimeout as wait } from 'node:timers/promises'
 
-/** Only against what hangs for good. */
+/** A generous timeout that only catches real hangs. */
 export const hangMs = 120_000
 const pollMs = 100
 
 type Nothing = null | undefined | false
 
-/** Looks until `look` returns something other than null, undefined or false. An error ends the wait. */
+/** Polls until `look` returns something other than null, undefined or false. An error ends the wait. */
 export async function until<T>(
   what: string,
   look: () => T | Nothing | Promise<T | Nothing>,

@@ -83,7 +83,7 @@ test.each<[string, Texts, string]>([
   expect(await outcomes(texts)).toMatchObject({ mine: texts[1], theirs })
 })
 
-test('the review says what a choice gives where that is not what the side wrote', async () => {
+test('the review shows the result of a choice if that differs from what the side wrote', async () => {
   const { places } = await outcomes([cake, cake.replace('200 g', '250 g\n- butter'), more])
   expect(places).toMatchObject([
     { theirs: '- flour 300 g', keepingTheirs: '- flour 300 g\n- butter' },

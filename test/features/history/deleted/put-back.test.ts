@@ -85,7 +85,7 @@ test.each([
     '| Paid | Who |\n|-|-|\n| 1 | Ann |\n| 2 | plumber | y |\n\nEnd',
   ],
   ['all of an emptied note', ['a\nplumber\n', ''], 'a\nplumber\n'],
-])('%s comes back at its place', async (_, texts, text) => {
+])('%s is put back at its position', async (_, texts, text) => {
   expect((await restored(texts, 'plumber'))?.text).toBe(text)
 })
 

@@ -47,7 +47,7 @@ const found = async (texts: string[], query: string) =>
 const several = (count: number) =>
   Array.from({ length: count }, (_, n) => historyOfTexts(['gone', ''], 1, `n${n}`))
 
-test('a search gives what a scan of all versions gives', async () => {
+test('a search gives the same results as a scan of all versions', async () => {
   const filler = `${'x'.repeat(matchLengthMax)}\n`
   const words = fc.array(
     fc.constantFrom('Café ', 'cafe\n', 'au ', 'lait ', 'ca', 'fé ', '\n', filler),

@@ -1,6 +1,6 @@
 /**
- * People and programs at work on one mirror, and what must come of it. Each note has a word `idNz` that says which one it is, and
- * each saved word `wNz` is unique; titles and other lines repeat.
+ * A model of people and programs that use one mirror, and the expected outcome. Each note has a word `idNz` that says which one it
+ * is, and each saved word `wNz` is unique; titles and other lines repeat.
  */
 import { expect } from 'vitest'
 import type { DiskKind, Inode } from './memory-files.ts'

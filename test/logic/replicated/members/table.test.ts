@@ -42,7 +42,7 @@ test('an added member appears in the table with the data from its context', () =
   ])
 })
 
-test('the context speaks of its own device only, also where one change names several', () => {
+test('a context updates only its own device, also when one change names several', () => {
   const both = { added: ['3'], removed: [], kept: ['20'] }
   const after = applyMemberChange(table(), both, context('3', 'Nas'), 9)
   expect(after.get('20')).toMatchObject({ addresses: ['Lap:1'], changedAt: 5 })
@@ -126,7 +126,7 @@ test('two tables merge by index: joiners and tombstones of both, the newer name'
   expect(merged(9, 8)).toEqual(merged(5, 8))
 })
 
-test('a context comes back equal', () => {
+test('a context round-trips through the codec', () => {
   const text = fc.string({ minLength: 1, maxLength: 20 })
   const any = fc.record({
     id: fc.constantFrom('1', '9007199254740991'),

@@ -16,7 +16,7 @@ function groupsOf(...minutes: number[]) {
   )
 }
 
-test('every entry that is older than one below it names the time that it was merged after', () => {
+test('an entry that is older than one before it in the log shows the time after which it was merged', () => {
   expect(mergedAfter(groupsOf(0, 60, 10, 30, 90))).toEqual([null, at(60), at(60), null, null])
   expect(mergedAfter(groupsOf(0, 10, 20))).toEqual([null, null, null])
 })

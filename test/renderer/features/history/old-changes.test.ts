@@ -39,7 +39,7 @@ test('a pause, a jump and another device each end a change', () => {
   expect(sizes([0, 0, 1], [1, 0, 1, 100, '2'])).toEqual([1, 1])
 })
 
-test('an edit in many places stands alone, but renumbering a list is part of typing', () => {
+test('an edit in many places is a separate change, but renumbering a list is part of typing', () => {
   const count = (...edits: Changes[]) => {
     const versions = edits.map((changes, n) => ({
       ...groupOf([[0, 0, 1]]).versions[0],
@@ -56,7 +56,7 @@ test('an edit in many places stands alone, but renumbering a list is part of typ
   expect(count([9, [0, 'a'], 30, [0, 'a']], [10, [0, 'b'], 31, [0, 'b']])).toBe(1)
 })
 
-test('a large deletion stands alone, at once or key by key, and a correction does not', () => {
+test('a large deletion is a separate change, at once or key by key, and a correction is not', () => {
   const keys = (count: number) => Array.from({ length: count }, (_, n): Edit => [50 - n, 1, 0])
   expect(sizes([50, 0, 1], [51, ownDeletionMin, 0], [51, 0, 1])).toEqual([1, 1, 1])
   expect(sizes([50, 0, 1], ...keys(ownDeletionMin), [31, 0, 1])).toEqual([1, ownDeletionMin, 1])

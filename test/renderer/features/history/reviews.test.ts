@@ -32,7 +32,7 @@ test('conflicts are counted across merges, and a merge that cannot be shown coun
   )
 })
 
-test('where the note has one side only, nothing claims both, and a title counts as a conflict', () => {
+test('if the note has only one side, the sentence does not say that both were kept, and a title counts as a conflict', () => {
   const property = { ...conflict, now: 'b' }
   const title: Review = {
     kind: 'title',

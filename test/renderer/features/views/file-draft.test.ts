@@ -41,7 +41,7 @@ test('changes are saved together after a pause, and count as unsaved until the d
   expect(draft.get().isUnsaved).toBe(false)
 })
 
-test('an open panel puts saving off, but not for ever', async () => {
+test('an open panel postpones saving, up to a limit', async () => {
   const { device, draft } = await opened()
   draft.hold()
   draft.write('b')
@@ -96,7 +96,7 @@ test('a failed save says why, and is repeated', async () => {
   expect(draft.get()).toMatchObject({ isUnsaved: false, error: null, file: { text: 'b' } })
 })
 
-test('Undo goes back so many steps, and never over another device’s change', async () => {
+test('Undo goes back a limited number of steps, and never past another device’s change', async () => {
   const { device, draft } = await opened()
   for (let step = 0; step <= undoStepsMax; step++) draft.write(`${step}`)
   while (draft.get().canUndo) draft.undo()

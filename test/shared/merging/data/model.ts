@@ -28,7 +28,7 @@ export interface Operation<Data> {
   readonly order?: 'inserts' | 'moves' | 'deletes'
 }
 
-/** A deleted part stays in its sequence, so that what the other side put behind it has a place. */
+/** A deleted part stays in its sequence, so that what the other side inserted after it has a position. */
 export interface Part {
   readonly id: number
   isDeleted?: boolean
@@ -47,7 +47,7 @@ export const newId = (random: Random): number => random.below(2 ** 40)
 export const byId = <T extends Part>(parts: readonly T[], id: number): T =>
   parts.find((part) => part.id === id) as T
 
-/** The id of the part to stand behind; -1 for the start. The end is the likeliest. */
+/** The id of the part to insert after; -1 for the start. The end is the most likely. */
 export function drawPlace(random: Random, parts: readonly Part[]): number {
   const ids = [-1, ...living(parts).map(({ id }) => id)]
   return random.below(3) === 0 ? (ids.at(-1) as number) : pick(random, ids)

@@ -9,7 +9,7 @@ test.each([[undefined], [{ and: ['a', 'b'] }], [{ or: ['a'] }], [{ and: [{ not: 
   },
 )
 
-test('the filter is not taken out of a choice', () => {
+test('the notes-only filter is not extracted from an `or` group', () => {
   const others = { or: ['file.ext == "md"', 'a'] }
   expect(splitFilters(others)).toEqual({ isNotesOnly: false, others })
 })

@@ -1,6 +1,6 @@
 import type { Clock } from '../../../../src-shared/base/clock.ts'
 
-/** A clock on which nothing is ever due until the test says so. */
+/** A clock whose timers fire only when the test says so. */
 export class FrozenClock implements Clock {
   readonly #due = new Set<() => void>()
 

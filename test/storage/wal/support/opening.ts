@@ -64,7 +64,7 @@ export function metadata(index: number, term = 1): SnapshotMetadata {
   return { index, term, confState }
 }
 
-/** A state whose records are all new; `changes` are what it answers when it is asked for less than all. */
+/** A frozen state that yields `whole` for a full snapshot, and `changes` for an incremental one. */
 export function state(
   whole: Readonly<Record<string, string>>,
   changes: Readonly<Record<string, string | null>> = whole,
