@@ -61,7 +61,7 @@ export interface WindowBridge extends Bridge {
   readonly savePdf: ((title: string) => Promise<Exported>) | null
   /** Shows a folder dialog. Null in a browser, which cannot name a folder of the device. */
   readonly chooseFolder: (() => Promise<string | null>) | null
-  /** Shows the system's dialog, and resolves to null if it is cancelled. Null in a browser; see `FilePicker`. */
+  /** Shows the system's dialog, and resolves to null if it is canceled. Null in a browser; see `FilePicker`. */
   readonly pickFiles: ((request: PickRequest) => Promise<readonly PickedEntry[] | null>) | null
   /** Whether `openFile` supports the file: a browser opens PDFs, raster pictures, sound and film. */
   opensFile(file: FileInfo): boolean

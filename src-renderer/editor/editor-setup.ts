@@ -71,7 +71,7 @@ export function editorExtensions(nonce: string): Extension {
       autocorrect: 'on',
       autocapitalize: 'sentences',
     }),
-    // Normalises pasted CR LF, so that a text with LF line ends keeps them.
+    // Normalizes pasted CR LF, so that a text with LF line ends keeps them.
     EditorView.clipboardInputFilter.of((text) => text.replaceAll('\r\n', '\n')),
     keymap.of([...markdownKeys, ...markerKeys, ...markdownKeymap, ...editorKeys]),
   ]
@@ -81,7 +81,7 @@ export function editorExtensions(nonce: string): Extension {
 const specialCharacters =
   /(?![\t\r]|\u200c|\u200d|[\u{e0020}-\u{e007f}])[\p{Cc}\p{Cf}\u2028\u2029]/gu
 
-/** CodeMirror's default bindings for these keys are dropped in favour of the app's commands, and of AltGr, which types `\`. */
+/** CodeMirror's default bindings for these keys are dropped in favor of the app's commands, and of AltGr, which types `\`. */
 const claimed = new Set(['Mod-i', 'Shift-Mod-k', 'Mod-d', 'Mod-Shift-l', 'Mod-Alt-g', 'Mod-Alt-\\'])
 
 /** CodeMirror gives these edits no user event, by which the table guard knows the user's edits. */

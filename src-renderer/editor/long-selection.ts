@@ -25,7 +25,7 @@ export const longSelection = EditorView.domEventHandlers({
     if (!handlers.some((handler) => handler(view, from, to, data, insert))) view.dispatch(insert())
     return true
   },
-  // A composition cannot be cancelled, so it starts from a cursor.
+  // A composition cannot be canceled, so it starts from a cursor.
   compositionstart: (_event, view) => {
     if (isPartlyDrawn(view)) view.dispatch(replacement(view, ''))
     return false

@@ -37,7 +37,7 @@ export const otherCursors = StateField.define<readonly OtherCursor[]>({
   },
 })
 
-/** How many colours there are; the same device has the same one in every window. */
+/** How many colors there are; the same device has the same one in every window. */
 const colorCount = 4
 
 function colorOf(id: string): number {

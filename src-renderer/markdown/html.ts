@@ -1,4 +1,4 @@
-/** HTML that stands in a note. It reaches the page only through the sanitiser, or as elements made here without its attributes. */
+/** HTML that stands in a note. It reaches the page only through the sanitizer, or as elements made here without its attributes. */
 import { decodeEntities } from '../../src-shared/markdown/entities.ts'
 import { htmlTagsIn } from '../../src-shared/markdown/html.ts'
 import { htmlElement } from '../../src-shared/markdown/html-elements.ts'

@@ -1,5 +1,5 @@
 /**
- * The subset of HTML that a note may show: text structure and colours, and nothing that runs scripts, loads resources or draws
+ * The subset of HTML that a note may show: text structure and colors, and nothing that runs scripts, loads resources or draws
  * outside its box.
  */
 import { allowedElements, htmlElement } from '../../src-shared/markdown/html-elements.ts'
@@ -13,7 +13,7 @@ const styleProperties = new Set(
   'color background background-color font-style font-weight text-align text-decoration'.split(' '),
 )
 
-/** Keywords, numbers and colours. No other function is allowed, since some of them load. */
+/** Keywords, numbers and colors. No other function is allowed, since some of them load. */
 const plainValue = /^(?:[#\w\s.%-]+|(?:rgb|hsl)a?\([\d\s.,%/]+\))$/i
 
 /** The allowed declarations of a `style` attribute. */

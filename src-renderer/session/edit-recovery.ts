@@ -30,7 +30,7 @@ interface Ports {
 
 /**
  * Preserves unconfirmed edits across a page reload, and resends them to the device on which they were typed. They keep their
- * author id, so that the device and any duplicate of this tab recognise them.
+ * author id, so that the device and any duplicate of this tab recognize them.
  */
 export function preserveUnsentEdits(ports: Ports): EditRecovery {
   const { bridge, sessions, editStorage, status, notices } = ports

@@ -44,7 +44,7 @@ export interface ViewLike {
 }
 
 /**
- * A session's unsent edits, serialised for a reload: the editor's text and the inverted unsent steps, oldest first. Applying the
+ * A session's unsent edits, serialized for a reload: the editor's text and the inverted unsent steps, oldest first. Applying the
  * steps from last to first gives the main process's text at `version` in `epoch`.
  */
 export interface UnsentEdits {

@@ -20,7 +20,7 @@ const tabsKey = 'quire.tabs'
 const lastNoteKey = 'quire.note'
 /** The note for which a window of its own is being opened. */
 const expectedKey = 'quire.expected-window'
-/** The notes of such windows, by which they are recognised when the desktop app restores them. */
+/** The notes of such windows, by which they are recognized when the desktop app restores them. */
 const extraNotesKey = 'quire.extra-notes'
 const extraNotesMax = 10
 const roleKey = 'quire.window-role'

@@ -28,7 +28,7 @@ export type Page =
   | { readonly kind: 'files' }
   | FilePage
   | { readonly kind: 'activity' }
-  /** `around`: the note whose neighbours are shown; null: all notes. */
+  /** `around`: the note whose neighbors are shown; null: all notes. */
   | { readonly kind: 'graph'; readonly around: NoteId | null }
   | { readonly kind: 'empty' }
 

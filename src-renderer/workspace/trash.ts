@@ -59,7 +59,7 @@ export function createTrash(ports: TrashPorts): Trash {
     )
   }
 
-  /** Opens a neighbouring note before removing these, so that the keyboard focus is kept. */
+  /** Opens a neighboring note before removing these, so that the keyboard focus is kept. */
   const removeNotes = async (
     ids: readonly NoteId[],
     action: (ids: readonly NoteId[]) => Promise<ErrorMessage>,
@@ -69,7 +69,7 @@ export function createTrash(ports: TrashPorts): Trash {
     const removed = ids.flatMap((id) => store.get().byId.get(id) ?? [])
     for (const note of removed) leaving.add(note)
     const next = isOpen ? neighbor(ids) : null
-    // A narrow window returns to the list: the neighbour would fill it, and look like the removed note.
+    // A narrow window returns to the list: the neighbor would fill it, and look like the removed note.
     const isToList = isOpen && layout.get().mode === 'narrow' && layout.get().pane === 'main'
     const isInText = !isToList && workspace.editors.editor.get()?.hasFocus === true
     if (isToList) layout.reveal('list')

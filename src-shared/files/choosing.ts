@@ -8,7 +8,7 @@ const hashDigits = 10
 
 const deviceName = /^(?:con|prn|aux|nul|com[0-9¹²³]|lpt[0-9¹²³])(?=\.|$)/i
 
-/** Sanitises a name so that every operating system accepts it. */
+/** Sanitizes a name so that every operating system accepts it. */
 export function portableFileName(name: string): string {
   const plain = name
     .normalize()

@@ -5,7 +5,7 @@ import type { FileRecord, NamedFile } from './file.ts'
 export interface AddFiles {
   readonly kind: 'files.add'
   readonly client: DeviceId
-  /** ISO 8601 UTC. Together with `client` it identifies the addition, so that a late duplicate is recognised. */
+  /** ISO 8601 UTC. Together with `client` it identifies the addition, so that a late duplicate is recognized. */
   readonly at: string
   readonly files: readonly NamedFile[]
 }

@@ -4,7 +4,7 @@ export type Catalog = Readonly<Record<string, string>>
 /** Each by its own name, as a picker shows it. */
 export const languageNames = { en: 'English', de: 'Deutsch', 'zh-Hans': '简体中文' } as const
 
-/** English in brackets and 40 % longer: shows texts that bypass the catalogue, and layouts that are too tight. */
+/** English in brackets and 40 % longer: shows texts that bypass the catalog, and layouts that are too tight. */
 export const pseudoLanguage = 'en-XA'
 
 export type Language = keyof typeof languageNames | typeof pseudoLanguage

@@ -1,4 +1,4 @@
-/** The texts of the interface in the language of this process. The English text at the call is the key of the catalogue. */
+/** The texts of the interface in the language of this process. The English text at the call is the key of the catalog. */
 import { IntlMessageFormat } from 'intl-messageformat'
 import { type Catalog, type Language, pseudoLanguage, pseudoText } from './languages.ts'
 
@@ -29,12 +29,12 @@ export function tIn(context: string, english: string, params?: TextParams): stri
   return translateKey(`${context}|${english}`, params) ?? marked(formatText(english, 'en', params))
 }
 
-/** Enters a text into the catalogue without translating it yet: for tables, whose readers call `t`. */
+/** Enters a text into the catalog without translating it yet: for tables, whose readers call `t`. */
 export function msg(english: string): string {
   return english
 }
 
-/** The catalogue's text for a key, or null if it has none that fits these parameters. */
+/** The catalog's text for a key, or null if it has none that fits these parameters. */
 export function translateKey(key: string, params?: TextParams): string | null {
   const pattern = Object.hasOwn(catalog, key) ? catalog[key] : undefined
   if (pattern === undefined || pattern === '') return null
@@ -46,7 +46,7 @@ export function translateKey(key: string, params?: TextParams): string | null {
   }
 }
 
-/** In the pseudo-language, shows that a text has passed through the catalogue. */
+/** In the pseudo-language, shows that a text has passed through the catalog. */
 export function marked(text: string): string {
   return language === pseudoLanguage ? pseudoText(text) : text
 }

@@ -35,7 +35,7 @@ export type FirstRow = Omit<NoteSummary, 'durability'>
 
 export type Durability = NoteSummary['durability']
 
-/** An open note. `version` is the device's local step counter, which windows synchronise on; it is not the revision. */
+/** An open note. `version` is the device's local step counter, which windows synchronize on; it is not the revision. */
 export interface OpenedNote {
   readonly summary: NoteSummary
   /** Changes with each run of the main process. Versions from different epochs are not comparable. */

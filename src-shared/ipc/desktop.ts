@@ -102,22 +102,22 @@ export interface DesktopBridge extends Bridge {
   readonly menus: DesktopMenus
   /**
    * Shows a save dialog and writes these notes (null: all) as a zip of Markdown, which it names by `title`. Returns the file name,
-   * or null if cancelled.
+   * or null if canceled.
    */
   export(ids: readonly NoteId[] | null, title?: string): Promise<Outcome<string | null, CallError>>
   /** URL prefix of attached files. Append the content hash. */
   readonly filesAt: string
-  /** Shows a save dialog and writes the file. Returns the file name, or null if cancelled. */
+  /** Shows a save dialog and writes the file. Returns the file name, or null if canceled. */
   saveFile(file: OutsideFile): Promise<Outcome<string | null, CallError>>
   /** The bytes of an attached file; null if this device does not have them. */
   readFile(hash: string): Promise<Uint8Array<ArrayBuffer> | null>
-  /** Shows a save dialog and writes a note's page. Returns the file name, or null if cancelled. */
+  /** Shows a save dialog and writes a note's page. Returns the file name, or null if canceled. */
   saveHtml(title: string, html: string): Promise<Outcome<string | null, CallError>>
   /** The same with a PDF of what the window would print. */
   savePdf(title: string): Promise<Outcome<string | null, CallError>>
-  /** Shows a folder dialog. Returns the path, or null if cancelled. */
+  /** Shows a folder dialog. Returns the path, or null if canceled. */
   chooseFolder(): Promise<string | null>
-  /** Shows the system's dialog, which needs no click or key in the page. Null if cancelled. */
+  /** Shows the system's dialog, which needs no click or key in the page. Null if canceled. */
   pickFiles(request: PickRequest): Promise<readonly PickedFile[] | null>
   /** Null if the file cannot be read, or has changed since it was picked. */
   readPicked(part: PickedPart): Promise<Uint8Array<ArrayBuffer> | null>

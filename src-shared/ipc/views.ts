@@ -64,7 +64,7 @@ export interface ViewRow {
   readonly target: Target
   /** One for each column. That of `file.name` is a link. */
   readonly cells: readonly Cell[]
-  /** The value of the view's `image` column, as an image or a `#hex` colour. */
+  /** The value of the view's `image` column, as an image or a `#hex` color. */
   readonly image: Extract<Cell, { kind: 'image' }> | string | null
 }
 

@@ -5,7 +5,7 @@ import { pairedBlockLengthMax } from './syntax/paired-blocks.ts'
 const nextLineLengthMax = 512
 
 /**
- * Whether a line opens front matter, maths, a comment or a callout depends on other lines, which an incremental parse does not
+ * Whether a line opens front matter, math, a comment or a callout depends on other lines, which an incremental parse does not
  * expect. This cuts such lines out of the reusable fragments, so that they are parsed again after a change near them.
  */
 export function withoutOpeningLines(

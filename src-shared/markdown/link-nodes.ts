@@ -4,7 +4,7 @@ import { createLink, type MarkdownLink, type Slice, trimmed } from './link.ts'
 import type { Read } from './span.ts'
 import { labelKey } from './syntax/whole-text.ts'
 
-/** The destinations of a text's reference definitions, by normalised label. */
+/** The destinations of a text's reference definitions, by normalized label. */
 export type Definitions = Pick<ReadonlyMap<string, Slice>, 'get'>
 
 function readDefinitions(tree: Tree, read: Read): Definitions {

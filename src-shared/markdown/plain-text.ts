@@ -101,7 +101,7 @@ const html: Rule = ({ from, to }, { read, replace }) => {
   return true
 }
 
-/** The emoji that chooses a highlight's colour. */
+/** The emoji that chooses a highlight's color. */
 const color = /^[🔴🟠🟡🟢🔵🟣]/u
 
 const rulesByNames: Readonly<Record<string, Rule>> = {

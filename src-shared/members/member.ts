@@ -1,6 +1,6 @@
 import type { DeviceId } from '../base/ids.ts'
 
-/** A device that is or was in the group, as the log records it. A tombstone (`removedAt` set) stays for ever. */
+/** A device that is or was in the group, as the log records it. A tombstone (`removedAt` set) stays forever. */
 export interface MemberRecord {
   readonly id: DeviceId
   readonly name: string

@@ -60,7 +60,7 @@ export function isLineStart(text: string, at: number): boolean {
   return at === 0 || text.charCodeAt(at - 1) === 0x0a
 }
 
-/** Tokenises and aligns the two ranges. The hunks are in UTF-16 units. */
+/** Tokenizes and aligns the two ranges. The hunks are in UTF-16 units. */
 function alignTokens(
   cut: (text: string) => readonly string[],
   before: string,

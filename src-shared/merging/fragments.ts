@@ -194,7 +194,7 @@ function sharesLine(version: TextVersion, at: number): boolean {
   return sharesLineWith(version, at, at - 1) || sharesLineWith(version, at, at + 1)
 }
 
-/** Whether two neighbouring segments stand on one line. */
+/** Whether two neighboring segments stand on one line. */
 export function sharesLineWith(version: TextVersion, at: number, other: number): boolean {
   const last = Math.max(at, other)
   if (last === 0 || last >= version.segments.length) return false

@@ -69,7 +69,7 @@ export function listsOf(versions: TextVersions, blocks: readonly Block[]): reado
   })
 }
 
-/** Whether the block separates its neighbours: it is unchanged, or a heading. */
+/** Whether the block separates its neighbors: it is unchanged, or a heading. */
 function isLeft(versions: TextVersions, block: Block): boolean {
   const { committed, ours } = block
   if (isHeading(versions.base, block.from)) return true

@@ -1,5 +1,5 @@
 /**
- * A word can be matched in a neighbour that begins or ends alike: "Call Ann" then looks split into "Call Bob" and "Call Ann
+ * A word can be matched in a neighbor that begins or ends alike: "Call Ann" then looks split into "Call Bob" and "Call Ann
  * today", and the other side's change of that word would land in the wrong line.
  */
 

@@ -13,7 +13,7 @@ const joined: Readonly<Record<string, string>> = { ss: 'ß', ae: 'æ', oe: 'œ' 
 const specialLetters = Object.entries({ ...struck, ...joined })
 
 /**
- * Ignores case and Unicode normalisation. A plain letter matches its accented forms and `ss` matches ß, but a typed accent must
+ * Ignores case and Unicode normalization. A plain letter matches its accented forms and `ss` matches ß, but a typed accent must
  * match. All white space is equivalent, and so are straight and curly apostrophes.
  */
 export function patternOf(term: string): string {

@@ -87,7 +87,7 @@ export function isInNotebook(notebook: string | null, within: string): boolean {
   return isSameName(notebook, within) || folded(notebook).startsWith(`${folded(within)}/`)
 }
 
-/** Ignores case and Unicode normalisation. */
+/** Ignores case and Unicode normalization. */
 export function isSameName(one: string, other: string): boolean {
   return one === other || folded(one) === folded(other)
 }

@@ -65,7 +65,7 @@ function letterRun(run: string): LetterRun {
   return { whole, ends: ends.map((end) => new RegExp(end + joined, 'iu')) }
 }
 
-/** What a search has learnt about one version of a text. It does not keep the text. */
+/** What a search has learned about one version of a text. It does not keep the text. */
 export class TextMemo {
   #length = -1
   #markup: string | undefined
@@ -115,7 +115,7 @@ export class TextMemo {
     })
   }
 
-  /** Forgets what it has learnt about a text of another length. */
+  /** Forgets what it has learned about a text of another length. */
   #use({ length }: string): void {
     if (length === this.#length) return
     this.#length = length

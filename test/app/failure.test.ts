@@ -113,7 +113,7 @@ const hasty: Clock = {
   after: (ms, call) => systemClock.after(ms >= 30_000 ? ms / 40 : ms, call),
 }
 
-test('joining an unreachable group can be cancelled without losing data', async () => {
+test('joining an unreachable group can be canceled without losing data', async () => {
   const dir = await house.newDir()
   const device = await house.start('Laptop', dir, { clock: hasty })
   const { id } = applied(await device.notes.create({ body: 'mine' }, wait))

@@ -196,7 +196,7 @@ test('a removed device behind a firewall types the code of a member, and brings 
   await expect.poll(() => device.proxy.requests('devices/add')).toContainEqual(request)
 })
 
-test('without a majority the actions that need one are greyed and say why', async ({
+test('without a majority the actions that need one are grayed and say why', async ({
   page,
   device,
 }) => {

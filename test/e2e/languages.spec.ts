@@ -101,7 +101,7 @@ const greekNote = `---
 ![[φωτό.φ]]
 `
 
-test('no text bypasses the catalogue, and no layout breaks with text that is 40 % longer', async ({
+test('no text bypasses the catalog, and no layout breaks with text that is 40 % longer', async ({
   page,
 }) => {
   test.slow()

@@ -38,7 +38,7 @@ test('marks of headings, emphasis, escapes and comments show only at the cursor'
   expect(await editor.saved()).toBe(body)
 })
 
-test('a swatch recolours a highlight, and a button copies code', async ({ editor, page }) => {
+test('a swatch recolors a highlight, and a button copies code', async ({ editor, page }) => {
   await editor.open(`Start ==🟢green== end\n\n> ${fence}js\n> let a = 1\n>   a += 2\n> ${fence}\n`)
   await editor.expectLine('Start', 'Start green end')
   await expect(page.locator('.md-highlight-green')).toHaveText('green')
@@ -246,7 +246,7 @@ test('formulas below the screen are drawn without scrolling, and a wide one scro
   await expect(editor.line('End')).toBeInViewport()
 })
 
-test('bad maths, a bad diagram and unsafe HTML show their source and leave the note whole', async ({
+test('bad math, a bad diagram and unsafe HTML show their source and leave the note whole', async ({
   editor,
   page,
 }) => {

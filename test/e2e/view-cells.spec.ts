@@ -19,7 +19,7 @@ const table = shelf([
   'sort: [{property: file.name, direction: ASC}]',
 ])
 
-test('a refused text stays in its cell, a block fills its neighbours, and the menu acts on the row’s note', async ({
+test('a refused text stays in its cell, a block fills its neighbors, and the menu acts on the row’s note', async ({
   page,
   device,
   note,

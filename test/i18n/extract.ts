@@ -1,4 +1,4 @@
-/** Finds every text that the source passes to the catalogue. */
+/** Finds every text that the source passes to the catalog. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { parseSync } from 'vite'

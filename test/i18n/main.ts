@@ -1,5 +1,5 @@
 /**
- * `npm run i18n` brings the catalogues into step with the source: it drops texts that are gone, and adds new ones with an empty
+ * `npm run i18n` brings the catalogs into step with the source: it drops texts that are gone, and adds new ones with an empty
  * translation. `npm run i18n -- --list` prints every English text as a JSON line instead.
  */
 import { readFileSync, writeFileSync } from 'node:fs'

@@ -135,7 +135,7 @@ test('an upgrade that is rejected gets an answer, and its connection is closed w
   socket.write(lines.join('\r\n'))
   const [response] = (await once(socket, 'data')) as [Buffer]
   expect(response.toString()).toMatch(/^HTTP\/1\.1 404 /)
-  // This end stays open; ours would wait for it for ever.
+  // This end stays open; ours would wait for it forever.
   await until('the device to let go of it', async () => {
     socket.write('more')
     return socket.destroyed
@@ -292,7 +292,7 @@ test('disconnecting in the middle of a pairing attempt does not crash the proces
   await responses()
 })
 
-test('a dialled peer that sends a broken frame with its upgrade does not crash the process', async () => {
+test('a dialed peer that sends a broken frame with its upgrade does not crash the process', async () => {
   const server = createServer({ key, cert })
   const upgrader = new WebSocketServer({ noServer: true })
   server.on('upgrade', (request, stream, head) => {

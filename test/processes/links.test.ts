@@ -174,7 +174,7 @@ test('moving a note repairs links to it and from it, also where its name is take
   expect((await linksOf(device, ids['Work/Log.md'])).links[0].noteId).toBe(ids['Work/Plan.md'])
 })
 
-test('a repeated import recognises a renamed note, and an export carries its names', async () => {
+test('a repeated import recognizes a renamed note, and an export carries its names', async () => {
   const vault = { 'Home.md': '[[Garden]]\n', 'Garden.md': 'Beds of peas and beans.\n' }
   const ids = await given(vault)
   await rename(ids['Garden.md'], 'Yard')

@@ -275,7 +275,7 @@ test('a joiner’s copy makes no note safe before the join completes (seed 80173
   expect(await badges()).toEqual(new Set(['all']))
 })
 
-test('a device dialled by its own clone stays in its group (seed 801760000)', async () => {
+test('a device dialed by its own clone stays in its group (seed 801760000)', async () => {
   const { world, machines } = await twoMachines()
   const [original, other] = machines
   const copy = world.add(original.disk.copy())

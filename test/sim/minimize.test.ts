@@ -12,7 +12,7 @@ const given: Profile = {
   cutEveryMs: 900,
 }
 
-test('minimising keeps only the faults needed for the violation', async () => {
+test('minimizing keeps only the faults needed for the violation', async () => {
   const breaks = async ({ lossPercent, crashEveryMs, troubleMs }: Profile) =>
     lossPercent > 0 && crashEveryMs > 0 && troubleMs >= 2_000 ? 'one vote a term' : null
   const profile = await minimized(given, breaks)
@@ -26,7 +26,7 @@ test('minimising keeps only the faults needed for the violation', async () => {
   expect(faultsOf(profile as Profile)).toMatchObject({ lossPercent: 20, crashEveryMs: 300 })
 })
 
-test('a different violation found while minimising does not count', async () => {
+test('a different violation found while minimizing does not count', async () => {
   const breaks = async ({ lossPercent }: Profile) => (lossPercent > 0 ? 'logs match' : 'another')
   expect((await minimized(given, breaks))?.lossPercent).toBe(20)
 })

@@ -6,7 +6,7 @@ import { runSeed } from './run.ts'
 /** Returns the invariant that a run violates, or null. */
 export type Breaks = (profile: Profile) => Promise<string | null>
 
-/** Runs of one minimisation; each takes a fraction of a second. */
+/** Runs of one minimization; each takes a fraction of a second. */
 export const runsMax = 200
 /** A run is not made shorter than this. */
 const faultMsMin = 100

@@ -14,7 +14,7 @@ export function virtualClock(
   incarnation: Incarnation,
   { driftPercent, wallOffMs }: Wrongness,
 ): Clock {
-  // Never nothing: who looks again when its time has come, and finds it a moment early, must not look for ever.
+  // Never nothing: who looks again when its time has come, and finds it a moment early, must not look forever.
   const stretched = (ms: number): number => Math.max(1, Math.ceil(ms * 10 * (100 + driftPercent)))
 
   function after(ms: number, call: () => void): () => void {

@@ -79,7 +79,7 @@ function made(action: Action): readonly string[] {
 
 /**
  * What only one operation made was made before anybody was answered that it is there. And where nothing is ever taken away,
- * what an answer lacks was made after that question. So almost nothing stays open for ever, which is what makes a search long.
+ * what an answer lacks was made after that question. So almost nothing stays open forever, which is what makes a search long.
  */
 function narrow(steps: readonly Step[], unique: bigint): void {
   const reads = steps.filter(({ kind }) => kind === 'read')

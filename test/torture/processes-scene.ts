@@ -110,7 +110,7 @@ export class Scene {
     this.#proxy(b, a).cut()
   }
 
-  /** What this one says to that one waits, whoever of them has dialled; nobody is told. */
+  /** What this one says to that one waits, whoever of them has dialed; nobody is told. */
   silence(from: number, to: number): void {
     const there: Stall = { there: true, back: false }
     const back: Stall = { there: false, back: true }

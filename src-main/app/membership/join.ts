@@ -118,7 +118,7 @@ function enter(
   return memberships.entering
 }
 
-/** Waits, without a timeout, until the group has heard from the new member or has cancelled the addition. */
+/** Waits, without a timeout, until the group has heard from the new member or has canceled the addition. */
 async function awaitEntry(
   memberships: CurrentMembership,
   joining: Membership,

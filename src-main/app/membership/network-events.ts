@@ -126,7 +126,7 @@ async function receiveSnapshot(
   const metadata = message.snapshot?.metadata
   if (metadata === undefined) return null
   if (metadata.index <= member.replica.applied) {
-    // The bytes are not needed, but raft's answer is: without it the leader would offer this snapshot for ever.
+    // The bytes are not needed, but raft's answer is: without it the leader would offer this snapshot forever.
     if (!stopsForkedLog(member, lifecycle, message)) member.replica.receive(message)
     return null
   }

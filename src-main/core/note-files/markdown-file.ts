@@ -6,7 +6,7 @@ import { checkedName, tooLong } from '../../../src-shared/notes/file-path.ts'
 import { mergedBodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 
 /*
- * Converts between a Markdown file and a note's text without any normalisation, so that an export returns the same bytes. Line
+ * Converts between a Markdown file and a note's text without any normalization, so that an export returns the same bytes. Line
  * endings, front matter and trailing whitespace are ordinary text. Only a leading byte order mark is stored separately, because
  * an editor would show it as a character.
  */

@@ -27,7 +27,7 @@ export function publicFields(schema: z.ZodType, value: unknown, log: Pick<Log, '
 
 /**
  * Wraps the bytes as a response body, with backpressure. Unlike `ReadableStream.from`, this reads the first chunk at once: a
- * generator that has not started skips its `finally` when it is cancelled.
+ * generator that has not started skips its `finally` when it is canceled.
  */
 export function streamed(bytes: AsyncIterable<Uint8Array>): ReadableStream<Uint8Array> {
   const iterator = bytes[Symbol.asyncIterator]()

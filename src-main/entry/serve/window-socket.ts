@@ -60,7 +60,7 @@ export function windowSockets(options: Options): WindowSockets {
     upgrade(request, socket, head) {
       const error = checkUpgrade(options.token, request, server.clients.size)
       if (error !== null) {
-        // Destroy the socket after the reply, because the client could keep it half-open for ever.
+        // Destroy the socket after the reply, because the client could keep it half-open forever.
         const response = `HTTP/1.1 ${error}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`
         socket.end(response, () => socket.destroy())
         return

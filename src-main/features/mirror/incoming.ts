@@ -100,7 +100,7 @@ export class Incoming {
     })
   }
 
-  /** A file that never settles must not keep the deleted ones away for ever. */
+  /** A file that never settles must not keep the deleted ones away forever. */
   #isRecent(path: string): boolean {
     return this.#clock.now() - (this.scanner.doubts.get(path)?.since ?? 0) < movingMsMax
   }

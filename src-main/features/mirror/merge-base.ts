@@ -82,7 +82,7 @@ function isCutOff(text: string, saved: string): boolean {
 
 interface Features {
   readonly words: WordCounts
-  /** Neighbouring words, which tell where a word stands. */
+  /** Neighboring words, which tell where a word stands. */
   readonly pairs: WordCounts
   readonly marks: WordCounts
 }

@@ -14,7 +14,7 @@ export interface CodePorts {
   readonly log: Log
   readonly listener: PeerListener
   name(): string
-  /** "HOST:PORT" where a neighbour can reach this device, best first. */
+  /** "HOST:PORT" where a neighbor can reach this device, best first. */
   addresses(): readonly string[]
   /** The current membership. */
   member(): PairingMember

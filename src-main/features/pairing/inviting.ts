@@ -31,7 +31,7 @@ export interface InvitingPorts extends Pick<CodePorts, 'clock' | 'random' | 'log
   readonly name: string
   /** The group that ours was recovered from. */
   readonly parent: Parent | null
-  /** Called if the dialled device is hosting (reverse pairing), which makes this device the joiner. */
+  /** Called if the dialed device is hosting (reverse pairing), which makes this device the joiner. */
   enter(entry: EntryByCode): Promise<Added>
 }
 

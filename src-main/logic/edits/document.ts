@@ -43,7 +43,7 @@ export interface Document {
   readonly offlineMerges: readonly EarlierMerge[]
   /** What the screen shows. */
   readonly text: string
-  /** Counts the steps. Windows synchronise on it. */
+  /** Counts the steps. Windows synchronize on it. */
   readonly version: number
   /** The newest steps, oldest first, up to `version`; at most `stepsMax` with `stepsLengthMax` of text. */
   readonly steps: readonly TextStep[]

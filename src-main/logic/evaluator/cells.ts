@@ -67,7 +67,7 @@ export function cellOf(vault: Vault, value: Value | Fault): Cell {
   }
 }
 
-/** A card's picture or colour. */
+/** A card's picture or color. */
 export function pictureOf(scope: Scope, cell: Value | Fault): ViewRow['image'] {
   const value = cell instanceof Fault ? null : isList(cell) ? (cell[0] ?? null) : cell
   if (value === null || value === '') return null

@@ -1,4 +1,4 @@
-/** Regular expressions. They run on RE2, whose time is linear in the text: JavaScript's own can take for ever. */
+/** Regular expressions. They run on RE2, whose time is linear in the text: JavaScript's own can take forever. */
 import { RE2JS } from 're2js'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { Fault, overLimit } from '../../../src-shared/views/faults.ts'

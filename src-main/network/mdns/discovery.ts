@@ -300,7 +300,7 @@ function addressesOf({ source, addresses, port }: Seen): readonly string[] {
 
 function usable(hosts: readonly string[], port: number): readonly string[] {
   const texts = hosts.map((host) => formatAddress({ host, port }))
-  // A link-local address received over IPv4 has no zone, so it cannot be dialled.
+  // A link-local address received over IPv4 has no zone, so it cannot be dialed.
   const isScopeless = (text: string) => /^\[fe[89ab][^%]*$/i.test(text)
   return texts.filter((text) => parseAddress(text).ok && !isScopeless(text)).slice(0, addressesMax)
 }

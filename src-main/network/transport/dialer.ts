@@ -107,7 +107,7 @@ export class Dialer {
       chosen.set(key, known ?? { address: parsed.value, failures: 0, nextAt: 0, isBusy: false })
     }
     for (const [key, attempts] of this.#attempts) {
-      // Keep a running back-off even for an unwanted address: a link that breaks at once must not be redialled at once.
+      // Keep a running back-off even for an unwanted address: a link that breaks at once must not be redialed at once.
       if (!chosen.has(key) && !attempts.isBusy && attempts.nextAt <= now) this.#attempts.delete(key)
     }
     for (const [key, attempts] of chosen) this.#attempts.set(key, attempts)

@@ -24,7 +24,7 @@ interface NoHello {
 }
 
 /**
- * Exchanges and checks hellos on new connections. The dialling side sends first, so that an unknown client does not even learn
+ * Exchanges and checks hellos on new connections. The dialing side sends first, so that an unknown client does not even learn
  * our id.
  */
 export class Introductions {

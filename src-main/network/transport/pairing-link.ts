@@ -52,7 +52,7 @@ export function pairingLink(end: {
   }
 }
 
-/** How long the first address is dialled alone, in ms. It may be typed, while anybody can announce the others. */
+/** How long the first address is dialed alone, in ms. It may be typed, while anybody can announce the others. */
 export const headStartMs = 2_000
 
 /** Dials the first address of a joiner, then all others at once. The first connection is used; the others are closed without a message. */

@@ -18,7 +18,7 @@ export class PeerAddresses {
   readonly #ports: PeerAddressesPorts
   /** Newest first. */
   readonly #lastAddresses = new Map<DeviceId, readonly string[]>()
-  /** Addresses of each member's current run. They are not dialled in search of other members. */
+  /** Addresses of each member's current run. They are not dialed in search of other members. */
   readonly #current = new Map<DeviceId, { readonly session: string; readonly at: Set<string> }>()
 
   constructor(ports: PeerAddressesPorts) {

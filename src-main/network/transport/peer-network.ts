@@ -31,7 +31,7 @@ import type { SnapshotProgress } from './snapshot-downloader.ts'
 import { SnapshotTraffic } from './snapshot-traffic.ts'
 
 /**
- * The transport to the other members: one link to each, redialled by the side that first notices its loss. Incoming messages
+ * The transport to the other members: one link to each, redialed by the side that first notices its loss. Incoming messages
  * are checked for sender, receiver and cluster. Undeliverable messages are reported and dropped, because raft retries.
  */
 export class PeerNetwork implements Transport {
@@ -78,7 +78,7 @@ export class PeerNetwork implements Transport {
     this.#router = new FrameRouter(options, this.#snapshots)
   }
 
-  /** Starts accepting and dialling members. */
+  /** Starts accepting and dialing members. */
   start(): void {
     assert(!this.#isOpen, 'a network is started once')
     this.#isOpen = true

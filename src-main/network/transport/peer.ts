@@ -163,7 +163,7 @@ export class PeerMember {
     if (mark !== null) this.#links.at(-1)?.mark(mark)
   }
 
-  /** Pings the peer. Without a prompt response it counts as offline and is redialled. */
+  /** Pings the peer. Without a prompt response it counts as offline and is redialed. */
   checkAlive(): void {
     if (!this.hasLink || this.#pingedAt !== null) return
     this.#pingedAt = this.#clock.now()

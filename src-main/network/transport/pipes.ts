@@ -22,7 +22,7 @@ const welcome = Buffer.from(
 
 /**
  * Extra connections for the bytes of large files: framing and a new buffer per read cost several times as much as TLS. The
- * receiver dials, because only a dialled socket can read into one reused buffer. [N15] A pipe exists only between members that
+ * receiver dials, because only a dialed socket can read into one reused buffer. [N15] A pipe exists only between members that
  * have a link, at most one per direction, and ends with the link.
  */
 export class Pipes {

@@ -91,7 +91,7 @@ export class SnapshotTraffic {
   received(from: DeviceId, frame: Exclude<SnapshotFrame, { kind: 'offer' }>): string | null {
     if (frame.kind === 'chunk') return this.#downloader.chunk(from, frame)
     const sender = this.#senders.get(from)
-    // A late response to a transfer that we have cancelled.
+    // A late response to a transfer that we have canceled.
     if (sender?.stream !== frame.stream) return null
     if (frame.kind === 'ack') sender.acknowledged(frame.offset, frame.isRewind)
     else sender.done(frame.arrived, frame.reason)

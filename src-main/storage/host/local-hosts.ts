@@ -1,7 +1,7 @@
 import { BlockList, isIP } from 'node:net'
 import { networkInterfaces } from 'node:os'
 
-/** Addresses advertised to peers. More would only make dialling slower. */
+/** Addresses advertised to peers. More would only make dialing slower. */
 export const hostsMax = 8
 /** Interfaces used for discovery; each takes two sockets. */
 export const interfacesMax = 8

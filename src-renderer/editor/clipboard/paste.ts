@@ -145,7 +145,7 @@ function fileOf({ type, base64 }: InlinePicture): File | null {
   }
 }
 
-/** Visual Studio Code adds coloured HTML to everything. Only several lines of a program should become a code block. */
+/** Visual Studio Code adds colored HTML to everything. Only several lines of a program should become a code block. */
 function isFromTextEditor(data: DataTransfer, text: string): boolean {
   const about = data.getData('vscode-editor-data')
   return (

@@ -1,6 +1,6 @@
 import { type IconName, icon } from './icons.ts'
 
-/** Obsidian's kinds of callout, with their other names. The colours are in markdown.css. */
+/** Obsidian's kinds of callout, with their other names. The colors are in markdown.css. */
 const kinds = {
   note: { icon: 'pencil', aliases: [] },
   abstract: { icon: 'clipboard', aliases: ['summary', 'tldr'] },

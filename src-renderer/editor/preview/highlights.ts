@@ -7,7 +7,7 @@ import type { Construct } from './construct.ts'
 import { hideEnclosingMarks } from './emphasis.ts'
 import { editorButton, element, PropsWidget } from './widgets.ts'
 
-/** An emoji after the opening mark chooses the colour. Without one it is yellow. */
+/** An emoji after the opening mark chooses the color. Without one it is yellow. */
 const colors = [
   { name: 'yellow', label: t('Yellow'), emoji: '🟡' },
   { name: 'orange', label: t('Orange'), emoji: '🟠' },
@@ -20,7 +20,7 @@ const colors = [
 const markLength = 2
 const emojiLength = 2
 
-/** The colour that a highlight with this text has chosen. */
+/** The color that a highlight with this text has chosen. */
 function colorOf(text: string): (typeof colors)[number] | undefined {
   return colors.find(({ emoji }) => text.startsWith(emoji))
 }
@@ -48,7 +48,7 @@ export const highlights: Construct = {
   },
 }
 
-/** A dot behind the highlight that opens the choice of colours. */
+/** A dot behind the highlight that opens the choice of colors. */
 class Swatch extends PropsWidget<{ color: string }> {
   override toDOM(view: EditorView): HTMLElement {
     const swatch = dot(this.props.color, t('Highlight color'), () => show(choices.hidden !== false))

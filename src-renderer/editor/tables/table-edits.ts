@@ -192,7 +192,7 @@ export const deleteColumn: TableOperation = (table, { row, column }) => {
   })
 }
 
-/** Moves the neighbouring column past this one, whose text stays untouched. */
+/** Moves the neighboring column past this one, whose text stays untouched. */
 export function moveColumn(step: 1 | -1): TableOperation {
   return (table, { row, column }) => {
     const other = column + step

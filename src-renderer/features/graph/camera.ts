@@ -47,7 +47,7 @@ export function zoomed(camera: Camera, factor: number, x: number, y: number): Ca
   return { scale, x: x - (x - camera.x) * by, y: y - (y - camera.y) * by }
 }
 
-/** How far from a node's centre the pointer still hits it, in pixels. */
+/** How far from a node's center the pointer still hits it, in pixels. */
 const reach = 14
 
 /** The node nearest to a point of the canvas; -1 if none is within reach. */

@@ -15,7 +15,7 @@ export interface GraphModel {
   readonly edges: readonly number[]
   /** The best linked nodes first. */
   readonly byDegree: readonly number[]
-  /** The node whose neighbours are shown; -1 in the graph of all notes. */
+  /** The node whose neighbors are shown; -1 in the graph of all notes. */
   readonly center: number
 }
 

@@ -93,7 +93,7 @@ function drawEdges(
     const at = visible[nth] ?? 0
     const from = edges[at] ?? 0
     const to = edges[at + 1] ?? 0
-    // One path with thousands of crossing lines takes far longer to rasterise.
+    // One path with thousands of crossing lines takes far longer to rasterize.
     context.beginPath()
     context.moveTo(x(from), y(from))
     context.lineTo(x(to), y(to))

@@ -66,7 +66,7 @@ export function createImports(bridge: Pick<WindowBridge, 'call'>): Imports {
   let current: Run | null = null
   let undoable: ImportReport | null = null
 
-  /** Null if the call failed, which is then shown, or if the run was cancelled meanwhile. */
+  /** Null if the call failed, which is then shown, or if the run was canceled meanwhile. */
   async function responseOf<T>(
     run: Run,
     call: Promise<Outcome<T, CallError>>,

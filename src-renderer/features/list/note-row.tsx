@@ -34,7 +34,7 @@ interface NoteRowProps {
   readonly isPicked: boolean
   /** One line, without preview and thumbnail. */
   readonly isCompact: boolean
-  /** 1-based. The list is virtualised, so each row must tell screen readers its position. */
+  /** 1-based. The list is virtualized, so each row must tell screen readers its position. */
   readonly position: number
   readonly size: number
   /** `page`: a plain click opens this, and not the note. */
@@ -42,7 +42,7 @@ interface NoteRowProps {
   readonly onOpenPage: (id: NoteId, page: FileHit) => void
 }
 
-/** Memoised, because a burst of remote edits reorders the rows many times per second. */
+/** Memoized, because a burst of remote edits reorders the rows many times per second. */
 export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
   const { id, row, now, time, highlights, openOn, isCurrent, isPicked, position, size, onClick } =
     props

@@ -40,7 +40,7 @@ export function SidebarRow(props: SidebarRowProps) {
     const row = item.current
     if (!props.isCurrent || row === null) return
     row.scrollIntoView({ block: 'nearest' })
-    // A renamed row is a new element. It takes the focus from the neighbour that `keepFocus` has chosen by then.
+    // A renamed row is a new element. It takes the focus from the neighbor that `keepFocus` has chosen by then.
     queueMicrotask(() => {
       if (row.closest('.nav-rows')?.contains(document.activeElement))
         row.querySelector('button')?.focus()
@@ -134,7 +134,7 @@ interface RowLabelProps {
   readonly isOpen: boolean | undefined
 }
 
-/** Memoised, because the notes change with every keystroke but the counts rarely do. */
+/** Memoized, because the notes change with every keystroke but the counts rarely do. */
 const RowLabel = memo(function RowLabel(props: RowLabelProps) {
   const { icon: Icon, label, number, isOpen } = props
   return (

@@ -106,7 +106,7 @@ export function createReader(
   }
   const currentBox = (): DOMRect | undefined =>
     viewer.getPageView(viewer.currentPageNumber - 1)?.div.getBoundingClientRect()
-  /** All pages are centred on the widest, which may be wider than the view. */
+  /** All pages are centered on the widest, which may be wider than the view. */
   const center = (): void => {
     if ((currentBox()?.width ?? 0) <= scroller.clientWidth)
       scroller.scrollLeft = (scroller.scrollWidth - scroller.clientWidth) / 2

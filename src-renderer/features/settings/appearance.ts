@@ -34,7 +34,7 @@ function read(): Appearance {
 
 export const appearance: Store<Appearance> = createStored(key, { read, isShared: true })
 
-/** On Linux, the desktop app's menu bar keeps the colours that it started with. */
+/** On Linux, the desktop app's menu bar keeps the colors that it started with. */
 export const wasDarkAtStart = appearance.get().theme === 'dark'
 
 /** Keeps the page's appearance as the user chose it. */

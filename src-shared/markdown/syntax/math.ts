@@ -4,7 +4,7 @@ import { matchAt } from './matching.ts'
 import { consumePairedBlock, hasOpenMark, pairedText } from './paired-blocks.ts'
 
 const mark = '$$'
-/** A non-space just inside each dollar sign and no digit after the second, so that prices are not maths. */
+/** A non-space just inside each dollar sign and no digit after the second, so that prices are not math. */
 const inline = /\$(?!\s)(?:[^$\\`]|\\[\s\S]){1,2048}(?<!\s)\$(?!\d)/y
 const display = /\$\$(?:[^$\\`]|\\[\s\S]|\$(?!\$)){1,4096}\$\$/y
 const wholeLine = /^\$\$(?:[^$]|\$(?!\$)){1,4096}\$\$\s*$/

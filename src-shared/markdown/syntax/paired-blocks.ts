@@ -1,4 +1,4 @@
-/** Blocks between two marks on different lines: maths (`$$`) and comments (`%%`). */
+/** Blocks between two marks on different lines: math (`$$`) and comments (`%%`). */
 import type { BlockContext, Element, LeafBlock, Line } from '@lezer/markdown'
 import type { Span } from '../span.ts'
 import { continuesContainers, inputOf } from './internals.ts'

@@ -1,4 +1,4 @@
-/** Recognises the keys and items of a side in the base. */
+/** Recognizes the keys and items of a side in the base. */
 import { type Id, idsOf } from '../structures/ids.ts'
 import { pairsOf, sharedCount } from '../structures/pairing.ts'
 import { groupOf, isGroupKey } from './filters.ts'

@@ -44,7 +44,7 @@ function isLine(line: unknown): boolean {
   return typeof line === 'string' && !line.includes('\n') && isWellFormed(line)
 }
 
-/** Parses and normalises a change set from a window or script. Null if malformed. */
+/** Parses and normalizes a change set from a window or script. Null if malformed. */
 export function readChanges(value: unknown): Changes | null {
   if (!Array.isArray(value) || value.length > 2 * sectionsMax) return null
   const canonical = parseChanges(value)

@@ -67,7 +67,7 @@ describe('[B22] a leader that checks its quorum', () => {
     expect(leader.role).toBe('follower')
   })
 
-  test('checks at every election tick, regardless of the randomised timeout', () => {
+  test('checks at every election tick, regardless of the randomized timeout', () => {
     const leader = leaderOf({ config: { ...checking, random: { below: (bound) => bound - 1 } } })
     leader.tick(electionTick)
     expect(leader.role).toBe('follower')

@@ -81,7 +81,7 @@ test('[B61] a proposal waits while there is no leader, and goes on when one is e
   expect(readys.flatMap(({ entries }) => entries).some(({ data }) => data?.[0] === 1)).toBe(true)
 })
 
-test('[B61] a proposal that waits fails when it is cancelled, and when the node stops', async () => {
+test('[B61] a proposal that waits fails when it is canceled, and when the node stops', async () => {
   const { node } = nodeOf([1n, 2n])
   const cancel = new AbortController()
   const change = {

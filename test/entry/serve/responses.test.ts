@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { z } from 'zod'
 import { publicFields, streamed } from '../../../src-main/entry/serve/responses.ts'
 
-test('cancelling a body that was never read releases its source', async () => {
+test('canceling a body that was never read releases its source', async () => {
   let isReleased = false
   async function* source() {
     try {

@@ -31,7 +31,7 @@ test('without a tray the only window is never hidden', () => {
   expect(withoutTray).toEqual([['quit', 'stay', 'minimise'], 'minimise', 'quit'])
 })
 
-test('quitting with unsynced edits prompts and can be cancelled', () => {
+test('quitting with unsynced edits prompts and can be canceled', () => {
   expect(choices({ keepsRunning: 'no', unsent })).toEqual(['quit', 'stay'])
   expect(choices({ unsent })).toEqual(['quit', 'stay', 'hide'])
   expect(choices({ keepsRunning: 'yes', unsent })).toBe('hide')

@@ -36,7 +36,7 @@ function menu(params: Partial<typeof nothing> | object, isSpelling = true, offer
   return { names, click, did }
 }
 
-test('a misspelled word is corrected or learnt, and the text around it cut, copied and pasted', () => {
+test('a misspelled word is corrected or learned, and the text around it cut, copied and pasted', () => {
   const word = {
     isEditable: true,
     misspelledWord: 'helo',

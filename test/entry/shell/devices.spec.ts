@@ -36,7 +36,7 @@ async function pair(shell: Shell, other: HeadlessDevice): Promise<Page> {
   return page
 }
 
-test('closing the last window with unsynced edits can be cancelled, and the window stays', async ({
+test('closing the last window with unsynced edits can be canceled, and the window stays', async ({
   machine,
   other,
 }) => {

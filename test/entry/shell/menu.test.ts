@@ -123,7 +123,7 @@ test('changed shortcuts replace the default ones, and invalid ones leave the ite
   expect(changed).not.toHaveProperty(['no.such'])
 })
 
-test('every label of the menus comes from the catalogue, also those of roles', () => {
+test('every label of the menus comes from the catalog, also those of roles', () => {
   setLanguage('en-XA', {})
   onTestFinished(() => setLanguage('en', {}))
   for (const platform of ['darwin', 'linux', 'win32']) {

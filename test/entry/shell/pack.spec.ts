@@ -90,7 +90,7 @@ function entry(file: string): Record<string, string> {
 /** The menu entries that the tests below came across. */
 const desktopFiles: string[] = []
 
-test('the deb has its menu entry, icons, licences and nothing that only a terminal starts', () => {
+test('the deb has its menu entry, icons, licenses and nothing that only a terminal starts', () => {
   const deb = join(release, `quire_${appVersion}_amd64.deb`)
   const unpacked = join(folder, 'unpacked')
   execFileSync('dpkg-deb', ['-R', deb, unpacked])

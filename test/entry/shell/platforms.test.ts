@@ -42,7 +42,7 @@ afterEach(() => {
 })
 system.home = folder
 
-test('on macOS a dialog never blocks the device, with a minimised window or with none', async () => {
+test('on macOS a dialog never blocks the device, with a minimized window or with none', async () => {
   runOn('darwin')
   const minimized = new BrowserWindow({})
   minimized.minimize()
@@ -163,7 +163,7 @@ test('the shell uses the chosen language, else the first supported system langua
   expect(currentLocale()).toBe('en')
 })
 
-test('every text of the dialogs comes from the catalogue', () => {
+test('every text of the dialogs comes from the catalog', () => {
   setLanguage('en-XA', {})
   onTestFinished(() => setLanguage('en', {}))
   const closing = { keepsRunning: 'ask', hasKeys: true, unsentDetail: '⟦whom⟧' }

@@ -59,7 +59,7 @@ test('an invalid stored placement is ignored', () => {
   }
 })
 
-test('an empty window has the colour of its page', () => {
+test('an empty window has the color of its page', () => {
   const tokens = readFileSync(
     join(import.meta.dirname, '../../../src-renderer/styles/tokens.css'),
     'utf8',

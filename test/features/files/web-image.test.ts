@@ -122,7 +122,7 @@ test('a server that never responds is given up at the deadline', async () => {
   await expect(download(at, { totalMsMax: 200 })).rejects.toThrow('it took too long')
 })
 
-test('cancelling the read closes the connection', async () => {
+test('canceling the read closes the connection', async () => {
   let isClosed = false
   const { at } = await site((_request, response) => {
     response.on('close', () => {

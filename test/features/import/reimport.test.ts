@@ -1,4 +1,4 @@
-/** Importing again, undoing, previewing and cancelling, on a device. */
+/** Importing again, undoing, previewing and canceling, on a device. */
 
 import { afterEach, expect, test } from 'vitest'
 import { applied, errorOf, Household, until, value, wait } from '../../app/support/devices.ts'
@@ -116,7 +116,7 @@ test('after an undo, importing the same export again adds each note once', async
   expect(await hashesOn(device)).toHaveLength(1)
 })
 
-test('a preview changes nothing, a cancelled import keeps its notes, and the next import adds the rest', async () => {
+test('a preview changes nothing, a canceled import keeps its notes, and the next import adds the rest', async () => {
   const device = await house.start('Laptop')
   const { staged } = await device.transfer.importing()
   const count = 600

@@ -47,7 +47,7 @@ test('remote edits do not make a device wait for its first response again', () =
   expect(desk.type('.a', 'b').send().length).toBe(1)
 })
 
-test('a device recognises its own creation after others have edited the note', () => {
+test('a device recognizes its own creation after others have edited the note', () => {
   const log = new Log()
   const desk = Desk.create(log, one, 'x')
   for (const each of desk.send()) log.apply(each)

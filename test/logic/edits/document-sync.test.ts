@@ -227,7 +227,7 @@ test('migrating a note whose id the group already has changes nothing if the tex
   })
 })
 
-test('a creation found already applied after a crash is recognised as our own', () => {
+test('a creation found already applied after a crash is recognized as our own', () => {
   const log = new Log()
   const desk = Desk.create(log, one, 'x')
   for (const each of desk.send()) log.apply(each)

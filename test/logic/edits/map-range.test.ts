@@ -5,7 +5,7 @@ import { type Changes, replacing } from '../../../src-shared/notes/replicated/sp
 const length = 'one\ntwo\nthree\nfour'.length
 const on = (from: number, to: number, insert = ''): Changes => replacing(length, from, to, insert)
 
-test('insertions at the edges of a range extend it, and a replaced neighbour does not', () => {
+test('insertions at the edges of a range extend it, and a replaced neighbor does not', () => {
   const position = { from: 4, to: 7 }
   expect(mapRange(position, on(4, 4, 'xx'))).toEqual({ from: 4, to: 9 })
   expect(mapRange(position, on(7, 7, 'xx'))).toEqual({ from: 4, to: 9 })

@@ -151,7 +151,7 @@ test('mapped changes fit their text, split no letter, and lead to one text', () 
       return put === null ? length : [length, put]
     })
     const changes = normalize(sections)
-    return compose(changes, [lengthAfter(changes)]) // joins neighbouring replacements
+    return compose(changes, [lengthAfter(changes)]) // joins neighboring replacements
   }
   const property = fc.property(letters, fates, fates, (parts, one, other) => {
     const text = parts.join('')

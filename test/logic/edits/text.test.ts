@@ -168,7 +168,7 @@ test('a non-canonical or invalid change set is rejected', () => {
   expect(parseChanges([[0, '', '']])).toEqual([[0, '', '']])
 })
 
-test('equivalent forms are normalised to the canonical one', () => {
+test('equivalent forms are normalized to the canonical one', () => {
   expect(readChanges([1, 2, [0], 0, [1, 'a\nb'], [0, '']])).toEqual([3, [1, 'a', 'b']])
   expect(readChanges([1, ['x']])).toBe(null)
   expect(readChanges([[0, '\ud800']])).toBe(null)
@@ -204,7 +204,7 @@ test('a change set of many sections splits into several with the same effect', (
   )
 })
 
-test('no-op and equal change sets are recognised', () => {
+test('no-op and equal change sets are recognized', () => {
   expect(isIdle([])).toBe(true)
   expect(isIdle([4])).toBe(true)
   expect(isIdle([4, [1]])).toBe(false)

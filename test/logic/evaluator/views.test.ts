@@ -134,7 +134,7 @@ test('a search looks at the names and the cells that are shown', () => {
   expect(found('many')).toEqual([])
 })
 
-test('a card’s picture is an attachment, an address or a colour', () => {
+test('a card’s picture is an attachment, an address or a color', () => {
   const { rows } = shown(environment, books({ type: 'cards', image: 'note.cover' }))
   expect(rows.map(({ image }) => image)).toMatchObject([
     '#c33',

@@ -234,7 +234,7 @@ test('a device that is adding another cannot join, reports that, and its code st
   expect(await result.confirm(host)).toMatchObject({ ok: false, error: { kind: 'not-allowed' } })
 })
 
-test('cancelling on a joiner with notes leaves the code valid, however often', async () => {
+test('canceling on a joiner with notes leaves the code valid, however often', async () => {
   const { window, code, pair } = scene()
   for (let attempt = 0; attempt < triesMax + 2; attempt++) {
     const result = await paired(pair(code))

@@ -158,7 +158,7 @@ test('[47] of several addresses the one that the packet came from is first', () 
   expect(addresses(one)).toEqual([['10.77.0.2:4711', '192.168.9.9:4711', '172.17.0.1:4711']])
 })
 
-test('[47] a link-local IPv6 address received over IPv6 is dialled on the interface that received it', () => {
+test('[47] a link-local IPv6 address received over IPv6 is dialed on the interface that received it', () => {
   const one = scene()
   one.answer({ addresses: ['fe80::1', '10.77.0.2'], source: 'fe80::1%eth1' })
   expect(addresses(one)).toEqual([['[fe80::1%eth1]:4711', '10.77.0.2:4711']])
@@ -264,7 +264,7 @@ test('twenty thousand forged services leave 64 entries, 4 from one source', () =
   expect(discovery.list()).toHaveLength(foundMax)
 })
 
-test('device names are sanitised, and an empty one counts as missing', () => {
+test('device names are sanitized, and an empty one counts as missing', () => {
   const { answer, discovery } = scene()
   answer({ txt: { v: '1', c: clusterA, s: 'other', n: '\u202eevil\u0000 \u001b[2J' } })
   expect(discovery.list()[0]?.name).toBe('evil [2J')

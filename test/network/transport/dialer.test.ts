@@ -74,7 +74,7 @@ test('backoff doubles from a quarter second to five seconds, with half of it jit
   expect(waits.length).toBeGreaterThan(60_000 / redialMsMax)
 })
 
-test('nothing is dialled while all members are connected', async () => {
+test('nothing is dialed while all members are connected', async () => {
   const requested: string[] = []
   const { dialer, dials, clock } = scene(requested)
   dialer.hint('127.0.0.1:9')
@@ -105,7 +105,7 @@ test('after waking all failures are forgotten', async () => {
   expect(dials.length).toBe(before + 2)
 })
 
-test('the address of a connected member is not dialled for other members', () => {
+test('the address of a connected member is not dialed for other members', () => {
   const { dialer, dials, taken } = scene(['127.0.0.1:1', '127.0.0.1:2'])
   taken.add('127.0.0.1:1')
   dialer.hint('127.0.0.1:1')
@@ -148,14 +148,14 @@ test('hints are bounded, and the oldest is dropped', async () => {
   expect(tried.has('127.0.0.1:2')).toBe(true)
 })
 
-test('an invalid address is not dialled', () => {
+test('an invalid address is not dialed', () => {
   const { dialer, dials } = scene(['not an address', '127.0.0.1:0'])
   dialer.hint('neither')
   dialer.refresh()
   expect(dials).toEqual([])
 })
 
-test('closing the dialler leaves no timer', async () => {
+test('closing the dialer leaves no timer', async () => {
   const { dialer, clock } = scene(['127.0.0.1:1'])
   dialer.refresh()
   await turns()

@@ -123,7 +123,7 @@ test('a delayed hello of the same incarnation may report less than was acknowled
   expect(judge(hello('2', { ...same, lastIndex: 39 }), { incarnations })).toBe('welcome')
 })
 
-test('dialling our own address is recognised, and our id from another process is a clone', () => {
+test('dialing our own address is recognized, and our id from another process is a clone', () => {
   expect(judge(hello('1', { session: self.session }))).toMatchObject({ reason: 'self' })
   expect(judge(hello('1', { session: 'e'.repeat(32) }))).toMatchObject({ reason: 'clone' })
 })

@@ -313,7 +313,7 @@ test('[N4] the side with the higher id lets the other choose a link, and holds a
   expect(c.received.presence).toEqual([{ id: '2', online: true }])
 })
 
-test('[51] a silent link is suspected, alternatives are dialled, and it is closed after half a minute', async () => {
+test('[51] a silent link is suspected, alternatives are dialed, and it is closed after half a minute', async () => {
   const { clock, a } = await scene()
   const peer = await greeted(a, { autoPong: false })
   await pass(clock, 9_000)
@@ -329,7 +329,7 @@ test('[51] a silent link is suspected, alternatives are dialled, and it is close
   expect(a.log.lines).toContain('info net: lost the connection to 2: silent')
 })
 
-test('[45] a network change pings every link: responsive ones stay, others are redialled', async () => {
+test('[45] a network change pings every link: responsive ones stay, others are redialed', async () => {
   const { clock, a } = await scene()
   await greeted(a, { autoPong: false })
   const other = await rawPeer(a.address, {}, memberProtocol, '3')

@@ -175,7 +175,7 @@ function pairingSocket(address: string) {
   return rawPeer(address, {}, 'quire-pairing.1')
 }
 
-test('the first address is dialled alone, for `headStartMs` or until it fails', async () => {
+test('the first address is dialed alone, for `headStartMs` or until it fails', async () => {
   const clock = new ManualClock()
   const dialed: string[] = []
   const dial: DialPairing = (address) => {

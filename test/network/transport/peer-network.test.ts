@@ -151,7 +151,7 @@ test('address hints for connected members do not disturb their links', async () 
   expect(b.received.presence).toEqual([{ id: '1', online: true }])
 })
 
-test('a member added to the table is dialled at once', async () => {
+test('a member added to the table is dialed at once', async () => {
   const { clock, a, b } = await pair()
   const c = await device('3', { clock })
   c.network.start()

@@ -19,7 +19,7 @@ async function pair(): Promise<{ a: Device; b: Device }> {
   return { a, b }
 }
 
-test('bytes written to a pipe reach its reader, whichever side dialled the link', async () => {
+test('bytes written to a pipe reach its reader, whichever side dialed the link', async () => {
   const { a, b } = await pair()
   for (const [from, to] of [
     [a, b],

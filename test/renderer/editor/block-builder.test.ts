@@ -98,7 +98,7 @@ test('a footnote is numbered in a note of up to `numberedLengthMax` characters, 
   expect([drawnIn(numberedLengthMax), drawnIn(numberedLengthMax + 1)]).toEqual(['1', 'rye'])
 })
 
-test('a style keeps colours and alignment, and nothing that loads or positions', () => {
+test('a style keeps colors and alignment, and nothing that loads or positions', () => {
   const style =
     'color: rgb(1, 2, 3); position: fixed; background: url(a.png); text-align:center; color: var(--ink)'
   expect(safeStyle(style)).toBe('color: rgb(1, 2, 3); text-align: center')

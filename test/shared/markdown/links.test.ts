@@ -122,7 +122,7 @@ test('a name longer than `wikiLinkLengthMax` is text', () => {
   expect(paths(`[[${'a'.repeat(wikiLinkLengthMax + 1)}]]`)).toEqual([])
 })
 
-test('maths that is not closed within `pairedBlockLengthMax` hides no link', () => {
+test('math that is not closed within `pairedBlockLengthMax` hides no link', () => {
   const text = (length: number) => `$$${'\n\n[[a]]\n\n'.padEnd(length - 3, 'x')}\n$$`
   expect(paths(text(pairedBlockLengthMax))).toEqual([])
   expect(paths(text(pairedBlockLengthMax + 1))).toEqual(['a'])

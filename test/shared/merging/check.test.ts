@@ -179,7 +179,7 @@ describe.each(['```', '~~~', '$$', '%%'])('between %s fences', (fence) => {
     expect(merge(joined, longer, parted)).toEqual(merged)
   })
 
-  test('a new line follows its neighbours when the other side adds or removes the fences', () => {
+  test('a new line follows its neighbors when the other side adds or removes the fences', () => {
     const plain = 'a = 1\nb = 2'
     const longer = 'a = 1\nc = 3\nb = 2'
     expect(merge(plain, joined, longer)).toEqual({ text: fenced(longer), conflicts: [] })

@@ -80,7 +80,7 @@ function paragraphsOf(text: string): readonly string[] {
 }
 
 /**
- * Leaves out what the rules join: conflicts in neighbouring parts (rule 4), and two lists with nothing between them. Also leaves
+ * Leaves out what the rules join: conflicts in neighboring parts (rule 4), and two lists with nothing between them. Also leaves
  * out several new headings and new lines under a heading in two versions: it is open which heading a line belongs to.
  * Likewise first lines that both sides add behind new parts of their own: each stays with what may introduce it.
  */

@@ -45,7 +45,7 @@ async function leave(world: JoiningWorld, { device, name }: Machine): Promise<vo
   const status = await statusOf(world, device)
   const members = status?.members.filter(({ removed }) => !removed) ?? []
   if (status === null || members.length < 2 || status.device.role === 'removed') return
-  // Where something was lost its former name may stand there for ever; a person takes it out.
+  // Where something was lost its former name may stand there forever; a person takes it out.
   // So may a joiner that gave up its join at the last moment: the refusal to leave says to remove it.
   const ghosts = members.filter(
     ({ isSelf, online, role }) => (world.isMaimed || role === 'learner') && !isSelf && !online,

@@ -104,7 +104,7 @@ test('VPNs and virtual adapters of Windows, and the AirDrop links of macOS, are 
   expect(localInterfaces(adapters).map(({ name }) => name)).toEqual(['Ethernet 5', 'Ethernet 4'])
 })
 
-test('an address of this machine is recognised in every spelling', () => {
+test('an address of this machine is recognized in every spelling', () => {
   const spellings = ['192.168.1.7', '::ffff:c0a8:107', '2001:DB8:0::7', 'fe80::1%wlan0']
   expect(spellings.filter((text) => isLocalAddress(text, busy))).toEqual(spellings)
   expect(['192.168.1.8', '127.0.0.1', ''].some((text) => isLocalAddress(text, busy))).toBe(false)

@@ -22,7 +22,7 @@ test.each([0, pauseMsMax])('loops that pause for %i ms let a file be read', asyn
   expect(slices).toBeLessThan(slicesMax)
 })
 
-test('a short timer that is due can still be cancelled', async () => {
+test('a short timer that is due can still be canceled', async () => {
   const call = vi.fn()
   const cancel = systemClock.after(1, call)
   await new Promise((resolve) => setTimeout(() => resolve(cancel()), 1))

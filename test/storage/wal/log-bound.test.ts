@@ -91,7 +91,7 @@ test.each([
   ['long', 16_000, 350],
   ['short', 40, 2_600],
 ])(
-  'the log stays below 64 MiB while a device is away for ever: %s entries',
+  'the log stays below 64 MiB while a device is away forever: %s entries',
   async (_, bytes, count) => {
     const stations = new Map<bigint, Station>()
     const send = (message: Message): void => {

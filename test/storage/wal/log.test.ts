@@ -372,7 +372,7 @@ test.each([
   expect((await openError(disk)).kind).toBe('damaged')
 })
 
-test('a file of another directory is recognised', async () => {
+test('a file of another directory is recognized', async () => {
   const one = new LyingDisk()
   const other = new LyingDisk()
   for (const [seed, disk] of [one, other].entries()) {

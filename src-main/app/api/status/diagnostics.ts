@@ -51,7 +51,7 @@ function diskOf({ self, files }: StatusParts): Diagnostics['disk'] {
   }
 }
 
-/** The diagnostics as labelled lines for a window. */
+/** The diagnostics as labeled lines for a window. */
 export function diagnosticLines(diagnostics: Diagnostics): readonly [string, string][] {
   const { disk, log, snapshot, store, outbox, stateHash } = diagnostics
   const { compared } = stateHash

@@ -3,7 +3,7 @@ import type { Entry } from '../entry.ts'
 import { countWithin } from './entry-size.ts'
 
 /**
- * A deque of consecutive entries [L1]. Dropping at the front takes amortised constant time: it only moves the start, and the
+ * A deque of consecutive entries [L1]. Dropping at the front takes amortized constant time: it only moves the start, and the
  * array is compacted once half of it is unused. Returned slices are copies and never change [B90].
  */
 export class EntryRun {

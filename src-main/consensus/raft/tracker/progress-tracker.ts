@@ -5,7 +5,7 @@ import type { Progress } from './progress.ts'
 
 /**
  * The leader's view of each member's progress, and the quorum decisions based on it. Members are visited by ascending id, so that
- * behaviour is deterministic.
+ * behavior is deterministic.
  */
 export class ProgressTracker {
   #membership = emptyMembership

@@ -149,7 +149,7 @@ export class DiscoveryState {
   readonly isUnreachable = (id: DeviceId): boolean =>
     this.#unreachable.has(id) && !this.#ports.member().network.isOnline(id)
 
-  /** "HOST:PORT" where a neighbour can reach this device, best first. */
+  /** "HOST:PORT" where a neighbor can reach this device, best first. */
   localAddresses(): readonly string[] {
     const near = nearHosts()
     const { addresses } = this.#ports.listener

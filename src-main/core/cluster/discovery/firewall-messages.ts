@@ -24,7 +24,7 @@ export function openingCommand(firewall: LocalFirewall, port: number, program: s
   }
 }
 
-/** For an administrator's Command Prompt. A cancelled firewall prompt leaves rules that block the program and beat any that allow it. */
+/** For an administrator's Command Prompt. A canceled firewall prompt leaves rules that block the program and beat any that allow it. */
 function windowsCommand(port: number, program: string): string {
   const netsh = 'netsh advfirewall firewall'
   const allow = `${netsh} add rule name=Quire dir=in action=allow program="${program}"`

@@ -52,7 +52,7 @@ export interface Editing {
   hold(): () => void
   save(draft: Draft): Refusal | null
   cancel(): void
-  /** Fills this cell and its neighbours. Absent: it has none. */
+  /** Fills this cell and its neighbors. Absent: it has none. */
   paste?(block: Block): void
   /** Leaves an invalid draft in the cell when the editor goes, and says so. */
   report(refusal: Refusal): void

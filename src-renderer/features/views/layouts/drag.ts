@@ -3,7 +3,7 @@ import type { PointerEvent as ReactPointerEvent } from 'react'
 export interface Drag {
   /** Called on every frame, so that a box can scroll under a pointer that rests. */
   move(x: number, y: number): void
-  /** Not dropped: Escape has cancelled it. */
+  /** Not dropped: Escape has canceled it. */
   end(isDropped: boolean): void
 }
 

@@ -24,7 +24,7 @@ export function emptyLane(value: Cell, written: Lane['written']): Lane {
 
 /**
  * A lane for each group, one for no value, and both of a checkbox. A lane of `before` whose last card has left stays behind its
- * former neighbour.
+ * former neighbor.
  */
 export function lanesOf(
   { groups, groupBy }: Pick<ViewResult, 'groups' | 'groupBy'>,

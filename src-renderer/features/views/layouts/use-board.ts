@@ -53,7 +53,7 @@ export function useBoard(props: LayoutProps, element: RefObject<HTMLElement | nu
     // One place further down is the lane's own button.
     return { lane: near, card: Math.min(held.card, cards[near]?.length ?? 0) }
   }, [held, cards, view])
-  // A card that has left the view hands the cursor to its neighbour.
+  // A card that has left the view hands the cursor to its neighbor.
   const current = rowAt(cursor)
   const key = current === undefined ? null : rowKey(current)
   if (isUsed.current && key !== held.key) setHeld({ ...cursor, key })

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { openingCommand } from '../../../../src-main/core/cluster/discovery/firewall-messages.ts'
 
-test('the Windows command deletes the rules of a cancelled prompt, then allows the port and discovery', () => {
+test('the Windows command deletes the rules of a canceled prompt, then allows the port and discovery', () => {
   const program = String.raw`program="C:\Program Files\Quire\Quire.exe"`
   const command = openingCommand('windows', 4711, String.raw`C:\Program Files\Quire\Quire.exe`)
   expect(command.split(' & ')).toEqual([

@@ -52,7 +52,7 @@ class Scene {
   readonly #log = new FakeLog()
   readonly #other: Desk
   readonly #written = new Map<string, Written>()
-  /** Words of notes that the other device deleted for ever, and those of them that it had seen. */
+  /** Words of notes that the other device deleted forever, and those of them that it had seen. */
   readonly #lost = { words: new Set<string>(), seen: new Set<string>() }
   #desk: Desk
   /** How far the log of the device knows that it is agreed. */

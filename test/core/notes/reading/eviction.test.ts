@@ -13,7 +13,7 @@ import { fillDirectory, noteIdAt } from '../../../support/filled-directory.ts'
 const house = new Household()
 afterAll(() => house.close())
 
-/** More text than stays in memory for ever, and a snapshot that is younger than most of it. */
+/** More text than stays in memory forever, and a snapshot that is younger than most of it. */
 const filling = { notes: 600, entries: 5_100, charsPerNote: 2_300 }
 const page = { tag: null, trashed: null, limit: 20, cursor: null }
 const first = noteIdAt(0)

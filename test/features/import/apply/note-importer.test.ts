@@ -48,7 +48,7 @@ test('reimporting a folder keeps later edits and applies only what changed in it
   expect(bench.notes()).toHaveLength(2)
 })
 
-test('a file with a non-portable name is recognised under its exported name', async () => {
+test('a file with a non-portable name is recognized under its exported name', async () => {
   const bench = await ImportBench.open()
   const text = 'Minutes of the meeting about the garden'
   await bench.import({ 'Mon 12:30?.md': text }, 'vault')

@@ -27,7 +27,7 @@ function versionGroupAt(rev: number): VersionGroup {
   }
 }
 
-test('retained history is summarised in one line, with the date since which it is kept', () => {
+test('retained history is summarized in one line, with the date since which it is kept', () => {
   expect(retentionSentence(everything)).toBe('All versions are kept on all your devices.')
   expect(retentionSentence(since)).toMatch(/^All versions since .*Mar.* are kept on all your/)
   expect(retentionSentence({ ...since, at: '2026-11-20T12:00:00.000Z' })).toMatch(/Nov.*\d\d:\d\d/)

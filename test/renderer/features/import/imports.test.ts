@@ -91,7 +91,7 @@ test('one plain file that was chosen waits, so that it can be given a notebook',
   expect(imports.get().kind).toBe('preview')
 })
 
-test('cancelling while files are sent stops sending; cancelling the import shows its report', async () => {
+test('canceling while files are sent stops sending; canceling the import shows its report', async () => {
   const sending = importsWith({ 'imports/add': () => sending.imports.cancel() })
   await sending.imports.import([file('a.enex', 3 * uploadBatchBytes)])
   expect(sending.names()).toEqual(['imports/add', 'imports/cancel'])
