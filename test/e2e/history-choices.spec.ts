@@ -38,10 +38,7 @@ test('a conflict in a property offers two sides and says which is in use', async
   await expect.poll(device.text).toBe(rated(5))
 })
 
-test('a choice keeps an undisputed item, and its notice undoes it', async ({
-  page,
-  device,
-}) => {
+test('a choice keeps an undisputed item, and its notice undoes it', async ({ page, device }) => {
   const cake = (...items: string[]) =>
     `Cake\n\n${[...items, 'sugar'].map((item, at) => `${at + 1}. ${item}\n`).join('')}`
   await device.addDevice('Desktop')

@@ -65,7 +65,10 @@ for (const { platform, main } of systems) {
   })
 }
 
-test('Delete in the list asks first, and further typing does not confirm', async ({ page, device }) => {
+test('Delete in the list asks first, and further typing does not confirm', async ({
+  page,
+  device,
+}) => {
   await device.addAll(['Plan', 'Trip'].map((body, age) => ({ body, age })))
   await page.goto(device.open)
   await expect(page.locator('.cm-content')).toHaveText('Plan')

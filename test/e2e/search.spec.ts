@@ -55,10 +55,7 @@ test('a misspelled search suggests the nearest word, and path: finds a note by i
   await expect(page.getByRole('option')).toHaveText([/^Bread/])
 })
 
-test('Enter right after the last letter opens the first result', async ({
-  page,
-  device,
-}) => {
+test('Enter right after the last letter opens the first result', async ({ page, device }) => {
   await device.add({ body: 'Bread' })
   await device.add({ body: 'Plum cake', age: 5 })
   await page.goto(device.open)

@@ -132,7 +132,11 @@ test('a second click on a row’s checkbox reverts the first', async ({ page, de
   await expectTexts(device, [bill('open'), bill('open'), bill('open'), body])
 })
 
-test('a card that is moved out of its board keeps the keyboard focus', async ({ page, device, note }) => {
+test('a card that is moved out of its board keeps the keyboard focus', async ({
+  page,
+  device,
+  note,
+}) => {
   const [gas] = await device.addAll(bills)
   const lanes = ['groupBy: state', 'groupOrder: [open, done, late]']
   const body = shelf(['type: board', ...lanes, unfinished, byName])

@@ -71,11 +71,14 @@ describe.each(roles)('%s', (role) => {
     ['MsgAppResp', 0n],
     ['MsgVoteResp', 0n],
     ['MsgTransferLeader', 0n],
-  ])('[B2] a %s of a later term makes the member a follower in that term, with leader %i', (type, leader) => {
-    const member = memberAs(role)
-    member.receive(received(type, 3, { snapshot: type === 'MsgSnap' ? snapshotOf(0, 0) : null }))
-    expect([member.role, member.term, member.lead]).toEqual(['follower', 3, leader])
-  })
+  ])(
+    '[B2] a %s of a later term makes the member a follower in that term, with leader %i',
+    (type, leader) => {
+      const member = memberAs(role)
+      member.receive(received(type, 3, { snapshot: type === 'MsgSnap' ? snapshotOf(0, 0) : null }))
+      expect([member.role, member.term, member.lead]).toEqual(['follower', 3, leader])
+    },
+  )
 
   test('[B3] a pre-vote of a later term changes neither term nor role nor vote', () => {
     const member = memberAs(role)

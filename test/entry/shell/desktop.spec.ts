@@ -60,7 +60,9 @@ test('a second launch during startup opens no second window and leaves no proces
   await expect.poll(commands).toEqual([])
 })
 
-test('Ctrl-C in the terminal of npm start shuts the app down once, and cleanly', async ({ machine }) => {
+test('Ctrl-C in the terminal of npm start shuts the app down once, and cleanly', async ({
+  machine,
+}) => {
   const app = machine.start([], {
     command: [...nodeWithTypes, join(root, 'src-main/entry/launch/start.ts')],
     env: { ELECTRON_OVERRIDE_DIST_PATH: dirname(runtime ?? '') },

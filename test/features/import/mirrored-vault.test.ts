@@ -89,13 +89,16 @@ test.concurrent.for(orders)('the order makes no difference: %s, %s, %s', async (
 test.concurrent.for([
   ['with its top folder and no source', below('Top', vault), { source: '' }],
   ['into a notebook', vault, { notebook: 'Old/Archive' }],
-])('a vault that was imported %s is mirrored with its layout unchanged', async ([, files, from], context) => {
-  const house = household(context)
-  const device = await house.start('Laptop')
-  await importVault(device, files, from)
-  const folder = await mirror(house, device)
-  expect([textsIn(folder), await pathsOn(device)]).toEqual([vault, places])
-})
+])(
+  'a vault that was imported %s is mirrored with its layout unchanged',
+  async ([, files, from], context) => {
+    const house = household(context)
+    const device = await house.start('Laptop')
+    await importVault(device, files, from)
+    const folder = await mirror(house, device)
+    expect([textsIn(folder), await pathsOn(device)]).toEqual([vault, places])
+  },
+)
 
 async function mirroringDevice(context: TestContext): Promise<[Device, string]> {
   const house = household(context)

@@ -72,15 +72,18 @@ describe('[I7] the merge base', () => {
   test.for([
     [pastMs - 60_000, `Shopping\n${list}${tea}`],
     [pastMs, `Shopping\n${list}`],
-  ])('the merge base survives a crash and a stop until it expires (%i ms)', async ([ms, result]) => {
-    await settled(device.put(id, list + tea))
-    device.crash()
-    await device.choose(null)
-    await device.jump(ms)
-    await settled(device.choose(root))
-    await save(`Shopping\n${list}`)
-    expect(text()).toBe(result)
-  })
+  ])(
+    'the merge base survives a crash and a stop until it expires (%i ms)',
+    async ([ms, result]) => {
+      await settled(device.put(id, list + tea))
+      device.crash()
+      await device.choose(null)
+      await device.jump(ms)
+      await settled(device.choose(root))
+      await save(`Shopping\n${list}`)
+      expect(text()).toBe(result)
+    },
+  )
 })
 
 describe.for(['sensitive', 'exfat'])('[I8] kept files (%s)', (kind) => {

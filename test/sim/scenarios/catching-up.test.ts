@@ -60,36 +60,39 @@ test.each(paths)(
   },
 )
 
-test.each(paths)('[G2] a member that took %s of a later term deposes the earlier leader', async (_, over) => {
-  const world = await openStory({ founders: 5, ...over })
-  const stale = await leaderOf(world)
-  await writeThrough(world, stale)
-  await world.run(1_000)
-  const [taker, ...majority] = others(world, stale)
-  const { term } = stale
-  // Its timers stand still, so it goes on leading. The entries that it appends now will never be committed.
-  stale.incarnation.starvedUntil = world.schedule.now + 60_000_000
-  meet(world, majority)
-  for (let n = 0; n < 30; n++) stale.process.replica.propose(new Uint8Array([1]))
-  const leader = await leaderOf(world, [stale.id])
-  await write(world, leader)
-  const giver = majority.find((each) => each !== leader)
-  await world.run(1_000)
-  // Nothing but what is passed on may tell the taker of the later term.
-  world.network.censor = (message) => (message.from === BigInt(stale.id) ? message : null)
-  meet(world, [taker, giver])
-  await becomesLevel(world, taker, giver, 5_000)
-  expect([stale.isLeader, stale.term]).toEqual([true, term])
+test.each(paths)(
+  '[G2] a member that took %s of a later term deposes the earlier leader',
+  async (_, over) => {
+    const world = await openStory({ founders: 5, ...over })
+    const stale = await leaderOf(world)
+    await writeThrough(world, stale)
+    await world.run(1_000)
+    const [taker, ...majority] = others(world, stale)
+    const { term } = stale
+    // Its timers stand still, so it goes on leading. The entries that it appends now will never be committed.
+    stale.incarnation.starvedUntil = world.schedule.now + 60_000_000
+    meet(world, majority)
+    for (let n = 0; n < 30; n++) stale.process.replica.propose(new Uint8Array([1]))
+    const leader = await leaderOf(world, [stale.id])
+    await write(world, leader)
+    const giver = majority.find((each) => each !== leader)
+    await world.run(1_000)
+    // Nothing but what is passed on may tell the taker of the later term.
+    world.network.censor = (message) => (message.from === BigInt(stale.id) ? message : null)
+    meet(world, [taker, giver])
+    await becomesLevel(world, taker, giver, 5_000)
+    expect([stale.isLeader, stale.term]).toEqual([true, term])
 
-  world.network.censor = (message) => message
-  meet(world, [taker, stale])
-  stale.incarnation.starvedUntil = 0
-  await world.run(3_000)
-  expect(world.violations).toEqual([])
-  expect(taker.durable.hardState.term).toBeGreaterThan(term)
-  expect(stale.isLeader).toBe(false)
-  await endWell(world)
-})
+    world.network.censor = (message) => message
+    meet(world, [taker, stale])
+    stale.incarnation.starvedUntil = 0
+    await world.run(3_000)
+    expect(world.violations).toEqual([])
+    expect(taker.durable.hardState.term).toBeGreaterThan(term)
+    expect(stale.isLeader).toBe(false)
+    await endWell(world)
+  },
+)
 
 test.each(paths)(
   '[G2] a power cut at any disk call while taking %s is harmless',
