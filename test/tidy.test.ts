@@ -443,6 +443,7 @@ const rules: Readonly<Record<string, Rule>> = {
       ...apiModules,
       'src-shared/time/local-time.ts',
       'src-main/features/import/folder-listing.ts',
+      'src-main/storage/disk/json-file.ts',
       'src-main/storage/host/busy-retry.ts',
       'src-main/storage/host/system-random.ts',
       'src-main/network/identity/vault.ts',

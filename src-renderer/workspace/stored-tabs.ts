@@ -16,6 +16,8 @@ import {
 } from './tabs.ts'
 
 const tabsKey = 'quire.tabs'
+/** 2 added the pages of files and of the activity. Those of 1 are read unchanged. */
+const tabsVersion = 2
 /** Releases without tabs stored the open note here. */
 const lastNoteKey = 'quire.note'
 /** The note for which a window of its own is being opened. */
@@ -51,8 +53,10 @@ export function loadTabs(): Tabs {
   const isExpected = named !== null && localStorage.getItem(expectedKey) === named
   if (isExpected) localStorage.removeItem(expectedKey)
   // A browser copies the sessionStorage of the opener.
-  const sessionTabs = isExpected ? null : parseTabs(sessionStorage.getItem(tabsKey))
-  const last = parseTabs(localStorage.getItem(tabsKey))
+  const sessionTabs = isExpected
+    ? null
+    : parseTabs(sessionStorage.getItem(tabsKeyIn(sessionStorage)))
+  const last = parseTabs(localStorage.getItem(tabsKeyIn(localStorage)))
   const isRestored = named !== null && extraNotes().includes(named) && named !== openNoteOf(last)
   if (sessionTabs === null) {
     const role = isExpected || isRestored ? 'extra' : 'main'
@@ -67,12 +71,18 @@ export function loadTabs(): Tabs {
 
 export function saveTabs(state: Tabs): void {
   const text = serializeTabs(state)
-  tryToStore(sessionStorage, tabsKey, text)
-  if (roleOfWindow() === 'main') tryToStore(localStorage, tabsKey, text)
+  tryToStore(sessionStorage, tabsKeyIn(sessionStorage), text)
+  if (roleOfWindow() === 'main') tryToStore(localStorage, tabsKeyIn(localStorage), text)
   const open = openNoteOf(state)
   if (roleOfWindow() !== 'extra' || open === null) return
   const notes = [open, ...extraNotes().filter((id) => id !== open)].slice(0, extraNotesMax)
   tryToStore(localStorage, extraNotesKey, notes.join(' '))
+}
+
+/** The tabs of a later release stay for it, and this release keeps its own beside them. */
+function tabsKeyIn(storage: Storage): string {
+  const { version } = fieldsOf(parseJson(storage.getItem(tabsKey)))
+  return Number(version) > tabsVersion ? `${tabsKey}.${tabsVersion}` : tabsKey
 }
 
 function roleOfWindow(): Role {
@@ -106,8 +116,7 @@ function watchMainWindow(): void {
 
 export function serializeTabs({ panes, active }: Tabs): string {
   return JSON.stringify({
-    // 2 added the pages of files and of the activity. Those of 1 are read unchanged.
-    version: 2,
+    version: tabsVersion,
     active: panes.findIndex(({ key }) => key === active),
     panes: panes.map((pane) => ({
       active: pane.tabs.indexOf(activeTab(pane)),

@@ -65,6 +65,7 @@ export const slow = [
   'app/failure.test.ts',
   'app/known-storage-bugs.test.ts',
   'app/known-sync-bugs.test.ts',
+  'app/newer-files.test.ts',
   'app/organizing-dates.test.ts',
   'app/properties.test.ts',
   'app/stored-state.test.ts',

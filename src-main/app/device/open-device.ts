@@ -24,7 +24,6 @@ import {
   identityFile,
   identityWithoutKey,
   isFirstRelease,
-  newerDirectory,
   openIdentity,
   readIdentity,
   soloIdentity,
@@ -42,6 +41,7 @@ import type { DirectoryLock } from '../../storage/host/ownership.ts'
 import { systemClock } from '../../storage/host/system-clock.ts'
 import { systemRandom } from '../../storage/host/system-random.ts'
 import { withRoom } from '../../storage/wal/reserve.ts'
+import { newerFiles } from '../doctor/newer-files.ts'
 import { threads } from '../threads/threads.ts'
 import { Device } from './device.ts'
 import {
@@ -140,8 +140,8 @@ export async function openLocked(parts: {
 }): Promise<Outcome<Device, DeviceOpenError>> {
   const { options, disk, log, release } = parts
   const { clock = systemClock, random = systemRandom, dataDir, discovery } = options
-  const foreign = await newerDirectory(disk)
-  if (foreign !== null) return fail(fromIdentityError(foreign))
+  const [newer] = await newerFiles(disk)
+  if (newer !== undefined) return fail(newerFile(newer.file))
   await settleLayout(disk)
   await removeStaleFiles(disk)
   const isRestart = await hasFiles(disk, 'wal')

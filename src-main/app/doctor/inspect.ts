@@ -1,9 +1,5 @@
-import { batchFile, readBatches } from '../../core/attachments/carried/stored-additions.ts'
-import {
-  readSettings,
-  type SettingsError,
-  settingsFile,
-} from '../../core/data-dir/device-settings.ts'
+import { readBatches } from '../../core/attachments/carried/stored-additions.ts'
+import { readSettings, settingsFile } from '../../core/data-dir/device-settings.ts'
 import {
   activityDir,
   backupKeysDir,
@@ -25,6 +21,7 @@ import { isFirstRelease, readFirstIdentity, readIdentity } from '../../network/i
 import { fileVault } from '../../network/identity/vault.ts'
 import { type Disk, DiskFailed } from '../../storage/disk/disk.ts'
 import { readSmallFile } from '../../storage/disk/durable.ts'
+import type { JsonFileError } from '../../storage/disk/json-file.ts'
 import { NewerHistory, readHistory } from '../../storage/history-files/history-file.ts'
 import { type OutboxError, openOutbox } from '../../storage/outbox/outbox.ts'
 import { listLogs } from '../../storage/outbox/outbox-files.ts'
@@ -38,25 +35,29 @@ import {
   note,
   repairable,
 } from '../../storage/wal/examine.ts'
+import { type Newer, newerFiles } from './newer-files.ts'
 
 /**
  * Read-only check of a data directory that no process is using. `examineJournal` checks the log and its snapshots; this function
  * adds all other files.
  */
 export async function checkUp(disk: Disk): Promise<Examination> {
-  const halfWay = await guarded(intentFile, () => intentFindings(disk))
+  // What cannot be read is reported by the other checks.
+  const newer = (await newerFiles(disk).catch(() => [])).map(newerFinding)
+  const halfWay = await guarded(intentFile.path, () => intentFindings(disk))
   // A membership switch is half done, so missing directories would be false alarms.
-  if (halfWay.length > 0) return examination(halfWay, null)
+  if (halfWay.length > 0) return examination(newer.length > 0 ? newer : halfWay, null)
   const journal = await examineJournal(disk)
   const findings = [
     ...journal.findings,
     ...(await guarded('identity', () => membershipFindings(disk))),
-    ...(await guarded(settingsFile, () => settingsFindings(disk))),
+    ...(await guarded(settingsFile.path, () => settingsFindings(disk))),
     ...(await guarded(activityFile, () => activityFindings(disk))),
     ...(await guarded(textDir, () => pdfTextFindings(disk))),
     ...(await guarded('.', () => topFindings(disk))),
   ]
-  return examination(findings, journal.summary)
+  const others = findings.filter(({ file }) => !newer.some((each) => each.file === file))
+  return examination([...newer, ...others], journal.summary)
 }
 
 async function membershipFindings(disk: Disk): Promise<JournalFinding[]> {
@@ -161,18 +162,15 @@ function unsyncedFindings(pending: readonly PendingNote[]): JournalFinding[] {
 async function carriedFindings(disk: Disk): Promise<JournalFinding[]> {
   const findings: JournalFinding[] = []
   let count = 0
-  for (const { number, additions } of await readBatches(disk)) {
-    const file = batchFile(number)
-    if (additions.ok) count += additions.value.length
-    else if (additions.error === 'newer')
-      findings.push(damaged(file, 'It was written by a newer version of Quire.', updateAdvice))
-    else
-      findings.push(damaged(file, 'Some pending attachment names cannot be read.', carriedAdvice))
+  for (const { additions } of await readBatches(disk)) {
+    if (additions.ok) count += additions.value?.length ?? 0
+    else findings.push(damaged(additions.error.file, carriedDamaged, carriedAdvice))
   }
   const what = `${count} ${count === 1 ? 'attachment' : 'attachments'}`
   return count === 0 ? findings : [...findings, note('names', `Not synced yet: ${what}.`)]
 }
 
+const carriedDamaged = 'Some pending attachment names cannot be read.'
 const carriedAdvice =
   'Delete the file. A device that got these attachments brings them to the group; attach any that stay missing again.'
 
@@ -244,7 +242,7 @@ const known = [
   `${inboxDir}/`,
   `${mirrorDir}/`,
   'set-aside/',
-  settingsFile,
+  settingsFile.path,
   backupSettingsFile,
   `${backupKeysDir}/`,
   'lock',
@@ -277,7 +275,7 @@ async function joiningFinding(disk: Disk): Promise<JournalFinding> {
 
 async function intentFindings(disk: Disk): Promise<JournalFinding[]> {
   const names = await disk.names('')
-  return names.includes(intentFile) ? [repairable(intentFile, changingGroups)] : []
+  return names.includes(intentFile.path) ? [repairable(intentFile.path, changingGroups)] : []
 }
 
 const changingGroups =
@@ -297,10 +295,14 @@ function damaged(file: string, message: string, advice: string): JournalFinding 
 }
 
 /** For a file that is from a newer version, or cannot be read. */
-function unopened(error: OutboxError | SettingsError, advice: string): JournalFinding {
+function unopened(error: OutboxError | JsonFileError, advice: string): JournalFinding {
   if (error.kind === 'unreadable') {
     return damaged(error.file, `It cannot be read: ${error.message}.`, advice)
   }
-  const message = `It was written by a newer version of Quire (format ${error.version}).`
-  return damaged(error.file, message, updateAdvice)
+  return newerFinding(error)
+}
+
+function newerFinding({ file, version }: Newer): JournalFinding {
+  const message = `It was written by a newer version of Quire (format ${version}).`
+  return damaged(file, message, updateAdvice)
 }

@@ -5,6 +5,7 @@ import { causeOf, type Text } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { forgetJoining, joiningDir } from '../../core/data-dir/layout.ts'
 import { readParent, writeParent } from '../../core/data-dir/parent-file.ts'
+import type { RecoverError } from '../../core/data-dir/recover.ts'
 import {
   readInvitation,
   type StoredInvitation,
@@ -68,11 +69,14 @@ async function begin(
   return enter(memberships, opened.value, stored)
 }
 
-/** Resumes an interrupted join. If only the takeover was missing, waits for it. */
-export async function resumeJoin(memberships: CurrentMembership): Promise<void> {
+/** Resumes an interrupted join. If only the takeover was missing, waits for it. Fails if a later release began it. */
+export async function resumeJoin(
+  memberships: CurrentMembership,
+): Promise<Outcome<null, RecoverError>> {
   const { disk, vault, log } = memberships.ports
+  const giveUp = () => forgetJoining(disk).then(() => ok(null))
   const stored = await readInvitation(disk)
-  if (stored === null) return forgetJoining(disk)
+  if (stored === null) return giveUp()
   const joiningDisk = diskUnder(disk, joiningDir)
   const identity = await openIdentity(joiningDisk, vault).catch((cause: unknown) => {
     if (!isTransient(cause)) throw cause
@@ -82,20 +86,22 @@ export async function resumeJoin(memberships: CurrentMembership): Promise<void> 
   if (identity === null) {
     // Some notes may be in the new group already, and an edit to them here would stay behind.
     memberships.current.self.isLeaving = stored.isCommitted
-    return
+    return ok(null)
   }
   const beginning = { kind: 'join', members: stored.members } as const
   const opened =
     identity.ok && identity.value !== null
       ? await memberships.openOn(joiningDisk, identity.value, beginning)
       : null
+  if (opened?.ok === false && opened.error.kind === 'newer') return opened
   if (!opened?.ok) {
     log.error(`app: cannot resume joining: ${opened?.error.message ?? 'it has no identity'}`)
-    return forgetJoining(disk)
+    return giveUp()
   }
   await opened.value.lifecycle.start()
   const { ended } = enter(memberships, opened.value, stored)
   if (stored.isCommitted) await ended
+  return ok(null)
 }
 
 function enter(

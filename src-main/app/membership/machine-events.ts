@@ -53,6 +53,7 @@ export function machineEvents(
     outdated: (version, index) => {
       log.error(`app: entry ${index} has format ${version}: an update is needed`)
       member.self.health.outdated()
+      member.conditions.check() // a start waits for the replay, which ends here
       events.status()
     },
   }

@@ -22,11 +22,12 @@ export async function openStored(
   await memberships.readNotices()
   const removal = memberships.ports.removals().find(({ id }) => id === identity.nodeId)
   await opened.value.lifecycle.start(removal ?? null)
-  await resumeJoin(memberships).catch(async (error: unknown) => {
+  const resumed = await resumeJoin(memberships).catch(async (error: unknown) => {
     await opened.value.lifecycle.close() // or it would write on after the directory is unlocked
     throw error
   })
-  return ok(null)
+  if (!resumed.ok) await opened.value.lifecycle.close()
+  return resumed
 }
 
 /**

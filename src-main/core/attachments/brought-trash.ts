@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { fileKey, type NamedFile } from '../../../src-shared/files/file.ts'
 import { encodeCommand } from '../../logic/replicated/command-codec.ts'
-import { StoredList } from '../notes/stored-list.ts'
+import { listFile, StoredList } from '../notes/stored-list.ts'
 import type { QueuePorts } from './naming-ports.ts'
 
 const itemSchema = z.object({ source: z.string(), path: z.string(), hash: z.string() })
@@ -9,6 +9,8 @@ type Item = z.infer<typeof itemSchema>
 
 /** Bounds the proposals of one round. */
 const marksPerRound = 100
+
+export const broughtTrashFile = listFile('brought-trash.json', itemSchema)
 
 /** Files that were in the trash when this device joined. The group adds every file as active, so they are trashed afterwards. */
 export class BroughtTrash {
@@ -18,7 +20,7 @@ export class BroughtTrash {
 
   constructor(ports: QueuePorts) {
     this.#ports = ports
-    this.#list = new StoredList(ports, 'brought-trash.json', itemSchema)
+    this.#list = new StoredList(ports, broughtTrashFile)
   }
 
   open(): Promise<void> {

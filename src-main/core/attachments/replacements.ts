@@ -13,16 +13,12 @@ import {
 import type { Text } from '../../../src-shared/i18n/fields.ts'
 import { encodeReplace } from '../../logic/replicated/command-codec.ts'
 import { membersBehind } from '../../logic/replicated/format.ts'
-import {
-  makeDurableDir,
-  readSmallFile,
-  removeForGood,
-  replaceFile,
-} from '../../storage/disk/durable.ts'
+import { makeDurableDir, removeForGood } from '../../storage/disk/durable.ts'
+import { memberOf, readJsonFileOrNull, writeJsonFile } from '../../storage/disk/json-file.ts'
 import { namesDir } from '../notes/stored-list.ts'
 import { waitsForGroup, waitsForUpdate } from './errors.ts'
 import type { QueuePorts } from './naming-ports.ts'
-import { decodeReplacement, encodeReplacement } from './stored-replacement.ts'
+import { replacementFiles } from './stored-replacement.ts'
 
 interface Pending {
   readonly storedAs: string
@@ -61,12 +57,11 @@ export class Replacements {
     for (const number of numbers.sort((a, b) => a - b)) {
       if (number < this.#next) continue
       this.#next = number + 1
-      const replacement = decodeReplacement(await readSmallFile(disk, fileOf(number)))
-      if (replacement !== null) this.#enqueue(fileOf(number), replacement)
+      const file = memberOf(replacementFiles, number)
+      const replacement = await readJsonFileOrNull(disk, file)
+      if (replacement !== null) this.#enqueue(file.path, replacement)
       else
-        log.error(
-          `files: ${fileOf(number)} cannot be read; the pending file replacement in it is lost`,
-        )
+        log.error(`files: ${file.path} cannot be read; the pending file replacement in it is lost`)
     }
   }
 
@@ -132,10 +127,10 @@ export class Replacements {
     this.#lastMs = Math.max(Date.parse(clock.wall()), this.#lastMs + 1)
     const at = new Date(this.#lastMs).toISOString()
     const replacement = { client: selfId, at, file, baseHash }
-    const storedAs = fileOf(this.#next++)
+    const storedAs = memberOf(replacementFiles, this.#next++)
     await makeDurableDir(disk, namesDir)
-    await replaceFile(disk, storedAs, encodeReplacement(replacement))
-    this.#enqueue(storedAs, replacement)
+    await writeJsonFile(disk, storedAs, replacement)
+    this.#enqueue(storedAs.path, replacement)
     this.tick()
   }
 
@@ -198,8 +193,4 @@ export class Replacements {
     this.#queues.set(fileKey(file), queue)
     this.#ports.changed()
   }
-}
-
-function fileOf(number: number): string {
-  return `${namesDir}/replace-${number}`
 }

@@ -1,17 +1,14 @@
 import { z } from 'zod'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import { parseJson, writeJson } from '../../../src-shared/base/json.ts'
 import { ok } from '../../../src-shared/base/outcome.ts'
 import { countSchema, deviceIdSchema } from '../../network/identity/schemas.ts'
 import type { Peers } from '../../network/transport/peer-requests.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
-import { readSmallFile, replaceFile } from '../../storage/disk/durable.ts'
+import { type JsonFile, readJsonFileOrNull, writeJsonFile } from '../../storage/disk/json-file.ts'
 import { RewrittenFile } from '../../storage/disk/rewritten-file.ts'
 import type { FilePorts } from './file-ports.ts'
 import { membersMax } from './group-changes.ts'
 
-/** Stored with the identity, so that it ends with the membership. */
-export const chosenFile = 'identity/chosen-voters.json'
 /** Request that sends the chosen voters to a peer. Earlier releases reject it. */
 export const chosenRequest = 'group/chosen-voters'
 const chosenMs = 5_000
@@ -22,7 +19,13 @@ export type Choices = Readonly<Record<DeviceId, number>>
 const choicesSchema = z
   .record(deviceIdSchema, countSchema)
   .refine((choices) => Object.keys(choices).length <= membersMax)
-const fileSchema = z.object({ version: z.literal(1), chosen: choicesSchema })
+
+/** Stored with the identity, so that it ends with the membership. */
+export const chosenFile: JsonFile<{ readonly chosen: Choices }> = {
+  path: 'identity/chosen-voters.json',
+  version: 1,
+  schema: z.object({ chosen: choicesSchema }),
+}
 
 export interface ChosenVotersPorts extends FilePorts {
   readonly stored: Choices
@@ -33,9 +36,9 @@ export interface ChosenVotersPorts extends FilePorts {
   changed(): void
 }
 
-/** A file that is damaged, or of another version, counts as empty: the peers tell the choices again. */
+/** A damaged file counts as empty: the peers tell the choices again. */
 export async function readChosenVoters(disk: Disk): Promise<Choices> {
-  return parseJson(await readSmallFile(disk, chosenFile), fileSchema)?.chosen ?? {}
+  return (await readJsonFileOrNull(disk, chosenFile))?.chosen ?? {}
 }
 
 /**
@@ -53,8 +56,8 @@ export class ChosenVoters {
     this.#ports = ports
     this.#chosen = new Map(Object.entries(ports.stored))
     this.#file = new RewrittenFile(
-      () => replaceFile(ports.disk, chosenFile, writeJson({ version: 1, chosen: this.#choices })),
-      (error) => ports.log.warn(`app: ${chosenFile}: ${String(error)}`),
+      () => writeJsonFile(ports.disk, chosenFile, { chosen: this.#choices }),
+      (error) => ports.log.warn(`app: ${chosenFile.path}: ${String(error)}`),
     )
     ports.peers.on(chosenRequest, choicesSchema, (choices) => {
       this.#merge(choices)

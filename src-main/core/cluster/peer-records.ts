@@ -1,18 +1,16 @@
 import { crc32 } from 'node:zlib'
 import { z } from 'zod'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import { parseJson, writeJson } from '../../../src-shared/base/json.ts'
+import { writeJson } from '../../../src-shared/base/json.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { countSchema, deviceIdSchema } from '../../network/identity/schemas.ts'
 import type { KnownIncarnation } from '../../network/transport/hello-verdict.ts'
 import type { StatusTable } from '../../network/transport/member-messages.ts'
-import { readSmallFile, replaceFile, syncDirOrFail } from '../../storage/disk/durable.ts'
+import { syncDirOrFail } from '../../storage/disk/durable.ts'
+import { type JsonFile, readJsonFile, writeJsonFile } from '../../storage/disk/json-file.ts'
 import { RewrittenFile } from '../../storage/disk/rewritten-file.ts'
 import type { FilePorts } from './file-ports.ts'
 
-/** Stored with the identity, so that both move together. */
-const file = 'identity/met.json'
-const version = 1
 /** Interval for saving acknowledged indices. A peer's restart is saved at once. */
 export const acknowledgedEveryMs = 10_000
 
@@ -33,19 +31,18 @@ export class PeerRecords {
     this.#ports = ports
     this.#incarnations = incarnations
     this.#file = new RewrittenFile(
-      () => replaceFile(ports.disk, file, encode(incarnations)),
-      (error) => ports.log.warn(`app: ${file}: ${String(error)}`),
+      () => writeJsonFile(ports.disk, peerRecordsFile, incarnations),
+      (error) => ports.log.warn(`app: ${peerRecordsFile.path}: ${String(error)}`),
     )
   }
 
   /** Fails if a newer version wrote the file. A damaged file is quarantined, and its content is learned again from the peers. */
   static async open(ports: FilePorts): Promise<Outcome<PeerRecords, 'newer'>> {
     const { disk, log } = ports
-    const bytes = await readSmallFile(disk, file)
-    if (bytes === null) return ok(new PeerRecords(ports, new Map()))
-    if (parseJson(bytes, newerSchema) !== null) return fail('newer')
-    const peers = parseJson(bytes, fileSchema)
-    if (peers !== null) return ok(new PeerRecords(ports, new Map(Object.entries(peers))))
+    const read = await readJsonFile(disk, peerRecordsFile)
+    if (read.ok) return ok(new PeerRecords(ports, new Map(read.value)))
+    const { kind, file } = read.error
+    if (kind === 'newer') return fail('newer')
     log.warn(`app: ${file} cannot be read; renamed to ${file}.unreadable`)
     await disk.rename(file, `${file}.unreadable`)
     await syncDirOrFail(disk, 'identity')
@@ -101,14 +98,14 @@ export class PeerRecords {
   }
 }
 
-function encode(incarnations: ReadonlyMap<DeviceId, KnownIncarnation>): Uint8Array {
+function encode(incarnations: ReadonlyMap<DeviceId, KnownIncarnation>): object {
   const peers = Object.fromEntries(
     [...incarnations].map(([id, { boot, session, acknowledged, isFenced }]) => [
       id,
       [boot, session, acknowledged, ...(isFenced ? [true] : [])],
     ]),
   )
-  return writeJson({ version, met: peers, crc32: crc32(writeJson(peers)) })
+  return { met: peers, crc32: crc32(writeJson(peers)) }
 }
 
 const incarnationSchema = z.tuple([countSchema, z.string(), countSchema], z.unknown()).transform(
@@ -119,9 +116,17 @@ const incarnationSchema = z.tuple([countSchema, z.string(), countSchema], z.unkn
     ...(isFenced === true && { isFenced }),
   }),
 )
-const newerSchema = z.object({ version: z.int().gt(version) })
 const fileSchema = z
-  .object({ version: countSchema, met: z.looseObject({}), crc32: z.number() })
+  .object({ met: z.looseObject({}), crc32: z.number() })
   .refine((stored) => crc32(writeJson(stored.met)) === stored.crc32)
   .transform(({ met }) => met)
   .pipe(z.record(deviceIdSchema, incarnationSchema))
+  .transform((peers) => new Map(Object.entries(peers)))
+
+/** Stored with the identity, so that both move together. */
+export const peerRecordsFile: JsonFile<ReadonlyMap<DeviceId, KnownIncarnation>> = {
+  path: 'identity/met.json',
+  version: 1,
+  schema: fileSchema,
+  encode,
+}

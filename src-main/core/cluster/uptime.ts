@@ -1,14 +1,11 @@
 import { z } from 'zod'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import { parseJson, writeJson } from '../../../src-shared/base/json.ts'
 import type { HoursOn } from '../../network/transport/member-messages.ts'
-import { readSmallFile, replaceFile } from '../../storage/disk/durable.ts'
+import { type JsonFile, readJsonFileOrNull, writeJsonFile } from '../../storage/disk/json-file.ts'
 import { RewrittenFile } from '../../storage/disk/rewritten-file.ts'
 import type { FilePorts } from './file-ports.ts'
 import { dayHours } from './roles.ts'
 
-/** Stored with the identity, so that both move together. */
-export const hoursFile = 'identity/hours.json'
 /** One week, so that the record covers both workdays and the weekend. */
 export const hoursRetained = 7 * 24
 /** A peer counts as offline only after this device has run for this many hours without it: after a weekend, peers may wake later. */
@@ -17,7 +14,6 @@ export const hourMs = 3_600_000
 
 const hour = z.int()
 const schema = z.object({
-  version: z.literal(1),
   began: hour,
   on: z.array(hour).max(hoursRetained),
   heard: z.record(z.string(), hour),
@@ -25,9 +21,30 @@ const schema = z.object({
   since: hour,
 })
 
-/** The file's fields, without its version. `lastContact` is stored as `heard`. */
-type UptimeRecord = Omit<z.infer<typeof schema>, 'version' | 'heard'> & {
+/** The file's fields. `lastContact` is stored as `heard`. */
+type UptimeRecord = Omit<z.infer<typeof schema>, 'heard'> & {
   readonly lastContact: Record<DeviceId, number>
+}
+
+/** Stored with the identity, so that both move together. */
+export const hoursFile: JsonFile<UptimeRecord> = {
+  path: 'identity/hours.json',
+  version: 1,
+  isCache: true,
+  schema: schema.transform(({ began, on, heard, voters, since }) => ({
+    began,
+    on,
+    lastContact: heard,
+    voters,
+    since,
+  })),
+  encode: ({ began, on, lastContact, voters, since }) => ({
+    began,
+    on,
+    heard: lastContact,
+    voters,
+    since,
+  }),
 }
 
 export interface UptimePorts extends FilePorts {
@@ -60,7 +77,7 @@ export class Uptime {
   private constructor(ports: UptimePorts, counted: UptimeRecord | null) {
     this.#ports = ports
     this.#file = new RewrittenFile(
-      () => replaceFile(ports.disk, hoursFile, encode(this.#counted)),
+      () => writeJsonFile(ports.disk, hoursFile, this.#counted),
       (error) => ports.log.warn(`app: cannot save the uptime record: ${String(error)}`),
     )
     const now = this.#now()
@@ -68,7 +85,7 @@ export class Uptime {
   }
 
   static async open(ports: UptimePorts): Promise<Uptime> {
-    return new Uptime(ports, decode(await readSmallFile(ports.disk, hoursFile)))
+    return new Uptime(ports, await readJsonFileOrNull(ports.disk, hoursFile))
   }
 
   /** Call periodically while this device is an active member. */
@@ -149,15 +166,4 @@ export class Uptime {
 /** Tolerates short outages, such as an hour without power in a week. */
 export function isAlwaysOn({ on, of }: HoursOn): boolean {
   return of >= dayHours && on >= 0.95 * of
-}
-
-function encode({ began, on, lastContact, voters, since }: UptimeRecord): Uint8Array {
-  return writeJson({ version: 1, began, on, heard: lastContact, voters, since })
-}
-
-function decode(bytes: Uint8Array | null): UptimeRecord | null {
-  const file = parseJson(bytes, schema)
-  if (file === null) return null
-  const { began, on, heard, voters, since } = file
-  return { began, on, lastContact: heard, voters, since }
 }

@@ -1,15 +1,14 @@
 import { z } from 'zod'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import { deviceNameSchema } from '../../../src-shared/ipc/schemas.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
-import { readSmallFile, replaceFile } from '../../storage/disk/durable.ts'
-
-export type SettingsError =
-  | { readonly kind: 'newer'; readonly file: string; readonly version: number }
-  | { readonly kind: 'unreadable'; readonly file: string; readonly message: string }
-
-export const settingsFile = 'settings.json'
-const settingsVersion = 1
+import {
+  indented,
+  type JsonFile,
+  type JsonFileError,
+  readJsonFile,
+  writeJsonFile,
+} from '../../storage/disk/json-file.ts'
 
 const portSchema = z.int().min(0).max(65_535).default(0)
 const removalSchema = z.object({
@@ -19,7 +18,6 @@ const removalSchema = z.object({
   by: z.string().nullable(),
 })
 const schema = z.object({
-  version: z.literal(settingsVersion),
   /** Permanent id of the install. Its member id is different in each group. */
   install: z.string().default(''),
   name: deviceNameSchema,
@@ -38,35 +36,21 @@ const schema = z.object({
 })
 
 /** Settings of the install. They survive joining another group. */
-export type DeviceSettings = Readonly<Omit<z.infer<typeof schema>, 'version'>>
+export type DeviceSettings = Readonly<z.infer<typeof schema>>
 export type StoredRemoval = Readonly<z.infer<typeof removalSchema>>
 
-/** Null if there is no file yet. Unknown keys are dropped. */
-export async function readSettings(
-  disk: Disk,
-): Promise<Outcome<DeviceSettings | null, SettingsError>> {
-  const bytes = await readSmallFile(disk, settingsFile)
-  if (bytes === null) return ok(null)
-  let data: unknown
-  try {
-    data = JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(bytes))
-  } catch {
-    return fail({ kind: 'unreadable', file: settingsFile, message: 'it is not JSON' })
-  }
-  const version = z.object({ version: z.int() }).safeParse(data)
-  if (version.success && version.data.version > settingsVersion) {
-    return fail({ kind: 'newer', file: settingsFile, version: version.data.version })
-  }
-  const parsed = schema.safeParse(data)
-  if (!parsed.success) {
-    const message = parsed.error.issues[0]?.message ?? 'its contents are invalid'
-    return fail({ kind: 'unreadable', file: settingsFile, message })
-  }
-  const { version: _, ...settings } = parsed.data
-  return ok(settings)
+export const settingsFile: JsonFile<DeviceSettings> = {
+  path: 'settings.json',
+  version: 1,
+  schema,
+  stringify: indented,
 }
 
-export async function writeSettings(disk: Disk, settings: DeviceSettings): Promise<void> {
-  const text = JSON.stringify({ version: settingsVersion, ...settings }, null, 2)
-  await replaceFile(disk, settingsFile, new TextEncoder().encode(`${text}\n`))
+/** Null if there is no file yet. Unknown keys are dropped. */
+export function readSettings(disk: Disk): Promise<Outcome<DeviceSettings | null, JsonFileError>> {
+  return readJsonFile(disk, settingsFile)
+}
+
+export function writeSettings(disk: Disk, settings: DeviceSettings): Promise<void> {
+  return writeJsonFile(disk, settingsFile, settings)
 }

@@ -1,13 +1,19 @@
-import { writeJson } from '../../../src-shared/base/json.ts'
+import { z } from 'zod'
 import { type Disk, DiskFailed, type HostDisk } from '../../storage/disk/disk.ts'
 import {
   readSmallFile,
   removeForGood,
-  replaceFile,
   syncDirOrFail,
   syncOrFail,
   writeAll,
 } from '../../storage/disk/durable.ts'
+import {
+  type JsonFile,
+  NewerFile,
+  readJsonFile,
+  removeJsonFile,
+  writeJsonFile,
+} from '../../storage/disk/json-file.ts'
 import { quarantineDir } from '../../storage/wal/repair.ts'
 import { withRoom } from '../../storage/wal/reserve.ts'
 import { staleFilesIn } from './stale-files.ts'
@@ -38,20 +44,27 @@ export const joiningDir = 'joining'
 /** While this file exists, the next start resumes the join. */
 export const invitationFile = `${joiningDir}/invitation.json`
 export const oldDir = 'old'
-export const intentFile = 'switch.json'
-/** Version 2 may name `renames`, and erases `mirror/` too. Version 1 is read as it is. */
-const intentVersion = 2
 const copiedBytes = 256 * 1024
 
-interface Intent {
-  readonly version: number
+const intentSchema = z.object({
+  /** An intent that is written again keeps its version. */
+  version: z.int(),
   /** Name of the old membership's directory under `old/`. */
-  readonly aside: string
+  aside: z.string(),
   /** The directories at the top and in `joining/` when the switch began. */
-  readonly outgoing: readonly string[]
-  readonly incoming: readonly string[]
+  outgoing: z.array(z.string()),
+  incoming: z.array(z.string()),
   /** Also delete all old notes, logs and keys. */
-  readonly isErasing?: boolean
+  isErasing: z.boolean().optional(),
+})
+type Intent = Readonly<z.infer<typeof intentSchema>>
+
+/** Version 2 may name `renames`, and erases `mirror/` too. */
+export const intentFile: JsonFile<Intent> = {
+  path: 'switch.json',
+  version: 2,
+  schema: intentSchema,
+  migrations: { 1: intentSchema },
 }
 
 /** Texts that were left for this device while it did not run, one file for each. */
@@ -63,17 +76,17 @@ const wipedDirs = [oldDir, quarantineDir, inboxDir, mirrorDir, backupKeysDir, ac
 
 /** Call before opening anything else. Completes an interrupted switch, or discards a join that has no invitation. */
 export async function settleLayout(disk: HostDisk): Promise<void> {
-  const bytes = await readSmallFile(disk, intentFile)
-  if (bytes === null) {
+  const intent = await readJsonFile(disk, intentFile)
+  if (!intent.ok) {
+    const { error } = intent
+    if (error.kind === 'newer') throw new NewerFile(error)
+    throw new DiskFailed('broken', error.file, error.message)
+  }
+  if (intent.value === null) {
     const isInvited = (await readSmallFile(disk, invitationFile)) !== null
     return isInvited ? undefined : forgetJoining(disk)
   }
-  const intent = JSON.parse(new TextDecoder().decode(bytes)) as Intent
-  if (intent.version > intentVersion) {
-    const message = `format ${intent.version} is from a newer version of Quire; update Quire on this device`
-    throw new DiskFailed('broken', intentFile, message)
-  }
-  await exchange(disk, intent).catch((cause: unknown) => {
+  await exchange(disk, intent.value).catch((cause: unknown) => {
     // A file that another program has open must not block the start. The next start wipes the rest.
     if (!(cause instanceof NotWiped)) throw cause
   })
@@ -85,12 +98,12 @@ export async function settleLayout(disk: HostDisk): Promise<void> {
  */
 export async function takeOver(disk: HostDisk, name: string, isErasing = false): Promise<string> {
   // There is only one intent file, so an incomplete wipe must be finished first.
-  if ((await readSmallFile(disk, intentFile)) !== null) await wipe(disk)
+  if ((await readSmallFile(disk, intentFile.path)) !== null) await wipe(disk)
   const archiveName = await freeArchiveName(disk, name)
   const outgoing = await dirsIn(disk, '', isErasing ? erasedDirs : membershipDirs)
   const incoming = await dirsIn(disk, joiningDir)
   const intent: Intent = {
-    version: intentVersion,
+    version: intentFile.version,
     aside: archiveName,
     outgoing,
     incoming,
@@ -110,7 +123,7 @@ async function freeArchiveName(disk: Disk, name: string): Promise<string> {
 }
 
 function writeIntent(disk: Disk, intent: Intent): Promise<void> {
-  return replaceFile(disk, intentFile, writeJson(intent))
+  return writeJsonFile(disk, intentFile, intent)
 }
 
 /** Creates the directory durably, so that a power cut cannot lose it together with the files moved into it. */
@@ -147,7 +160,7 @@ async function exchange(disk: HostDisk, intent: Intent): Promise<void> {
       await withRoom(disk, () => writeIntent(disk, cleared))
     await wipe(disk)
   }
-  await removeForGood(disk, intentFile)
+  await removeJsonFile(disk, intentFile)
 }
 
 /** The intent file stays until the last file is deleted, so that no data survives because of a crash. */

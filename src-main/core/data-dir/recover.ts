@@ -21,7 +21,7 @@ import { StateFile } from '../../storage/store/state-file.ts'
 import { nothingRecovered } from '../../storage/wal/recovered.ts'
 import { type Choices, readChosenVoters } from '../cluster/chosen-voters.ts'
 import { AddressHints } from '../cluster/discovery/address-hints.ts'
-import { PeerRecords } from '../cluster/peer-records.ts'
+import { PeerRecords, peerRecordsFile } from '../cluster/peer-records.ts'
 import { ConfirmedFile } from '../cluster/replication/confirmed-file.ts'
 import { hourMs, Uptime } from '../cluster/uptime.ts'
 import { SnapshotUnreadable, type StateMachine } from '../state/machine.ts'
@@ -117,8 +117,8 @@ export async function recover(options: RecoverOptions): Promise<Outcome<Recovery
     if (cause instanceof DiskFailed)
       return closing(journal, userError('disk', fileError(cause.file, cause.message)))
     if (!(cause instanceof SnapshotUnreadable)) throw cause
-    const kind = cause.error.kind === 'newer' ? 'newer' : 'damaged'
-    return closing(journal, userError(kind, fileError('snap', cause.message)))
+    if (cause.error.kind === 'newer') return closing(journal, newerFile('snap'))
+    return closing(journal, userError('damaged', fileError('snap', cause.message)))
   }
   assert(machine.index >= (recovered.snapshot?.index ?? 0), 'the log goes on from the state')
   const files = await openFiles(options, {
@@ -156,7 +156,7 @@ async function openFiles(
   { journal, recovered, stateFile, isLogTruncated, notices }: Logged,
 ): Promise<Outcome<Recovery, RecoverError>> {
   const peerRecords = await PeerRecords.open({ disk, clock, log })
-  if (!peerRecords.ok) return closing(journal, newerFile('identity/met.json'))
+  if (!peerRecords.ok) return closing(journal, newerFile(peerRecordsFile.path))
   const outbox = await openOutbox(disk, {
     dir: 'outbox',
     isSynced: true,

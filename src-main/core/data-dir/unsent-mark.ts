@@ -1,15 +1,15 @@
 import { z } from 'zod'
-import { parseJson, writeJson } from '../../../src-shared/base/json.ts'
 import { listOf, sentences } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
+import { unlessTransient } from '../../storage/disk/durable.ts'
 import {
-  readSmallFile,
-  removeForGood,
-  replaceFile,
-  unlessTransient,
-} from '../../storage/disk/durable.ts'
+  type JsonFile,
+  readJsonFileOrNull,
+  removeJsonFile,
+  writeJsonFile,
+} from '../../storage/disk/json-file.ts'
 import { commandCount } from '../../storage/outbox/update.ts'
 
 /**
@@ -18,24 +18,26 @@ import { commandCount } from '../../storage/outbox/update.ts'
  *
  * {"version": 1, "commands": 3}
  */
-const unsentMarkFile = 'identity/unsent.json'
-const version = 1
-const schema = z.object({ version: z.literal(version), commands: z.int().min(0) })
+export const unsentMarkFile: JsonFile<{ readonly commands: number }> = {
+  path: 'identity/unsent.json',
+  version: 1,
+  schema: z.object({ commands: z.int().min(0) }),
+}
 
 /** Call after closing the outbox, with the number of commands left in it. */
 export async function markUnsent(disk: Disk, commands: number): Promise<void> {
   if (commands === 0) return
-  await replaceFile(disk, unsentMarkFile, writeJson({ version, commands }))
+  await writeJsonFile(disk, unsentMarkFile, { commands })
 }
 
 /** Call before writing to the outbox again. If the disk is not writable, mark and outbox both stay unchanged. */
 export async function forgetUnsentMark(disk: Disk): Promise<void> {
-  await unlessTransient(removeForGood(disk, unsentMarkFile))
+  await unlessTransient(removeJsonFile(disk, unsentMarkFile))
 }
 
 /** How many of the edits recorded at shutdown are missing from the outbox now. */
 export async function unsentMissing(disk: Disk, pending: readonly PendingNote[]): Promise<number> {
-  const mark = parseJson(await readSmallFile(disk, unsentMarkFile), schema)
+  const mark = await readJsonFileOrNull(disk, unsentMarkFile)
   return Math.max(0, (mark?.commands ?? 0) - commandCount(pending))
 }
 

@@ -1,15 +1,23 @@
 import { z } from 'zod'
-import { isWallTime, readJson, writeJson } from '../../../src-shared/base/json.ts'
+import { isWallTime } from '../../../src-shared/base/json.ts'
+import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { linkLengthMax } from '../../../src-shared/files/links.ts'
 import { noteIdSchema, tagsSchema } from '../../../src-shared/ipc/schemas.ts'
 import { formerNamesMax, nameFieldsIn } from '../../../src-shared/links/note-names.ts'
 import { type FieldValues, fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
+import { manifestName } from '../../../src-shared/notes/file-names.ts'
 import { type FieldMap, readFieldMap } from '../../../src-shared/notes/replicated/field-map.ts'
 import {
   fieldLengthMax,
   pathLengthMax,
   titleLengthMax,
 } from '../../../src-shared/notes/replicated/limits.ts'
+import {
+  decodeJsonFile,
+  encodeJsonFile,
+  type JsonFile,
+  type JsonFileError,
+} from '../../storage/disk/json-file.ts'
 
 /**
  * `quire.json` holds an export's metadata, so that the Markdown files stay unchanged. The file is optional: without it, the
@@ -55,10 +63,16 @@ const fileSchema = z.object({
   isMissing: z.boolean().optional(),
 })
 const manifestSchema = z.object({
-  quire: z.literal(1),
   notes: z.array(z.unknown()),
   files: z.array(z.unknown()).optional(),
 })
+
+const manifestFile: JsonFile<z.infer<typeof manifestSchema>, object> = {
+  path: manifestName,
+  version: 1,
+  versionField: 'quire',
+  schema: manifestSchema,
+}
 
 export type ManifestEntry = z.infer<typeof entrySchema> & FieldValues
 
@@ -76,20 +90,20 @@ export function manifestOf(
   notes: readonly ManifestEntry[],
   files: readonly ManifestFile[],
 ): Uint8Array {
-  return writeJson({ quire: 1, notes, ...(files.length === 0 ? {} : { files }) })
+  return encodeJsonFile(manifestFile, { notes, ...(files.length === 0 ? {} : { files }) })
 }
 
-/** Null if the bytes are not a Quire manifest. Invalid entries are skipped. */
-export function readManifest(bytes: Uint8Array): Manifest | null {
-  const read = manifestSchema.safeParse(readJson(bytes))
-  if (!read.success) return null
-  const entries = read.data.notes.flatMap((each) => {
+/** Invalid entries are skipped. */
+export function readManifest(bytes: Uint8Array): Outcome<Manifest, JsonFileError> {
+  const read = decodeJsonFile(manifestFile, bytes)
+  if (!read.ok) return read
+  const entries = read.value.notes.flatMap((each) => {
     const entry = entrySchema.safeParse(each).data
     return entry === undefined ? [] : { ...entry, ...fieldsWithDefaults(Object(each)) }
   })
-  const files = (read.data.files ?? []).flatMap((each) => fileSchema.safeParse(each).data ?? [])
-  return {
+  const files = (read.value.files ?? []).flatMap((each) => fileSchema.safeParse(each).data ?? [])
+  return ok({
     notes: new Map(entries.map((entry) => [entry.path, entry])),
     files: new Map(files.map(({ path, source, name }) => [path, { source, path: name }])),
-  }
+  })
 }

@@ -1,13 +1,8 @@
 import { z } from 'zod'
-import { readJson, writeJson } from '../../../src-shared/base/json.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
-import {
-  makeDurableDir,
-  readSmallFile,
-  replaceFile,
-  SyncFailed,
-} from '../../storage/disk/durable.ts'
+import { makeDurableDir, SyncFailed } from '../../storage/disk/durable.ts'
+import { type JsonFile, readJsonFile, writeJsonFile } from '../../storage/disk/json-file.ts'
 
 /** Holds these lists, and one numbered file for each attachment's name that is not committed yet. */
 export const namesDir = 'names'
@@ -20,21 +15,27 @@ export interface StoredListPorts {
   isClosed(): boolean
 }
 
-/** A short list in one file of the membership: `{"version": 1, "items": […]}`. */
+type ListFile<Item> = JsonFile<{ readonly items: readonly Item[] }>
+
+/** `{"version": 1, "items": […]}` */
+export function listFile<Item>(name: string, itemSchema: z.ZodType<Item>): ListFile<Item> {
+  const schema = z.object({ items: z.array(itemSchema) })
+  return { path: `${namesDir}/${name}`, version: 1, schema }
+}
+
+/** A short list in one file of the membership. */
 export class StoredList<Item> {
   readonly #ports: StoredListPorts
-  readonly #file: string
-  readonly #schema: z.ZodType<Item>
+  readonly #file: ListFile<Item>
   #items: readonly Item[] = []
   #queue: Promise<unknown>
   #opened: () => void = () => undefined
   #isOpen = false
   #isBroken = false
 
-  constructor(ports: StoredListPorts, name: string, schema: z.ZodType<Item>) {
+  constructor(ports: StoredListPorts, file: ListFile<Item>) {
     this.#ports = ports
-    this.#file = `${namesDir}/${name}`
-    this.#schema = schema
+    this.#file = file
     this.#queue = new Promise<void>((resolve) => {
       this.#opened = resolve
     })
@@ -50,13 +51,9 @@ export class StoredList<Item> {
   }
 
   async open(): Promise<void> {
-    const bytes = await readSmallFile(this.#ports.disk, this.#file)
-    if (bytes !== null) {
-      const schema = z.object({ version: z.literal(1), items: z.array(this.#schema) })
-      const read = schema.safeParse(readJson(bytes))
-      if (read.success) this.#items = read.data.items
-      else this.#ports.log.warn(`app: ${this.#file} cannot be read, and is ignored`)
-    }
+    const read = await readJsonFile(this.#ports.disk, this.#file)
+    if (read.ok) this.#items = read.value?.items ?? []
+    else this.#ports.log.warn(`app: ${this.#file.path} cannot be read, and is ignored`)
     this.#isOpen = true
     this.#opened()
   }
@@ -78,10 +75,10 @@ export class StoredList<Item> {
     if (this.#isBroken || isClosed()) return false
     try {
       await makeDurableDir(disk, namesDir)
-      await replaceFile(disk, this.#file, writeJson({ version: 1, items }))
+      await writeJsonFile(disk, this.#file, { items })
     } catch (error) {
       this.#isBroken = error instanceof SyncFailed
-      log.warn(`app: ${this.#file}: ${String(error)}`)
+      log.warn(`app: ${this.#file.path}: ${String(error)}`)
       return false
     }
     this.#items = items

@@ -114,11 +114,7 @@ export async function findRunningDevice(
   dataDir: string,
   signal?: AbortSignal,
 ): Promise<ApiClient | null> {
-  const apiFile = readApiFile(dataDir).catch((error: unknown) => {
-    if (error instanceof SyntaxError) return null // the next start replaces a damaged file
-    throw error
-  })
-  for (const address of await Promise.all([localChannel(dataDir), apiFile])) {
+  for (const address of await Promise.all([localChannel(dataDir), readApiFile(dataDir)])) {
     if (address === null) continue
     // A killed process leaves its file behind, and another program may have its port by now.
     const client = new ApiClient(address)

@@ -4,6 +4,7 @@ import { z } from 'zod'
 import { isLanguage, type LanguageSetting } from '../../../src-shared/i18n/languages.ts'
 import { isCommandId } from '../../../src-shared/ipc/commands.ts'
 import type { ChangedShortcuts } from '../../../src-shared/ipc/desktop.ts'
+import { decodeJsonFile, encodeJsonFile, type JsonFile } from '../../storage/disk/json-file.ts'
 import { type Placement, parsePlacement } from './window-options.ts'
 
 export const colorsSchema = z.enum(['system', 'light', 'dark'])
@@ -61,13 +62,24 @@ export function parseSettings(value: unknown): DesktopSettings {
   return schema.safeParse(value).data ?? defaultSettings
 }
 
+const file: JsonFile<DesktopSettings> = {
+  path: 'desktop.json',
+  version: 1,
+  isFirstVersionImplied: true,
+  schema,
+}
+
 export class SettingsFile {
+  /** A later release wrote the file. It stays unchanged, and changes last until the app quits. */
+  readonly isNewer: boolean
   readonly #path: string
   #settings: DesktopSettings
 
   constructor(folder: string) {
-    this.#path = join(folder, 'desktop.json')
-    this.#settings = parseSettings(read(this.#path))
+    this.#path = join(folder, file.path)
+    const stored = decodeJsonFile(file, read(this.#path))
+    this.#settings = stored.ok ? stored.value : defaultSettings
+    this.isNewer = !stored.ok && stored.error.kind === 'newer'
   }
 
   get(): DesktopSettings {
@@ -77,9 +89,10 @@ export class SettingsFile {
   /** A failed write (a full disk, for example) is not fatal: the setting then lasts until the app quits. */
   change(part: Partial<DesktopSettings>): void {
     this.#settings = { ...this.#settings, ...part }
+    if (this.isNewer) return
     const fresh = `${this.#path}.new`
     try {
-      writeFileSync(fresh, JSON.stringify(this.#settings), { mode: 0o600 })
+      writeFileSync(fresh, encodeJsonFile(file, this.#settings), { mode: 0o600 })
       renameSync(fresh, this.#path)
     } catch (error) {
       process.stderr.write(`Quire could not save its settings: ${String(error)}\n`)
@@ -87,10 +100,10 @@ export class SettingsFile {
   }
 }
 
-function read(path: string): unknown {
+function read(path: string): Uint8Array {
   try {
-    return JSON.parse(readFileSync(path, 'utf8'))
+    return readFileSync(path)
   } catch {
-    return null // missing or corrupt: use the defaults
+    return new Uint8Array() // missing or unreadable: use the defaults
   }
 }

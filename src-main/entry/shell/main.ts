@@ -16,6 +16,7 @@ import { applyLanguage } from './language.ts'
 import { registerScheme } from './pages.ts'
 import { preparePlatform } from './platform-setup.ts'
 import { failureQuestion } from './problem.ts'
+import { notice, showQuestion } from './question.ts'
 import { startAgain } from './relaunch.ts'
 import { askChoice, openWithRetry } from './starting.ts'
 
@@ -86,6 +87,18 @@ async function stop(error: unknown, { notes, isStarting }: Stopped): Promise<voi
   app.exit(1)
 }
 
+async function reportNewerSettings(): Promise<void> {
+  await app.whenReady()
+  await showQuestion(
+    notice(
+      t('A newer version of Quire stored the desktop settings'),
+      t(
+        'Until you update Quire, changes to them last only until you quit. Your notes aren’t affected.',
+      ),
+    ),
+  )
+}
+
 function run(options: ServeOptions, settings: SettingsFile): void {
   const { dataDir: notes } = options
   let device: Device | null = null
@@ -104,6 +117,7 @@ function run(options: ServeOptions, settings: SettingsFile): void {
   const start = async (): Promise<DesktopApp | null> => {
     try {
       await applyLanguage(settings.get().language)
+      if (settings.isNewer) void reportNewerSettings()
       let beginning: Promise<void> | null = null
       const begin = (given: Device): Promise<void> => {
         device = given

@@ -26,6 +26,7 @@ import { unlock } from './identity-file.ts'
 import { makeBackup } from './make-backup.ts'
 import {
   type BackupSettings,
+  newerSettings,
   noSettings,
   readBackupSettings,
   unreadableSettings,
@@ -75,6 +76,8 @@ export class Backups {
   #running = 0
   /** The last error of this run. Only its English is stored. */
   #error: Text = unreadableSettings
+  /** Set if a later release wrote the settings or the keys. Every change and every backup is then refused. */
+  #newer: Text | null = null
   #stopTimer: () => void = () => undefined
 
   constructor(ports: BackupsPorts) {
@@ -124,6 +127,7 @@ export class Backups {
 
   /** A passphrase turns encryption on. If it is on, the passphrase must be the present one, and no vault is needed. */
   async create(given: string, passphrase?: string): Promise<BackupInfo> {
+    await this.#loadForChange()
     const folder = await prepareFolder(given, this.#ports)
     if (passphrase === undefined) return this.#backUp(folder, false)
     const keys = await this.#inTurn(() =>
@@ -147,7 +151,7 @@ export class Backups {
 
   /** Null turns the daily backup off. The first one starts at once. */
   async schedule(given: string | null): Promise<BackupStatus> {
-    await this.#load()
+    await this.#loadForChange()
     const folder = given === null ? null : await prepareFolder(given, this.#ports)
     if (folder === this.status.folder && folder !== null) return this.status
     const schedule = folder === null ? null : { folder, since: this.#ports.clock.wall() }
@@ -178,8 +182,17 @@ export class Backups {
     this.#loading ??= readBackupSettings(this.#ports.disk).then(async (settings) => {
       // Either file is enough, so that losing one never turns encryption off.
       this.#settings = (await this.keys.isInUse()) ? { ...settings, isEncrypted: true } : settings
+      this.#newer = await newerSettings(this.#ports.disk)
+      if (this.#newer === null) return
+      this.#error = this.#newer
+      this.#settings = { ...this.#settings, schedule: null, error: englishOf(this.#newer) }
     })
     return this.#loading
+  }
+
+  async #loadForChange(): Promise<void> {
+    await this.#load()
+    if (this.#newer !== null) throw new BackupError(this.#newer)
   }
 
   async #encrypt(passphrase: string): Promise<BackupKeys> {
@@ -295,7 +308,7 @@ export class Backups {
   }
 
   #inTurn<T>(work: () => Promise<T>): Promise<T> {
-    const mine = this.#turn.then(() => this.#load()).then(work)
+    const mine = this.#turn.then(() => this.#loadForChange()).then(work)
     this.#turn = mine.catch(() => undefined) // the caller gets the error
     return mine
   }

@@ -6,14 +6,23 @@ const lineFeed = 0x0a
 const bom = Buffer.from('\ufeff')
 
 export function encodeChecked(content: object): Buffer {
+  return Buffer.from(checkedLine(content))
+}
+
+export function checkedLine(content: object): string {
   const checksum = sha256(JSON.stringify(content))
-  return Buffer.from(`${JSON.stringify({ ...content, checksum })}\n`)
+  return `${JSON.stringify({ ...content, checksum })}\n`
 }
 
 /** Null: the bytes are missing, cut off or changed. The line ends, indentation and BOM of git or an editor are no change. */
 export function decodeChecked(bytes: Uint8Array | null): Record<string, unknown> | null {
   if (bytes?.at(-1) !== lineFeed) return null
   const json = bom.equals(bytes.subarray(0, bom.length)) ? bytes.subarray(bom.length) : bytes
-  const { checksum, ...content }: Record<string, unknown> = Object(readJson(json))
+  return checkedContent(readJson(json))
+}
+
+/** The fields without the checksum; null if they do not match it. */
+export function checkedContent(fields: unknown): Record<string, unknown> | null {
+  const { checksum, ...content }: Record<string, unknown> = Object(fields)
   return checksum === sha256(JSON.stringify(content)) ? content : null
 }

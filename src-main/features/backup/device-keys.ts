@@ -1,18 +1,20 @@
 /** The identities that this device encrypts its backups to. The vault protects them like the device's key. */
+
 import { z } from 'zod'
 import { backupKeysDir } from '../../core/data-dir/layout.ts'
 import { fileVault, type Vault } from '../../network/identity/vault.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
+import { makeDurableDir } from '../../storage/disk/durable.ts'
 import {
-  makeDurableDir,
-  readSmallFile,
-  removeForGood,
-  replaceFile,
-} from '../../storage/disk/durable.ts'
+  type JsonFile,
+  readJsonFile,
+  readJsonFileOrNull,
+  removeJsonFile,
+  writeJsonFile,
+} from '../../storage/disk/json-file.ts'
 import type { Cipher } from './age.ts'
-import { decodeChecked, encodeChecked } from './checked-json.ts'
+import { checkedContent, checkedLine } from './checked-json.ts'
 
-const file = `${backupKeysDir}/keys.json`
 /** As in `age` itself: about a second and 256 MiB for each guess. */
 const workFactorDefault = 18
 
@@ -25,7 +27,6 @@ export interface BackupKeys {
 }
 
 const schema = z.object({
-  version: z.literal(1),
   /** False: the passphrase was removed, and the identities only open older backups. */
   isInUse: z.boolean(),
   vault: z.string(),
@@ -33,6 +34,13 @@ const schema = z.object({
   wrapped: z.base64(),
 })
 type Stored = z.infer<typeof schema>
+
+export const keysFile: JsonFile<Stored> = {
+  path: `${backupKeysDir}/keys.json`,
+  version: 1,
+  schema: z.preprocess(checkedContent, schema),
+  stringify: checkedLine,
+}
 
 export class DeviceKeys {
   readonly #disk: Disk
@@ -45,8 +53,8 @@ export class DeviceKeys {
 
   /** A damaged file counts as in use, so that damage never turns encryption off. */
   async isInUse(): Promise<boolean> {
-    const bytes = await this.#bytes()
-    return bytes !== null && (schema.safeParse(decodeChecked(bytes)).data?.isInUse ?? true)
+    const read = await readJsonFile(this.#disk, keysFile).catch(() => null)
+    return read?.ok ? read.value?.isInUse === true : true
   }
 
   /** Null: there are none, or the vault does not release them. */
@@ -78,13 +86,13 @@ export class DeviceKeys {
 
   async store({ cipher, wrapped }: BackupKeys): Promise<void> {
     const sealed = await this.#seal(Buffer.from(cipher.identities.join('\n')))
-    await this.#write({ version: 1, isInUse: true, ...sealed, wrapped: base64(wrapped) })
+    await this.#write({ isInUse: true, ...sealed, wrapped: base64(wrapped) })
   }
 
   async retire(): Promise<void> {
     const stored = await this.#read()
     if (stored !== null) return this.#write({ ...stored, isInUse: false })
-    await removeForGood(this.#disk, file)
+    await removeJsonFile(this.#disk, keysFile)
   }
 
   /** Keys that a device without a window has stored move into the keychain, as the device's key does. */
@@ -104,18 +112,14 @@ export class DeviceKeys {
     return opener.open(Buffer.from(sealed, 'base64'), vault)
   }
 
-  async #read(): Promise<Stored | null> {
-    return schema.safeParse(decodeChecked(await this.#bytes())).data ?? null
-  }
-
   /** An unreadable file counts as a damaged one. */
-  #bytes(): Promise<Uint8Array | null> {
-    return readSmallFile(this.#disk, file).catch(() => new Uint8Array(0))
+  #read(): Promise<Stored | null> {
+    return readJsonFileOrNull(this.#disk, keysFile).catch(() => null)
   }
 
   async #write(stored: Stored): Promise<void> {
     await makeDurableDir(this.#disk, backupKeysDir)
-    await replaceFile(this.#disk, file, encodeChecked(stored))
+    await writeJsonFile(this.#disk, keysFile, stored)
   }
 }
 

@@ -1,15 +1,19 @@
 /** `backups.json` in the data directory: the schedule, and what this device remembers of its backups. */
-import { z } from 'zod'
-import { message } from '../../../src-shared/i18n/message.ts'
-import { backupSettingsFile as file } from '../../core/data-dir/layout.ts'
-import type { Disk } from '../../storage/disk/disk.ts'
-import { readSmallFile, replaceFile } from '../../storage/disk/durable.ts'
 
-/** Version 2 is written only while backups are encrypted: a release that would write plain ones cannot read it. */
-const encryptedVersion = 2
+import { z } from 'zod'
+import { type Message, message } from '../../../src-shared/i18n/message.ts'
+import { backupSettingsFile } from '../../core/data-dir/layout.ts'
+import type { Disk } from '../../storage/disk/disk.ts'
+import {
+  indented,
+  type JsonFile,
+  newerVersionOf,
+  readJsonFile,
+  writeJsonFile,
+} from '../../storage/disk/json-file.ts'
+import { keysFile } from './device-keys.ts'
 
 const schema = z.object({
-  version: z.literal([1, encryptedVersion]),
   isEncrypted: z.boolean().default(false),
   /** How many of this device's backups were not encrypted, when their folders were last seen. */
   plainBackups: z.int().min(0).default(0),
@@ -25,12 +29,22 @@ const schema = z.object({
   failed: z.array(z.string()),
 })
 
-export type BackupSettings = Omit<z.infer<typeof schema>, 'version'>
+export type BackupSettings = z.infer<typeof schema>
+
+export const settingsFile: JsonFile<BackupSettings> = {
+  path: backupSettingsFile,
+  version: 2,
+  schema,
+  migrations: { 1: schema },
+  // Version 2 is written only while backups are encrypted: a release that would write plain ones cannot read it.
+  encode: (settings) => ({ ...settings, version: settings.isEncrypted ? 2 : 1 }),
+  stringify: indented,
+}
 
 export const unreadableSettings = message(
   'backup.settings',
   '{file} can’t be read. Choose the backup folder again.',
-  { file },
+  { file: backupSettingsFile },
 )
 
 export const noSettings: BackupSettings = {
@@ -46,15 +60,23 @@ export const noSettings: BackupSettings = {
 
 /** An unreadable file must not stop the device, and must not end the daily backup silently. */
 export async function readBackupSettings(disk: Disk): Promise<BackupSettings> {
-  try {
-    const bytes = await readSmallFile(disk, file)
-    return bytes === null ? noSettings : schema.parse(JSON.parse(Buffer.from(bytes).toString()))
-  } catch {
-    return { ...noSettings, error: unreadableSettings.text }
-  }
+  const read = await readJsonFile(disk, settingsFile).catch(() => null)
+  return read?.ok ? (read.value ?? noSettings) : { ...noSettings, error: unreadableSettings.text }
 }
 
 export function writeBackupSettings(disk: Disk, settings: BackupSettings): Promise<void> {
-  const stored = { ...settings, version: settings.isEncrypted ? encryptedVersion : 1 }
-  return replaceFile(disk, file, Buffer.from(`${JSON.stringify(stored, null, 2)}\n`))
+  return writeJsonFile(disk, settingsFile, settings)
+}
+
+/** Why no backup can be made: a later release wrote the settings or the keys. Null: it wrote neither. */
+export async function newerSettings(disk: Disk): Promise<Message | null> {
+  for (const file of [settingsFile, keysFile]) {
+    if ((await newerVersionOf(disk, file).catch(() => null)) === null) continue
+    return message(
+      'backup.newer-settings',
+      'Backups are paused, because a newer version of Quire wrote {file}. Update Quire on this device.',
+      { file: file.path },
+    )
+  }
+  return null
 }

@@ -1,10 +1,16 @@
 /** While a device mirrors a folder, a file there names its group, so that a device of another group can warn its user. */
+
 import { z } from 'zod'
 import type { Clock } from '../../../src-shared/base/clock.ts'
-import { parseJson, writeJson } from '../../../src-shared/base/json.ts'
 import type { Text } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { deviceNameSchema } from '../../../src-shared/ipc/schemas.ts'
+import {
+  decodeJsonFile,
+  encodeJsonFile,
+  type JsonFile,
+  memberOf,
+} from '../../storage/disk/json-file.ts'
 import { type MirrorFolder, metaDir } from './folder.ts'
 
 /** A device renews its mark daily. One that was lost or uninstalled cannot remove it. */
@@ -13,11 +19,16 @@ const markBytesMax = 4_096
 const prefix = 'group-'
 
 const schema = z.object({
-  version: z.literal(1),
   group: z.string(),
   name: deviceNameSchema,
   day: z.iso.date(),
 })
+
+const markFiles: JsonFile<z.infer<typeof schema>> = {
+  path: `${metaDir}/${prefix}*`,
+  version: 1,
+  schema,
+}
 
 export interface OwnGroup {
   readonly id: string
@@ -35,17 +46,19 @@ export class GroupMarks {
   constructor(folder: MirrorFolder, install: string, clock: Clock) {
     this.#folder = folder
     this.#clock = clock
-    this.#own = `${metaDir}/${prefix}${install}`
+    this.#own = memberOf(markFiles, install).path
   }
 
   async renew({ id, deviceName }: OwnGroup): Promise<void> {
     const day = this.#clock.wall().slice(0, 10)
-    const bytes = writeJson({ version: 1, group: id, name: deviceName, day })
-    if ((await this.#read(this.#own))?.equals(bytes)) return
+    const bytes = encodeJsonFile(markFiles, { group: id, name: deviceName, day })
+    const stored = await this.#read(this.#own)
+    if (stored?.equals(bytes) || isNewer(stored)) return
     await this.#folder.writeHidden(this.#own, bytes).catch(() => undefined)
   }
 
   async remove(): Promise<void> {
+    if (isNewer(await this.#read(this.#own))) return
     await this.#folder.discard(this.#own).catch(() => undefined)
   }
 
@@ -55,8 +68,9 @@ export class GroupMarks {
     for (const name of await this.#folder.names(metaDir).catch(() => [])) {
       const path = `${metaDir}/${name}`
       if (!name.startsWith(prefix) || path === this.#own) continue
-      const mark = parseJson(await this.#read(path), schema)
-      if (mark === null || Date.parse(mark.day) < since) continue
+      const read = decodeJsonFile(markFiles, (await this.#read(path)) ?? new Uint8Array())
+      if (!read.ok || Date.parse(read.value.day) < since) continue
+      const mark = read.value
       if (mark.group === id || formerIds.includes(mark.group)) continue
       return message(
         'mirror.other-group',
@@ -72,4 +86,9 @@ export class GroupMarks {
     if (file === null || file.size > markBytesMax) return null
     return this.#folder.readIfThere(path).catch(() => null)
   }
+}
+
+function isNewer(bytes: Uint8Array | null): boolean {
+  const read = decodeJsonFile(markFiles, bytes ?? new Uint8Array())
+  return !read.ok && read.error.kind === 'newer'
 }

@@ -8,7 +8,8 @@ import { message } from '../../../src-shared/i18n/message.ts'
 import type { MirrorStatus } from '../../../src-shared/ipc/backups.ts'
 import { failWith, type Result } from '../../core/requests/errors.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
-import { readSmallFile, removeForGood } from '../../storage/disk/durable.ts'
+import { readSmallFile } from '../../storage/disk/durable.ts'
+import { NewerFile, removeJsonFile } from '../../storage/disk/json-file.ts'
 import { isWithin } from '../../storage/host/paths.ts'
 import { type FileSystem, nodeFileSystem } from './file-system.ts'
 import { MirrorError, MirrorFolder } from './folder.ts'
@@ -32,6 +33,12 @@ export interface MirrorApiPorts {
   subscribe(mirror: Pick<Mirror, 'changed' | 'reset'>): () => void
   changed(): void
 }
+
+const unreadableSettings = message(
+  'mirror.settings',
+  '{file} can’t be read. Choose the mirror folder again.',
+  { file: settingsFile.path },
+)
 
 /** The API for the mirror: a plain folder that this device keeps up to date. */
 export class MirrorApi {
@@ -64,10 +71,8 @@ export class MirrorApi {
   async start(requested: string | undefined): Promise<void> {
     let error: Text | null = null
     const resuming = this.#turn.then(() => this.#resume(requested))
-    this.#turn = resuming.catch(() => {
-      error = message('mirror.settings', '{file} can’t be read. Choose the mirror folder again.', {
-        file: settingsFile,
-      })
+    this.#turn = resuming.catch((cause: unknown) => {
+      error = cause instanceof NewerFile ? messageOf(cause, '') : unreadableSettings
     })
     await this.#turn
     if (requested !== undefined) {
@@ -128,7 +133,10 @@ export class MirrorApi {
         message('mirror.inside-data', 'Choose a mirror folder outside Quire’s data folder.'),
       )
     }
-    const before = await loadSettings(disk).catch(() => null)
+    const before = await loadSettings(disk).catch((cause: unknown) => {
+      if (cause instanceof NewerFile) throw cause
+      return null
+    })
     const settings =
       folder === null
         ? before && { ...before, state: 'off' as const }
@@ -137,7 +145,7 @@ export class MirrorApi {
     await this.#stop()
     if (left !== undefined) await this.#marks(left).remove()
     this.#failed = null
-    if (settings === null) await removeForGood(disk, settingsFile)
+    if (settings === null) await removeJsonFile(disk, settingsFile)
     else {
       if (settings.token !== before?.token) await this.#leave(before)
       await saveSettings(disk, settings)
@@ -162,8 +170,9 @@ export class MirrorApi {
   /** The settings go first, so that the records of one folder are never taken for those of another. */
   async #leave(before: MirrorSettings | null): Promise<void> {
     const { disk, clock } = this.#ports
-    await removeForGood(disk, settingsFile)
-    await (await new Records(disk, clock).load()).leaveFolder()
+    const records = await new Records(disk, clock).load()
+    await removeJsonFile(disk, settingsFile)
+    await records.leaveFolder()
     if (before !== null) await this.#removeKept(before.folder)
   }
 
@@ -203,7 +212,7 @@ export class MirrorApi {
   async #adopted(settings: MirrorSettings): Promise<void> {
     const { disk, parts } = this.#ports
     await parts()
-    if ((await readSmallFile(disk, settingsFile)) !== null)
+    if ((await readSmallFile(disk, settingsFile.path)) !== null)
       await saveSettings(disk, { ...settings, state: 'on' })
   }
 
@@ -217,7 +226,7 @@ export class MirrorApi {
     const { mirroredNotes } = await import('./mirrored-notes.ts')
     const parts = await this.#ports.parts()
     // Erasing the device removes the settings. Its files must not come back as new notes.
-    if ((await readSmallFile(this.#ports.disk, settingsFile)) === null) {
+    if ((await readSmallFile(this.#ports.disk, settingsFile.path)) === null) {
       const running = this.#running
       await this.#removeKept(folder)
       this.#turn = this.#turn

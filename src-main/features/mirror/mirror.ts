@@ -1,10 +1,12 @@
 /** Keeps one folder up to date with the notes, in both directions, until it is stopped. README.md has the rules. */
+
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { causeOf, type Text, textField } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { MirrorStatus } from '../../../src-shared/ipc/backups.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
+import { NewerFile } from '../../storage/disk/json-file.ts'
 import { removeDeletedAttachments, removeDeletedTexts } from './deleted-texts.ts'
 import type { FileSystem } from './file-system.ts'
 import { MirrorError, type MirrorFolder } from './folder.ts'
@@ -285,6 +287,12 @@ export class Mirror {
 
 export function messageOf(error: unknown, folder: Text): Text {
   if (error instanceof MirrorError) return causeOf(error)
+  if (error instanceof NewerFile)
+    return message(
+      'mirror.newer',
+      'Mirroring is paused, because a newer version of Quire wrote {file}. Update Quire on this device.',
+      { file: error.file },
+    )
   const { code } = error as NodeJS.ErrnoException
   if (code === 'ENOSPC' || code === 'EDQUOT')
     return message(

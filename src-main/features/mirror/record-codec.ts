@@ -1,12 +1,17 @@
-/** The stored form of what the mirror knows about one path. docs/formats.md describes it. */
+/** The stored form of what the mirror knows about one path. */
+
 import { z } from 'zod'
 import { isNoteId, type NoteId } from '../../../src-shared/base/ids.ts'
-import { parseJson, writeJson } from '../../../src-shared/base/json.ts'
 import { commonEnd, commonStart } from '../../../src-shared/merging/common-ends.ts'
+import { mirrorDir } from '../../core/data-dir/layout.ts'
 import type { ChangedLink } from '../../core/note-files/export-links.ts'
 import { sha256 } from '../../storage/contents/content-file.ts'
-
-const recordVersion = 2
+import {
+  decodeJsonFile,
+  encodeJsonFile,
+  type JsonFile,
+  NewerFile,
+} from '../../storage/disk/json-file.ts'
 
 export interface Content {
   /** SHA-256 of the file's bytes. */
@@ -78,16 +83,26 @@ const pastEntry = entry2.extend({
   hasGap: z.boolean().optional(),
   isRemoved: z.boolean().optional(),
 })
-const recordSchema = z.discriminatedUnion('version', [
-  z.object({ version: z.literal(1), path: z.string(), now: entry1, before: entry1.nullable() }),
-  z.object({
-    version: z.literal(recordVersion),
-    path: z.string(),
-    now: entry2.nullable(),
-    past: z.array(pastEntry),
-    staged: z.enum(['new', 'replacement']).optional(),
-  }),
-])
+const record1 = z.object({
+  version: z.literal(1),
+  path: z.string(),
+  now: entry1,
+  before: entry1.nullable(),
+})
+const record2 = z.object({
+  version: z.literal(2),
+  path: z.string(),
+  now: entry2.nullable(),
+  past: z.array(pastEntry),
+  staged: z.enum(['new', 'replacement']).optional(),
+})
+
+const recordFiles: JsonFile<z.infer<typeof record1 | typeof record2>, object> = {
+  path: `${mirrorDir}/*.record`,
+  version: 2,
+  schema: record2,
+  migrations: { 1: record1 },
+}
 
 export function encodeRecord({ past, ...record }: MirrorRecord): Uint8Array {
   let newer = record.now?.base?.text ?? ''
@@ -101,13 +116,15 @@ export function encodeRecord({ past, ...record }: MirrorRecord): Uint8Array {
     const base = { ...entry.base, text: text.slice(start, text.length - end) }
     return { ...entry, base, shared: [start, end] }
   })
-  return writeJson({ version: recordVersion, ...record, past: stored.reverse() })
+  return encodeJsonFile(recordFiles, { ...record, past: stored.reverse() })
 }
 
-/** Null: it cannot be read. `now`: version 1 has no times, and its entries count as recorded then. */
+/** Null: it is missing or damaged. Throws `NewerFile`. `now`: version 1 has no times, and its entries count as recorded then. */
 export function decodeRecord(bytes: Uint8Array | null, now: number): MirrorRecord | null {
-  const stored = parseJson(bytes, recordSchema)
-  if (stored === null) return null
+  const read = decodeJsonFile(recordFiles, bytes ?? new Uint8Array())
+  if (!read.ok && read.error.kind === 'newer') throw new NewerFile(read.error)
+  if (!read.ok) return null
+  const stored = read.value
   const { path } = stored
   if (stored.version === 1) {
     const past = stored.before === null ? [] : [{ ...stored.before, at: now - 1, until: now }]

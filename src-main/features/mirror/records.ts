@@ -51,7 +51,7 @@ export class Records {
     this.#clock = clock
   }
 
-  /** `wasPlaced` tells whether a staged entry reached its file. A record that cannot be read is left out. */
+  /** `wasPlaced` tells whether a staged entry reached its file. A damaged record is left out; a newer one rejects. */
   async load(
     wasPlaced: (path: string, now: Entry, before: Entry | null) => Promise<boolean> = async () =>
       true,

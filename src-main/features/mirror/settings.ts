@@ -1,12 +1,15 @@
 /** `mirror/settings.json`: the folder that the records belong to. */
+
 import { z } from 'zod'
-import { readJson, writeJson } from '../../../src-shared/base/json.ts'
 import { mirrorDir } from '../../core/data-dir/layout.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
-import { makeDurableDir, readSmallFile, replaceFile } from '../../storage/disk/durable.ts'
-
-export const settingsFile = `${mirrorDir}/settings.json`
-const settingsVersion = 2
+import { makeDurableDir } from '../../storage/disk/durable.ts'
+import {
+  type JsonFile,
+  NewerFile,
+  readJsonFile,
+  writeJsonFile,
+} from '../../storage/disk/json-file.ts'
 
 export interface MirrorSettings {
   readonly folder: string
@@ -18,28 +21,36 @@ export interface MirrorSettings {
   readonly state: 'adopting' | 'on' | 'off'
 }
 
-const location = { folder: z.string(), fileSystem: z.number() }
-const schema = z.discriminatedUnion('version', [
-  z.object({ version: z.literal(1), ...location }),
-  z.object({
-    version: z.literal(settingsVersion),
-    ...location,
-    token: z.string(),
-    state: z.enum(['adopting', 'on', 'off']),
-  }),
-])
+const schema = z.object({
+  folder: z.string(),
+  token: z.string(),
+  fileSystem: z.number(),
+  state: z.enum(['adopting', 'on', 'off']),
+})
+
+export const settingsFile: JsonFile<MirrorSettings & { readonly isMigrated?: true }> = {
+  path: `${mirrorDir}/settings.json`,
+  version: 2,
+  schema,
+  migrations: {
+    1: schema
+      .pick({ folder: true, fileSystem: true })
+      .transform((stored) => ({ token: '', state: 'on', ...stored, isMigrated: true }) as const),
+  },
+}
 
 /** Null: there never was a mirror. Throws if the file cannot be read. Upgrades it, so that an older app does not misread the records. */
 export async function loadSettings(disk: Disk): Promise<MirrorSettings | null> {
-  const bytes = await readSmallFile(disk, settingsFile)
-  if (bytes === null) return null
-  const { version, ...stored } = schema.parse(readJson(bytes))
-  const settings: MirrorSettings = { token: '', state: 'on', ...stored }
-  if (version < settingsVersion) await saveSettings(disk, settings)
+  const read = await readJsonFile(disk, settingsFile)
+  if (!read.ok)
+    throw read.error.kind === 'newer' ? new NewerFile(read.error) : new Error(read.error.message)
+  if (read.value === null) return null
+  const { isMigrated, ...settings } = read.value
+  if (isMigrated) await saveSettings(disk, settings)
   return settings
 }
 
 export async function saveSettings(disk: Disk, settings: MirrorSettings): Promise<void> {
   await makeDurableDir(disk, mirrorDir)
-  await replaceFile(disk, settingsFile, writeJson({ version: settingsVersion, ...settings }))
+  await writeJsonFile(disk, settingsFile, settings)
 }

@@ -1,10 +1,9 @@
 import { z } from 'zod'
-import { parseJson, writeJson } from '../../../src-shared/base/json.ts'
 import type { MemberRecord } from '../../../src-shared/members/member.ts'
 import { invitationFile } from '../../core/data-dir/layout.ts'
 import { deviceNameSchema, membersSchema } from '../../network/identity/schemas.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
-import { readSmallFile, replaceFile } from '../../storage/disk/durable.ts'
+import { type JsonFile, readJsonFileOrNull, writeJsonFile } from '../../storage/disk/json-file.ts'
 
 /**
  * What a device that is joining needs to go on after a restart, beside the identity and the log of the new membership.
@@ -20,25 +19,20 @@ export interface StoredInvitation {
   readonly isCommitted: boolean
 }
 
-const version = 1
-const schema = z.object({
-  version: z.literal(version),
-  host: deviceNameSchema,
-  members: membersSchema,
-  isHeard: z.boolean(),
-})
-
-export async function saveInvitation(disk: Disk, stored: StoredInvitation): Promise<void> {
-  const { host, members, isCommitted } = stored
-  await replaceFile(
-    disk,
-    invitationFile,
-    writeJson({ version, host, members, isHeard: isCommitted }),
-  )
+export const storedInvitationFile: JsonFile<StoredInvitation> = {
+  path: invitationFile,
+  version: 1,
+  schema: z
+    .object({ host: deviceNameSchema, members: membersSchema, isHeard: z.boolean() })
+    .transform(({ host, members, isHeard }) => ({ host, members, isCommitted: isHeard })),
+  encode: ({ host, members, isCommitted }) => ({ host, members, isHeard: isCommitted }),
 }
 
-/** Null: there is none, or none that this version of the app can use. */
-export async function readInvitation(disk: Disk): Promise<StoredInvitation | null> {
-  const file = parseJson(await readSmallFile(disk, invitationFile), schema)
-  return file && { host: file.host, members: file.members, isCommitted: file.isHeard }
+export function saveInvitation(disk: Disk, stored: StoredInvitation): Promise<void> {
+  return writeJsonFile(disk, storedInvitationFile, stored)
+}
+
+/** Null: there is none, or it is damaged. */
+export function readInvitation(disk: Disk): Promise<StoredInvitation | null> {
+  return readJsonFileOrNull(disk, storedInvitationFile)
 }

@@ -1,17 +1,17 @@
 /** Tells the user that the directory was converted. Stored with the identity, so that it ends when the device joins a group. */
 
 import { z } from 'zod'
-import { parseJson, writeJson } from '../../../src-shared/base/json.ts'
 import { listOf, sentences } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
-import { readSmallFile, removeForGood, replaceFile } from '../../storage/disk/durable.ts'
+import {
+  type JsonFile,
+  readJsonFileOrNull,
+  removeJsonFile,
+  writeJsonFile,
+} from '../../storage/disk/json-file.ts'
 
-/** {"version": 1, "others": ["Desktop"], "isDamaged": false, "lacksVersions": false} */
-const noticeFile = 'identity/upgraded.json'
-const version = 1
 const schema = z.object({
-  version: z.literal(version),
   /** The names of the other devices in the former group. */
   others: z.array(z.string()).readonly(),
   /** Some of the old files were unreadable. */
@@ -20,21 +20,25 @@ const schema = z.object({
   lacksVersions: z.boolean().catch(false),
 })
 
-export type UpgradeNotice = Readonly<Omit<z.infer<typeof schema>, 'version'>>
+export type UpgradeNotice = Readonly<z.infer<typeof schema>>
+
+/** {"version": 1, "others": ["Desktop"], "isDamaged": false, "lacksVersions": false} */
+export const upgradeNoticeFile: JsonFile<UpgradeNotice> = {
+  path: 'identity/upgraded.json',
+  version: 1,
+  schema,
+}
 
 export function writeUpgradeNotice(disk: Disk, notice: UpgradeNotice): Promise<void> {
-  return replaceFile(disk, noticeFile, writeJson({ version, ...notice }))
+  return writeJsonFile(disk, upgradeNoticeFile, notice)
 }
 
 export function removeUpgradeNotice(disk: Disk): Promise<void> {
-  return removeForGood(disk, noticeFile)
+  return removeJsonFile(disk, upgradeNoticeFile)
 }
 
-export async function readUpgradeNotice(disk: Disk): Promise<UpgradeNotice | null> {
-  const file = parseJson(await readSmallFile(disk, noticeFile), schema)
-  if (file === null) return null
-  const { version: _, ...notice } = file
-  return notice
+export function readUpgradeNotice(disk: Disk): Promise<UpgradeNotice | null> {
+  return readJsonFileOrNull(disk, upgradeNoticeFile)
 }
 
 export function upgradeMessage({ others, isDamaged, lacksVersions }: UpgradeNotice): Message {

@@ -10,7 +10,13 @@ import { parseJson, writeJson } from '../../../src-shared/base/json.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { Random } from '../../../src-shared/base/random.ts'
 import { type Disk, DiskFailed } from '../../storage/disk/disk.ts'
-import { makeDurableDir, readIfThere, replaceFile } from '../../storage/disk/durable.ts'
+import { makeDurableDir, readWholeIfThere } from '../../storage/disk/durable.ts'
+import {
+  decodeJsonFile,
+  type JsonFile,
+  newerVersionOf,
+  writeJsonFile,
+} from '../../storage/disk/json-file.ts'
 import { type Credential, credentialOf, isSecret, newCredential } from './credential.ts'
 import {
   clusterIdSchema,
@@ -49,10 +55,8 @@ export interface IdentityError {
 const dir = 'identity'
 export const identityFile = `${dir}/identity.json`
 const format = 'quire-device'
-const version = 1
 /** Release 7101224 wrote the same fields under this name and version. */
 const first = { format: 'quire-identity', version: 2 }
-const fileBytesMax = 8_192
 /** Length of a sealed secret in base64. */
 const sealedLengthMax = 2_048
 const vaultNameLengthMax = 64
@@ -75,10 +79,11 @@ export async function openIdentity(
   return ok(started)
 }
 
-/** Returns an error if the directory has a newer format, else null. Needs no key and writes nothing. */
-export async function newerDirectory(disk: Disk): Promise<IdentityError | null> {
-  const error = await checkIdentityFile(disk)
-  return error?.kind === 'newer' ? error : null
+/** The file's version if it is newer, else null. Needs no key and writes nothing. */
+export async function newerIdentityVersion(disk: Disk): Promise<number | null> {
+  const version = await newerVersionOf(disk, storedFile)
+  // The first release's file has a higher number, under another format name.
+  return version === null || (await isFirstRelease(disk)) ? null : version
 }
 
 /** Whether release 7101224 wrote the directory, which must then be converted (../upgrade). */
@@ -147,7 +152,7 @@ export async function createIdentity(
 }
 
 function readWhole(disk: Disk): Promise<Uint8Array | null> {
-  return readIfThere(disk, identityFile, 0, fileBytesMax)
+  return readWholeIfThere(disk, identityFile)
 }
 
 /** Atomic: a crash leaves the old file or the new one. */
@@ -155,9 +160,8 @@ async function replace(disk: Disk, vault: Vault, identity: Identity): Promise<vo
   const { nodeId, name, clusterId, bootCounter, credential } = identity
   const sealed = Buffer.from(await vault.seal(credential.secret)).toString('base64')
   const stored = { nodeId, name, clusterId, bootCounter, key: { vault: vault.name, sealed } }
-  const bytes = writeJson({ format, version, identity: stored, crc32: crc32(writeJson(stored)) })
   await makeDurableDir(disk, dir)
-  await replaceFile(disk, identityFile, bytes)
+  await writeJsonFile(disk, storedFile, { identity: stored, crc32: crc32(writeJson(stored)) })
 }
 
 async function readStored(disk: Disk): Promise<Outcome<StoredIdentity | null, IdentityError>> {
@@ -169,7 +173,7 @@ async function readStored(disk: Disk): Promise<Outcome<StoredIdentity | null, Id
 type StoredIdentity = Omit<Identity, 'credential'> & { readonly key: unknown }
 
 /** What every version of the file has. */
-const envelopeSchema = z.looseObject({ format: z.string(), version: countSchema.catch(0) })
+const envelopeSchema = z.object({ format: z.string() })
 /** A record keeps the keys and their order, which the checksum covers. */
 const contentSchema = z.object({
   identity: z.record(z.string(), z.unknown()),
@@ -186,9 +190,16 @@ const keySchema = z.object({
   sealed: textSchema(sealedLengthMax),
 })
 
+const storedFile: JsonFile<z.infer<typeof contentSchema>> = {
+  path: identityFile,
+  version: 1,
+  schema: contentSchema,
+  stringify: (fields) => JSON.stringify({ format, ...fields }),
+}
+
 function parseIdentity(
   bytes: Uint8Array,
-  known = { format, version },
+  known = { format, version: storedFile.version },
 ): Outcome<StoredIdentity, IdentityError> {
   const file = parseJson(bytes, envelopeSchema)
   if (file?.format !== known.format) {
@@ -196,12 +207,13 @@ function parseIdentity(
       ? reject('older', 'an earlier release wrote it, and it is not converted yet')
       : reject('damaged', 'it is not an identity file')
   }
-  if (file.version > known.version) {
-    const message = `it has version ${file.version}, but this version of Quire reads ${known.version}`
+  const read = decodeJsonFile({ ...storedFile, version: known.version }, bytes)
+  if (!read.ok) {
+    if (read.error.kind !== 'newer') return reject('damaged', 'it is not an identity file')
+    const message = `it has version ${read.error.version}, but this version of Quire reads ${known.version}`
     return reject('newer', message)
   }
-  const content = file.version === known.version ? contentSchema.safeParse(file).data : undefined
-  if (content === undefined) return reject('damaged', 'it is not an identity file')
+  const content = read.value
   if (crc32(writeJson(content.identity)) !== content.crc32) {
     return reject('damaged', 'it does not match its checksum')
   }

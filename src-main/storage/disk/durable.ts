@@ -167,6 +167,11 @@ export async function readWhole(disk: Disk, name: string): Promise<Buffer> {
   }
 }
 
+/** Null when there is none. */
+export function readWholeIfThere(disk: Disk, name: string): Promise<Buffer | null> {
+  return readWhole(disk, name).catch(fallbackIf(isMissing, null))
+}
+
 /** Removes a file durably. Does nothing if the file or its directory is missing. */
 export async function removeForGood(disk: Disk, name: string): Promise<void> {
   if ((await readIfThere(disk, name, 0, 0)) === null) return

@@ -1,7 +1,6 @@
 import { z } from 'zod'
 import { joined } from '../../../src-shared/base/bytes.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { parseJson, writeJson } from '../../../src-shared/base/json.ts'
 import type { HistoryStart } from '../../../src-shared/notes/replicated/note.ts'
 import type { Offload } from '../../logic/scheduling/offload.ts'
 import type { Disk } from '../disk/disk.ts'
@@ -15,6 +14,7 @@ import {
   writeAll,
   writeAtomically,
 } from '../disk/durable.ts'
+import { encodeJsonFile, type JsonFile, memberOf, readJsonFileOrNull } from '../disk/json-file.ts'
 import { beginsAt, firstFrameBytes } from './forgotten.ts'
 import { encodeHeader, frameBytesMax, type HistoryFrame } from './frames.ts'
 import {
@@ -29,9 +29,12 @@ import {
 import type { Walk } from './walk.ts'
 
 /** `mark.json`: only a hint, written without fsync. It is trusted until a note's next command does not continue its file's chain. */
-const markVersion = 1
-const markBytesMax = 128
-const markSchema = z.object({ version: z.literal(markVersion), index: z.int().min(0) })
+const markFiles: JsonFile<{ readonly index: number }> = {
+  path: '*/mark.json',
+  version: 1,
+  isCache: true,
+  schema: z.object({ index: z.int().min(0) }),
+}
 
 /** Reads and writes the history directory, and caches the state of its files. One caller at a time. */
 export class HistoryFiles {
@@ -163,15 +166,14 @@ export class HistoryFiles {
 
   /** The last recorded log index up to which all commands were written; 0: not known. */
   async mark(): Promise<number> {
-    const bytes = await readIfThere(this.#disk, `${this.#dir}/mark.json`, 0, markBytesMax)
-    return parseJson(bytes, markSchema)?.index ?? 0
+    return (await readJsonFileOrNull(this.#disk, memberOf(markFiles, this.#dir)))?.index ?? 0
   }
 
   async setMark(index: number): Promise<void> {
-    const name = `${this.#dir}/mark.json`
+    const file = memberOf(markFiles, this.#dir)
     await this.#makeDir()
-    await removeIfThere(this.#disk, name)
-    await writeAll(this.#disk, name, 0, writeJson({ version: markVersion, index }))
+    await removeIfThere(this.#disk, file.path)
+    await writeAll(this.#disk, file.path, 0, encodeJsonFile(file, { index }))
   }
 
   /** Truncates the file to its valid prefix. The rest is copied to aside/ for the user to inspect. */

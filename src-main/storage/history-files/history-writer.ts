@@ -224,10 +224,7 @@ export class HistoryWriter {
     const offload = this.#options.offload ?? noOffload
     const count = countWithin(steps, turnLengthMax(offload))
     const isPart = count < steps.length
-    const state = await this.#files.state(id).catch((error: unknown) => {
-      if (error instanceof NewerHistory) return null
-      throw error
-    })
+    const state = await this.#files.state(id).catch(nullIfNewer)
     // A newer app will find the gap, and fetch these steps from another device.
     if (state === null) return this.#dequeue(id)
     const { frames, walk } = following(state.walk, steps.slice(0, count), note)
@@ -245,9 +242,12 @@ export class HistoryWriter {
     const { id, historyStart } = note
     if (this.#waiting.has(id)) return
     if (historyStart !== undefined && !(await this.#files.isWithoutOlder(id, historyStart))) {
-      const { frames } = await this.#files.readAll(id)
-      const left = without(frames, note, historyStart)
-      await (left.length === 0 ? this.#files.remove(id) : this.#files.replace(id, left))
+      // The release that wrote a newer file trims it at its next start.
+      const read = await this.#files.readAll(id).catch(nullIfNewer)
+      if (read !== null) {
+        const left = without(read.frames, note, historyStart)
+        await (left.length === 0 ? this.#files.remove(id) : this.#files.replace(id, left))
+      }
     }
     if (this.#forgetting.get(id) === note) this.#forgetting.delete(id)
   }
@@ -281,4 +281,9 @@ export class HistoryWriter {
     this.#waiting.clear()
     this.#waitingLength = 0
   }
+}
+
+function nullIfNewer(error: unknown): null {
+  if (error instanceof NewerHistory) return null
+  throw error
 }

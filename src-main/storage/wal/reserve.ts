@@ -44,6 +44,7 @@ export async function withRoom<T>(disk: Disk, write: () => Promise<T>): Promise<
     return await write()
   } catch (cause) {
     if (!(cause instanceof DiskFailed) || cause.failure !== 'full') throw cause
+    if ((await readReserve(disk)) === 'newer') throw cause
     await removeReserve(disk)
     return write()
   }

@@ -99,7 +99,7 @@ test('an empty directory is sound', async () => {
 
 test.each([
   ['identity', identityFile],
-  ['settings', settingsFile],
+  ['settings', settingsFile.path],
 ])('a flipped bit anywhere in the %s is damage with advice', async (_, file) => {
   const disk = await used()
   const size = disk.files().get(file)?.length ?? 0
@@ -231,7 +231,7 @@ test('an unknown file is mentioned, and an unreadable disk is not reported as in
   const { verdict, findings } = await checkUp(disk)
   expect(verdict).toBe('sound')
   expect(findings.map(({ file }) => file)).toContain('holiday.jpg')
-  for (const room of ['identity', 'outbox', settingsFile]) {
+  for (const room of ['identity', 'outbox', settingsFile.path]) {
     const copy = disk.copy()
     copy.fault = ({ verb, name }) =>
       verb === 'read' && name.startsWith(room) ? { kind: 'fail', failure: 'broken' } : null

@@ -46,11 +46,11 @@ test('a choice is stored, and only new choices are sent to peers', async () => {
   await receive({ 2: 4, 3: 10 })
   expect(sent).toEqual([{ 3: 10 }, { 2: 4, 3: 10 }])
   await chosen.close()
-  expect(Buffer.from(await disk.read(chosenFile, 0, 99)).toString()).toBe(
+  expect(Buffer.from(await disk.read(chosenFile.path, 0, 99)).toString()).toBe(
     '{"version":1,"chosen":{"2":4,"3":10}}',
   )
   expect(await readChosenVoters(disk)).toEqual({ 2: 4, 3: 10 })
-  await replaceFile(disk, chosenFile, Buffer.from('{"version":1,"cho'))
+  await replaceFile(disk, chosenFile.path, Buffer.from('{"version":1,"cho'))
   expect(await readChosenVoters(disk)).toEqual({})
 })
 

@@ -144,7 +144,7 @@ test('an unreadable uptime file only loses the counts', async () => {
   for (const text of ['', '{"version":2}', '{"version":1,"on":["a"]}']) {
     const incarnation = new Incarnation()
     await incarnation.disk.makeDir('identity')
-    await replaceFile(incarnation.disk, hoursFile, new TextEncoder().encode(text))
+    await replaceFile(incarnation.disk, hoursFile.path, new TextEncoder().encode(text))
     const hours = await incarnation.open()
     incarnation.sample(hours)
     expect(hours.local).toEqual({ on: 1, of: 1 })
@@ -157,7 +157,7 @@ test('the uptime file is written with the property names of release 64d3656, and
   incarnation.sample(hours)
   await hours.close()
   const now = incarnation.at / hourMs
-  expect(Buffer.from(await incarnation.disk.read(hoursFile, 0, 1_000)).toString()).toBe(
+  expect(Buffer.from(await incarnation.disk.read(hoursFile.path, 0, 1_000)).toString()).toBe(
     `{"version":1,"began":${now},"on":[${now}],"heard":{"2":${now},"3":${now}},"voters":["1","2","3"],"since":${now}}`,
   )
   incarnation.at += 5 * hourMs

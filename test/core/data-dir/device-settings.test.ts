@@ -30,13 +30,13 @@ test('saved settings are read back, also after a crash', async () => {
 
 test('a newer or damaged settings file is rejected with an error that names it', async () => {
   const disk = new LyingDisk()
-  disk.tamper(settingsFile, bytes('{"version":2,"name":"x"}'))
+  disk.tamper(settingsFile.path, bytes('{"version":2,"name":"x"}'))
   expect(await readSettings(disk)).toEqual({
     ok: false,
-    error: { kind: 'newer', file: settingsFile, version: 2 },
+    error: { kind: 'newer', file: settingsFile.path, version: 2 },
   })
   for (const text of ['', '{', 'null', '{"version":1,"name":""}', '{"version":"1"}']) {
-    disk.tamper(settingsFile, bytes(text))
+    disk.tamper(settingsFile.path, bytes(text))
     expect(await readSettings(disk)).toMatchObject({ ok: false, error: { kind: 'unreadable' } })
   }
 })

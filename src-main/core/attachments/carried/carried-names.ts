@@ -7,16 +7,12 @@ import {
 import { aliasOf } from '../../../logic/edits/parcels/slots.ts'
 import { encodeCommand } from '../../../logic/replicated/command-codec.ts'
 import { isTombstoned } from '../../../logic/replicated/members/table.ts'
-import {
-  makeDurableDir,
-  removeForGood,
-  replaceFile,
-  SyncFailed,
-} from '../../../storage/disk/durable.ts'
+import { makeDurableDir, SyncFailed } from '../../../storage/disk/durable.ts'
+import { memberOf, removeJsonFile, writeJsonFile } from '../../../storage/disk/json-file.ts'
 import { namesDir } from '../../notes/stored-list.ts'
 import { type NamingPorts, namesPerCommand, proposeAgainMs } from '../naming-ports.ts'
 import { type Addition, idOf, proposedNamesIn, secondName } from './addition.ts'
-import { additionsPerBatch, batchFile, encodeBatch, readBatches } from './stored-additions.ts'
+import { additionsPerBatch, batchFiles, readBatches } from './stored-additions.ts'
 
 /** Bounds the proposals of one round. */
 export const commandsPerRound = 200
@@ -56,8 +52,9 @@ export class CarriedNames {
     const { disk, log } = this.#ports
     for (const { number, additions } of await readBatches(disk)) {
       this.#next = number + 1
-      if (additions.ok) this.#hold(additions.value, number)
-      else log.error(`files: ${batchFile(number)} cannot be read; its attachment names are ignored`)
+      if (additions.ok) this.#hold(additions.value ?? [], number)
+      else
+        log.error(`files: ${additions.error.file} cannot be read; its attachment names are ignored`)
     }
   }
 
@@ -234,7 +231,7 @@ export class CarriedNames {
     )
     this.#inTurn(() => this.#write(number, rest)).catch((error: unknown) =>
       this.#ports.log.warn(
-        `files: ${batchFile(number)}: ${String(error)}; will retry at the next start`,
+        `files: ${memberOf(batchFiles, number).path}: ${String(error)}; will retry at the next start`,
       ),
     )
   }
@@ -243,10 +240,11 @@ export class CarriedNames {
     const { disk, isClosed } = this.#ports
     if (this.#broken !== null) throw this.#broken
     if (isClosed()) throw new Error('Quire is closing, or this device has moved to another group.')
+    const file = memberOf(batchFiles, number)
     try {
-      if (additions.length === 0) return await removeForGood(disk, batchFile(number))
+      if (additions.length === 0) return await removeJsonFile(disk, file)
       await makeDurableDir(disk, namesDir)
-      await replaceFile(disk, batchFile(number), encodeBatch(additions))
+      await writeJsonFile(disk, file, additions)
     } catch (error) {
       if (error instanceof SyncFailed) this.#broken = error
       throw error

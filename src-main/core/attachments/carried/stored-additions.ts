@@ -1,16 +1,20 @@
 /** `names/carried-NUMBER`: additions that this device shares with others, and that the group has not committed. */
+
 import { createHash } from 'node:crypto'
 import { z } from 'zod'
-import { isFields, isWallTime, readJson, writeJson } from '../../../../src-shared/base/json.ts'
-import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { isWallTime, writeJson } from '../../../../src-shared/base/json.ts'
+import type { Outcome } from '../../../../src-shared/base/outcome.ts'
 import { logIndexMax } from '../../../network/transport/limits.ts'
 import type { Disk } from '../../../storage/disk/disk.ts'
-import { readSmallFile } from '../../../storage/disk/durable.ts'
+import {
+  type JsonFile,
+  type JsonFileError,
+  memberOf,
+  readJsonFile,
+} from '../../../storage/disk/json-file.ts'
 import { namesDir } from '../../notes/stored-list.ts'
 import { clientSchema, namedFileSchema } from '../stored-schemas.ts'
 import type { Addition } from './addition.ts'
-
-const version = 1
 
 /** In one stored file, and in one request. This many of maximum length fit into both. */
 export const additionsPerBatch = 64
@@ -26,17 +30,20 @@ export const batchSchema = z
   )
   .max(additionsPerBatch)
 
+export const batchFiles: JsonFile<readonly Addition[]> = {
+  path: `${namesDir}/carried-*`,
+  version: 1,
+  schema: z
+    .object({ additions: z.array(z.unknown()), sha256: z.string() })
+    .refine(({ additions, sha256 }) => sha256 === checksumOf(additions))
+    .transform(({ additions }) => additions)
+    .pipe(batchSchema),
+  encode: (additions) => ({ additions, sha256: checksumOf(additions) }),
+}
+
 export interface StoredBatch {
   readonly number: number
-  readonly additions: Outcome<readonly Addition[], 'damaged' | 'newer'>
-}
-
-export function batchFile(number: number): string {
-  return `${namesDir}/carried-${number}`
-}
-
-export function encodeBatch(additions: readonly Addition[]): Uint8Array {
-  return writeJson({ version, additions, sha256: checksumOf(additions) })
+  readonly additions: Outcome<readonly Addition[] | null, JsonFileError>
 }
 
 /** Oldest first. */
@@ -45,18 +52,9 @@ export async function readBatches(disk: Disk): Promise<readonly StoredBatch[]> {
   const numbers = names.flatMap((name) => /^carried-(\d+)$/.exec(name)?.[1] ?? []).map(Number)
   const batches: StoredBatch[] = []
   for (const number of numbers.sort((a, b) => a - b)) {
-    batches.push({ number, additions: decodeBatch(await readSmallFile(disk, batchFile(number))) })
+    batches.push({ number, additions: await readJsonFile(disk, memberOf(batchFiles, number)) })
   }
   return batches
-}
-
-function decodeBatch(bytes: Uint8Array | null): StoredBatch['additions'] {
-  const stored = bytes === null ? undefined : readJson(bytes)
-  if (!isFields(stored)) return fail('damaged')
-  if (typeof stored.version === 'number' && stored.version > version) return fail('newer')
-  const { data } = batchSchema.safeParse(stored.additions)
-  const isSound = data !== undefined && stored.sha256 === checksumOf(stored.additions)
-  return isSound ? ok(data) : fail('damaged')
 }
 
 /** A damaged addition would travel on, and could take the name from the sound one. */

@@ -1,24 +1,28 @@
 import { z } from 'zod'
 import type { DeviceId } from '../../../../src-shared/base/ids.ts'
-import { parseJson, writeJson } from '../../../../src-shared/base/json.ts'
 import type { MemberRecord } from '../../../../src-shared/members/member.ts'
 import { areAddresses } from '../../../logic/replicated/members/context.ts'
-import { readSmallFile, replaceFile } from '../../../storage/disk/durable.ts'
+import {
+  type JsonFile,
+  readJsonFileOrNull,
+  writeJsonFile,
+} from '../../../storage/disk/json-file.ts'
 import { RewrittenFile } from '../../../storage/disk/rewritten-file.ts'
 import type { FilePorts } from '../file-ports.ts'
 
-/** Stored with the identity, so that both move together. */
-export const hintsFile = 'identity/addresses.json'
 /** Newest first; more are forgotten. */
 export const hintsPerMemberMax = 8
 export const membersHintedMax = 64
 /** Delay before saving, because address changes come in bursts. */
 export const hintsSaveMs = 1_000
 
-const schema = z.object({
-  version: z.literal(1),
-  addresses: z.record(z.string(), z.array(z.string()).refine(areAddresses)),
-})
+/** Stored with the identity, so that both move together. */
+export const hintsFile: JsonFile<{ readonly addresses: Record<DeviceId, readonly string[]> }> = {
+  path: 'identity/addresses.json',
+  version: 1,
+  isCache: true,
+  schema: z.object({ addresses: z.record(z.string(), z.array(z.string()).refine(areAddresses)) }),
+}
 
 /**
  * Persists the addresses reported for members since they joined, so that a member that moved while this device slept is found
@@ -32,9 +36,8 @@ export class AddressHints {
 
   private constructor(ports: FilePorts, known: Map<DeviceId, readonly string[]>) {
     this.#ports = ports
-    const content = () => writeJson({ version: 1, addresses: Object.fromEntries(this.#known) })
     this.#file = new RewrittenFile(
-      () => replaceFile(ports.disk, hintsFile, content()),
+      () => writeJsonFile(ports.disk, hintsFile, { addresses: Object.fromEntries(this.#known) }),
       (error) =>
         ports.log.warn(`app: cannot save the addresses of other devices: ${String(error)}`),
     )
@@ -42,7 +45,7 @@ export class AddressHints {
   }
 
   static async open(ports: FilePorts): Promise<AddressHints> {
-    const stored = parseJson(await readSmallFile(ports.disk, hintsFile), schema)?.addresses ?? {}
+    const stored = (await readJsonFileOrNull(ports.disk, hintsFile))?.addresses ?? {}
     return new AddressHints(ports, new Map(Object.entries(stored)))
   }
 

@@ -1,21 +1,14 @@
 import { crc32 } from 'node:zlib'
 import { z } from 'zod'
 import type { DeviceId } from '../../../../src-shared/base/ids.ts'
-import { parseJson, writeJson } from '../../../../src-shared/base/json.ts'
+import { writeJson } from '../../../../src-shared/base/json.ts'
 import { isHash } from '../../../../src-shared/files/file.ts'
 import { countSchema, deviceIdSchema } from '../../../network/identity/schemas.ts'
-import {
-  readSmallFile,
-  removeIfThere,
-  temporarySuffix,
-  writeAll,
-} from '../../../storage/disk/durable.ts'
+import { removeIfThere, temporarySuffix, writeAll } from '../../../storage/disk/durable.ts'
+import { encodeJsonFile, type JsonFile, readJsonFile } from '../../../storage/disk/json-file.ts'
 import { RewrittenFile } from '../../../storage/disk/rewritten-file.ts'
 import type { FilePorts } from '../file-ports.ts'
 
-/** Stored with the identity, so that it ends with the membership. */
-export const confirmedFile = 'identity/confirmed.json'
-const version = 1
 /** Least time between two writes. A crash forgets at most the confirmations of this long. */
 export const confirmedEveryMs = 1_000
 /** How often "last seen" is stored for a member that stays connected. */
@@ -45,10 +38,19 @@ const contentSchema = z.object({
 export type Confirmations = z.infer<typeof contentSchema>
 
 const fileSchema = z
-  .object({ version: z.literal(version), confirmed: z.looseObject({}), crc32: z.number() })
+  .object({ confirmed: z.looseObject({}), crc32: z.number() })
   .refine((stored) => crc32(writeJson(stored.confirmed)) === stored.crc32)
   .transform(({ confirmed }) => confirmed)
   .pipe(contentSchema)
+
+/** Stored with the identity, so that it ends with the membership. */
+export const confirmedFile: JsonFile<Confirmations, Confirmations | null> = {
+  path: 'identity/confirmed.json',
+  version: 1,
+  isCache: true,
+  schema: fileSchema,
+  encode: (confirmed) => ({ confirmed, crc32: crc32(writeJson(confirmed)) }),
+}
 
 /**
  * Keeps the members' confirmations across a restart. Only badges and "last seen" depend on it, and without it they claim less. So it
@@ -75,18 +77,17 @@ export class ConfirmedFile {
     this.#file = new RewrittenFile(
       () => this.#write(),
       (error) => {
-        if (!this.#hasFailed) ports.log.warn(`app: ${confirmedFile}: ${String(error)}`)
+        if (!this.#hasFailed) ports.log.warn(`app: ${confirmedFile.path}: ${String(error)}`)
         this.#hasFailed = true
       },
     )
   }
 
   static async open(ports: FilePorts): Promise<ConfirmedFile> {
-    const bytes = await readSmallFile(ports.disk, confirmedFile).catch(() => new Uint8Array(0))
-    const stored = parseJson(bytes, fileSchema)
-    if (bytes !== null && stored === null)
-      ports.log.warn(`app: ${confirmedFile} cannot be read; the members will confirm again`)
-    return new ConfirmedFile(ports, stored)
+    const read = await readJsonFile(ports.disk, confirmedFile).catch(() => null)
+    if (read?.ok) return new ConfirmedFile(ports, read.value)
+    ports.log.warn(`app: ${confirmedFile.path} cannot be read; the members will confirm again`)
+    return new ConfirmedFile(ports, null)
   }
 
   /** Whether it is time for the next `save`. */
@@ -115,11 +116,10 @@ export class ConfirmedFile {
   async #write(): Promise<void> {
     const { disk } = this.#ports
     const confirmed = this.#latest
-    const fresh = `${confirmedFile}${temporarySuffix}`
+    const fresh = `${confirmedFile.path}${temporarySuffix}`
     await removeIfThere(disk, fresh)
-    const bytes = writeJson({ version, confirmed, crc32: crc32(writeJson(confirmed)) })
-    await writeAll(disk, fresh, 0, bytes)
-    await disk.rename(fresh, confirmedFile)
+    await writeAll(disk, fresh, 0, encodeJsonFile(confirmedFile, confirmed))
+    await disk.rename(fresh, confirmedFile.path)
     this.#hasFailed = false
   }
 }

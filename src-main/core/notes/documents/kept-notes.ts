@@ -2,12 +2,14 @@ import { z } from 'zod'
 import type { KeptNote } from '../../../../src-shared/ipc/status.ts'
 import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
 import { headOf } from '../../../../src-shared/notes/title.ts'
-import { StoredList, type StoredListPorts } from '../stored-list.ts'
+import { listFile, StoredList, type StoredListPorts } from '../stored-list.ts'
 
 /** The oldest are dropped; their notes stay. */
 export const keptNotesMax = 200
 
 const schema = z.object({ id: z.string(), title: z.string(), trashed: z.boolean() })
+
+export const keptNotesFile = listFile('kept-notes.json', schema)
 
 /** Notes whose permanent deletion by this device did not take effect. They are listed, across restarts, until the user dismisses them. */
 export class KeptNotes {
@@ -19,7 +21,7 @@ export class KeptNotes {
   #isQueued = false
 
   constructor(ports: StoredListPorts, changed: () => void) {
-    this.#stored = new StoredList(ports, 'kept-notes.json', schema)
+    this.#stored = new StoredList(ports, keptNotesFile)
     this.#changed = changed
   }
 

@@ -15,7 +15,7 @@ import type { ApiError } from '../../requests/errors.ts'
 import type { Wait } from '../../requests/wait.ts'
 import type { Documents } from '../documents/documents.ts'
 import { resendMs } from '../documents/proposer.ts'
-import { StoredList, type StoredListPorts } from '../stored-list.ts'
+import { listFile, StoredList, type StoredListPorts } from '../stored-list.ts'
 import { doesNotFit } from '../writes/metadata-edit.ts'
 import { LateArrivals, type LateArrivalsPorts } from './late-arrivals.ts'
 import { LateTexts } from './late-texts.ts'
@@ -48,6 +48,8 @@ export interface RenamedNames {
   readonly index: number | null
 }
 
+export const renameJobsFile = listFile('renames.json', renameJobSchema)
+
 /**
  * Renames of notebooks and tags that are made on this device. Each is stored, and shown at once through a move on each note. When
  * the group is reached, one entry of format 2 takes the place of the moves; in format 1 the moves are sent.
@@ -65,7 +67,7 @@ export class BulkRenames {
 
   constructor(ports: RenamesPorts) {
     this.#ports = ports
-    this.#jobs = new StoredList(ports, 'renames.json', renameJobSchema)
+    this.#jobs = new StoredList(ports, renameJobsFile)
     this.requests = new RenameRequests(ports)
     this.lateArrivals = new LateArrivals(ports, this.#jobs)
     this.lateTexts = new LateTexts(ports)

@@ -3,7 +3,7 @@ import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import type { Random } from '../../../../src-shared/base/random.ts'
 import type { NameChange } from '../../../../src-shared/notes/replicated/renaming.ts'
 import type { ApiError } from '../../requests/errors.ts'
-import { StoredList, type StoredListPorts } from '../stored-list.ts'
+import { listFile, StoredList, type StoredListPorts } from '../stored-list.ts'
 import { notStored, renameJobSchema, renameJobsMax, tooManyRenames } from './rename-job.ts'
 
 /** Its job gets the same id. */
@@ -19,6 +19,8 @@ export interface RenameRequestsPorts extends StoredListPorts {
 
 const schema = renameJobSchema.pick({ id: true, what: true, from: true, to: true })
 
+export const renameRequestsFile = listFile('rename-requests.json', schema)
+
 /** [E30] Renames that were requested but have not changed anything yet. Planning the links of a large notebook takes seconds. */
 export class RenameRequests {
   readonly #ports: RenameRequestsPorts
@@ -26,7 +28,7 @@ export class RenameRequests {
 
   constructor(ports: RenameRequestsPorts) {
     this.#ports = ports
-    this.#stored = new StoredList(ports, 'rename-requests.json', schema)
+    this.#stored = new StoredList(ports, renameRequestsFile)
   }
 
   /** Oldest first. */

@@ -133,10 +133,11 @@ export class NoteImporter {
     report: Report,
   ): Promise<void> {
     const manifest = given === manifestName ? readManifest(bytes) : null
-    if (manifest !== null) {
-      this.#manifest = manifest
+    if (manifest?.ok) {
+      this.#manifest = manifest.value
       return
     }
+    if (manifest?.error.kind === 'newer') return void report.reject(given, newerManifest)
     const kind = kindOfFile(given)
     if (kind === 'attachment') return this.#attachment({ path: given, bytes: [bytes] }, report)
     const path = this.#checked(given, report)
@@ -250,3 +251,8 @@ export class NoteImporter {
     else await this.#writer.update(file, same, report, match?.movedTo)
   }
 }
+
+const newerManifest = message(
+  'import.newer-manifest',
+  'A newer version of Quire made this export. To import the notes’ dates and tags too, update Quire.',
+)

@@ -2,22 +2,26 @@
  * Renames that are not finished, one file each. `N.json` is written before the first edit, so that a start after a crash can
  * make the rest. It becomes `N.saved.json` when all edits are in the outbox, and goes when the group has them.
  */
+
 import { z } from 'zod'
 import { isNoteId } from '../../../../src-shared/base/ids.ts'
-import { readJson, writeJson } from '../../../../src-shared/base/json.ts'
 import type { Disk } from '../../../storage/disk/disk.ts'
 import {
   makeDurableDir,
-  readIfThere,
   removeForGood,
-  replaceFile,
   syncDirOrFail,
+  temporarySuffix,
 } from '../../../storage/disk/durable.ts'
+import {
+  type JsonFile,
+  memberOf,
+  readJsonFileOrNull,
+  removeJsonFile,
+  writeJsonFile,
+} from '../../../storage/disk/json-file.ts'
 import type { RenamePlan } from './rename-plan.ts'
 
 const renamesDir = 'renames'
-/** Version 1 had no tags. */
-const version = 2
 
 const id = z.string().refine(isNoteId)
 const path = z.object({ folder: z.string(), name: z.string() })
@@ -31,7 +35,6 @@ const metadataEditSchema = z.union([
   }),
 ])
 const schema = z.object({
-  version: z.literal([1, version]),
   tag: z.object({ from: z.string(), to: z.string() }).optional(),
   witness: z.object({ id, filing: z.string() }).optional(),
   changes: z.array(
@@ -53,6 +56,15 @@ const schema = z.object({
   ),
 })
 
+/** Version 1 had no tags. */
+export const renameFiles: JsonFile<RenamePlan> = {
+  path: `${renamesDir}/*.json`,
+  version: 2,
+  schema,
+  migrations: { 1: schema },
+  encode: ({ tag, witness, changes, repairs }) => ({ tag, witness, changes, repairs }),
+}
+
 export interface JournalEntry {
   readonly number: number
   readonly plan: RenamePlan
@@ -70,12 +82,14 @@ export class RenameJournal {
   /** Call first. Oldest first. A damaged file is dropped: former names keep its links working. */
   async open(): Promise<readonly JournalEntry[]> {
     const entries: JournalEntry[] = []
-    for (const { name, size } of await this.#disk.list(renamesDir)) {
-      const file = `${renamesDir}/${name}`
+    for (const name of await this.#disk.names(renamesDir)) {
+      const path = `${renamesDir}/${name}`
+      if (name.endsWith(temporarySuffix)) await removeForGood(this.#disk, path)
       const [, digits, saved] = /^(\d+)(\.saved)?\.json$/.exec(name) ?? []
-      const bytes = digits === undefined ? null : await readIfThere(this.#disk, file, 0, size)
-      const plan = bytes === null ? undefined : schema.safeParse(readJson(bytes)).data
-      if (plan === undefined) await removeForGood(this.#disk, file)
+      if (digits === undefined) continue
+      const file = { ...renameFiles, path }
+      const plan = await readJsonFileOrNull(this.#disk, file)
+      if (plan === null) await removeJsonFile(this.#disk, file)
       else entries.push({ number: Number(digits), plan, isSaved: saved !== undefined })
     }
     entries.sort((a, b) => a.number - b.number)
@@ -83,32 +97,28 @@ export class RenameJournal {
     return entries
   }
 
-  async begin({ tag, witness, changes, repairs }: RenamePlan): Promise<number> {
+  async begin(plan: RenamePlan): Promise<number> {
     const number = ++this.#last
     await makeDurableDir(this.#disk, renamesDir)
-    await replaceFile(
-      this.#disk,
-      begun(number),
-      writeJson({ version, tag, witness, changes, repairs }),
-    )
+    await writeJsonFile(this.#disk, begun(number), plan)
     return number
   }
 
   async saved(number: number): Promise<void> {
-    await this.#disk.rename(begun(number), saved(number))
+    await this.#disk.rename(begun(number).path, saved(number).path)
     await syncDirOrFail(this.#disk, renamesDir)
   }
 
   async end(number: number): Promise<void> {
-    await removeForGood(this.#disk, begun(number))
-    await removeForGood(this.#disk, saved(number))
+    await removeJsonFile(this.#disk, begun(number))
+    await removeJsonFile(this.#disk, saved(number))
   }
 }
 
-function begun(number: number): string {
-  return `${renamesDir}/${number}.json`
+function begun(number: number): JsonFile<RenamePlan> {
+  return memberOf(renameFiles, number)
 }
 
-function saved(number: number): string {
-  return `${renamesDir}/${number}.saved.json`
+function saved(number: number): JsonFile<RenamePlan> {
+  return memberOf(renameFiles, `${number}.saved`)
 }

@@ -6,7 +6,7 @@ import { commandsPerRound } from '../../../../src-main/core/attachments/carried/
 import { carriedMax, offerRequest } from '../../../../src-main/core/attachments/carried/exchange.ts'
 import {
   additionsPerBatch,
-  encodeBatch,
+  batchFiles,
 } from '../../../../src-main/core/attachments/carried/stored-additions.ts'
 import { frameBytesMax } from '../../../../src-main/network/transport/limits.ts'
 import {
@@ -14,6 +14,7 @@ import {
   replaceFile,
   smallFileBytesMax,
 } from '../../../../src-main/storage/disk/durable.ts'
+import { encodeJsonFile } from '../../../../src-main/storage/disk/json-file.ts'
 import { filePathLengthMax, validateFile } from '../../../../src-shared/files/file.ts'
 import { type CarryingDevice, fileOf, World } from './world.ts'
 
@@ -108,7 +109,10 @@ test('a batch of the longest names fits into a file and a frame, and each has a 
   const path = `${`${'語'.repeat(85)}/`.repeat(11)}${'語'.repeat(filePathLengthMax - 11 * 86)}`
   const file = { ...fileOf(path, 'x'), source: '語'.repeat(85) }
   expect([validateFile(file), validateFile(secondName(file, () => false))]).toEqual([null, null])
-  const bytes = encodeBatch(additions(additionsPerBatch).map((each) => ({ ...each, file })))
+  const bytes = encodeJsonFile(
+    batchFiles,
+    additions(additionsPerBatch).map((each) => ({ ...each, file })),
+  )
   expect(bytes.length).toBeLessThan(Math.min(smallFileBytesMax, frameBytesMax))
 })
 

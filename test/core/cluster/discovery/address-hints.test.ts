@@ -70,7 +70,7 @@ test('an unreadable hints file only loses the hints', async () => {
   for (const text of ['', '{', '{"version":9}', '{"version":1,"addresses":{"2":[7]}}']) {
     const disk = new LyingDisk()
     await disk.makeDir('identity')
-    await replaceFile(disk, hintsFile, new TextEncoder().encode(text))
+    await replaceFile(disk, hintsFile.path, new TextEncoder().encode(text))
     const { hints } = await opened(disk)
     expect(hints.of('2')).toEqual([])
   }

@@ -79,7 +79,7 @@ async function usedDisk(): Promise<LyingDisk> {
 }
 
 const textOf = async (disk: LyingDisk): Promise<string> =>
-  Buffer.from(await disk.read(confirmedFile, 0, 100_000)).toString()
+  Buffer.from(await disk.read(confirmedFile.path, 0, 100_000)).toString()
 
 test('[E4] confirmations and "last seen" survive restarts without contact', async () => {
   const disk = await usedDisk()
@@ -116,7 +116,7 @@ test.each<[string, (text: string) => string]>([
   ['a newer version', (text) => text.replace('"version":1', '"version":2')],
 ])('a file with %s claims nothing, and is replaced', async (_, change) => {
   const disk = await usedDisk()
-  await replaceFile(disk, confirmedFile, Buffer.from(change(await textOf(disk))))
+  await replaceFile(disk, confirmedFile.path, Buffer.from(change(await textOf(disk))))
   const second = await run(disk)
   expect(second.confirmed()).toEqual([0, 0])
   second.report('2', 7)

@@ -222,7 +222,11 @@ test('a manifest field of an unexpected type is ignored without affecting the ot
   const entry = { path: 'a.md', id: 'a'.repeat(32), rev: 1, text: 'f'.repeat(64), ...metadata }
   const notes = [{ ...entry, notebook: 'N', pinned: 'yes', more: 1 }]
   const read = readManifest(new TextEncoder().encode(JSON.stringify({ quire: 1, notes })))
-  expect(read?.notes.get('a.md')).toMatchObject({ ...entry, notebook: 'N', pinned: false })
+  expect(read.ok && read.value.notes.get('a.md')).toMatchObject({
+    ...entry,
+    notebook: 'N',
+    pinned: false,
+  })
 })
 
 test('reimporting an edited export merges its changes with local edits', async () => {

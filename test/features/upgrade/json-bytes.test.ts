@@ -1,0 +1,82 @@
+/** Earlier releases read the small JSON files, so each is written exactly as they wrote it. */
+import { readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import { batchFiles } from '../../../src-main/core/attachments/carried/stored-additions.ts'
+import { replacementFiles } from '../../../src-main/core/attachments/stored-replacement.ts'
+import { chosenFile } from '../../../src-main/core/cluster/chosen-voters.ts'
+import { hintsFile } from '../../../src-main/core/cluster/discovery/address-hints.ts'
+import { peerRecordsFile } from '../../../src-main/core/cluster/peer-records.ts'
+import { confirmedFile } from '../../../src-main/core/cluster/replication/confirmed-file.ts'
+import { hoursFile } from '../../../src-main/core/cluster/uptime.ts'
+import { settingsFile } from '../../../src-main/core/data-dir/device-settings.ts'
+import { intentFile } from '../../../src-main/core/data-dir/layout.ts'
+import { parentFile } from '../../../src-main/core/data-dir/parent-file.ts'
+import { unsentMarkFile } from '../../../src-main/core/data-dir/unsent-mark.ts'
+import { renameJobsFile } from '../../../src-main/core/notes/renaming/bulk-renames.ts'
+import { settingsFile as backupsFile } from '../../../src-main/features/backup/settings.ts'
+import { renameFiles } from '../../../src-main/features/links/renaming/rename-journal.ts'
+import { settingsFile as mirrorFile } from '../../../src-main/features/mirror/settings.ts'
+import { storedInvitationFile } from '../../../src-main/features/pairing/invitation-file.ts'
+import { upgradeNoticeFile } from '../../../src-main/features/upgrade/upgrade-notice.ts'
+import {
+  decodeJsonFile,
+  encodeJsonFile,
+  type JsonFile,
+} from '../../../src-main/storage/disk/json-file.ts'
+import { value } from '../../app/support/devices.ts'
+import { readFixture } from './fixture.ts'
+
+function rewritten(file: JsonFile<unknown>, text: string): string {
+  const read = value(decodeJsonFile(file, Buffer.from(text)))
+  return Buffer.from(encodeJsonFile(file, read)).toString()
+}
+
+const { Laptop, folders } = readFixture('7250330')
+const released = { ...folders.device.files, ...Laptop.files }
+
+test.each([
+  settingsFile,
+  peerRecordsFile,
+  hintsFile,
+  hoursFile,
+  confirmedFile,
+  unsentMarkFile,
+  mirrorFile,
+])('$path is written as 0.4.0 wrote it', (file) => {
+  const text = Buffer.from(released[file.path], 'base64').toString()
+  expect(rewritten(file, text)).toBe(text)
+})
+
+test('backups.json keeps its fields, and has version 2 only while backups are encrypted', () => {
+  const stored = JSON.parse(Buffer.from(released[backupsFile.path], 'base64').toString())
+  for (const fields of [stored, { ...stored, isEncrypted: true, version: 2 }]) {
+    expect(JSON.parse(rewritten(backupsFile, JSON.stringify(fields)))).toEqual(fields)
+  }
+})
+
+const carried = new URL('../../core/attachments/carried/carried-1.fixture', import.meta.url)
+const at = '2026-03-01T09:30:00.000Z'
+const hash = 'a'.repeat(64)
+
+test.each(
+  [
+    [chosenFile, '{"version":1,"chosen":{"2":4}}'],
+    [parentFile, `{"version":1,"clusterId":"c","index":7,"at":"${at}"}\n`],
+    [
+      upgradeNoticeFile,
+      '{"version":1,"others":["Desktop"],"isDamaged":false,"lacksVersions":true}',
+    ],
+    [storedInvitationFile, '{"version":1,"host":"Desktop","members":[],"isHeard":true}'],
+    [intentFile, '{"version":2,"aside":"1","outgoing":["wal"],"incoming":[],"isErasing":false}'],
+    [intentFile, '{"version":1,"aside":"1","outgoing":[],"incoming":[],"isErasing":true}'],
+    [renameJobsFile, '{"version":1,"items":[]}'],
+    [renameFiles, '{"version":2,"tag":{"from":"a","to":"b"},"changes":[],"repairs":[]}'],
+    [batchFiles, readFileSync(carried, 'utf8').trim()],
+    [
+      replacementFiles,
+      `{"version":1,"client":"2","at":"${at}","baseHash":"${hash}","file":{"source":"","path":"a.png","hash":"${hash}","size":1,"type":"image/png"}}`,
+    ],
+  ].map(([file, text]: [JsonFile<unknown>, string]) => ({ ...file, text })),
+)('$path keeps its bytes', (file) => {
+  expect(rewritten(file, file.text)).toBe(file.text)
+})
