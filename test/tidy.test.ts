@@ -394,6 +394,7 @@ const rules: Readonly<Record<string, Rule>> = {
   'src-main/features/activity': deviceModule('activity'),
   'src-main/features/links': deviceModule('links'),
   'src-main/features/import/apply': deviceModule('import'),
+  'src-main/features/import/reader': deviceModule('import'),
   'src-main/features/pairing': deviceModule('pairing'),
   'src-main/features/backup': deviceModule('backup', 'age-encryption', '@noble/ciphers'),
   // The command line loads this file too.
@@ -444,6 +445,7 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-shared/time/local-time.ts',
       'src-main/features/import/folder-listing.ts',
       'src-main/storage/disk/json-file.ts',
+      'src-main/features/import/reader/start-process.ts',
       'src-main/storage/host/busy-retry.ts',
       'src-main/storage/host/system-random.ts',
       'src-main/network/identity/vault.ts',

@@ -110,6 +110,7 @@ export const slow = [
   'features/import/apply/reimport-property.test.ts',
   'features/import/mirrored-vault.test.ts',
   'features/import/moves.test.ts',
+  'features/import/reader.test.ts',
   'features/import/samples.test.ts',
   'features/import/two-devices.test.ts',
   'features/import/zip.test.ts',

@@ -12,6 +12,7 @@ import type { TextEviction } from '../../core/state/text-eviction.ts'
 import { zipOfNotes } from '../../features/export/write-zip.ts'
 import type { ImportParts } from '../../features/import/apply/existing-notes.ts'
 import type { Importing } from '../../features/import/apply/import.ts'
+import type { ReaderOptions } from '../../features/import/reader/reader-process.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 
 /** A chunk of a zip or of an attachment. */
@@ -31,6 +32,7 @@ export interface TransferParts extends ImportParts {
 export class TransferApi {
   readonly #parts: () => Promise<TransferParts>
   readonly #disk: Disk
+  readonly #reading: ReaderOptions
   readonly #hasMirroredFile: (id: NoteId) => boolean
   /** Zips that windows send in chunks. */
   readonly zipUploads: Uploads<ImportChunk, ImportReport>
@@ -42,7 +44,9 @@ export class TransferApi {
     parts: () => Promise<TransferParts>,
     disk: Disk,
     hasMirroredFile: (id: NoteId) => boolean,
+    reading: ReaderOptions = {},
   ) {
+    this.#reading = reading
     this.#hasMirroredFile = hasMirroredFile
     this.#parts = parts
     this.#disk = disk
@@ -62,7 +66,8 @@ export class TransferApi {
   /** Loaded on first use, because the importers and their libraries would slow every start. */
   importing(): Promise<Importing> {
     this.#importing ??= import('../../features/import/apply/import.ts').then(
-      ({ Importing }) => new Importing(this.#parts, this.#disk, this.#hasMirroredFile),
+      ({ Importing }) =>
+        new Importing(this.#parts, this.#disk, this.#hasMirroredFile, this.#reading),
     )
     return this.#importing
   }

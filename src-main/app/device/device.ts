@@ -12,6 +12,7 @@ import type { RecoverError } from '../../core/data-dir/recover.ts'
 import { Activity } from '../../features/activity/activity.ts'
 import { BackupApi } from '../../features/backup/backup-api.ts'
 import { FileApi } from '../../features/files/file-api.ts'
+import type { ReaderOptions } from '../../features/import/reader/reader-process.ts'
 import { MirrorApi } from '../../features/mirror/mirror-api.ts'
 import { mayJoin } from '../../features/pairing/inviting.ts'
 import { PairingApi } from '../../features/pairing/pairing-api.ts'
@@ -52,6 +53,7 @@ export interface DevicePorts
   readonly caution: Text | null
   /** The cost of a backup passphrase, if not the default. */
   readonly workFactor?: number | undefined
+  readonly importReader?: ReaderOptions | undefined
   /** Unlocks the data directory. Called last. */
   release(): Promise<void>
 }
@@ -149,7 +151,12 @@ export class Device {
           ['notes', 'files', 'device'],
         ),
     })
-    this.transfer = new TransferApi(member, disk, (id) => this.mirror.hasFoundFile(id))
+    this.transfer = new TransferApi(
+      member,
+      disk,
+      (id) => this.mirror.hasFoundFile(id),
+      ports.importReader,
+    )
     this.windows = new WindowsApi({
       member,
       current,

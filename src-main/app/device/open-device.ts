@@ -16,6 +16,7 @@ import { archiveMembership, settleLayout } from '../../core/data-dir/layout.ts'
 import { newerFile } from '../../core/data-dir/recover.ts'
 import { removeStaleFiles } from '../../core/data-dir/stale-files.ts'
 import { backupsMeantBy, type RestoreOptions, restoreInto } from '../../features/backup/restore.ts'
+import type { ReaderOptions } from '../../features/import/reader/reader-process.ts'
 import { convertDirectory } from '../../features/upgrade/convert.ts'
 import { noOffload, type Offload } from '../../logic/scheduling/offload.ts'
 import {
@@ -89,6 +90,8 @@ export interface DeviceOptions {
   readonly random?: Random
   readonly offload?: Offload
   readonly channel?: ChannelOf
+  /** How the process that reads imports is started, and its limits. */
+  readonly importReader?: ReaderOptions
   /** A lower cost for the passphrase of backups. */
   readonly workFactor?: number
   /** A shorter Raft tick. */
@@ -187,6 +190,7 @@ export async function openLocked(parts: {
     vault,
     caution: options.caution ?? null,
     workFactor: options.workFactor,
+    importReader: options.importReader,
     tickMs: options.tickMs,
     release,
   })

@@ -2,6 +2,7 @@ import { z } from 'zod'
 import { isWallTime } from '../../../src-shared/base/json.ts'
 import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { linkLengthMax } from '../../../src-shared/files/links.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
 import { noteIdSchema, tagsSchema } from '../../../src-shared/ipc/schemas.ts'
 import { formerNamesMax, nameFieldsIn } from '../../../src-shared/links/note-names.ts'
 import { type FieldValues, fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
@@ -92,6 +93,11 @@ export function manifestOf(
 ): Uint8Array {
   return encodeJsonFile(manifestFile, { notes, ...(files.length === 0 ? {} : { files }) })
 }
+
+export const newerManifest = message(
+  'import.newer-manifest',
+  'A newer version of Quire made this export. To import the notes’ dates and tags too, update Quire.',
+)
 
 /** Invalid entries are skipped. */
 export function readManifest(bytes: Uint8Array): Outcome<Manifest, JsonFileError> {

@@ -144,6 +144,7 @@ async function build(into: string): Promise<void> {
     // As an entry of its own, a thread loads only the code that it shares with the main program.
     worker: join(root, 'src-main/app/threads/worker.ts'),
     'pdf-worker': join(root, 'src-main/features/pdf-text/worker.ts'),
+    'import-reader': join(root, 'src-main/features/import/reader/program.ts'),
   })
   await cached('cli', { main: join(root, 'src-main/entry/cli/process-main.ts') })
   writeCaches()

@@ -7,6 +7,7 @@ import { keyRing } from './key-ring.ts'
 import { openPath } from './outside.ts'
 import { type Choice, openErrorQuestion, openKeyQuestion } from './problem.ts'
 import { type Question, showQuestion } from './question.ts'
+import { startUtilityProcess } from './utility-process.ts'
 
 /**
  * Opens the device. Shows each failure and retries until it succeeds or the user quits (null). 'again': the retry needs a new
@@ -42,6 +43,7 @@ export async function openWithRetry(
       vault,
       caution,
       isKeyLost,
+      importReader: { start: startUtilityProcess },
       ...deviceOptionsOf(options),
       early: (device) => {
         isVisible = true

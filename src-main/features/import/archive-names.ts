@@ -2,6 +2,11 @@ export const archiveName = /\.(zip|tar|tgz|tar\.gz|enex\.gz)$/i
 /** Archives that are exports themselves, wherever they are. Others are attachments, unless there are no notes beside them. */
 export const exportArchive = /\.(jex|bear2bk|bearnote|textpack)$/i
 
+/** Notion and Google split a large export. */
+export const exportPart = /(^|[/-])Part-\d+\.zip$|(^|\/)takeout-[^/]*-\d{3}\.(zip|tgz)$/i
+export const officeName =
+  /\.(do[ct][xm]?|xl[st][xmb]?|p[op][st][xm]?|ppsx?|f?o[dt][tspg]|rtf|pages|numbers|key|vsdx?)$/i
+
 export function isArchiveName(path: string): boolean {
   return archiveName.test(path) || exportArchive.test(path)
 }

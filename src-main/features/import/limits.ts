@@ -24,3 +24,21 @@ export const unconfirmedBytesMax = 64 * 1024 * 1024
 export const unconfirmedGrowthMax = 20
 /** Limit for a file that has to be parsed in one piece: JSON, HTML, CSV, a manifest, the text of one Evernote note. */
 export const documentBytesMax = 128 * 1024 * 1024
+/** Of a Word document, table cells included: about 2,000 pages. More would mostly exceed `readerLimits`, but only after a long wait. */
+export const wordParagraphsMax = 50_000
+
+/** What reading an export may cost. The reader is ended beyond it, and the file that it was at is refused. */
+export interface ReaderLimits {
+  /** For one step, such as parsing a file or converting a note. */
+  readonly stepMsMax: number
+  /** All that the reader's process takes after its start: heap and buffers. */
+  readonly memoryBytesMax: number
+  /** Files of one export that may be refused so. Each costs a new start, so the next one ends the reading. */
+  readonly refusalsMax: number
+}
+
+export const readerLimits: ReaderLimits = {
+  stepMsMax: 60_000,
+  memoryBytesMax: 1024 * 1024 * 1024,
+  refusalsMax: 10,
+}

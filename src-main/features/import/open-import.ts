@@ -1,101 +1,40 @@
-import { setImmediate as nextTurn } from 'node:timers/promises'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import { timeSlices } from '../../../src-shared/base/time-slices.ts'
 import { causeOf, sentences, type UserError, userError } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { CodePageGuess, ImportFormat } from '../../../src-shared/ipc/imports.ts'
-import { exportName, nameOf } from '../../../src-shared/notes/file-path.ts'
+import { nameOf } from '../../../src-shared/notes/file-path.ts'
 import { warning } from '../../core/note-files/reading/report-lines.ts'
 import { accountedItems } from './accounting.ts'
 import type { Listing } from './apply/vaults.ts'
-import { isArchiveName } from './archive-names.ts'
+import { isArchiveName, officeName } from './archive-names.ts'
 import { isCodePage } from './containers/code-pages.ts'
 import { containerKind, ImportRejectedError, storedEntry } from './containers/listing.ts'
-import type { ByteRange, Scratch } from './containers/scratch.ts'
-import { exportPart, Unpacking, type UnpackOptions } from './containers/unpacking.ts'
+import type { Scratch } from './containers/scratch.ts'
+import { Unpacking, type UnpackOptions } from './containers/unpacking.ts'
 import { unrecognizedExport } from './formats/markdown.ts'
-import {
-  isOfficeDocument,
-  officeName,
-  unopenedOfficeReason,
-  wordImporter,
-} from './formats/office.ts'
+import { isOfficeDocument, unopenedOfficeReason, wordImporter } from './formats/office.ts'
 import type { ImportItem, ImportSource, SourceEntry } from './importer.ts'
 import { type Detected, detect } from './importers.ts'
-import { uploadBytesMax, uploadTooLarge } from './limits.ts'
 import { unreadableApps } from './unreadable-apps.ts'
+import type { StoredFile, Upload } from './uploads.ts'
 
-/** What the user has handed over. It is in the scratch file. */
-export type Upload =
-  /** `name` may be "". */
-  | {
-      readonly kind: 'file'
-      readonly source: string
-      readonly name: string
-      readonly range: ByteRange
-      readonly modifiedAt?: string | undefined
-    }
-  | { readonly kind: 'folder'; readonly source: string; readonly entries: readonly SourceEntry[] }
-
-export interface OpenedImport {
+export interface ExportFacts {
   readonly source: string
   readonly formats: readonly ImportFormat[]
   readonly codePage: CodePageGuess | null
   /** Null for files that were chosen one by one: they do not tell which files are gone. */
   readonly listing: Listing | null
+}
+
+export interface OpenedImport extends ExportFacts {
+  /** The file that an item with this path was read from. */
+  entryAt(path: string): SourceEntry | undefined
   /** May be called again, but not concurrently. */
   items(): AsyncIterable<ImportItem>
 }
 
 /** Nothing was imported. */
 export type NotOpened = UserError<ImportRejectedError['kind']>
-
-/** Copies an upload to the scratch file, because a zip is read from its end and several formats are read twice. */
-export async function spool(
-  scratch: Scratch,
-  chunks: AsyncIterable<Uint8Array>,
-): Promise<Outcome<ByteRange, NotOpened>> {
-  const start = scratch.size
-  for await (const chunk of chunks) {
-    if (scratch.size - start + chunk.length > uploadBytesMax)
-      return fail(userError('too-large', uploadTooLarge))
-    await scratch.append(chunk)
-  }
-  return ok(scratch.since(start))
-}
-
-export interface ChosenFile {
-  /** The name of the folder that was chosen; "" for a file by itself. */
-  readonly source: string
-  readonly path: string
-  readonly range: ByteRange
-  readonly modifiedAt?: string | undefined
-}
-
-/** Each folder is an export, and so is each archive that was chosen by itself. The other single files are one together, unless all are office documents. */
-export function uploadsOf(files: readonly ChosenFile[]): Upload[] {
-  const archives: Upload[] = []
-  const folders = new Map<string, { kind: 'folder'; source: string; entries: SourceEntry[] }>()
-  const isPart = ({ source, path }: ChosenFile) => source === '' && exportPart.test(path)
-  const hasParts = files.filter(isPart).length > 1
-  const areDocuments = files.every(
-    ({ source, path }) => source !== '' || isArchiveName(path) || officeName.test(path),
-  )
-  for (const file of files) {
-    const { source, path, range, modifiedAt } = file
-    const key = hasParts && isPart(file) ? '/parts' : source
-    if (key === '' && isArchiveName(path))
-      archives.push({ kind: 'file', source: exportName(path), name: path, range })
-    else if (key === '' && areDocuments)
-      archives.push({ kind: 'file', source, name: path, range, modifiedAt })
-    else {
-      const folder = folders.get(key) ?? { kind: 'folder', source, entries: [] }
-      folder.entries.push(storedEntry(path, range, modifiedAt))
-      folders.set(key, folder)
-    }
-  }
-  return [...folders.values(), ...archives]
-}
 
 /** Checks the limits and detects the formats. Changes nothing but the scratch file. */
 export async function openImport(
@@ -121,10 +60,11 @@ async function open(
   upload: Upload,
   options: UnpackOptions,
 ): Promise<OpenedImport> {
-  const size =
-    upload.kind === 'file'
-      ? upload.range.size
-      : upload.entries.reduce((sum, { size }) => sum + size, 0)
+  const all = scratch.since(0)
+  const entryOf = ({ path, start, end, modifiedAt }: StoredFile) =>
+    storedEntry(path, all.slice(start, end), modifiedAt)
+  const files = upload.kind === 'file' ? [upload.file] : upload.files
+  const size = files.reduce((sum, { start, end }) => sum + end - start, 0)
   const unpacking = new Unpacking(scratch, options, size)
   const sourceOf = (entries: readonly SourceEntry[], isSingleFile: boolean): ImportSource => ({
     entries,
@@ -136,19 +76,21 @@ async function open(
   })
   const find = (entries: readonly SourceEntry[], isSingleFile: boolean) =>
     detect(sourceOf(entries, isSingleFile))
-  const name = upload.kind === 'file' ? nameOf(upload.name.replaceAll('\\', '/')) : upload.source
+  const name =
+    upload.kind === 'file' ? nameOf(upload.file.path.replaceAll('\\', '/')) : upload.source
   let detected: Detected[] = []
   let isWhole = upload.kind === 'folder' && upload.source !== ''
   if (upload.kind === 'folder') {
-    const entries = await unpacking.folder(upload.entries)
+    const entries = await unpacking.folder(files.map(entryOf))
     if (upload.source === '' && entries.length === 1) detected = await find(entries, true)
     if (detected.length === 0) detected = await find(entries, false)
   } else {
-    const { range, source } = upload
+    const { source } = upload
+    const range = all.slice(upload.file.start, upload.file.end)
     const head = await range.read(0, 512)
     const isContainer = containerKind(head) !== null
     const isArchive = isContainer || isArchiveName(name)
-    const file = storedEntry(name, range, upload.modifiedAt)
+    const file = entryOf({ ...upload.file, path: name })
     if (!isContainer) detected = await find([file], true)
     // What is left may be a zip with something in front of it.
     if (detected.length === 0) {
@@ -174,13 +116,24 @@ async function open(
   }
   const { codePage, rejected } = unpacking
   const notices = codePage === null ? [] : [warning(name || 'The zip', aboutCodePage(codePage))]
+  let byPath: ReadonlyMap<string, SourceEntry> | undefined
   return {
+    entryAt: (path) => {
+      byPath ??= entriesByPath(detected)
+      return byPath.get(path)
+    },
     source: upload.source,
     formats: detected.map(({ importer: { format, label } }) => ({ format, label })),
     codePage,
     listing: isWhole ? { top: unpacking.top } : null,
     items: () => itemsOf([...notices, ...rejected], detected),
   }
+}
+
+/** Of two files with one path, the first is imported. */
+function entriesByPath(detected: readonly Detected[]): ReadonlyMap<string, SourceEntry> {
+  const entries = detected.flatMap(({ source }) => source.entries)
+  return new Map(entries.reverse().map((entry) => [entry.path, entry]))
 }
 
 /** Why a single file that no importer recognises is rejected. */
@@ -211,21 +164,16 @@ function aboutCodePage({ used, isSure, choices }: CodePageGuess): Message {
       )
 }
 
-/** Converting never waits, so the device's other work gets a turn after this long, in ms. */
-const turnMsMax = 15
-
 async function* itemsOf(
   first: readonly ImportItem[],
   detected: readonly Detected[],
 ): AsyncGenerator<ImportItem> {
   yield* first
-  const slice = timeSlices(performance, turnMsMax, nextTurn)
   for (const each of detected) {
     const { importer } = each
     for await (const item of accountedItems(each)) {
       const isStored = item.kind === 'note' || item.kind === 'attachment'
       yield isStored && importer.hasKeys ? { ...item, source: importer.label } : item
-      await slice()
     }
   }
 }

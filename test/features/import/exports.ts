@@ -77,3 +77,16 @@ export async function notesOn(device: Device) {
 export async function hashesOn(device: Device, note: string | null = null): Promise<string[]> {
   return (await device.files.list({ note, unused: null })).map(({ hash }) => hash)
 }
+
+/** A Word document whose paragraphs are numbered from 0. */
+export function wordDocument(paragraphs: number): Uint8Array {
+  const body = Array.from(
+    { length: paragraphs },
+    (_, at) => `<w:p><w:r><w:t>Paragraph ${at} of the minutes</w:t></w:r></w:p>`,
+  )
+  return zipOf({
+    '[Content_Types].xml':
+      '<Types xmlns="http://schemas.openxmlformats.org/package/2006/content-types"/>',
+    'word/document.xml': `<w:document xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main"><w:body>${body.join('')}</w:body></w:document>`,
+  })
+}

@@ -1,14 +1,14 @@
 import { Readable } from 'node:stream'
 import { buffer } from 'node:stream/consumers'
 import type { ImportedNote } from '../../../src-main/core/note-files/reading/imported-note.ts'
-import { Scratch } from '../../../src-main/features/import/containers/scratch.ts'
+import { DiskScratch } from '../../../src-main/features/import/containers/scratch.ts'
 import type { ImportItem } from '../../../src-main/features/import/importer.ts'
 import {
   type NotOpened,
   type OpenedImport,
   openImport,
-  spool,
 } from '../../../src-main/features/import/open-import.ts'
+import { spool } from '../../../src-main/features/import/uploads.ts'
 import type { Disk } from '../../../src-main/storage/disk/disk.ts'
 import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { WatchedDisk } from '../../support/watched-disk.ts'
@@ -38,14 +38,14 @@ export async function withItems<T>(
   }: Upload,
   use: (items: AsyncIterable<ImportItem>, opened: OpenedImport) => Promise<T>,
 ): Promise<Outcome<T, NotOpened>> {
-  const scratch = new Scratch(disk, name)
+  const scratch = new DiskScratch(disk, name)
   try {
     const range = await spool(scratch, bytes)
     if (!range.ok) return range
     const options = { isConfirmed, language, codePage: codePage ?? null }
     const opened = await openImport(
       scratch,
-      { kind: 'file', source, name: fileName, range: range.value },
+      { kind: 'file', source, file: { path: fileName, ...range.value } },
       options,
     )
     return opened.ok ? ok(await use(opened.value.items(), opened.value)) : opened

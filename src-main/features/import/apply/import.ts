@@ -15,9 +15,11 @@ import { systemLanguage } from '../../../core/note-files/reading/encoding.ts'
 import type { Writes } from '../../../core/notes/writes/writes.ts'
 import { failWith, type Result } from '../../../core/requests/errors.ts'
 import type { Disk } from '../../../storage/disk/disk.ts'
-import { Scratch } from '../containers/scratch.ts'
+import { DiskScratch } from '../containers/scratch.ts'
 import type { ImportItem, SourceFile } from '../importer.ts'
-import { type OpenedImport, openImport, spool } from '../open-import.ts'
+import { ExportReader, type ReadExport } from '../reader/export-reader.ts'
+import type { ReaderOptions } from '../reader/reader-process.ts'
+import { spool } from '../uploads.ts'
 import { AttachmentImporter } from './attachment-importer.ts'
 import { type ImportParts, knownNotes, textOf } from './existing-notes.ts'
 import { Report } from './import-report.ts'
@@ -49,6 +51,7 @@ export class Importing {
   readonly #parts: () => Promise<ImportParts>
   readonly #disk: Disk
   readonly #hasMirroredFile: (id: NoteId) => boolean
+  readonly #reading: ReaderOptions
   readonly #undoable = new Map<
     string,
     { readonly member: ImportParts; readonly undo: ImportUndo }
@@ -61,12 +64,15 @@ export class Importing {
     parts: () => Promise<ImportParts>,
     disk: Disk,
     hasMirroredFile: (id: NoteId) => boolean,
+    reading: ReaderOptions,
   ) {
+    this.#reading = reading
     this.#parts = parts
     this.#hasMirroredFile = hasMirroredFile
     this.#disk = disk
     this.staged = new StagedImports({
       newScratch: () => this.#newScratch(),
+      newReader: (scratch) => new ExportReader(scratch, reading),
       preview: (...all) => this.#preview(...all),
       run: (...all) => this.#run(...all),
     })
@@ -82,15 +88,17 @@ export class Importing {
     const member = await this.#member()
     if (!member.ok) return member
     const scratch = this.#newScratch()
+    const reader = new ExportReader(scratch, this.#reading)
     try {
-      const range = await spool(scratch, bytes)
-      if (!range.ok) return range
-      const file = { kind: 'file', source, name, range: range.value } as const
-      const opened = await openImport(scratch, file, { isConfirmed, language, codePage })
+      const span = await spool(scratch, bytes)
+      if (!span.ok) return span
+      const upload = { kind: 'file', source, file: { path: name, ...span.value } } as const
+      const opened = await reader.open(upload, { isConfirmed, language, codePage })
       if (!opened.ok) return opened
       const imports = { opened: [opened.value], language, notebook: from.notebook ?? null }
       return await this.#run(imports, { done: 0, isCancelled: false }, by)
     } finally {
+      await reader.close()
       await scratch.remove()
     }
   }
@@ -137,7 +145,9 @@ export class Importing {
     const member = found.value
     const writes = member.writes(by)
     const ports = () => ({ ...this.#ports(member, language, writes), notebook })
-    const { report, changes, moved } = await writes.inBatch(() => importAll(opened, ports, control))
+    const { report, changes, moved } = await writes.inBatch(() =>
+      importAll(opened, ports, control, true),
+    )
     const removed = await removeFormerNames(member, moved)
     const id = randomUUID()
     const undo = new ImportUndo(changes, {
@@ -163,7 +173,11 @@ export class Importing {
     const written = async () => ok({ state: 'saved', id: '', rev: 0 } as const)
     const writes = { create: written, importFile: written, editMetadata: written }
     const ports = () => ({ ...this.#ports(member.value, language, writes), files: unwrittenFiles })
-    const { files, refused, warnings = [] } = (await importAll(opened, ports, control)).report
+    const {
+      files,
+      refused,
+      warnings = [],
+    } = (await importAll(opened, ports, control, false)).report
     const notes = [...files.created, ...files.changed, ...files.unchanged]
     return ok({
       ...describe(opened),
@@ -202,8 +216,8 @@ export class Importing {
   }
 
   /** A start removes files of this name. */
-  #newScratch(): Scratch {
-    return new Scratch(this.#disk, `import-${++this.#scratches}.zip`)
+  #newScratch(): DiskScratch {
+    return new DiskScratch(this.#disk, `import-${++this.#scratches}.zip`)
   }
 
   #ports(member: ImportParts, language: string, writes: ImporterPorts['writes']): ImporterPorts {
@@ -237,23 +251,25 @@ const unwrittenFiles: ImporterPorts['files'] = {
 
 /** `ports` is called for each export, so that it sees the notes of those before it. */
 async function importAll(
-  opened: readonly OpenedImport[],
+  opened: readonly ReadExport[],
   ports: () => ImporterPorts,
   control: ImportControl,
+  withAttachments: boolean,
 ): Promise<{ report: ImportReport; changes: ImportedChange[]; moved: FileRecord[] }> {
   const report = new Report()
   const changes: (readonly ImportedChange[])[] = []
   const moved: (readonly FileRecord[])[] = []
   for (const { source, listing, items } of opened) {
+    if (control.isCancelled) break
     const importer = new NoteImporter({ ...ports(), control }, source, listing)
-    report.add(await importer.import(items()))
+    report.add(await importer.import(items(withAttachments)))
     changes.push(importer.changes)
     moved.push(importer.movedFiles)
   }
   return { report: report.summary, changes: changes.flat(), moved: moved.flat() }
 }
 
-function describe(opened: readonly OpenedImport[]): Pick<ImportPreview, 'formats' | 'codePage'> {
+function describe(opened: readonly ReadExport[]): Pick<ImportPreview, 'formats' | 'codePage'> {
   const formats = new Map(
     opened.flatMap(({ formats }) => formats).map((each) => [each.format, each]),
   )

@@ -4,6 +4,7 @@ import { linkKey } from '../../../../src-shared/links/name-table.ts'
 import type { ManifestEntry } from '../../../core/note-files/manifest.ts'
 import type { MarkdownText } from '../../../core/note-files/markdown-file.ts'
 import type { KnownNote } from '../../../core/note-files/reading/known-note.ts'
+import type { Converted } from '../../../core/note-files/reading/note-metadata.ts'
 import { mirrorSource } from '../../../logic/matching/mirror-twins.ts'
 import type { SourceFile } from '../importer.ts'
 
@@ -17,6 +18,8 @@ export interface FileName {
 export interface KnownFile extends FileName, MarkdownText, Pick<SourceFile, 'modifiedAt'> {
   /** The file's manifest entry, if it comes from a Quire export. */
   readonly entry: ManifestEntry | null
+  /** What the text says about itself, if the reader has found that out. */
+  readonly metadata?: Converted | undefined
   /** The id that follows from the note's id in another app. No other note matches then. */
   readonly keyedId?: NoteId | undefined
 }

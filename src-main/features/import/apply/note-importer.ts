@@ -12,16 +12,22 @@ import type { ImportReport } from '../../../../src-shared/ipc/imports.ts'
 import { isLeftOut, manifestName } from '../../../../src-shared/notes/file-names.ts'
 import { checkedName } from '../../../../src-shared/notes/file-path.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
-import { type Manifest, noManifest, readManifest } from '../../../core/note-files/manifest.ts'
+import {
+  type Manifest,
+  newerManifest,
+  noManifest,
+  readManifest,
+} from '../../../core/note-files/manifest.ts'
 import { kindOfFile } from '../../../core/note-files/markdown-file.ts'
 import type { ImportedNote } from '../../../core/note-files/reading/imported-note.ts'
 import type { KnownNote } from '../../../core/note-files/reading/known-note.ts'
 import { type Converted, validMetadata } from '../../../core/note-files/reading/note-metadata.ts'
 import { displayPath } from '../../../core/note-files/reading/report-lines.ts'
 import { offloadFor } from '../../../logic/scheduling/offload.ts'
-import { type ImportItem, type SourceAttachment, type SourceFile, Unreadable } from '../importer.ts'
+import { type ImportItem, type SourceFile, Unreadable } from '../importer.ts'
+import { type DecodingPorts, decodeFile } from '../reader/decoded-file.ts'
+import type { AttachmentItem, ReadItem, TextItem } from '../reader/read-items.ts'
 import type { Address, AttachmentImporter } from './attachment-importer.ts'
-import { type DecodingPorts, decodeFile } from './decoded-file.ts'
 import { FileMatcher, type Match } from './file-matcher.ts'
 import { addressesIn, type HeldAttachment, HeldItems, isInVaults } from './held-items.ts'
 import { Report } from './import-report.ts'
@@ -40,6 +46,9 @@ export interface ImporterPorts extends WriterPorts, DecodingPorts {
   readonly files: Pick<AttachmentImporter, keyof AttachmentImporter>
   readonly control?: ImportControl
 }
+
+/** A file that has not passed the reader is Markdown, which is decoded here. */
+type Item = ReadItem | Extract<ImportItem, { kind: 'file' }>
 
 /** The state of one import. Without a `listing` it may arrive in several parts, and no file counts as gone. */
 export class NoteImporter {
@@ -80,7 +89,7 @@ export class NoteImporter {
   }
 
   /** Imports the files through ordinary create and edit commands. */
-  async import(items: AsyncIterable<ImportItem> | Iterable<ImportItem>): Promise<ImportReport> {
+  async import(items: AsyncIterable<Item> | Iterable<Item>): Promise<ImportReport> {
     const report = new Report()
     const tasks = new Tasks()
     try {
@@ -89,10 +98,11 @@ export class NoteImporter {
         if (item.kind === 'refused') report.reject(item.path, readField(item, 'reason'))
         else if (item.kind === 'warning') report.warn(item.path, [readField(item, 'reason')])
         else if (item.kind === 'note') await tasks.add(this.#note(item.note, report, item.source))
+        else if (item.kind === 'text') await tasks.add(this.#readFile(item, report))
         else if (isLeftOut(item.file.path)) continue
         else if (item.kind === 'file') await tasks.add(this.#file(item.file, report))
         // Attachments share one reader, so each must finish before the next starts.
-        else await this.#attachment(item.file, report, item.source)
+        else await this.#attachment(item, report)
       }
       await tasks.end()
       if (!this.#control.isCancelled) await this.#importHeld(tasks, report)
@@ -139,17 +149,32 @@ export class NoteImporter {
     }
     if (manifest?.error.kind === 'newer') return void report.reject(given, newerManifest)
     const kind = kindOfFile(given)
-    if (kind === 'attachment') return this.#attachment({ path: given, bytes: [bytes] }, report)
+    if (kind === 'attachment')
+      return this.#attachment({ kind, file: { path: given, bytes: [bytes] } }, report)
     const path = this.#checked(given, report)
     if (path === null) return
     if (kind !== 'note') return void report.reject(path, kind.reason)
     const entry = this.#manifest.notes.get(path) ?? null
     const decoded = await decodeFile(bytes, entry, this.#ports)
+    const file = { path, modifiedAt, entry, decoded, reread: reread && this.#rereading(reread) }
+    await this.#decodedFile(file, report)
+  }
+
+  async #readFile(file: TextItem, report: Report): Promise<void> {
+    const path = this.#checked(file.path, report)
+    if (path !== null) await this.#decodedFile({ ...file, path }, report)
+  }
+
+  async #decodedFile(
+    given: Omit<TextItem, 'kind' | 'isRereadable'>,
+    report: Report,
+  ): Promise<void> {
+    const { path, modifiedAt, entry, decoded, metadata, reread } = given
     if (!decoded.ok) return void report.reject(path, decoded.error)
     const { warnings, ...text } = decoded.value
     report.warn(path, warnings)
-    const file = { source: this.#source, path, modifiedAt, ...text, entry }
-    await this.#text(file, report, undefined, reread && this.#rereading(reread))
+    const file = { source: this.#source, path, modifiedAt, ...text, entry, metadata }
+    await this.#text(file, report, undefined, reread)
   }
 
   #rereading(reread: () => Promise<Uint8Array>): () => Promise<string> {
@@ -189,11 +214,12 @@ export class NoteImporter {
     return checked.value
   }
 
-  async #attachment(given: SourceAttachment, report: Report, source?: string): Promise<void> {
+  async #attachment(item: AttachmentItem, report: Report): Promise<void> {
+    const { file: given, source } = item
     const { files } = this.#ports
     const path = this.#checked(given.path, report)
     if (path === null) return
-    const exported = this.#manifest.files.get(path)
+    const exported = item.exported ?? this.#manifest.files.get(path)
     const named = exported ?? { source: source ?? this.#source, path }
     const stored = await files.store({ ...given, path }, named)
     if (!stored.ok) return report.reject(path, stored.error)
@@ -251,8 +277,3 @@ export class NoteImporter {
     else await this.#writer.update(file, same, report, match?.movedTo)
   }
 }
-
-const newerManifest = message(
-  'import.newer-manifest',
-  'A newer version of Quire made this export. To import the notes’ dates and tags too, update Quire.',
-)

@@ -113,7 +113,7 @@ export class NoteWriter {
       const note = { title, body: text, tags, fields, origin, createdAt, updatedAt }
       return writes.create(note, this.#wait(), id)
     }
-    const metadata = converted ?? metadataIn(file)
+    const metadata = converted ?? file.metadata ?? metadataIn(file)
     const { title, tags = [], createdAt = null, updatedAt = null } = metadata
     const { pinned = false, archived = false } = metadata
     report.warn(file.path, metadata.warnings)

@@ -8,9 +8,10 @@ import type {
   ImportReport,
 } from '../../../../src-shared/ipc/imports.ts'
 import { type ApiError, failWith, notNow, type Result } from '../../../core/requests/errors.ts'
-import type { Scratch } from '../containers/scratch.ts'
+import type { DiskScratch } from '../containers/scratch.ts'
 import type { UnpackOptions } from '../containers/unpacking.ts'
-import { type ChosenFile, type OpenedImport, openImport, uploadsOf } from '../open-import.ts'
+import type { ExportReader, ReadExport } from '../reader/export-reader.ts'
+import { type ChosenFile, uploadsOf } from '../uploads.ts'
 
 /** A file, or one chunk of it. */
 export interface StagedPart {
@@ -31,22 +32,24 @@ export interface ImportControl {
 
 /** The exports that were chosen together, and the user's language. */
 export interface OpenedImports {
-  readonly opened: readonly OpenedImport[]
+  readonly opened: readonly ReadExport[]
   readonly language: string
   /** The notebook that new notes go into. */
   readonly notebook?: string | null
 }
 
 export interface StagingPorts {
-  newScratch(): Scratch
+  newScratch(): DiskScratch
+  newReader(scratch: DiskScratch): ExportReader
   preview(imports: OpenedImports, control: ImportControl): Result<ImportPreview>
   run(imports: OpenedImports, control: ImportControl, by: WindowId): Result<ImportReport>
 }
 
 interface Staged extends ImportControl {
   readonly run: string
-  readonly scratch: Scratch
-  readonly files: (Omit<ChosenFile, 'range'> & { readonly start: number; readonly end: number })[]
+  readonly scratch: DiskScratch
+  reader: ExportReader | null
+  readonly files: ChosenFile[]
   /** Where the file that is arriving starts, and where the last chunk ended. */
   start: number
   end: number
@@ -75,6 +78,7 @@ export class StagedImports {
       this.#staged.set(window, {
         run,
         scratch,
+        reader: null,
         files: [],
         start: 0,
         end: 0,
@@ -93,7 +97,7 @@ export class StagedImports {
             max: stagedFilesMax,
           }),
         )
-      staged.scratch.rewind(staged.end)
+      await staged.reader?.close()
       staged.previewed = null
       for (const { from, bytes, isLast, ...file } of parts) {
         if (from === 0) staged.start = staged.end
@@ -109,19 +113,15 @@ export class StagedImports {
   /** May be repeated with other options. */
   preview(window: WindowId, run: string, options: UnpackOptions): Result<ImportPreview> {
     return this.#step(window, run, 'previewing', async (staged) => {
-      const { scratch } = staged
-      scratch.rewind(staged.end)
+      await staged.reader?.close()
+      const reader = this.#ports.newReader(staged.scratch)
+      staged.reader = reader
       staged.previewed = null
-      const all = scratch.since(0)
-      const opened: OpenedImport[] = []
-      const files = staged.files.map((file) => ({
-        ...file,
-        range: all.slice(file.start, file.end),
-      }))
-      for (const upload of uploadsOf(files)) {
-        const one = await openImport(scratch, upload, options)
+      const opened: ReadExport[] = []
+      for (const upload of uploadsOf(staged.files)) {
+        const one = await reader.open(upload, options)
         if (!one.ok && upload.kind === 'file') {
-          const { name } = upload
+          const name = upload.file.path
           const cause = causeOf(one.error)
           return failWith(
             one.error.kind,
@@ -190,7 +190,8 @@ export class StagedImports {
 }
 
 /** If that fails, the next start removes the file. */
-function discard({ scratch }: Staged): Promise<unknown> {
+async function discard({ scratch, reader }: Staged): Promise<unknown> {
+  await reader?.close()
   return scratch.remove().catch(() => undefined)
 }
 

@@ -18,16 +18,20 @@ export async function* chunksOf(range: ByteRange): AsyncGenerator<Uint8Array> {
   }
 }
 
+export interface ScratchFile {
+  read(from: number, to: number): Promise<Uint8Array>
+  write(at: number, bytes: Uint8Array): Promise<void>
+}
+
 /** The temporary file of one import: the upload, and what had to be unpacked from it. It is never synced. */
 export class Scratch {
-  readonly #disk: Disk
-  readonly #name: string
+  readonly file: ScratchFile
   /** A killed import may have left bytes beyond this; they are ignored. */
-  #size = 0
+  #size: number
 
-  constructor(disk: Disk, name: string) {
-    this.#disk = disk
-    this.#name = name
+  constructor(file: ScratchFile, size = 0) {
+    this.file = file
+    this.#size = size
   }
 
   get size(): number {
@@ -35,7 +39,7 @@ export class Scratch {
   }
 
   async append(bytes: Uint8Array): Promise<void> {
-    await writeAll(this.#disk, this.#name, this.#size, bytes)
+    await this.file.write(this.#size, bytes)
     this.#size += bytes.length
   }
 
@@ -55,7 +59,7 @@ export class Scratch {
       if (to <= from) return new Uint8Array(0)
       if (from < held.start || to > held.start + held.bytes.length) {
         const ahead = Math.min(end, Math.max(to, from + windowBytes))
-        held = { start: from, bytes: await this.#disk.read(this.#name, from, ahead) }
+        held = { start: from, bytes: await this.file.read(from, ahead) }
       }
       return held.bytes.subarray(from - held.start, to - held.start)
     }
@@ -66,8 +70,17 @@ export class Scratch {
     })
     return range(offset, end)
   }
+}
 
-  remove(): Promise<unknown> {
-    return removeIfThere(this.#disk, this.#name)
+/** The scratch file as the device has it. */
+export class DiskScratch extends Scratch {
+  readonly remove: () => Promise<unknown>
+
+  constructor(disk: Disk, name: string) {
+    super({
+      read: (from, to) => disk.read(name, from, to),
+      write: (at, bytes) => writeAll(disk, name, at, bytes),
+    })
+    this.remove = () => removeIfThere(disk, name)
   }
 }

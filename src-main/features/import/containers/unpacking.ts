@@ -12,7 +12,7 @@ import {
 } from '../../../../src-shared/notes/file-path.ts'
 import { mergedBodyBytesMax } from '../../../../src-shared/notes/replicated/limits.ts'
 import { type RejectedFile, rejectedFile } from '../../../core/note-files/reading/report-lines.ts'
-import { archiveName, exportArchive } from '../archive-names.ts'
+import { archiveName, exportArchive, exportPart } from '../archive-names.ts'
 import { type SourceEntry, Unreadable } from '../importer.ts'
 import {
   archiveEntriesMax,
@@ -37,8 +37,6 @@ export interface UnpackOptions {
   readonly codePage: string | null
 }
 
-/** Notion and Google split a large export. */
-export const exportPart = /(^|[/-])Part-\d+\.zip$|(^|\/)takeout-[^/]*-\d{3}\.(zip|tgz)$/i
 const holdsNotes = /\.(md|markdown|mdown|mkd|txt|html?|json|enex|csv|org)$/i
 
 /** Opens one upload or folder and the archives inside it, within the limits. Declared sizes are enforced while reading. */

@@ -12,6 +12,7 @@ import { listed } from '../../../core/note-files/reading/report-lines.ts'
 import { chunksOf, type Scratch } from '../containers/scratch.ts'
 import { type SourceAttachment, type SourceEntry, Unreadable } from '../importer.ts'
 import { documentBytesMax } from '../limits.ts'
+import { beginStep } from '../steps.ts'
 import { declaredEncoding } from '../text/html-note.ts'
 
 /** The texts of an element's descendants, by their names. */
@@ -47,6 +48,7 @@ export async function* readEnex(
   const start = scratch?.size ?? 0
   let mode: 'markup' | 'cdata' | 'comment' | 'data' = 'markup'
   let rest = ''
+  await beginStep(entry.path)
   for await (const chunk of decoded(entry)) {
     rest += chunk
     for (let isMore = true; isMore; ) {
@@ -61,6 +63,7 @@ export async function* readEnex(
         if (builder.finished.length > 0) {
           yield* builder.finished.splice(0)
           scratch?.rewind(start)
+          await beginStep(entry.path)
         }
         if (found === null) isMore = false
         else mode = mark === '<!--' ? 'comment' : mark.startsWith('<d') ? 'data' : 'cdata'

@@ -1,18 +1,17 @@
 /** Office documents that are given alone. Inside a folder or an export they are attachments, and never come here. */
 import { createHash } from 'node:crypto'
+import { causeOf } from '../../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../../src-shared/i18n/message.ts'
 import { isNoteFile } from '../../../../src-shared/notes/file-names.ts'
 import { stemOf } from '../../../../src-shared/notes/file-path.ts'
 import { containerKind, ImportRejectedError } from '../containers/listing.ts'
-import { type Importer, type SourceEntry, Unreadable } from '../importer.ts'
-import { documentBytesMax } from '../limits.ts'
+import { type Importer, rejectedEntry, type SourceEntry, Unreadable } from '../importer.ts'
+import { documentBytesMax, wordParagraphsMax } from '../limits.ts'
+import { beginStep, StepRefused } from '../steps.ts'
 import { convertHtml } from '../text/html-note.ts'
 import { lossReport, lostWords, textOfMarkup } from '../text/lost-words.ts'
 import { attachmentLink, attachmentPath, NotePaths } from '../text/note-paths.ts'
 import { headOf, isolated, tooLongToParse } from '../text/reading.ts'
-
-export const officeName =
-  /\.(do[ct][xm]?|xl[st][xmb]?|p[op][st][xm]?|ppsx?|f?o[dt][tspg]|rtf|pages|numbers|key|vsdx?)$/i
 
 const notConvertible = message(
   'import.office',
@@ -27,6 +26,12 @@ const damagedWord = message(
 const protectedWord = message(
   'import.word-protected',
   'This Word document has a password or an older format. Open it in Word, save a copy as .docx without a password, and import that.',
+)
+
+const tooManyParagraphs = message(
+  'import.word-paragraphs',
+  'It has more than {max, number} paragraphs. Split it into smaller files.',
+  { max: wordParagraphsMax },
 )
 
 /** Begins the files of Word 97–2003, and every encrypted .docx. */
@@ -70,16 +75,18 @@ export async function wordImporter(
   const unpackedBytes = members.reduce((sum, { size }) => sum + size, 0)
   if (Math.max(file.size, unpackedBytes) > documentBytesMax)
     throw new ImportRejectedError('too-large', tooLongToParse)
-  const { html, written, hash } = await readDocument(file, members).catch(asRejection)
-  const title = stemOf(file.path)
-  const path = new NotePaths().add('', title)
-  const original = attachmentPath(hash, file.path)
+  const document = await readDocument(file, members).catch(asRejection)
   return {
     format: 'word',
     label: 'Word',
     hasKeys: false,
     detect: async () => [file],
     async *read() {
+      if (document instanceof StepRefused) return yield rejectedEntry(file, causeOf(document))
+      const { html, written, hash } = document
+      const title = stemOf(file.path)
+      const path = new NotePaths().add('', title)
+      const original = attachmentPath(hash, file.path)
       yield { kind: 'attachment', file: { path: original, bytes: file.stream() } }
       yield* isolated(file.path, [file], function* () {
         const body = yield* convertHtml(html, path)
@@ -92,11 +99,17 @@ export async function wordImporter(
 }
 
 async function readDocument(file: SourceEntry, members: readonly SourceEntry[]) {
+  await beginStep(file.path)
   const texts: string[] = []
+  let paragraphs = 0
   for (const member of members) {
     // Reading each member checks its declared size, which the converter would not.
     const bytes = await member.bytes()
-    if (textPart.test(member.path)) texts.push(textOfPart(Buffer.from(bytes).toString()))
+    if (!textPart.test(member.path)) continue
+    const xml = Buffer.from(bytes).toString()
+    for (const _ of xml.matchAll(/<w:p[\s/>]/g))
+      if (++paragraphs > wordParagraphsMax) throw new StepRefused(tooManyParagraphs)
+    texts.push(textOfPart(xml))
   }
   const buffer = Buffer.from(await file.bytes())
   const { default: mammoth } = await import('mammoth')
@@ -115,7 +128,8 @@ function textOfPart(xml: string): string {
   return textOfMarkup(Array.from(pieces, ([, text]) => text ?? ' ').join(''))
 }
 
-function asRejection(cause: unknown): never {
+function asRejection(cause: unknown): StepRefused {
+  if (cause instanceof StepRefused) return cause
   if (!(cause instanceof Unreadable)) throw cause
   throw new ImportRejectedError('malformed', damagedWord)
 }

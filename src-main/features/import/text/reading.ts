@@ -18,6 +18,7 @@ import {
   Unreadable,
 } from '../importer.ts'
 import { documentBytesMax } from '../limits.ts'
+import { beginStep, StepRefused } from '../steps.ts'
 
 /** Below this size, unpacking a whole file is faster than starting a stream. */
 const smallBytesMax = 256 * 1024
@@ -71,6 +72,7 @@ export async function* readText(
 ): Reporting<string | null> {
   try {
     if (entry.size > documentBytesMax) throw new Unreadable(tooLongToParse)
+    await beginStep(entry.path)
     const bytes = await entry.bytes()
     const declared = declaredIn(Buffer.from(bytes.subarray(0, 4096)).toString('latin1'))
     const decoded = decodeText(bytes, language, declared)
@@ -93,20 +95,27 @@ export async function quietly<T>(reading: Reporting<T>): Promise<T> {
 }
 
 /** Runs the conversion of one note, so that a note that we fail on does not end the import. The note is made `from` these files. */
-export function* isolated(
+export async function* isolated(
   path: string,
   from: readonly SourceEntry[],
   convert: () => Iterable<ImportItem>,
-): Generator<ImportItem> {
+): AsyncGenerator<ImportItem> {
+  // Nothing is yielded before the end, so that a step that exceeds a limit leaves nothing behind.
+  const items: ImportItem[] = []
   try {
-    for (const item of convert()) yield item.kind === 'note' ? { ...item, from } : item
+    await beginStep(path)
+    for (const item of convert()) items.push(item.kind === 'note' ? { ...item, from } : item)
   } catch (cause) {
     if (cause instanceof DiskFailed || !(cause instanceof Error)) throw cause
-    const reason = message('import.not-converted', 'It couldn’t be converted ({cause}).', {
-      cause: cause.message,
-    })
-    yield { ...rejectedFile(path, reason), from }
+    const reason =
+      cause instanceof StepRefused
+        ? causeOf(cause)
+        : message('import.not-converted', 'It couldn’t be converted ({cause}).', {
+            cause: cause.message,
+          })
+    items.push({ ...rejectedFile(path, reason), from })
   }
+  yield* items
 }
 
 export type JsonObject = Readonly<Record<string, unknown>>

@@ -1,0 +1,122 @@
+/** What runs in the reader's process: all unpacking, parsing and converting. */
+import { assert } from '../../../../src-shared/base/assert.ts'
+import { fail, ok } from '../../../../src-shared/base/outcome.ts'
+import { causeOf } from '../../../../src-shared/i18n/fields.ts'
+import { noOffload } from '../../../logic/scheduling/offload.ts'
+import { Scratch } from '../containers/scratch.ts'
+import { Unreadable } from '../importer.ts'
+import { type OpenedImport, openImport } from '../open-import.ts'
+import { watchSteps } from '../steps.ts'
+import type { StoredFile } from '../uploads.ts'
+import { decodeFile } from './decoded-file.ts'
+import { DeviceLink, type Order, pieceBytesMax } from './device-link.ts'
+import type { Job, Refusals } from './messages.ts'
+import { type AttachmentItem, type ReadItem, readItems } from './read-items.ts'
+import { startWatchdog } from './watchdog.ts'
+
+type JobOf<Kind> = Extract<Job, { kind: Kind }>
+
+export function serve(memoryBytesMax: number): Promise<void> {
+  // Ctrl+C in a terminal reaches this process too. It ends with its device.
+  process.on('SIGINT', () => undefined)
+  startWatchdog(memoryBytesMax)
+  return new Jobs().link.respond({ kind: 'ready' })
+}
+
+class Jobs {
+  readonly link = new DeviceLink((order) => {
+    this.#do(order).catch((cause: unknown) => {
+      const stack = (cause instanceof Error && cause.stack) || String(cause)
+      return this.link.send({ kind: 'failed', stack })
+    })
+  })
+  readonly #exports = new Map<number, { opened: OpenedImport; language: string }>()
+  #scratch = new Scratch(this.link.scratchFile)
+  #files: StoredFile[] = []
+  #step = 0
+
+  async #do(order: Order): Promise<void> {
+    switch (order.kind) {
+      case 'reset':
+        this.#exports.clear()
+        this.#scratch = new Scratch(this.link.scratchFile, order.scratchSize)
+        return
+      case 'files':
+        return void this.#files.push(...order.files)
+      case 'open':
+        return this.#open(order)
+      case 'read':
+        return this.#read(order)
+      case 'reread':
+        return this.#reread(order)
+    }
+  }
+
+  async #open({ id, upload, options, refusals }: JobOf<'open'>): Promise<void> {
+    this.#countSteps(refusals)
+    const whole = upload.kind === 'folder' ? { ...upload, files: this.#files.splice(0) } : upload
+    const opened = await openImport(this.#scratch, whole, options)
+    if (!opened.ok) return this.link.respond({ kind: 'opened', outcome: opened })
+    this.#exports.set(id, { opened: opened.value, language: options.language })
+    const { source, formats, codePage, listing } = opened.value
+    await this.link.respond({ kind: 'opened', outcome: ok({ source, formats, codePage, listing }) })
+  }
+
+  async #read({ id, fromStep, withAttachments, refusals }: JobOf<'read'>): Promise<void> {
+    this.#countSteps(refusals)
+    const { opened, language } = this.#export(id)
+    for await (const item of readItems(opened.items(), language)) {
+      if (this.#step < fromStep) continue
+      if (item.kind === 'attachment') await this.#sendAttachment(item, withAttachments)
+      else await this.link.respond({ kind: 'item', item }, lengthOf(item))
+    }
+    await this.link.respond({ kind: 'end' })
+  }
+
+  async #sendAttachment(item: AttachmentItem, withBytes: boolean): Promise<void> {
+    const { path, bytes } = item.file
+    await this.link.respond({ kind: 'attachment', item: { ...item, file: { path, bytes: [] } } })
+    try {
+      for await (const chunk of withBytes ? bytes : []) {
+        for (let at = 0; at < chunk.length; at += pieceBytesMax) {
+          // A copy, because Electron would send the whole buffer of a view.
+          const piece = new Uint8Array(chunk.subarray(at, at + pieceBytesMax))
+          await this.link.respond({ kind: 'chunk', bytes: piece }, piece.length)
+        }
+      }
+      await this.link.respond({ kind: 'attachment-end', damage: null })
+    } catch (cause) {
+      if (!(cause instanceof Unreadable)) throw cause
+      await this.link.respond({ kind: 'attachment-end', damage: causeOf(cause) })
+    }
+  }
+
+  async #reread({ id, path }: JobOf<'reread'>): Promise<void> {
+    const { opened, language } = this.#export(id)
+    const entry = opened.entryAt(path)
+    assert(entry !== undefined, 'a file that was read is in its export')
+    const decoded = await decodeFile(await entry.bytes(), null, { offload: noOffload, language })
+    const outcome = decoded.ok ? ok(decoded.value.text) : fail(decoded.error)
+    await this.link.respond({ kind: 'text', outcome })
+  }
+
+  #export(id: number) {
+    const found = this.#exports.get(id)
+    assert(found !== undefined, 'an export is opened before it is read')
+    return found
+  }
+
+  #countSteps(refusals: Refusals): void {
+    this.#step = 0
+    watchSteps(async (path) => {
+      const number = ++this.#step
+      await this.link.respond({ kind: 'step', number, path })
+      return refusals.get(number) ?? null
+    })
+  }
+}
+
+function lengthOf(item: ReadItem): number {
+  if (item.kind === 'note') return item.note.text.length
+  return item.kind === 'text' && item.decoded.ok ? item.decoded.value.text.length : 0
+}

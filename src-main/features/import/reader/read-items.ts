@@ -1,0 +1,85 @@
+/** The items of an export as the device gets them: Markdown files are decoded, and a Quire export's manifest is applied. */
+import type { Outcome } from '../../../../src-shared/base/outcome.ts'
+import { causeOf } from '../../../../src-shared/i18n/fields.ts'
+import { manifestName } from '../../../../src-shared/notes/file-names.ts'
+import { checkedName } from '../../../../src-shared/notes/file-path.ts'
+import {
+  type Manifest,
+  type ManifestEntry,
+  newerManifest,
+  noManifest,
+  readManifest,
+} from '../../../core/note-files/manifest.ts'
+import { kindOfFile } from '../../../core/note-files/markdown-file.ts'
+import { type Converted, metadataIn } from '../../../core/note-files/reading/note-metadata.ts'
+import { type Reason, rejectedFile } from '../../../core/note-files/reading/report-lines.ts'
+import { noOffload } from '../../../logic/scheduling/offload.ts'
+import type { ImportItem, SourceFile } from '../importer.ts'
+import { beginStep, StepRefused } from '../steps.ts'
+import { type DecodedFile, decodeFile } from './decoded-file.ts'
+
+export interface TextItem extends Pick<SourceFile, 'path' | 'modifiedAt'> {
+  readonly kind: 'text'
+  readonly entry: ManifestEntry | null
+  readonly decoded: Outcome<DecodedFile, Reason>
+  /** What the text says about itself. Absent: it was not read. */
+  readonly metadata?: Converted | undefined
+  readonly isRereadable: boolean
+  /** Gives the text again, so that it need not be kept. */
+  readonly reread?: (() => Promise<string>) | undefined
+}
+
+export type AttachmentItem = Extract<ImportItem, { kind: 'attachment' }> & {
+  /** Its name in the manifest. */
+  readonly exported?: { readonly source: string; readonly path: string } | undefined
+}
+
+export type ReadItem =
+  | Exclude<ImportItem, { kind: 'file' | 'attachment' }>
+  | AttachmentItem
+  | TextItem
+
+export async function* readItems(
+  items: AsyncIterable<ImportItem>,
+  language: string,
+): AsyncGenerator<ReadItem> {
+  let manifest = noManifest
+  for await (const item of items) {
+    if (item.kind === 'attachment')
+      yield { ...item, exported: manifest.files.get(normalized(item.file.path)) }
+    else if (item.kind !== 'file') yield item
+    else {
+      const { path, bytes } = item.file
+      try {
+        await beginStep(path)
+      } catch (cause) {
+        if (!(cause instanceof StepRefused)) throw cause
+        yield rejectedFile(path, causeOf(cause))
+        continue
+      }
+      const read = path === manifestName ? readManifest(bytes) : null
+      if (read?.ok) manifest = read.value
+      else if (read?.error.kind === 'newer') yield rejectedFile(path, newerManifest)
+      else yield await readFile(item.file, manifest, language)
+    }
+  }
+}
+
+async function readFile(file: SourceFile, manifest: Manifest, language: string): Promise<ReadItem> {
+  const { bytes, modifiedAt } = file
+  const path = normalized(file.path)
+  const kind = kindOfFile(path)
+  if (kind === 'attachment') return { kind, file: { path, bytes: [bytes] } }
+  if (kind !== 'note') return rejectedFile(path, kind.reason)
+  const entry = manifest.notes.get(path) ?? null
+  const decoded = await decodeFile(bytes, entry, { offload: noOffload, language })
+  const metadata =
+    decoded.ok && entry === null ? metadataIn({ path, text: decoded.value.text }) : undefined
+  const isRereadable = file.reread !== undefined
+  return { kind: 'text', path: file.path, modifiedAt, entry, decoded, metadata, isRereadable }
+}
+
+function normalized(path: string): string {
+  const checked = checkedName(path)
+  return checked.ok ? checked.value : path
+}

@@ -1,0 +1,45 @@
+import { fork } from 'node:child_process'
+import { createRequire } from 'node:module'
+import { pathToFileURL } from 'node:url'
+
+/** A child process that gets and sends structured clones. It does not keep this one alive. */
+export interface ChildProgram {
+  send(message: object): void
+  kill(): void
+}
+
+interface ProgramEvents {
+  message(message: unknown): void
+  /** It has ended, or could not start. No message follows. */
+  ended(): void
+}
+
+export type StartProcess = (
+  file: string,
+  args: readonly string[],
+  events: ProgramEvents,
+) => ChildProgram
+
+/** Above the limit on memory, so that the watchdog ends the process and not V8, whatever `NODE_OPTIONS` says. */
+const heapMiBMax = 2048
+
+/** The desktop app cannot run as Node, and brings its own. */
+export const startNodeProcess: StartProcess = (file, args, events) => {
+  const loader = file.endsWith('.ts')
+    ? ['--import', pathToFileURL(createRequire(file).resolve('tsx')).href]
+    : []
+  const child = fork(file, args, {
+    execArgv: [...loader, `--max-old-space-size=${heapMiBMax}`],
+    serialization: 'advanced',
+    stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
+  })
+  // Unlike `exit`, this comes after the last message.
+  child.on('message', events.message).on('disconnect', events.ended).on('error', events.ended)
+  child.unref()
+  child.channel?.unref()
+  return {
+    // A failure to send means that it has ended, which `disconnect` reports in its turn.
+    send: (message) => void (child.connected && child.send(message, () => undefined)),
+    kill: () => void child.kill('SIGKILL'),
+  }
+}
