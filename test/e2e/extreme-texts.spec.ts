@@ -2,7 +2,7 @@ import { expect, type Page } from '@playwright/test'
 import { endedHangMs } from '../../src-renderer/editor/hang-mark.ts'
 import { test } from './support/device-fixture.ts'
 
-/** Texts that nobody writes on purpose: they open, they are edited, and they come back as they were. */
+/** Extreme texts that nobody writes on purpose: they must open, accept edits, and otherwise stay unchanged. */
 
 const text = (page: Page) => page.locator('.cm-content')
 

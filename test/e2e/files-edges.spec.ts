@@ -3,7 +3,7 @@ import { fail } from '../../src-shared/base/outcome.ts'
 import { test } from './support/device-fixture.ts'
 import { never } from './support/window-proxy.ts'
 
-/** Files and unsaved work in states that a real device rarely reaches: slow, refused, full, very many. */
+/** Files and unsaved work in states that a real device rarely reaches: slow uploads, rejections, full storage, very many files. */
 
 const text = (page: Page) => page.locator('.cm-content')
 const promptsOnLeaving = (page: Page) =>

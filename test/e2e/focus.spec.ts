@@ -4,9 +4,7 @@ import { test } from './support/device-fixture.ts'
 import { giveTrashKey, trashKey } from './support/keys.ts'
 import { addTextConflict } from './support/sample-history.ts'
 
-/**
- * Whatever a command takes away, the focus goes to what takes its place: whoever works by keyboard goes on from there.
- */
+/** When a command removes the focused element, the focus moves to its replacement, so that a keyboard user can continue. */
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name })
 

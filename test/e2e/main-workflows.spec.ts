@@ -6,8 +6,8 @@ import { someNotes } from './support/sample-library.ts'
 import type { TestDevice } from './support/test-device.ts'
 
 /**
- * What people do with Quire, each by keyboard alone and by mouse alone: the same controls, reached in either way. Letters are
- * typed in both. README.md beside this file says the same for people.
+ * The main workflows, each by keyboard alone and by mouse alone, through the same controls. Letters are typed in both. README.md
+ * beside this file describes them in prose.
  */
 
 interface Hands {

@@ -2,7 +2,7 @@ import { type BrowserContext, expect, type Page } from '@playwright/test'
 import { test } from './support/page-errors.ts'
 import { type Device, Devices } from './support/real-members.ts'
 
-/** The jobs of a person, with real devices: each a process of its own, each with a page in Chromium. */
+/** Everyday tasks in a group of real devices, each a separate process with a page in Chromium. */
 
 test.describe.configure({ mode: 'serial', timeout: 90_000 })
 

@@ -3,7 +3,7 @@ import { value } from '../app/support/devices.ts'
 import { test } from './support/device-fixture.ts'
 import type { TestDevice } from './support/test-device.ts'
 
-/** Who else is in a note: what the window tells, and what it shows. */
+/** Presence: what the window reports of its own cursor, and what it shows of other devices'. */
 
 const text = (page: Page) => page.locator('.cm-content')
 const caret = (page: Page) => page.locator('.cm-other-caret')

@@ -12,7 +12,7 @@ import {
 } from '../support/small-disks.ts'
 import { test } from './support/page-errors.ts'
 
-/** What the window says is saved, and what becomes of what is not: before real devices that are stopped, killed and restarted. */
+/** What the window reports as saved, and what happens to unsaved edits, on real devices that are stopped, killed and restarted. */
 
 test.describe.configure({ mode: 'serial', timeout: 120_000 })
 

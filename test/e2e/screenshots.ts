@@ -12,9 +12,8 @@ import { findTestBrowser } from './support/chromium.ts'
 import { TestDevice } from './support/test-device.ts'
 
 /**
- * Photographs every designed state in three sizes, light and dark, and asks axe about each.
- * `tsx test/e2e/screenshots.ts [name, or beginning* …]`
- * With `--manual`, it takes the pictures in docs/ instead, which needs ImageMagick.
+ * Takes a screenshot of every designed state in three sizes, light and dark, and checks each with axe. `tsx test/e2e/screenshots.ts
+ * [name, or beginning* …]` With `--manual`, it takes the pictures in docs/ instead, which needs ImageMagick.
  */
 
 const root = fileURLToPath(new URL('../..', import.meta.url))

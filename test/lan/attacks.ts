@@ -48,7 +48,7 @@ export async function attacks(scene: Scene, table: Table): Promise<void> {
   }
 }
 
-/** They go on as if nothing were, and hold no more memory than before. */
+/** The devices must keep working under fuzzed packets, and must not grow in memory. */
 async function fuzzed(scene: Scene, rest: readonly Machine[]): Promise<string> {
   const before = rest.map(residentBytes)
   const at = `10.77.0.${scene.outsider}`

@@ -23,7 +23,7 @@ function others(machines: readonly Machine[], of: Machine): readonly Machine[] {
   return machines.filter((each) => each !== of)
 }
 
-/** Nobody of one part hears anybody of another. */
+/** Partitions the machines, so that no part can reach another. */
 function split(parts: readonly (readonly Machine[])[]): () => Promise<unknown> {
   const all = parts.flat()
   for (const part of parts) {

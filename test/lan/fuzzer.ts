@@ -19,7 +19,7 @@ function right(): Uint8Array {
   return encodeAnswers(random.below(4) === 0 ? [pointer(instance, 0)] : service)
 }
 
-/** One record with anything in it, under the name of our service or under none. */
+/** One record with arbitrary content, under the name of our service or under none. */
 function odd(): Uint8Array {
   const name = ['_quire._tcp.local', 'x.local', '', '_services._dns-sd._udp.local'][random.below(4)]
   const types = [1, 12, 16, 28, 33, 41, 47, 255, random.below(65_536)]

@@ -8,7 +8,7 @@ import { areLinked, makeScene, pairByRef, type Scene } from './scene.ts'
 
 /** A small piece of `npm run test:lan`. */
 const brokenMs = 1_500
-/** Only against a group that never heals: `npm run test:lan` checks how long healing takes. */
+/** Only catches a group that never heals: `npm run test:lan` checks how long healing takes. */
 const hangMs = 120_000
 const chosen = [
   'one way: the leader hears nobody',

@@ -167,7 +167,7 @@ function namespaces(): readonly string[] {
   }
 }
 
-/** With all that still runs in it. */
+/** Removes a namespace and everything that still runs in it. */
 function removeWhole(namespace: string): void {
   const pids = execFileSync('ip', ['netns', 'pids', namespace], { encoding: 'utf8' })
   for (const pid of pids.split('\n').filter((each) => each !== '')) {
@@ -180,7 +180,7 @@ function removeWhole(namespace: string): void {
   ip('netns', 'del', namespace)
 }
 
-/** Of runs whose process is gone. */
+/** Removes the namespaces of runs whose process is gone. */
 function removeLeftovers(): void {
   for (const each of namespaces()) {
     const pid = Number(/^quire-lan-([0-9]+)-/.exec(each)?.[1])

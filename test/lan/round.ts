@@ -47,7 +47,7 @@ export async function round(
   return { linkedMs: await linked, convergedMs }
 }
 
-/** Who lacks what was acknowledged; empty: nobody lacks anything. */
+/** The devices that lack an acknowledged write. */
 async function lackedBy(machines: readonly Machine[], ledger: Ledger): Promise<string> {
   const lacking = await Promise.all(machines.map((machine) => ledger.lacking(machine)))
   const lines = machines.map(({ name }, at) => ({ name, lacks: lacking[at] ?? [] }))

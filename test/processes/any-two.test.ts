@@ -10,7 +10,7 @@ import {
 } from '../support/headless-device.ts'
 import { hasFile } from '../support/meetings.ts'
 
-/** Two devices that are by themselves, in a group that is too large for them to be a majority. */
+/** Two isolated devices, in a group that is too large for them to be a majority. */
 
 let group: Group
 afterAll(() => group?.close())

@@ -8,11 +8,11 @@ import type { Member } from './member.ts'
 import type { Process } from './process.ts'
 import type { World } from './world.ts'
 
-/** Names that people use, some of them for other pictures as well, and in other letters. */
+/** Typical file names. Some are reused for other pictures, or differ only in case. */
 const names = ['soup.png', 'Soup.PNG', 'door.jpg', 'lease.pdf', 'lease'] as const
 /** Longer than one piece on its way between devices. */
 const longBytes = 300_000
-/** People bring this many different pictures; whoever brings one again brings the same bytes. */
+/** The number of distinct pictures. Adding one again adds the same bytes. */
 const picturesMax = 40
 
 /** The files that were added in a simulated world, and the devices that were seen to hold them. */
@@ -144,7 +144,7 @@ function hasSound({ disk }: Member, hash: string): boolean {
   return bytes !== undefined && createHash('sha256').update(bytes).digest('hex') === hash
 }
 
-/** All bytes of all members are read for one look. */
+/** Each poll reads all bytes of all members. */
 const pollMs = 1_000
 
 /** After all faults have ended, checks that every added file has its name and reaches every device. */

@@ -100,7 +100,7 @@ export function changeBare(world: World): void {
   })
 }
 
-/** One in a run: two at once could leave no majority of those that are left. */
+/** One removal per run: two at once could leave the remaining members without a majority. */
 function mayRemove(world: World, member: Member): boolean {
   if (world.removing !== null && world.removing !== member.id) return false
   if (!world.dice.chance(15)) return false

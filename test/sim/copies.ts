@@ -6,7 +6,7 @@ import { invite } from './churn.ts'
 import type { Member } from './member.ts'
 import type { World } from './world.ts'
 
-/** How often it is looked whether a copy can begin, and a lost device is asked to be removed. */
+/** Interval between checks whether a copy can start, and between requests to remove a lost device. */
 const pollMs = 200
 const requestTimeoutMs = 1_500
 

@@ -73,7 +73,10 @@ function somebody(world: World): Member {
   return leader ?? dice.pick(world.all)
 }
 
-/** Who wakes and still believes to lead is asked to read at once. Its clock may have stood still, or gone on. */
+/**
+ * Pauses a member. One that resumes and still believes that it leads is asked to read at once. Its clock may have stopped or kept
+ * running.
+ */
 function pauseSomebody(world: World): void {
   const { dice, profile, schedule } = world
   const member = somebody(world)
@@ -95,7 +98,7 @@ function starveSomebody(world: World): void {
   member.incarnation.starvedUntil = world.schedule.now + ms * 1_000
 }
 
-/** Entries that mean nothing to anybody make logs that differ: at all who believe to lead, an old one too. */
+/** Makes the logs diverge by proposing meaningless entries on every member that believes it leads, including a deposed one. */
 function makeNoise(world: World): void {
   const count = 1 + world.dice.below(8)
   for (const { isLeader, process, incarnation } of world.running) {
@@ -139,7 +142,7 @@ function cutSomewhere(world: World): void {
   close()
 }
 
-/** Just when an older one is back, with what it wrote alone. */
+/** Crashes the leader just when an earlier leader returns with entries that only it has. */
 function crashLeader(world: World): void {
   const leader = world.leader()
   if (leader !== undefined) world.crash(leader)

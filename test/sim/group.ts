@@ -102,7 +102,7 @@ export async function group(
   return totals.violations === 0 ? 0 : 1
 }
 
-/** One seed after the other, each announced, up to the first that goes wrong. */
+/** Runs seeds in order and prints each, up to the first that fails. */
 async function untilFirst(
   work: Seeds,
   totals: Totals,

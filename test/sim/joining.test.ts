@@ -144,7 +144,7 @@ test('pairing again with a member that seemed offline keeps its identity', async
   expect(world.violations).toEqual([])
 })
 
-/** Two devices in one group. One is cut off when it knows a word to be agreed and the other has yet to hear of that, and is lost. */
+/** Two devices in one group. One is cut off and lost after it learns that a word is committed, before the other learns that. */
 async function lostWithSafeWord() {
   const { world, machines } = await twoMachines()
   const [host, member] = machines

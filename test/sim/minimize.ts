@@ -33,7 +33,7 @@ export async function minimized(given: Profile, breaks: Breaks): Promise<Profile
   return profile
 }
 
-/** One trouble less each. */
+/** The profiles with one fault fewer. */
 function kinderThan(profile: Profile): Partial<Profile>[] {
   const fixedKeys: ReadonlySet<string> = new Set(['kind', 'founders', 'troubleMs'])
   const fields = Object.keys(quietProfile) as (keyof Profile)[]

@@ -42,7 +42,7 @@ export async function mutants(options: ReadonlyMap<string, string>): Promise<num
   return survivors.length === 0 && rows.length > 0 ? 0 : 1
 }
 
-/** What notices bugs notices none where there is none. */
+/** Checks that the tests pass without a mutant, so that a detection is no false positive. */
 async function isSound(chosen: readonly Mutant[]): Promise<boolean> {
   const copy = privateCopy()
   const files = [...new Set(chosen.flatMap(({ tests }) => tests ?? []))]

@@ -5,7 +5,7 @@ import type { Links, Transport } from './links.ts'
 import type { Profile } from './profile.ts'
 import type { Schedule } from './schedule.ts'
 
-/** A healed network is no slower than this, or nobody could lead. */
+/** The longest delay of a healed network. With more, no leader could be elected. */
 const calmMsMax = 100
 
 export interface NetworkOptions {

@@ -9,7 +9,7 @@ import type { Member } from './member.ts'
 import type { Process } from './process.ts'
 import type { World } from './world.ts'
 
-/** Notes that are made before people keep to those there are. */
+/** Users create up to this many notes, and then only edit existing ones. */
 const notesMax = 5
 /** At most so many lines are replaced at once. */
 const replacedMax = 3
@@ -65,7 +65,7 @@ function put(
   return word
 }
 
-/** Those that rest are ensureLoaded, as by somebody who looks at them, and can be written into the next time. */
+/** Evicted texts are loaded, as when a user opens them, and can be edited the next time. */
 function loadedAt({ machine, texts }: Process): readonly Note[] {
   const notes = [...machine.state.notes.values()]
   for (const { id } of notes) texts.load(id)?.catch(() => undefined) // the process has halted
@@ -109,7 +109,7 @@ function trackWrite(
     .catch((error: unknown) => world.accuse('a write does not throw', String(error)))
 }
 
-/** Who is told that the group has a word finds it in the note. */
+/** Checks that a word which was acknowledged as committed is in the note. */
 function checkThere(
   world: World,
   process: Process | null,

@@ -239,7 +239,7 @@ function recoveredFrom({ storage }: Recovery): Recovered {
   return { hardState, snapshot: snapshot.index === 0 ? null : snapshot, entries: entries.value }
 }
 
-/** Members that hold something else are no better than those that throw. */
+/** A member whose state has diverged counts as failed, like one that throws. */
 function reportFailure(
   { self: { failure } }: WholeMembership,
   { halted, silenced }: ProcessOptions,

@@ -171,7 +171,7 @@ function drawMeetings(dice: Dice): Partial<Profile> {
   }
 }
 
-/** Everything happens so seldom that the group rests in between, and most troubles find it resting. */
+/** Makes events so rare that the group goes idle in between, and most faults hit an idle group. */
 function withLulls(profile: Profile, dice: Dice): Profile {
   const seldom = Object.entries(profile)
     .filter(([name, ms]) => name.endsWith('EveryMs') && ms > 0)
@@ -179,7 +179,7 @@ function withLulls(profile: Profile, dice: Dice): Profile {
   return { ...profile, ...Object.fromEntries(seldom), writeEveryMs: 8_000, troubleMs: 60_000 }
 }
 
-/** Days pass: members are away for so long that others vote in their places, as the app decides. */
+/** Simulates days: members are offline for so long that the app replaces them as voters. */
 function drawDays(dice: Dice): Partial<Profile> {
   return {
     founders: dice.pick([3, 4, 5, 5]),

@@ -27,7 +27,7 @@ function noteAt(member: Member): Note | undefined {
   return Array.from(member.process?.machine.state.notes.values() ?? [], asLoaded)[0]
 }
 
-/** Types at the end of the only note, or where `find` is and in its place; the answer says what became of it. */
+/** Types at the end of the only note, or replaces `find`. Returns the write's result. */
 function typeAt(world: World, member: Member, text: string, find = '') {
   const process = world.process(member.id)
   const note = noteAt(member)

@@ -34,7 +34,7 @@ export interface Report {
   readonly violations: readonly string[]
 }
 
-/** After all is healed the group must have come to rest within this, in ms of virtual time. */
+/** After all faults have ended, the group must be idle within this time, in ms of virtual time. */
 const restMsMax = 90_000
 
 /** Runs the world of one seed to its end. */
@@ -95,7 +95,7 @@ export async function rest(world: World): Promise<void> {
   }
 }
 
-/** Quiet, and with all texts awake. While a paused member wakes its texts, what was asked for earlier may still be agreed to. */
+/** Waits until the group is idle with all texts loaded. While a paused member loads its texts, earlier proposals may still commit. */
 async function comesToRest(world: World): Promise<boolean> {
   const last = () => world.leader()?.believed.last
   while (world.violations.length === 0 && (await world.until(() => isQuiet(world), restMsMax))) {
@@ -108,7 +108,7 @@ async function comesToRest(world: World): Promise<boolean> {
   return false
 }
 
-/** Everything is looked at, what rests on the disks included. */
+/** Loads all evicted texts, so that the checks see everything. */
 async function wakeTexts(world: World): Promise<void> {
   const endless = await everywhere(world, ({ texts }) => {
     texts.stop()
@@ -118,8 +118,8 @@ async function wakeTexts(world: World): Promise<void> {
 }
 
 /**
- * Has each member do something, and answers who comes to no end of it. Who is removed meanwhile owes nothing: that was
- * asked for while there was trouble, and may still have been on its way when all was at rest.
+ * Runs an action on each member, and returns those that do not finish it. A member that is removed meanwhile is exempt: its removal
+ * was requested during the faults, and may still have been in progress.
  */
 async function everywhere(
   world: World,
@@ -163,7 +163,7 @@ function isQuiet(world: World): boolean {
   })
 }
 
-/** Where days pass, as many vote in the end as should: all are awake then, and it is known who is on most. */
+/** In worlds where days pass, the final number of voters must be right: all members are online then, and their uptime is known. */
 function hasItsVoters({ profile }: World, { process }: Member): boolean {
   if (profile.awayEveryMs === 0 || profile.kind === 'anything' || process === null) return true
   const { voters, learners } = process.replica.confState
@@ -177,7 +177,7 @@ function unbounded(world: World): readonly string[] {
   )
 }
 
-/** Bytes, words and bounds, once nothing moves any more. */
+/** Checks bytes, words and bounds once the group is idle. */
 function examine(world: World): void {
   const members = belongs(world).filter(({ process }) => process !== null)
   const images = new Set(members.map(imageOf))
@@ -198,7 +198,7 @@ function examine(world: World): void {
   world.undecided = undecided
 }
 
-/** The files of the notes are written behind: once all are, they are the state. */
+/** The note files are written behind. Once all are written, they must equal the state. */
 async function examineFiles(world: World): Promise<void> {
   const accuse = (id: number, what: string): void =>
     world.accuse('the files are the state', `those of ${id}: ${what}`)

@@ -11,7 +11,7 @@ export interface Seeds {
   readonly until: number
 }
 
-/** Every so many seeds are run a second time: the same seed must be the same run. */
+/** Every nth seed is run twice, to check that a seed always gives the same run. */
 const twiceEvery = 100
 
 /** Runs seeds on several workers. A worker that is done takes the next seed, because some take a hundred times as long as others. */
@@ -37,7 +37,7 @@ export async function runShards(
   await again
 }
 
-/** In this thread: what fails in a worker must fail in the same way for whoever wants to see it. */
+/** Reruns in this thread: a failure in a worker must be reproducible. */
 async function compare(
   world: WorldName,
   before: Report,

@@ -42,7 +42,7 @@ function faultOf({ verb }: Call, dice: Dice, profile: Profile): Fault | null {
   return null
 }
 
-/** Most are quick; a few take as long as it can get. */
+/** Most calls are quick; a few take up to the maximum. */
 function latency({ verb }: Call, dice: Dice, profile: Profile): number {
   const isSync = verb === 'sync' || verb === 'syncDir'
   const max = isSync ? profile.syncMsMax * 1_000 : profile.verbUsMax

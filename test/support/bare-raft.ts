@@ -12,7 +12,7 @@ import { RecordingLogger } from './recording-logger.ts'
 
 export type RoleName = 'follower' | 'pre-candidate' | 'candidate' | 'leader'
 
-/** Member 1 of three voters, without anybody who drives it. */
+/** Member 1 of three voters, without a driver. */
 function bareRaft(config: Partial<Config> = {}): Raft {
   const storage = new MemoryStorage()
   storage.applySnapshot(snapshotOf(0, 0))

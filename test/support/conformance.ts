@@ -43,9 +43,7 @@ function main(): void {
   if (failed > 0) process.exitCode = 1
 }
 
-/**
- * The report on the file as it is now: what was only printed differently is expected from here on.
- */
+/** The report on the rewritten file, in which the actual output is now the expected one. */
 function rewritten(report: FileReport): FileReport {
   if (report.unreadable !== null) return report
   rewriteFile(report)

@@ -12,7 +12,7 @@ export interface GroupOptions {
   readonly members?: ReadonlyMap<NodeId, MemberOptions>
 }
 
-/** A quiet group needs a handful; messages that answer each other would go round for good. */
+/** A quiet group needs only a few rounds; messages that trigger each other would loop forever. */
 const settlingRoundsMax = 1000
 
 /** Several members and a network between them. The test drives every step, and may drop any message. */

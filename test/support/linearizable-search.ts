@@ -75,8 +75,8 @@ class Timeline {
   }
 }
 
-/** A call that was put in order, and what was before. */
-interface Placed {
+/** A call that was linearized, with the state before it. */
+interface LinearizedCall {
   readonly call: number
   readonly content: bigint
   readonly done: bigint
@@ -91,7 +91,7 @@ export class Search {
   /** By bit: the reads that found it. */
   readonly #readers: readonly bigint[]
   readonly #tried = new Set<string>()
-  readonly #placed: Placed[] = []
+  readonly #placed: LinearizedCall[] = []
   #content: bigint
   #done = 0n
   #count = 0

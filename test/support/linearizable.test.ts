@@ -85,7 +85,7 @@ interface HistoryOptions {
   readonly names: number
 }
 
-/** What clients see that ask a register which is one: every operation happens at one moment between call and answer. */
+/** A history of a correct register: every operation takes effect at one moment between its call and its response. */
 function honestHistory(random: Random, options: HistoryOptions): Operation[] {
   const { clients, operations, unknownPercent, writePercent, names } = options
   const isTrue = (percent: number): boolean => random.below(100) < percent
@@ -125,7 +125,7 @@ function honestHistory(random: Random, options: HistoryOptions): Operation[] {
   return moments.map(({ operation }) => operation)
 }
 
-/** One thing is otherwise: a read finds something more, less or else, or an operation has another time. */
+/** Makes one change: a read sees more, less or something else, or an operation has another time. */
 function mutated(history: readonly Operation[], random: Random): Operation[] {
   const changed = [...history]
   const at = random.below(history.length)
@@ -143,7 +143,7 @@ function mutated(history: readonly Operation[], random: Random): Operation[] {
   return changed
 }
 
-/** Every order there is, of every choice of those that nobody knows of. */
+/** Tries every order, with every subset of the operations whose outcome is unknown. */
 function bruteForce(history: readonly Operation[], initial: readonly string[] = []): boolean {
   const isKnown = ({ returned }: Operation): boolean => returned !== unknown
   const goesOn = (left: readonly Operation[], content: ReadonlySet<string>): boolean => {

@@ -39,7 +39,7 @@ export function judge(
   return new Search(prepared).run(stepsMax)
 }
 
-/** Gives every token a bit, and every operation no more time than its tokens leave it. Words: why it cannot be. */
+/** Gives every token a bit, and narrows each operation's interval by its tokens. A string result explains a violation. */
 function prepare(operations: readonly Operation[], initial: readonly string[]): Prepared | string {
   const bits = new Map<string, bigint>()
   let unique = 0n
@@ -78,8 +78,8 @@ function made(action: Action): readonly string[] {
 }
 
 /**
- * What only one operation made was made before anybody was answered that it is there. And where nothing is ever taken away,
- * what an answer lacks was made after that question. So almost nothing stays open forever, which is what makes a search long.
+ * A token that only one operation wrote was written before any response showed it. And if nothing is ever removed, a token that a
+ * response lacks was written after that call. So few operations stay open forever, which is what makes a search slow.
  */
 function narrow(steps: readonly Step[], unique: bigint): void {
   const reads = steps.filter(({ kind }) => kind === 'read')
@@ -96,7 +96,7 @@ function narrow(steps: readonly Step[], unique: bigint): void {
   }
 }
 
-/** What needs no search: something is found before it began, or after something else took it away or did not find it. */
+/** Finds violations that need no search: a token is read before its write began, or after it was removed or seen to be missing. */
 function obviousViolation(steps: readonly Step[], unique: bigint): string | null {
   for (const step of steps) {
     const { lastReader, name } = step
@@ -115,7 +115,7 @@ function obviousViolation(steps: readonly Step[], unique: bigint): string | null
   return null
 }
 
-/** Nobody knows whether it happened, and nobody saw it: the others can be put in order with it if and only if without it. */
+/** Whether the operation's outcome is unknown and no read saw it. It then makes no difference to linearizability. */
 function isWithoutTrace({ kind, tokens, returned }: Step, unique: bigint): boolean {
   return kind !== 'read' && returned === Number.POSITIVE_INFINITY && (tokens & unique) !== 0n
 }

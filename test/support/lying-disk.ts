@@ -38,7 +38,7 @@ type Change =
   | { readonly kind: 'bytes'; readonly at: number; readonly bytes: Uint8Array }
   | { readonly kind: 'size'; readonly size: number }
 
-/** The bytes of a file. They change in place, for a log is written to thousands of times, until somebody else holds them too. */
+/** The bytes of a file, copy-on-write: a log is written thousands of times, so they change in place until they are shared. */
 class Content {
   #room: Buffer
   #size: number
@@ -102,7 +102,7 @@ class Inode {
   }
 }
 
-/** A change of names that reaches the platter as one, or not at all. */
+/** A change of names that reaches the disk atomically. */
 type Naming =
   | { readonly kind: 'link'; readonly name: string; readonly node: Inode | null }
   | { readonly kind: 'unlink'; readonly name: string }

@@ -69,7 +69,7 @@ function committed({ voters, isJoint }: Question, ackedBy: AckedBy): string {
   return `${picture}${discrepancies}${describeIndex(index)}\n`
 }
 
-/** Every other way to the same number; silent as long as they agree. */
+/** Computes the same number in every other way, and reports only disagreements. */
 function discrepanciesOf(voters: Majority, ackedBy: AckedBy, index: number): string {
   const report = (other: number, how: string) =>
     other === index ? '' : `${describeIndex(other)} <-- ${how}`
@@ -88,10 +88,7 @@ function discrepanciesOf(voters: Majority, ackedBy: AckedBy, index: number): str
   return text
 }
 
-/**
- * The largest index that a majority has reached, by asking it of every index that anybody has
- * reached.
- */
+/** The largest index that a majority has reached, found by testing every acknowledged index. */
 function committedByCounting(voters: Majority, ackedBy: AckedBy): number {
   if (voters.length === 0) return Number.POSITIVE_INFINITY
   const reached = voters.map((id) => ackedBy(id) ?? 0)

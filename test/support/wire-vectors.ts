@@ -24,10 +24,7 @@ import {
   encodeSnapshot,
 } from './wire-parts.ts'
 
-/**
- * One type of the wire, for a judge that knows it by name only: bytes in, what they mean and the
- * same in our bytes out.
- */
+/** One wire type, selected by name. It decodes bytes, and returns their value and our encoding of it. */
 interface Codec {
   readonly run: (bytes: Uint8Array) => Outcome<Reading, WireError>
 }

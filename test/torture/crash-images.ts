@@ -20,7 +20,7 @@ import {
   segmentBytes,
 } from './workload.ts'
 
-/** Of so many unsynced things every subset is tried; of more, random ones. */
+/** Up to this many unsynced writes, every subset is tried; above it, random ones. */
 const exhaustiveMax = 10
 /** Of all that was not synced, in a full run. */
 const randomImages = 100_000
@@ -164,7 +164,7 @@ async function wrongWith(disk: LyingDisk, allowed: readonly Model[]): Promise<st
   return differs(outcome.value.recovered, outcome.value.journal, allowed)
 }
 
-/** A disk that is cut again and again, at a call of no one's choosing. */
+/** Cuts a disk's power repeatedly, each time at a random call. */
 async function live(random: Random, tally: Tally): Promise<void> {
   let disk = new LyingDisk([tornSectorBytes, 512, 4096][random.below(3)])
   let allowed: Model[] = [emptyModel]
@@ -191,7 +191,7 @@ async function live(random: Random, tally: Tally): Promise<void> {
   }
 }
 
-/** Works until the power goes, or for a while; answers what may be found afterwards. */
+/** Works until the power is cut, or for a while. Returns the states that may be recovered afterwards. */
 async function work(incarnation: Incarnation, random: Random): Promise<Model[]> {
   const { journal, clock } = incarnation
   let { model } = incarnation

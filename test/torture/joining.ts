@@ -13,7 +13,7 @@ const momentsOf = {
   full: { 0: 200, 300: 200, 5000: 20 },
   long: { 0: 400, 300: 400, 5000: 40 },
 } as const
-/** The machine may be busy; what does not come at all is a fault all the same. */
+/** Generous, because the machine may be busy; but something that never happens is still a failure. */
 const patienceMs = 120_000
 
 type Titles = ReadonlyMap<string, string>
@@ -178,7 +178,7 @@ async function add(host: HeadlessDevice, joiner: HeadlessDevice): Promise<void> 
   await host.call('POST', '/v1/devices', { ...code.body, notes: 'bring' })
 }
 
-/** One group in which both are and agree, or two without anything left to happen between them. */
+/** Whether both devices are in sync in one group, or are in two groups with nothing pending between them. */
 function isSettled(host: Standing, joiner: Standing, device: HeadlessDevice): boolean {
   const canAgree = host.cluster.leaderId !== null && joiner.cluster.leaderId !== null
   if (!canAgree || host.outbox.pending + joiner.outbox.pending > 0) return false

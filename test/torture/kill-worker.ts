@@ -11,7 +11,7 @@ const random = seededRandom(Number(seed))
 const time = seededRandom(Number(seed) + 1)
 const disk = new NodeDisk(directory)
 
-/** After a failure the disk may answer as if nothing had been: nothing may be acknowledged all the same. */
+/** After a failure the disk may succeed again, but nothing may be acknowledged any more. */
 async function tryAgain(journal: Incarnation['journal'], model: Model, op: Op): Promise<void> {
   for (let again = 0; again < 3; again++) {
     await perform(journal, model, op).then(

@@ -53,7 +53,7 @@ async function main(): Promise<number> {
   return result.failures.length === 0 ? 0 : 1
 }
 
-/** Devices run what is built. */
+/** The devices run the built program. */
 function build(): void {
   const root = join(import.meta.dirname, '../..')
   const args = ['--import', 'tsx', 'src-main/entry/launch/build.ts']

@@ -24,7 +24,7 @@ export interface Note {
   readonly body: string
 }
 
-/** A note is left in peace after so many calls, so that its history stays short enough to be judged. */
+/** A note gets no more calls than this, so that its history stays short enough to check. */
 const callsPerNoteMax = 250
 
 /** The marks of a text, one on each line. A blank line, or two marks on one line, means corruption. */

@@ -132,7 +132,7 @@ export class Person {
   }
 }
 
-/** Who was refused for a reason of his own has changed nothing; a device in trouble may do it later. */
+/** A request that was rejected as invalid has changed nothing; one that met a device failure may still be applied later. */
 function acknowledgementOf(response: ApiResponse | null): Acknowledgement {
   if (response === null || response.status >= 500) return 'nothing'
   if (response.status === 202) return 'saved'

@@ -6,7 +6,7 @@ import type { Device } from '../../../src-main/app/device/open-device.ts'
 import { applied, type Household, until, value, wait } from '../../app/support/devices.ts'
 import { FastClock } from '../../app/support/fast-clock.ts'
 import { type Files, filesIn, hashesOn, sha256 } from './exports.ts'
-import { below, places, rome, soup, vault, without } from './sample-vault.ts'
+import { below, rome, soup, vault, vaultPaths, without } from './sample-vault.ts'
 import { agreed, filesOn, household, importVault, liveNotes, noteOn, pathsOn } from './vault.ts'
 
 const upToDate = (device: Device) => until('the mirror', () => device.mirror.status.isUpToDate)
@@ -80,7 +80,7 @@ test.concurrent.for(orders)('the order makes no difference: %s, %s, %s', async (
     expect(textsIn(folder)).toEqual({ ...vault, 'Food/Soup.md': edited })
   }
   await agreed(member, joiner)
-  expect(await pathsOn(member)).toEqual(places)
+  expect(await pathsOn(member)).toEqual(vaultPaths)
   expect((await liveNotes(member)).map(({ reviews }) => reviews)).toEqual([0, 0, 0])
   expect((await hashesOn(member)).sort()).toEqual([sha256('forum'), sha256('tomato')].sort())
   expect(await hashesOn(joiner, (await noteOn(joiner, 'Rome')).id)).toEqual([sha256('forum')])
@@ -96,7 +96,7 @@ test.concurrent.for([
     const device = await house.start('Laptop')
     await importVault(device, files, from)
     const folder = await mirror(house, device)
-    expect([textsIn(folder), await pathsOn(device)]).toEqual([vault, places])
+    expect([textsIn(folder), await pathsOn(device)]).toEqual([vault, vaultPaths])
   },
 )
 

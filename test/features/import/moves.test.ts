@@ -2,7 +2,7 @@
 import { beforeEach, expect, test } from 'vitest'
 import { applied, type Household, until, value, wait } from '../../app/support/devices.ts'
 import { hashesOn, notesOn, sha256, upload } from './exports.ts'
-import { below, inbox, places, rome, soup, vault, without } from './sample-vault.ts'
+import { below, inbox, rome, soup, vault, vaultPaths, without } from './sample-vault.ts'
 import { agreed, filesOn, household, importVault, noteOn, pathsOn } from './vault.ts'
 
 let house: Household
@@ -17,7 +17,7 @@ async function imported(from = {}, files = vault as Record<string, string | Uint
 }
 
 const moved = { ...without(vault, 'Food/Soup.md'), 'Recipes/Soup.md': soup }
-const movedPlaces = ['Inbox', 'Recipes/Soup', 'Trips/Rome']
+const movedPaths = ['Inbox', 'Recipes/Soup', 'Trips/Rome']
 
 test.each(['Vault', ''])('a moved file moves its note, with the source "%s"', async (source) => {
   const device = await imported({ source })
@@ -26,11 +26,11 @@ test.each(['Vault', ''])('a moved file moves its note, with the source "%s"', as
     created: [],
     changed: ['Recipes/Soup.md'],
   })
-  expect(await pathsOn(device)).toEqual(movedPlaces)
+  expect(await pathsOn(device)).toEqual(movedPaths)
   expect(await noteOn(device, 'Soup')).toMatchObject({ id, text: soup })
   expect(await importVault(device, moved, { source })).toMatchObject({ imported: 0, unchanged: 3 })
   await importVault(device, vault, { source })
-  expect(await pathsOn(device)).toEqual(places)
+  expect(await pathsOn(device)).toEqual(vaultPaths)
 })
 
 test('a file that was renamed and edited is merged with the edits made in Quire, and undo takes both back', async () => {
@@ -43,7 +43,7 @@ test('a file that was renamed and edited is merged with the edits made in Quire,
   expect(await pathsOn(device)).toEqual(['Inbox', 'Stew', 'Trips/Rome'])
   expect(await noteOn(device, 'Stew')).toMatchObject({ id, text: mine.replace('four', 'six') })
   value(await (await device.transfer.importing()).undo(report.id ?? ''))
-  expect(await pathsOn(device)).toEqual(places)
+  expect(await pathsOn(device)).toEqual(vaultPaths)
   expect(await noteOn(device, 'Soup')).toMatchObject({ id, text: mine })
 })
 
@@ -52,7 +52,7 @@ test('a copy beside its original is a new note, wherever the listing has it', as
   const { id } = await noteOn(device, 'Soup')
   const report = await importVault(device, { 'A/Broth.md': soup, ...vault, 'Z/Rome.md': rome })
   expect(report.files.created.toSorted()).toEqual(['A/Broth.md', 'Z/Rome.md'])
-  expect(await pathsOn(device)).toEqual(['A/Broth', ...places, 'Z/Rome'])
+  expect(await pathsOn(device)).toEqual(['A/Broth', ...vaultPaths, 'Z/Rome'])
   expect((await noteOn(device, 'Soup')).id).toBe(id)
 })
 
@@ -63,14 +63,14 @@ test('a file that was copied and then edited keeps its note', async () => {
   const report = await importVault(device, { 'A/Soup.md': soup, 'Broth.md': soup, ...edited })
   expect(report.files.changed).toEqual(['Food/Soup.md'])
   expect((await notesOn(device)).find((note) => note.id === id)?.notebook).toBe('Food')
-  expect(await pathsOn(device)).toEqual(['A/Soup', 'Broth', ...places])
+  expect(await pathsOn(device)).toEqual(['A/Soup', 'Broth', ...vaultPaths])
 })
 
 test('two files that have swapped their names swap the names of their notes', async () => {
   const device = await imported()
   const { id } = await noteOn(device, 'Inbox')
   await importVault(device, { ...vault, 'Inbox.md': soup, 'Food/Soup.md': inbox })
-  expect(await pathsOn(device)).toEqual(places)
+  expect(await pathsOn(device)).toEqual(vaultPaths)
   expect(await noteOn(device, 'Soup')).toMatchObject({ id, text: inbox })
 })
 
@@ -104,7 +104,7 @@ test('another vault, a single file or a partial import marks no note as moved', 
   const part = [{ path: 'Done/Inbox.md', bytes: Buffer.from(inbox) }]
   value(await (await device.transfer.importing()).files({ run: 'a', source: 'Vault' }, part))
   expect(await pathsOn(device)).toEqual(
-    [...places, 'Done/Inbox', 'Journey', 'Note', 'Recipes/Soup'].sort(),
+    [...vaultPaths, 'Done/Inbox', 'Journey', 'Note', 'Recipes/Soup'].sort(),
   )
 })
 
@@ -115,7 +115,7 @@ test('an unreadable file does not count as deleted', async () => {
     'Food/Soup.md': Buffer.from([0, 255, 0, 0, 1]),
   })
   expect(report.refused).toMatchObject([{ path: 'Food/Soup.md' }])
-  expect(await pathsOn(device)).toEqual([...places, 'Recipes/Soup'].sort())
+  expect(await pathsOn(device)).toEqual([...vaultPaths, 'Recipes/Soup'].sort())
 })
 
 test('a moved attachment loses its former name unless a link needs it, and undo gives it back', async () => {

@@ -14,7 +14,7 @@ export const vault = {
   'img/tomato.png': 'tomato',
 }
 
-export const places = ['Food/Soup', 'Inbox', 'Trips/Rome']
+export const vaultPaths = ['Food/Soup', 'Inbox', 'Trips/Rome']
 
 export function without(files: Files, ...paths: string[]): Files {
   return Object.fromEntries(Object.entries(files).filter(([path]) => !paths.includes(path)))

@@ -14,7 +14,7 @@ afterEach(async () => {
   house = new Household()
 })
 
-const places = ['Food/Soup', 'Inbox', 'Trips/Rome']
+const vaultPaths = ['Food/Soup', 'Inbox', 'Trips/Rome']
 
 async function edit(device: Device, from: string, to: string, waiting = wait as { ms: number }) {
   const { id, text } = await noteOn(device, 'Soup')
@@ -53,7 +53,10 @@ test('imports into different notebooks are different notes', async () => {
   await importVault(laptop, vault)
   await importVault(desktop, vault, { notebook: 'Work' })
   await pair(laptop, desktop)
-  expect(await pathsOn(laptop)).toEqual([...places, ...places.map((each) => `Work/${each}`)])
+  expect(await pathsOn(laptop)).toEqual([
+    ...vaultPaths,
+    ...vaultPaths.map((each) => `Work/${each}`),
+  ])
 })
 
 test.each([
@@ -71,7 +74,7 @@ test.each([
   await importVault(keeper, vault)
   await edit(keeper, 'basil', 'thyme')
   await pair(member, joiner)
-  expect(await pathsOn(member)).toEqual(places)
+  expect(await pathsOn(member)).toEqual(vaultPaths)
   expect((await noteOn(member, 'Soup')).text).toBe(soup.replace('basil', 'thyme'))
   expect(await importVault(old, vault)).toMatchObject({ imported: 0, unchanged: 3 })
 })
@@ -96,7 +99,7 @@ async function apart(
   await Promise.all([house.stop(laptop), house.stop(desktop)])
   const phone = await start(2)
   const importing = importVault(phone, vault)
-  await until('the notes', async () => (await pathsOn(phone)).length === places.length)
+  await until('the notes', async () => (await pathsOn(phone)).length === vaultPaths.length)
   await onPhone(phone)
   const back = await start(0)
   await importing
@@ -122,7 +125,7 @@ test.each([
   ['the offline device purges it', toSix, (device: Device) => purge(device, saved), six],
 ])('while apart: a file has one note with all edits if %s', async (_name, first, second, text) => {
   const laptop = await apart(first, second)
-  expect(await pathsOn(laptop)).toEqual(places)
+  expect(await pathsOn(laptop)).toEqual(vaultPaths)
   expect(await noteOn(laptop, 'Soup')).toMatchObject({ text, reviews: 0 })
   expect(await importVault(laptop, vault)).toMatchObject({ imported: 0, unchanged: 3 })
   expect(await filesOn(laptop)).toEqual(['Vault/Trips/forum.jpg', 'Vault/img/tomato.png'])

@@ -5,7 +5,7 @@ import { readingsOf } from '../../../src-main/features/pdf-text/page-text.ts'
 import { PdfReader } from '../../../src-main/features/pdf-text/reader.ts'
 import { ManualClock } from '../../network/transport/manual-clock.ts'
 import { pdfOf, samplePdf } from '../../support/sample-pdfs.ts'
-import { bomb, placed } from './support.ts'
+import { bomb, positioned } from './support.ts'
 
 const readers: PdfReader[] = []
 afterAll(() => Promise.all(readers.map((reader) => reader.rest())))
@@ -43,7 +43,7 @@ test.each(['chromium', 'ghostscript', 'restricted'] as const)(
 
 test('columns that are drawn line by line are taken apart, and a table is read by rows', async () => {
   const across = (rows: string[][]) =>
-    placed(
+    positioned(
       rows.flatMap((row, y) => row.map((text, x) => [56 + 250 * x, 780 - 14 * y, text] as const)),
     )
   const prose = [
@@ -71,10 +71,12 @@ test('the values of a form and comments are read, and a scan with a comment is s
   ]
     .map((entries, at) => `<< /Rect [56 ${700 - 30 * at} 250 ${724 - 30 * at}] ${entries} >>`)
     .join(' ')
-  const form = pdfOf([{ ...placed([[56, 780, 'Name:']]), annotations }])
+  const form = pdfOf([{ ...positioned([[56, 780, 'Name:']]), annotations }])
   const text = 'Name: Fitzwilliam Ask the notary'
   expect(await read(form)).toMatchObject({ texts: [text], reason: null })
-  expect(await read(pdfOf([{ ...placed([]), annotations }]))).toMatchObject({ reason: 'scanned' })
+  expect(await read(pdfOf([{ ...positioned([]), annotations }]))).toMatchObject({
+    reason: 'scanned',
+  })
   expect(await readerWith({ pageLengthMax: 9 })(form)).toMatchObject({
     texts: ['Name: Fitz'],
     reason: 'too-large',

@@ -19,7 +19,9 @@ export function bomb(bytes: number, fill = ' ', before = '', after = ''): RawPag
 }
 
 /** Draws each text at its place, in this order. */
-export function placed(texts: readonly (readonly [x: number, y: number, text: string])[]): RawPage {
+export function positioned(
+  texts: readonly (readonly [x: number, y: number, text: string])[],
+): RawPage {
   const drawn = texts.map(([x, y, text]) => `BT /F1 11 Tf ${x} ${y} Td (${text}) Tj ET`)
   return { stream: Buffer.from(drawn.join('\n'), 'latin1') }
 }

@@ -28,7 +28,7 @@ export async function avahi(lan: Lan, machine: number): Promise<ChildProcess> {
   return child
 }
 
-/** Resolves once a program has said what tells that it is ready. */
+/** Resolves once a program has printed the text that shows it is ready. */
 async function waitForOutput(child: ChildProcess, pattern: RegExp): Promise<void> {
   let text = ''
   for (const output of [child.stdout, child.stderr]) {

@@ -30,7 +30,7 @@ const linkedMsMax = 15_000
 /** From the first typed address on. */
 const typedMsMax = 10_000
 
-/** Says what was seen, or throws. */
+/** Returns what was observed, or throws. */
 type Scenario = () => Promise<string>
 
 async function on(
@@ -60,7 +60,7 @@ interface Report {
   readonly findings: readonly { readonly what: string; readonly detail: string }[]
 }
 
-/** What the doctor says of one thing. */
+/** The doctor's finding on one topic. */
 async function finding({ device }: Machine, what: string): Promise<string> {
   const { body } = await device.call<Report>('GET', '/v1/doctor')
   const found = body.findings.find((each) => each.what === what)
@@ -69,7 +69,7 @@ async function finding({ device }: Machine, what: string): Promise<string> {
   throw new Error(`the doctor has no finding “${what}”, only: ${names}`)
 }
 
-/** A minute, or as many as `QUIRE_SLOW_MINUTES` says: how long a slow network is looked at. */
+/** A minute, or as many as `QUIRE_SLOW_MINUTES` says: how long a slow network is tested. */
 const slowMs = () => 60_000 * Number(process.env.QUIRE_SLOW_MINUTES ?? 1)
 
 const inMs = (ms: number) => `a new note is everywhere after ${ms} ms`

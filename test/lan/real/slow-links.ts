@@ -3,7 +3,7 @@ import type { Machine } from '../machine.ts'
 import type { Lan } from '../namespaces.ts'
 import { converge, leader, status, timed } from '../scene.ts'
 
-/** Of one cable in one direction; a word and its answer pass four. */
+/** The delay of one link in one direction; a request and its response cross four. */
 const cableMs = 250
 const jitterMs = 25
 const tripMs = 4 * cableMs

@@ -115,7 +115,7 @@ export class People {
   }
 }
 
-/** `text` with the change from `before` to `after`, if a person could make it there without a doubt. */
+/** `text` with the change from `before` to `after`, if it applies there unambiguously. */
 function cleanly(before: string, text: string, after: string): string {
   const merged = merge(before, text, after)
   return merged.conflicts.length === 0 ? merged.text : text

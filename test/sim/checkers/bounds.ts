@@ -12,7 +12,7 @@ export interface Held {
   readonly textLength: number
 }
 
-/** Entries above what the limits say: what was applied while a slow disk took the last snapshot. */
+/** Entries allowed above the limits, for what was applied while a slow disk wrote the last snapshot. */
 const logSlack = 2_000
 /** Two snapshots, each of a chain, of which the older parts are shared. */
 const snapshotFilesMax = 2 * 16 + 2

@@ -21,7 +21,7 @@ export function quorumsOverlap(accuse: Accuse): Checker {
   }
 }
 
-/** No set of members can decide by one while the rest decides by the other. */
+/** Whether the configurations have no disjoint quorums. */
 function overlap(one: ConfState, other: ConfState): boolean {
   const ids = [...new Set([one, other].flatMap((c) => [...c.voters, ...c.votersOutgoing]))]
   for (let set = 0; set < 2 ** ids.length; set++) {

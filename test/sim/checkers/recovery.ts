@@ -34,7 +34,7 @@ export function nothingDurableIsLost(accuse: Accuse): Checker {
   }
 }
 
-/** The first index that anything on its way to the disk may have replaced. */
+/** The first index that a pending write may have replaced. */
 function cutFrom({ durable }: Witnessed, saving: readonly Saving[]): number {
   let from = Number.POSITIVE_INFINITY
   for (const each of saving) {

@@ -171,7 +171,7 @@ function movedIn(
   return now.slice(now.findIndex(isElsewhere), last + 1).filter((line) => !isThere(line))
 }
 
-/** Each line as often as it is there more. */
+/** Multiset difference: each line as often as it occurs in excess. */
 function without(lines: readonly string[], others: readonly string[]): readonly string[] {
   const left = [...others]
   return lines.filter((line) => {

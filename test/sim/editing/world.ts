@@ -31,7 +31,7 @@ export interface Outcome {
   readonly diverged: number
 }
 
-/** Each world draws its own mixture of trouble, in percent of the steps that could have it. */
+/** Each world draws its own fault mix, in percent of the steps where a fault could occur. */
 interface Climate {
   readonly devices: number
   readonly inFlight: number
@@ -348,7 +348,7 @@ export class World {
   }
 }
 
-/** Every place that splits no character. */
+/** Every offset that splits no character. */
 function* boundaries(text: string): Generator<number> {
   let at = 0
   yield at

@@ -6,9 +6,9 @@ import type { JoiningWorld } from './world.ts'
 
 type RejoinStep = 'restart' | 'recover' | 'code'
 
-/** After all is healed: a joining that came to nothing is taken back within this, in ms. */
+/** After all faults have ended, a failed join is revoked within this time, in ms. */
 const settleMsMax = 300_000
-/** Where something is gone for good nobody waits for it that long. */
+/** The shorter wait where something is permanently lost. */
 const maimedMsMax = 20_000
 const pollMs = 5_000
 const roundsMax = 6
@@ -26,7 +26,7 @@ export function stepsNamed({ trouble, sentence, device }: Status): readonly Rejo
   return steps
 }
 
-/** It agrees with its group, and the group takes in what is written here. */
+/** Whether the device is in sync with its group, and the group commits its writes. */
 async function isUsable(world: JoiningWorld, { device }: Machine): Promise<boolean> {
   const status = await statusOf(world, device)
   if (status === null || status.trouble !== null || status.device.role === 'removed') return false

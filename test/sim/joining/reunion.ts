@@ -7,7 +7,7 @@ import { statusOf } from './rejoin.ts'
 import type { JoiningWorld } from './world.ts'
 
 const triesMax = 6
-/** An addition that came to nothing is taken back after two minutes; until then it is in the way. */
+/** A failed addition is revoked after two minutes; until then it blocks a new one. */
 const againMs = 30_000
 const settleMsMax = 120_000
 
@@ -40,7 +40,7 @@ async function areTogether(world: JoiningWorld, one: Machine, other: Machine): P
   return a.cluster.id === b.cluster.id && lists(a, b) && lists(b, a)
 }
 
-/** Who is in a group with others leaves it first. */
+/** A device that is in a group with others leaves it first. */
 async function leave(world: JoiningWorld, { device, name }: Machine): Promise<void> {
   const status = await statusOf(world, device)
   const members = status?.members.filter(({ removed }) => !removed) ?? []

@@ -74,7 +74,7 @@ async function action(world: JoiningWorld): Promise<void> {
   if (dice.chance(15)) await world.copy(dice.pick(remaining))
 }
 
-/** Nothing more goes wrong, and everybody is there who still is. */
+/** Ends all faults, and brings back every device that still exists. */
 async function heal(world: JoiningWorld): Promise<void> {
   world.log('healed')
   world.injectsFaults = false

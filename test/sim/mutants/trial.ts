@@ -5,7 +5,7 @@ import type { Mutant } from './mutant.ts'
 
 /** The most seeds that are run to detect a mutant. */
 export const seedsMax = 2_000
-/** By the real clock: a seed, or test files together, that take longer have no end. */
+/** Real-time limits. A seed or a set of test files that takes longer counts as hanging. */
 const seedMsMax = 90_000
 const testsMsMax = 300_000
 

@@ -3,7 +3,7 @@ import type { Message } from '../../../src-main/consensus/raft/message.ts'
 import type { World } from '../world.ts'
 import { endWell, onlyCandidate, openStory } from './story.ts'
 
-/** Carries appends between these two ways only, and of an append no more than so many entries. */
+/** Delivers appends with entries only in these directions, and truncates each to the given number of entries. */
 function appendsOnly(directions: readonly string[], entriesMax: number) {
   return (message: Message): Message | null => {
     if (message.type !== 'MsgApp' || message.entries.length === 0) return message

@@ -19,7 +19,7 @@ async function atRest() {
   return { world, leader, follower: others(world, leader)[0] as Member }
 }
 
-/** Fills with the types of raft's messages from now on. */
+/** Collects the types of raft's messages from now on. */
 function overheard(world: World): string[] {
   const types: string[] = []
   world.network.censor = (message) => {

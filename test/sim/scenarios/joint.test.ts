@@ -29,7 +29,7 @@ async function withLearners(world: World): Promise<Member> {
   return leader
 }
 
-/** Ways out of a joint configuration in the log of this member. */
+/** The entries in this member's log that leave a joint configuration. */
 function leaveEntries({ process }: Member): number {
   if (process === null) throw new Error('it does not run')
   const { storage } = process

@@ -25,7 +25,7 @@ function propose(member: Member, bytes: number): boolean {
   return member.process?.replica.propose(new Uint8Array(bytes).fill(1)).ok === true
 }
 
-/** From now on this member's process dies at its so-manieth verb of the disk. */
+/** From now on this member's process dies at its nth disk call. */
 function dieAtVerb(world: World, member: Member, verb: number): void {
   const usual = member.disk.fault
   let left = verb

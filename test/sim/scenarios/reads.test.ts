@@ -6,7 +6,7 @@ import { readAt } from '../people.ts'
 import type { World } from '../world.ts'
 import { endWell, forGood, isolate, leaderOf, openStory, others, writeThrough } from './story.ts'
 
-/** The clock of this process stands still: it never learns that time went by. */
+/** Freezes this process's clock. */
 function stopClock(world: World, member: Member): void {
   world.process(member.id).replica.tick = () => undefined
 }

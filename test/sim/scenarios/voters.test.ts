@@ -8,12 +8,12 @@ import { confOf, endWell, forGood, leaderOf, openStory, writeThrough } from './s
 
 const hourMs = 100
 const dayMs = dayHours * hourMs
-/** Members decide who votes, and a day is soon over. */
+/** The app chooses the voters, and days are short. */
 const short = { churn: 'asked', hourMs } as const
 
 const votersOf = (member: Member): number[] => member.confState().voters.map(Number).sort()
 
-/** Lets time pass until it holds, and tells every configuration that the member had meanwhile. */
+/** Advances time until the condition holds, and returns every configuration that the member had meanwhile. */
 async function confsUntil(world: World, member: Member, holds: () => boolean): Promise<string[]> {
   const seen = new Set<string>()
   const isThere = await world.until(() => {
@@ -24,7 +24,7 @@ async function confsUntil(world: World, member: Member, holds: () => boolean): P
   return [...seen]
 }
 
-/** Three of so many vote, the leader among them; the others are copies. */
+/** A group in which three members vote, including the leader. The others are learners. */
 async function threeOf(founders: number): Promise<{ world: World; leader: Member }> {
   const world = await openStory({ ...short, founders })
   const leader = await leaderOf(world)

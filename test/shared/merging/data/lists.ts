@@ -3,7 +3,7 @@ import type { Random } from '../../../../src-shared/base/random.ts'
 import { parseMarkdown } from '../../../../src-shared/markdown/parse.ts'
 import {
   byId,
-  drawPlace,
+  drawPredecessor,
   insert,
   living,
   type Model,
@@ -115,7 +115,7 @@ function drawOperation(random: Random, root: List): Operation<List> | null {
       : { name, apply: change({ isDeleted: true }), writes, removes, order: 'deletes' }
   }
   const parent = kind === 'reorder' ? parentOf(root, id) : pick(random, treeOf(root))
-  const after = drawPlace(random, parent.items)
+  const after = drawPredecessor(random, parent.items)
   const path = pathTo(root, parent)
   const itemsIn = (list: List) => byId(treeOf(list), parent.id).items
   if (kind === 'add') {

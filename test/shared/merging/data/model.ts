@@ -48,7 +48,7 @@ export const byId = <T extends Part>(parts: readonly T[], id: number): T =>
   parts.find((part) => part.id === id) as T
 
 /** The id of the part to insert after; -1 for the start. The end is the most likely. */
-export function drawPlace(random: Random, parts: readonly Part[]): number {
+export function drawPredecessor(random: Random, parts: readonly Part[]): number {
   const ids = [-1, ...living(parts).map(({ id }) => id)]
   return random.below(3) === 0 ? (ids.at(-1) as number) : pick(random, ids)
 }

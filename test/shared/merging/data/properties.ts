@@ -2,7 +2,7 @@ import { parse } from 'yaml'
 import type { Random } from '../../../../src-shared/base/random.ts'
 import {
   byId,
-  drawPlace,
+  drawPredecessor,
   insert,
   living,
   type Model,
@@ -44,7 +44,7 @@ function draw(random: Random, data: Property[]): Operation<Property[]> | null {
   const { id } = property
   const key = pick(random, keys)
   const isFree = data.every((each) => each.key !== key)
-  const after = drawPlace(random, data)
+  const after = drawPredecessor(random, data)
   switch (random.below(8)) {
     case 0: {
       const added = newProperty(random, key)
@@ -87,7 +87,7 @@ function drawForValue(random: Random, property: Property): Operation<Property[]>
   }
   const itemsIn = (all: Property[]) => byId(all, id).value as Item[]
   const item = pick(random, living(value))
-  const after = drawPlace(random, value)
+  const after = drawPredecessor(random, value)
   // Of two equal items, the text does not show which one went.
   const hasTwin = living(value).some((each) => each !== item && each.text === item.text)
   const kind = pick(random, ['add', 'add', 'delete', 'delete', 'move', 'restyle'])

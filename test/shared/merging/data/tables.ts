@@ -2,7 +2,7 @@ import type { Random } from '../../../../src-shared/base/random.ts'
 import { parseMarkdown } from '../../../../src-shared/markdown/parse.ts'
 import {
   byId,
-  drawPlace,
+  drawPredecessor,
   insert,
   living,
   type Model,
@@ -74,7 +74,7 @@ function draw(random: Random, data: Table): Operation<Table> | null {
   }
   const axis = pick(random, ['rows', 'columns'] as const)
   const { id } = axis === 'rows' ? row : column
-  const after = drawPlace(random, data[axis])
+  const after = drawPredecessor(random, data[axis])
   const title = `${kind} ${axis === 'rows' ? `row ${rows.indexOf(row)}` : column.name}`
   const valuesOf = (cells: Table['cells'], part: number) =>
     Object.entries(cells).flatMap(([key, text]) =>
