@@ -6,6 +6,7 @@ const source = fileURLToPath(new URL('../node_modules/pdfjs-dist/', import.meta.
 const { version } = JSON.parse(readFileSync(`${source}package.json`, 'utf8'))
 const scripts = String(version).replaceAll('.', '-')
 const library = 'pdfjs-dist/legacy/build/pdf.mjs'
+const isPdfWorker = ({ name }: { readonly name: string }): boolean => name === 'pdf-worker'
 
 /**
  * Copies the files that pdf.js requests by name into `pdfjs/`. Browsers keep assets for good, so the scripts lie in a folder
@@ -14,12 +15,24 @@ const library = 'pdfjs-dist/legacy/build/pdf.mjs'
 export function pdfAssets(): Plugin {
   return {
     name: 'pdf-assets',
-    // The window imports the copy that the device needs anyway.
+    // The window and its worker import the copies that the device needs anyway.
     config: () => ({
       build: {
         rolldownOptions: {
           external: [library],
           output: { paths: { [library]: `../pdfjs/${scripts}/pdf.js` } },
+        },
+      },
+      worker: {
+        rolldownOptions: {
+          output: {
+            // Its content security policy goes by the end of its name.
+            entryFileNames: (chunk) =>
+              isPdfWorker(chunk) ? 'assets/[hash]-[name].js' : 'assets/[name]-[hash].js',
+            // Workers are built as classic scripts, which could not import the parser.
+            postBanner: (chunk) =>
+              isPdfWorker(chunk) ? `import '../pdfjs/${scripts}/pdf-worker.js';` : '',
+          },
         },
       },
     }),

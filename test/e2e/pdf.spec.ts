@@ -1,12 +1,12 @@
-import { readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { expect, type Locator, type Page } from '@playwright/test'
 import { pdfBytesMax } from '../../src-renderer/features/pdf/documents.ts'
 import { value } from '../app/support/devices.ts'
-import { samplePdf } from '../support/sample-pdfs.ts'
+import { pdfOf, samplePdf } from '../support/sample-pdfs.ts'
 import { texPdf } from '../support/tex-pdf.ts'
 import { command } from './state-actions.ts'
 import { type EditorPage, test } from './support/editor-page.ts'
-import { manualPdf, scansPdf } from './support/handmade-pdfs.ts'
+import { manualPdf, scansPdf, scriptedPdf } from './support/handmade-pdfs.ts'
 import type { TestDevice } from './support/test-device.ts'
 
 test.use({ actionTimeout: 20_000, permissions: ['clipboard-read', 'clipboard-write'] })
@@ -161,6 +161,70 @@ test('Chinese is drawn and found with and without an embedded font, and scans ar
   expect(script.headers()['content-security-policy']).toBe(
     "default-src 'none'; script-src 'self'; connect-src 'self'",
   )
+})
+
+test('CVE-2026-16633: the viewer has scripting and eval off, and the build has nothing that could run a script', async ({
+  editor,
+  page,
+}) => {
+  const dialogs: string[] = []
+  page.on('dialog', (dialog) => {
+    dialogs.push(dialog.message())
+    void dialog.dismiss()
+  })
+  await openWith(editor, '[[form.pdf]]\n\nEnd', { 'form.pdf': scriptedPdf() })
+  const sent = await page.evaluateHandle(() => {
+    const messages: { action?: string; data?: { enableXfa?: unknown; evaluatorOptions?: unknown } }[] = []
+    const { postMessage } = Worker.prototype
+    Worker.prototype.postMessage = function (message, transfer) {
+      const { enableXfa, evaluatorOptions } = message.data ?? {}
+      messages.push({ action: message.action, data: { enableXfa, evaluatorOptions } })
+      postMessage.call(this, message, transfer)
+    }
+    return messages
+  })
+  await editor.click('form.pdf')
+  await expect(sheet(page, 1)).toContainText('Order form')
+  // With scripting, the button would be a link that calls its script.
+  const button = sheet(page, 1).locator('.annotationLayer .pushButton')
+  await button.click()
+  await expect(button.locator('a')).toHaveCount(0)
+  const messages = await sent.jsonValue()
+  expect(messages.find(({ action }) => action === 'GetDocRequest').data).toMatchObject({
+    enableXfa: false,
+    evaluatorOptions: { isEvalSupported: false },
+  })
+  expect(messages.filter(({ action }) => /^Get\w+JSActions$/.test(action))).toEqual([])
+  expect(dialogs).toEqual([])
+
+  const dist = new URL('../../dist/', import.meta.url)
+  const built = readdirSync(dist, { recursive: true, encoding: 'utf8' })
+  expect(built.filter((name) => /sandbox|quickjs/i.test(name))).toEqual([])
+  // The sandbox exports this name and announces itself by it, wherever a bundler puts it.
+  const hasSandbox = (text: string): boolean => text.includes('globalThis.pdfjsSandbox')
+  const sandbox = new URL('../node_modules/pdfjs-dist/legacy/build/pdf.sandbox.min.mjs', dist)
+  expect(hasSandbox(readFileSync(sandbox, 'utf8'))).toBe(true)
+  const scripts = built.filter((name) => /\.[cm]?js$/.test(name))
+  expect(scripts.filter((name) => hasSandbox(readFileSync(new URL(name, dist), 'utf8')))).toEqual([])
+})
+
+test('the viewer does not walk a flat tree of pages anew for each page', async ({ editor, page }) => {
+  const length = 1_000
+  const pages = Array.from({ length }, (_, at) => `Entry ${at + 1}.`)
+  await openWith(editor, '[[long.pdf]]\n\nEnd', { 'long.pdf': pdfOf(pages) })
+  // Before the parser gets the file, it is made to count its lookups.
+  await page.context().route('**/pdfjs/*/pdf-worker.js', async (route) => {
+    const response = await route.fetch()
+    const counting =
+      'globalThis.lookups = 0; { const { get } = Map.prototype; Map.prototype.get = function (key) { lookups++; return get.call(this, key) } }'
+    await route.fulfill({ response, body: `${counting}\n${await response.text()}` })
+  })
+  await editor.click('long.pdf')
+  await expect(pageField(page)).toBeVisible()
+  await find(page, `Entry ${length}.`, '1 of 1')
+  const lookups = await page.workers()[0].evaluate<number>('lookups')
+  expect(lookups).toBeGreaterThan(length)
+  expect(lookups).toBeLessThan(length ** 2 / 4)
 })
 
 test('a tab follows links and the outline, zooms, and keeps its page through Back and a reload', async ({

@@ -131,6 +131,7 @@ export const slow = [
   'features/pairing/revoked-join.test.ts',
   'features/pdf-text/accents.test.ts',
   'features/pdf-text/cache.test.ts',
+  'features/pdf-text/library.test.ts',
   'features/pdf-text/reader.test.ts',
   'features/pdf-text/search.test.ts',
   'features/upgrade/convert.test.ts',

@@ -1,6 +1,7 @@
 /** Loads pdf.js into a worker thread, without a canvas, a network or evaluated code. It changes the thread's globals. */
 import { readFile } from 'node:fs/promises'
 import type { PDFDocumentLoadingTask } from 'pdfjs-dist'
+import { listPagesOnce } from '../../../src-shared/files/pdf-page-list.ts'
 
 /** Where pdf.js lies. The addresses are URLs. */
 export interface LibraryFiles {
@@ -21,6 +22,7 @@ export async function loadLibrary(files: LibraryFiles): Promise<OpenPdf> {
   // The parser announces itself in a global, and then runs in this thread.
   await import(/* @vite-ignore */ files.parser)
   const { getDocument }: typeof import('pdfjs-dist') = await import(/* @vite-ignore */ files.api)
+  listPagesOnce()
   class CharacterMaps {
     async fetch({ kind, filename }: { kind: string; filename: string }): Promise<Uint8Array> {
       if (kind !== 'cMapUrl' || !/^[\w-]+\.bcmap$/.test(filename)) throw new Error('not available')

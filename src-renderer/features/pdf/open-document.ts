@@ -38,7 +38,7 @@ function openDocument({ readFile }: PdfPorts, file: FileInfo): OpenDocument<PDFD
     const data = await readFile(file.hash).catch(() => null)
     if (closing.signal.aborted) return
     if (data === null) return state.set({ kind: 'failed', reason: 'unreadable' })
-    const port = new Worker(`${scriptsAt}pdf-worker.js`, { type: 'module' })
+    const port = new Worker(new URL('./pdf-worker.ts', import.meta.url), { type: 'module' })
     port.addEventListener('error', () => {
       if (state.get().kind === 'loading') state.set({ kind: 'failed', reason: 'unreadable' })
     })

@@ -54,6 +54,22 @@ export function manualPdf(): Buffer {
   ])
 }
 
+/** One page, with a harmless script for the file, the page and a button, and a gradient whose function pdf.js could compile. */
+export function scriptedPdf(): Buffer {
+  const script = '<< /S /JavaScript /JS (app.alert\\("A script ran"\\)) >>'
+  const button = `<< /Subtype /Widget /FT /Btn /Ff 65536 /T (order) /Rect [56 600 250 640] /A ${script} >>`
+  const gradient =
+    '/Shading << /S1 << /ShadingType 2 /ColorSpace /DeviceGray /Coords [0 0 595 0] /Function 5 0 R >> >>'
+  return pdfOfObjects([
+    `<< /Type /Catalog /Pages 2 0 R /OpenAction ${script} /AcroForm << /Fields [6 0 R] >> >>`,
+    '<< /Type /Pages /Kids [3 0 R] /Count 1 >>',
+    page(4, `/AA << /O ${script} >> /Annots [6 0 R]`, `${font} ${gradient}`),
+    stream('/S1 sh BT /F1 18 Tf 400 780 Td (Order form) Tj ET'),
+    stream('{ 0.5 mul 0.5 add }', '/FunctionType 4 /Domain [0 1] /Range [0 1]'),
+    button,
+  ])
+}
+
 const fax = '26a0bfffffffffffffffffffffffe0020020'
 /** 32 by 32 pixels, with the left half black, in each format that scanners write: entries of the image, and its bytes. */
 const scans = [

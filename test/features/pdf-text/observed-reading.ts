@@ -1,0 +1,49 @@
+/** A program: reads the PDF on its standard input with the reader's pdf.js, and prints what the library did meanwhile. */
+import { buffer } from 'node:stream/consumers'
+import { loadLibrary } from '../../../src-main/features/pdf-text/library.ts'
+
+export interface Observed {
+  readonly texts: readonly string[]
+  /** The parser keeps what it knows of each object in maps, so this counts its steps. */
+  readonly mapLookups: number
+  /** The source of the PDF's scripts, and of all that was compiled. */
+  readonly scripts: unknown
+  readonly compiled: readonly string[]
+}
+
+const root = new URL('../../../node_modules/pdfjs-dist/', import.meta.url)
+const open = await loadLibrary({
+  api: `${root}legacy/build/pdf.min.mjs`,
+  parser: `${root}legacy/build/pdf.worker.min.mjs`,
+  cmaps: `${root}cmaps/`,
+})
+const bytes = new Uint8Array(await buffer(process.stdin))
+
+let mapLookups = 0
+const { get } = Map.prototype
+Map.prototype.get = function (key) {
+  mapLookups++
+  return get.call(this, key)
+}
+const compiled: string[] = []
+for (const name of ['Function', 'eval'] as const) {
+  const record = (_target: unknown, ...args: unknown[]) => {
+    compiled.push(args.flat().join())
+    return () => undefined
+  }
+  const recording = new Proxy(globalThis[name], { apply: record, construct: record })
+  Object.assign(globalThis, { [name]: recording })
+}
+
+const document = await open(bytes).promise
+const texts: string[] = []
+for (let number = 1; number <= document.numPages; number++) {
+  const page = await document.getPage(number)
+  const { items } = await page.getTextContent()
+  texts.push(items.map((item) => ('str' in item ? item.str : '')).join(''))
+  await page.getAnnotations()
+}
+// Only drawing would compile a function. The reader does not draw, but its options must forbid that too.
+await (await document.getPage(1)).getOperatorList()
+const observed: Observed = { texts, mapLookups, scripts: await document.getJSActions(), compiled }
+process.stdout.write(JSON.stringify(observed))
