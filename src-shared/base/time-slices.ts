@@ -29,3 +29,26 @@ export function timeSlices(
     })
   }
 }
+
+/** Long work that yields wherever other work may take a turn. */
+export type Steps<Result> = Generator<void, Result>
+
+/** Does all steps in this turn. */
+export function runSteps<Result>(steps: Steps<Result>): Result {
+  for (;;) {
+    const step = steps.next()
+    if (step.done) return step.value
+  }
+}
+
+export async function runStepsInSlices<Result>(
+  steps: Steps<Result>,
+  slice: Slice,
+): Promise<Result> {
+  for (;;) {
+    const step = steps.next()
+    if (step.done) return step.value
+    const waiting = slice()
+    if (waiting !== null) await waiting
+  }
+}

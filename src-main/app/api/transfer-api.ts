@@ -1,9 +1,10 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { runStepsInSlices, sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
 import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { ImportReport, ImportRun } from '../../../src-shared/ipc/imports.ts'
-import { filesLinkedFrom } from '../../core/note-files/export-files.ts'
+import { filesLinkedFromInSteps } from '../../core/note-files/export-files.ts'
 import type { NoteSource } from '../../core/note-files/note-outlines.ts'
 import { exportedNotes, outlinesOf } from '../../core/note-files/note-outlines.ts'
 import type { ApiError } from '../../core/requests/errors.ts'
@@ -74,26 +75,23 @@ export class TransferApi {
 
   /** Streams a zip of the named notes, or of all outside the trash. */
   async *exportZip(named: readonly NoteId[] | null = null): AsyncGenerator<Uint8Array> {
-    const { texts, source, attachments, clock } = await this.#parts()
+    const parts = await this.#parts()
+    const { source, attachments, clock } = parts
     const { out } = attachments
+    const slice = timeSlices(clock, sliceMs, () => sleep(clock))
     if (named === null) {
       const { outlines, whole } = await outlinesOf(source, out.records, clock)
-      return yield* zipOfNotes(outlines, out, whole)
+      return yield* zipOfNotes(outlines, out, whole, slice)
     }
-    for (const id of named) await texts.load(id)
-    const notes = [...exportedNotes(source, named)]
-    yield* zipOfNotes(notes, { ...out, records: filesLinkedFrom(notes, out.records) })
+    const { notes, records } = await selectionOf(parts, named)
+    yield* zipOfNotes(notes, { ...out, records }, undefined, slice)
   }
 
   /** The names of the files that `exportZip` would leave out now, because their bytes are not on this device. */
   async missingFiles(named: readonly NoteId[] | null): Promise<readonly string[]> {
-    const { texts, source, attachments } = await this.#parts()
-    for (const id of named ?? []) await texts.load(id)
-    const { out } = attachments
-    const files =
-      named === null
-        ? [...out.records]
-        : filesLinkedFrom([...exportedNotes(source, named)], out.records)
+    const parts = await this.#parts()
+    const { out } = parts.attachments
+    const files = named === null ? [...out.records] : (await selectionOf(parts, named)).records
     const missing: string[] = []
     for (const file of files) {
       if (file.state === 'active' && !(await out.isHere(file))) missing.push(file.path)
@@ -106,6 +104,19 @@ export class TransferApi {
     this.attachmentUploads.windowClosed(window)
     void this.#importing?.then(({ staged }) => staged.windowClosed(window))
   }
+}
+
+/** Other work gets a turn this often during an export, in ms. */
+const sliceMs = 8
+
+/** The named notes, and the attachments that they link to. */
+async function selectionOf(parts: TransferParts, named: readonly NoteId[]) {
+  const { texts, source, attachments, clock } = parts
+  for (const id of named) await texts.load(id)
+  const notes = [...exportedNotes(source, named)]
+  const slice = timeSlices(clock, sliceMs, () => sleep(clock))
+  const steps = filesLinkedFromInSteps(notes, attachments.out.records)
+  return { notes, records: await runStepsInSlices(steps, slice) }
 }
 
 const aborted: ApiError = userError(

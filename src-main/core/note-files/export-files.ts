@@ -1,4 +1,5 @@
 import { folded } from '../../../src-shared/base/fold.ts'
+import { runSteps, type Steps } from '../../../src-shared/base/time-slices.ts'
 import { addressOf, type FileRecord, sourceOf } from '../../../src-shared/files/file.ts'
 import { type FileMatch, FileNames, linksIn } from '../../../src-shared/files/links.ts'
 import { joinedPath } from '../../../src-shared/markdown/paths.ts'
@@ -27,9 +28,21 @@ export function exportFiles(
   records: Iterable<FileRecord>,
   pinned: ReadonlyMap<string, string> = new Map(),
 ): readonly ExportedFile[] {
+  return runSteps(exportFilesInSteps(notes, records, pinned))
+}
+
+export function* exportFilesInSteps(
+  notes: readonly ExportPath<ExportedNote>[],
+  records: Iterable<FileRecord>,
+  pinned: ReadonlyMap<string, string> = new Map(),
+): Steps<readonly ExportedFile[]> {
   const files = [...records].filter(({ state }) => state === 'active').sort(byAddress)
   if (files.length === 0) return []
-  const locations = new AssignedPaths(notes.map(({ path }) => path))
+  const locations = new AssignedPaths()
+  for (const { path } of notes) {
+    locations.reserve(path)
+    yield
+  }
   const addressed = new Map(pinned.size === 0 ? [] : files.map((file) => [addressOf(file), file]))
   for (const [path, address] of pinned) {
     const file = addressed.get(address)
@@ -38,7 +51,11 @@ export function exportFiles(
   const kept = new Set(locations.all.map(({ file }) => file))
   const imported = files.filter((file) => isImported(file) && !locations.has(file))
   const added = files.filter((file) => !isImported(file))
-  const displaced = imported.filter((file) => !locations.put(file.path, file))
+  const displaced: FileRecord[] = []
+  for (const file of imported) {
+    if (!locations.put(file.path, file)) displaced.push(file)
+    yield
+  }
   for (const file of displaced) locations.putSomewhere(file)
   const names = new FileNames(files)
   for (const { path, note } of notes) {
@@ -49,9 +66,11 @@ export function exportFiles(
       const location = joinedPath(folderOf(path), written.normalize())
       if (location !== null) locations.put(location, file)
     }
+    yield
   }
   for (const file of added) {
     if (!locations.has(file)) locations.putSomewhere(file)
+    yield
   }
   return locations.all
 }
@@ -61,8 +80,20 @@ export function filesLinkedFrom(
   notes: readonly Linking[],
   records: Iterable<FileRecord>,
 ): readonly FileRecord[] {
+  return runSteps(filesLinkedFromInSteps(notes, records))
+}
+
+export function* filesLinkedFromInSteps(
+  notes: readonly Linking[],
+  records: Iterable<FileRecord>,
+): Steps<readonly FileRecord[]> {
   const names = new FileNames([...records].filter(({ state }) => state === 'active'))
-  return [...new Set(notes.flatMap((note) => filesIn(note, names).map(({ file }) => file)))]
+  const linked = new Set<FileRecord>()
+  for (const note of notes) {
+    for (const { file } of filesIn(note, names)) linked.add(file)
+    yield
+  }
+  return [...linked]
 }
 
 function isImported({ source }: FileRecord): boolean {
@@ -93,14 +124,16 @@ function filesIn(note: Linking, names: FileNames): readonly (FileMatch & { link:
 
 /** The paths assigned so far in the export. */
 class AssignedPaths {
-  readonly #used: Set<string>
-  readonly #folders: Set<string>
+  readonly #used = new Set([folded(manifestName)])
+  readonly #folders = new Set<string>()
   readonly #files = new Map<string, ExportedFile>()
   readonly #placed = new Set<FileRecord>()
 
-  constructor(notes: readonly string[]) {
-    this.#used = new Set([...notes, manifestName].map(folded))
-    this.#folders = new Set([...this.#used].flatMap(foldersOf))
+  /** For a note. */
+  reserve(path: string): void {
+    const key = folded(path)
+    this.#used.add(key)
+    for (const folder of foldersOf(key)) this.#folders.add(folder)
   }
 
   get all(): readonly ExportedFile[] {

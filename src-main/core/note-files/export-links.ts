@@ -1,4 +1,5 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { runSteps, type Steps } from '../../../src-shared/base/time-slices.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import {
   FileNames,
@@ -52,8 +53,13 @@ export class ExportLinks {
 
   /** Made at the first link, because it reads every note. */
   get #names(): ExportNames {
-    this.#knownNames ??= new ExportNames(this.#notes)
+    this.#knownNames ??= runSteps(ExportNames.of(this.#notes))
     return this.#knownNames
+  }
+
+  /** Does in steps what `textOf` would do at once for the first text with a link. */
+  *prepareFor({ body }: ExportedNote): Steps<void> {
+    if (/[[<]/.test(body)) this.#knownNames ??= yield* ExportNames.of(this.#notes)
   }
 
   /** The text to export, and what `withOriginalLinks` needs to undo the changes. */

@@ -1,4 +1,5 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { Steps } from '../../../src-shared/base/time-slices.ts'
 import { homeOf } from '../../../src-shared/files/links.ts'
 import { isPlainPath } from '../../../src-shared/links/link-spelling.ts'
 import { NameTable } from '../../../src-shared/links/name-table.ts'
@@ -21,18 +22,25 @@ export class ExportNames {
   readonly #differing = new Set<NoteId>()
   #isAnyDiffering = false
 
-  constructor(notes: readonly ExportPath<ExportedNote>[]) {
-    for (const { path, note } of notes) {
-      const fields = withField(note.names ?? {}, { field: 'notebook', value: note.notebook })
-      const title = note.title ?? derivedTitle(note.body, note.origin?.path)
-      const names = namesOf({ ...note, fields, title })
-      this.#inQuire.set(names)
-      this.#inExport.add({ source: '', path }, note.id)
-      const isSame = nameKey(path) === nameKey(pathOf(names) + names.ending)
-      if (!isSame && path !== originPath(note)) this.#differing.add(note.id)
-      this.#paths.set(note.id, path)
-      this.#isAnyDiffering ||= !isSame || names.formerNames.length > 0
+  static *of(notes: readonly ExportPath<ExportedNote>[]): Steps<ExportNames> {
+    const names = new ExportNames()
+    for (const note of notes) {
+      names.#add(note)
+      yield
     }
+    return names
+  }
+
+  #add({ path, note }: ExportPath<ExportedNote>): void {
+    const fields = withField(note.names ?? {}, { field: 'notebook', value: note.notebook })
+    const title = note.title ?? derivedTitle(note.body, note.origin?.path)
+    const names = namesOf({ ...note, fields, title })
+    this.#inQuire.set(names)
+    this.#inExport.add({ source: '', path }, note.id)
+    const isSame = nameKey(path) === nameKey(pathOf(names) + names.ending)
+    if (!isSame && path !== originPath(note)) this.#differing.add(note.id)
+    this.#paths.set(note.id, path)
+    this.#isAnyDiffering ||= !isSame || names.formerNames.length > 0
   }
 
   /** False if every link to a note works as it is written. */

@@ -1,5 +1,6 @@
 import { compareCodeUnits } from '../../../src-shared/base/compare.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { runSteps, type Steps } from '../../../src-shared/base/time-slices.ts'
 import { withinBytes } from '../../../src-shared/base/utf8.ts'
 import { nameFieldsIn, namesOf, renamedField } from '../../../src-shared/links/note-names.ts'
 import { type FieldValues, fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
@@ -83,22 +84,40 @@ export function exportPaths<N extends NamedNote>(
   notes: Iterable<N>,
   taken: Iterable<string> = [],
 ): ExportPath<N>[] {
-  const sorted = Array.from(notes, (note) => ({ note, since: sinceOf(note) }))
-    .sort((a, b) => compareCodeUnits(a.since, b.since) || compareCodeUnits(a.note.id, b.note.id))
-    .map(({ note }) => note)
-  const folders = new Set(sorted.flatMap((note) => foldersOf(preferredPath(note)).map(folded)))
+  return runSteps(exportPathsInSteps(notes, taken))
+}
+
+export function* exportPathsInSteps<N extends NamedNote>(
+  notes: Iterable<N>,
+  taken: Iterable<string> = [],
+): Steps<ExportPath<N>[]> {
+  const claims: { note: N; since: string; preferred: string }[] = []
+  const folders = new Set<string>()
+  for (const note of notes) {
+    const preferred = preferredPath(note)
+    claims.push({ note, since: sinceOf(note), preferred })
+    for (const folder of foldersOf(preferred)) folders.add(folded(folder))
+    yield
+  }
+  claims.sort(
+    (a, b) => compareCodeUnits(a.since, b.since) || compareCodeUnits(a.note.id, b.note.id),
+  )
   const used = new UsedPaths()
   for (const path of taken) used.add(path)
   const paths: ExportPath<N>[] = []
-  const late: { preferred: string; note: N }[] = []
-  for (const note of sorted) {
-    const preferred = preferredPath(note)
+  const late: typeof claims = []
+  for (const claim of claims) {
+    const { note, preferred } = claim
     const isOriginal = preferred === originalPath(note) && !folders.has(folded(preferred))
     if (isOriginal && used.add(preferred)) paths.push({ path: preferred, note })
-    else late.push({ preferred, note })
+    else late.push(claim)
+    yield
   }
   for (const folder of folders) used.add(folder)
-  for (const { preferred, note } of late) paths.push({ path: used.numbered(preferred), note })
+  for (const { preferred, note } of late) {
+    paths.push({ path: used.numbered(preferred), note })
+    yield
+  }
   return paths.sort((a, b) => compareCodeUnits(a.path, b.path))
 }
 

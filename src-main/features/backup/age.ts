@@ -1,8 +1,11 @@
 /** Encryption in the age format. The library is large, so other files load this one through `loadAge`. */
 import { createHmac, randomBytes, scrypt } from 'node:crypto'
+import { buffer } from 'node:stream/consumers'
 import { ReadableStream as NodeStream } from 'node:stream/web'
 import { chacha20poly1305 } from '@noble/ciphers/chacha.js'
 import { Decrypter, Encrypter, identityToRecipient, Stanza } from 'age-encryption'
+import { chunkBytes } from './chunks.ts'
+import { inSlices } from './slices.ts'
 
 export { generateX25519Identity as newIdentity } from 'age-encryption'
 
@@ -22,6 +25,9 @@ export interface Cipher {
   decryptChunks(chunks: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Array>
 }
 
+/** What age encrypts at a time. */
+const ageChunkBytes = 64 * 1024
+
 export async function cipherOf(identities: readonly string[]): Promise<Cipher> {
   const newest = identities.at(-1) ?? ''
   const encrypter = new Encrypter()
@@ -29,19 +35,33 @@ export async function cipherOf(identities: readonly string[]): Promise<Cipher> {
   encrypter.addRecipient(await identityToRecipient(newest))
   for (const identity of identities.toReversed()) decrypter.addIdentity(identity)
   const keyed = (key: string, text: string) => createHmac('sha256', key).update(text).digest('hex')
+  async function* encryptChunks(chunks: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Array> {
+    yield* await encrypter.encrypt(streamOf(chunks))
+  }
+  async function* decryptChunks(chunks: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Array> {
+    yield* await decrypter.decrypt(streamOf(chunks))
+  }
   return {
     identities,
     keyIds: identities.map((identity) => keyed(identity, 'key id').slice(0, 16)),
     nameOf: (hash) => `${keyed(newest, `file ${hash}`)}.age`,
-    encrypt: (bytes) => encrypter.encrypt(bytes),
-    decrypt: (file) => decrypter.decrypt(file).catch(() => null),
-    async *encryptChunks(chunks) {
-      yield* await encrypter.encrypt(streamOf(chunks))
-    },
-    async *decryptChunks(chunks) {
-      yield* await decrypter.decrypt(streamOf(chunks))
-    },
+    encrypt: (bytes) =>
+      bytes.length <= chunkBytes ? encrypter.encrypt(bytes) : piecewise(bytes, encryptChunks),
+    decrypt: (file) =>
+      (file.length <= chunkBytes ? decrypter.decrypt(file) : piecewise(file, decryptChunks)).catch(
+        () => null,
+      ),
+    encryptChunks,
+    decryptChunks,
   }
+}
+
+/** The cipher is written in JavaScript, and would take one turn of the event loop for a whole index. */
+function piecewise(bytes: Uint8Array, convert: Cipher['encryptChunks']): Promise<Uint8Array> {
+  const pieces: Uint8Array[] = []
+  for (let at = 0; at < bytes.length; at += ageChunkBytes)
+    pieces.push(bytes.subarray(at, at + ageChunkBytes))
+  return buffer(convert(inSlices(pieces)))
 }
 
 function streamOf(chunks: AsyncIterable<Uint8Array>): ReadableStream<Uint8Array> {

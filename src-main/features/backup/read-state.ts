@@ -14,6 +14,7 @@ import {
 import { exchangeNote, type NotesState } from '../../logic/replicated/state.ts'
 import { BackupError, newerBackup } from './errors.ts'
 import type { RecordWithOffset } from './records.ts'
+import { inSlices } from './slices.ts'
 
 export interface BackedUpState {
   /** Only the notes with pending edits have their texts in memory. */
@@ -34,7 +35,7 @@ export async function readState(
   const pending = new Map<NoteId, PendingNote>()
   const pendingFiles: NamedFile[] = []
   const spans = new Map<NoteId, readonly [number, number]>()
-  for await (const [record, from] of records) {
+  for await (const [record, from] of inSlices(records)) {
     if (record.kind === 'history') break
     if (record.kind === 'pending') pending.set(record.pending.noteId, record.pending)
     else if (record.kind === 'pending-file') pendingFiles.push(record.file)

@@ -4,8 +4,9 @@ import { z } from 'zod'
 import type { NoteDraft } from '../../logic/edits/draft.ts'
 import { sha256 } from '../../storage/contents/content-file.ts'
 import type { Cipher } from './age.ts'
-import { count, hash, manifestSchema, readChecked } from './manifest.ts'
+import { count, hash, type Manifest, manifestSchema, readChecked } from './manifest.ts'
 import { recordKinds } from './records.ts'
+import { inSlices } from './slices.ts'
 
 const entrySchema = z.object({
   kind: z.enum(recordKinds),
@@ -21,10 +22,14 @@ const entrySchema = z.object({
   /** The payload again, if it belongs to no note: the names of the attachments, for example. */
   copy: z.base64().optional(),
 })
-const schema = z.object({ manifest: manifestSchema, records: z.array(entrySchema) })
+const schema = z.object({ manifest: manifestSchema, records: z.array(z.unknown()) })
 
 export type IndexEntry = z.infer<typeof entrySchema>
-export type RecordIndex = z.infer<typeof schema>
+
+export interface RecordIndex {
+  readonly manifest: Manifest
+  readonly records: readonly IndexEntry[]
+}
 
 export function contentHashOf(note: Omit<NoteDraft, 'purged'>): string {
   const { title, text, tags, fields, trashed } = note
@@ -37,8 +42,14 @@ export function indexFileOf(isEncrypted: boolean): string {
 
 /** Null: it is missing or damaged. */
 export async function readIndex(path: string, cipher: Cipher | null): Promise<RecordIndex | null> {
-  return (
-    schema.safeParse(await readChecked(join(path, indexFileOf(cipher !== null)), cipher)).data ??
-    null
-  )
+  const content = await readChecked(join(path, indexFileOf(cipher !== null)), cipher)
+  const index = schema.safeParse(content).data
+  if (index === undefined) return null
+  const records: IndexEntry[] = []
+  for await (const record of inSlices(index.records)) {
+    const entry = entrySchema.safeParse(record).data
+    if (entry === undefined) return null
+    records.push(entry)
+  }
+  return { manifest: index.manifest, records }
 }

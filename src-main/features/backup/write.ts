@@ -36,6 +36,7 @@ import {
 } from './manifest.ts'
 import { contentHashOf, type IndexEntry, indexFileOf } from './record-index.ts'
 import { type DataRecord, encodeRecord } from './records.ts'
+import { inSlices } from './slices.ts'
 
 /** A device at one moment. Texts, histories and attachments are read later, one by one. */
 export interface BackupSource
@@ -84,7 +85,7 @@ export async function writeBackup(
   const records = [] as IndexEntry[]
   async function* parts(): AsyncGenerator<Uint8Array> {
     let size = 0
-    for await (const [record, label] of recordsOf(source, tally)) {
+    for await (const [record, label] of inSlices(recordsOf(source, tally))) {
       signal.throwIfAborted()
       const [header, payload] = encodeRecord(record)
       const place = { from: size + header.length, length: payload.length, hash: sha256(payload) }

@@ -1,12 +1,13 @@
 import { Readable } from 'node:stream'
 import { ZipFile } from 'yazl'
+import { runStepsInSlices, type Slice } from '../../../src-shared/base/time-slices.ts'
 import { fieldsIn } from '../../../src-shared/notes/fields.ts'
 import { manifestName } from '../../../src-shared/notes/file-names.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import type { FilesOut } from '../../core/attachments/exported-files.ts'
-import { exportFiles } from '../../core/note-files/export-files.ts'
+import { exportFilesInSteps } from '../../core/note-files/export-files.ts'
 import { ExportLinks } from '../../core/note-files/export-links.ts'
-import { type ExportedNote, exportPaths } from '../../core/note-files/export-paths.ts'
+import { type ExportedNote, exportPathsInSteps } from '../../core/note-files/export-paths.ts'
 import {
   type ManifestEntry,
   type ManifestFile,
@@ -28,13 +29,18 @@ export async function* zipOfNotes(
   notes: Iterable<ExportedNote>,
   files: FilesOut = noFiles,
   whole: Filling['whole'] = async (note) => note,
+  slice: Slice = () => null,
 ): AsyncGenerator<Uint8Array> {
   const zip = new ZipFile()
   const output = Readable.from(zip.outputStream)
   zip.on('error', (cause: Error) => output.destroy(cause))
   const isOver = () => output.destroyed
-  fill(zip, { notes, files, whole, isOver }).catch((cause: Error) => output.destroy(cause))
-  yield* output
+  fill(zip, { notes, files, whole, slice, isOver }).catch((cause: Error) => output.destroy(cause))
+  // The zip's directory comes at once, as a chunk for each file.
+  for await (const chunk of output) {
+    yield chunk
+    await slice()
+  }
 }
 
 interface Filling {
@@ -42,19 +48,23 @@ interface Filling {
   readonly files: FilesOut
   /** Loads the note that an outline stands for. */
   whole(note: ExportedNote): Promise<ExportedNote>
+  readonly slice: Slice
   /** The consumer has stopped reading. */
   isOver(): boolean
 }
 
-async function fill(zip: ZipFile, { notes, files, whole, isOver }: Filling): Promise<void> {
+async function fill(zip: ZipFile, { notes, files, whole, slice, isOver }: Filling): Promise<void> {
   const entries: ManifestEntry[] = []
-  const paths = exportPaths(notes)
-  const placed = exportFiles(paths, files.records)
+  const paths = await runStepsInSlices(exportPathsInSteps(notes), slice)
+  const placed = await runStepsInSlices(exportFilesInSteps(paths, files.records), slice)
   const linking = new ExportLinks(paths, placed)
   for (const { path, note: outline } of paths) {
+    await slice()
+    if (isOver()) return
     const mtime = timeOf(outline.updatedAt)
     const bytes = async (): Promise<Uint8Array> => {
       const note = await whole(outline)
+      await runStepsInSlices(linking.prepareFor(note), slice)
       const { text, links } = linking.textOf({ path, note })
       entries.push({ ...entryOf(path, note), ...(links.length === 0 ? {} : { links }) })
       return encodedMarkdown(text, note.origin?.bom ?? false)
@@ -68,6 +78,7 @@ async function fill(zip: ZipFile, { notes, files, whole, isOver }: Filling): Pro
   }
   const manifestFiles: ManifestFile[] = []
   for (const { path, file } of placed) {
+    await slice()
     if (isOver()) return
     const { source, path: name } = file
     const isHere = await files.isHere(file)

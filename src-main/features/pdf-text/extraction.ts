@@ -1,5 +1,5 @@
 /** Makes the cache's file for one PDF. */
-import { sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
+import { runStepsInSlices, sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
 import { WordTableBuilder } from '../../core/derived/word-table.ts'
 import type { Contents } from '../../storage/contents/contents.ts'
 import type { PdfReader, ReaderPorts, Reading } from './reader.ts'
@@ -47,10 +47,6 @@ export async function extract(
     return { ...reading, reason, text: null }
   }
   const slice = timeSlices(clock, sliceMs, () => sleep(clock))
-  for (const steps = builder.finish(); ; ) {
-    const step = steps.next()
-    if (step.done) return { ...reading, text: { pages, words: step.value } }
-    const waiting = slice()
-    if (waiting !== null) await waiting
-  }
+  const words = await runStepsInSlices(builder.finish(), slice)
+  return { ...reading, text: { pages, words } }
 }
