@@ -174,7 +174,10 @@ test('CVE-2026-16633: the viewer has scripting and eval off, and the build has n
   })
   await openWith(editor, '[[form.pdf]]\n\nEnd', { 'form.pdf': scriptedPdf() })
   const sent = await page.evaluateHandle(() => {
-    const messages: { action?: string; data?: { enableXfa?: unknown; evaluatorOptions?: unknown } }[] = []
+    const messages: {
+      action?: string
+      data?: { enableXfa?: unknown; evaluatorOptions?: unknown }
+    }[] = []
     const { postMessage } = Worker.prototype
     Worker.prototype.postMessage = function (message, transfer) {
       const { enableXfa, evaluatorOptions } = message.data ?? {}
@@ -205,10 +208,15 @@ test('CVE-2026-16633: the viewer has scripting and eval off, and the build has n
   const sandbox = new URL('../node_modules/pdfjs-dist/legacy/build/pdf.sandbox.min.mjs', dist)
   expect(hasSandbox(readFileSync(sandbox, 'utf8'))).toBe(true)
   const scripts = built.filter((name) => /\.[cm]?js$/.test(name))
-  expect(scripts.filter((name) => hasSandbox(readFileSync(new URL(name, dist), 'utf8')))).toEqual([])
+  expect(scripts.filter((name) => hasSandbox(readFileSync(new URL(name, dist), 'utf8')))).toEqual(
+    [],
+  )
 })
 
-test('the viewer does not walk a flat tree of pages anew for each page', async ({ editor, page }) => {
+test('the viewer does not walk a flat tree of pages anew for each page', async ({
+  editor,
+  page,
+}) => {
   const length = 1_000
   const pages = Array.from({ length }, (_, at) => `Entry ${at + 1}.`)
   await openWith(editor, '[[long.pdf]]\n\nEnd', { 'long.pdf': pdfOf(pages) })
