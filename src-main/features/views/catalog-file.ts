@@ -22,7 +22,7 @@ const none: readonly never[] = []
 const noProperties: ObjectValue = { kind: 'object', entries: new Map() }
 
 /** The base against which a file's links resolve. Files with the same base share it, and with it the cache of resolved links. */
-export interface LinkBase {
+export interface LinkingFile {
   readonly source: string
   readonly folder: string
   readonly home: LinkHome
@@ -32,7 +32,7 @@ export interface LinkBase {
 export class CatalogFile implements VaultFile {
   readonly kind = 'file'
   target: Target
-  linkBase: LinkBase | null = null
+  linkBase: LinkingFile | null = null
   path = ''
   name = ''
   nameKey = ''

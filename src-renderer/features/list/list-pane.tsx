@@ -53,7 +53,9 @@ export function ListPane({ before }: Pick<PageProps, 'before'>) {
   )
 }
 
-export const [useSearchField, provideSearchField] = createService<Ref<HTMLInputElement>>()
+const [useSearchField, provideSearchField] = createService<Ref<HTMLInputElement>>()
+
+export { provideSearchField }
 
 function SearchField() {
   const field = useSearchField()

@@ -31,7 +31,9 @@ export function createThumbnails(bridge: WindowBridge): Thumbnails {
   return lookup
 }
 
-export const [useThumbnails, provideThumbnails] = createService<Thumbnails>()
+const [useThumbnails, provideThumbnails] = createService<Thumbnails>()
+
+export { provideThumbnails }
 
 /** The note's first attached picture, if it has one. */
 export function Thumbnail({ note }: { readonly note: FirstRow }) {
