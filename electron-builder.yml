@@ -5,7 +5,7 @@ copyright: MIT, the Quire authors
 files:
   - dist/main.js
   - dist/preload.cjs
-  - dist/chunks/*.js
+  - dist/desktop/*.cjs
   - dist/icons/**/*
   - dist/renderer/**/*
   - package.json

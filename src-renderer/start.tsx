@@ -24,10 +24,12 @@ import { editorExtensions } from './editor/editor-setup.ts'
 import { applyAppearance } from './features/settings/appearance.ts'
 import { shortenParseSlices } from './session/parse-slices.ts'
 import { loadDeferred } from './ui/deferred.tsx'
+import { keysWaitFor } from './ui/held-keys/held-keys.ts'
 import { nonceOfPage } from './ui/nonce.ts'
 import { watchPointer } from './ui/pointer.ts'
 import { followAddress } from './workspace/address.ts'
 import { isNoteComing, missingReason } from './workspace/command-needs.ts'
+import { activePage } from './workspace/tabs.ts'
 
 shortenParseSlices()
 
@@ -74,6 +76,9 @@ bridge.onLeaving(() => {
 /** How long the first render waits for fonts, in ms. They are local, and a short wait is better than a layout shift. */
 const facesMsMax = 400
 
+/** How long a desktop window stays hidden so that it appears with its list, in ms. */
+const listMsMax = 1_000
+
 /** How long menus and Settings may wait for an idle moment to load, in ms. */
 const deferredMsMax = 1_000
 
@@ -86,8 +91,21 @@ if (container !== null) {
       <App services={services} features={features} commands={commands} />,
     ),
   )
-  if (bridge.shell === 'desktop') void takesKeys(services).then(bridge.ready)
+  if (bridge.shell === 'desktop') void showWindow()
   void listAnswered().then(loadWhenIdle)
+}
+
+/** The shell shows the window earlier if it has a question, and the user may type as soon as that is answered. */
+async function showWindow(): Promise<void> {
+  const answered = listAnswered().then(() => true)
+  if (activePage(workspace.get()).kind === 'empty') keysWaitFor(answered, { yields: true })
+  await Promise.race([answered, wait(listMsMax)])
+  await takesKeys(services)
+  bridge.ready()
+}
+
+function wait(ms: number): Promise<void> {
+  return new Promise((resolve) => setTimeout(resolve, ms))
 }
 
 function loadWhenIdle(): void {
@@ -116,6 +134,6 @@ async function facesLoaded(): Promise<void> {
   const faces = ['Inter', 'Source Serif 4', 'JetBrains Mono']
   await Promise.race([
     Promise.allSettled(faces.map((face) => document.fonts.load(`1em "${face} Variable"`))),
-    new Promise((resolve) => setTimeout(resolve, facesMsMax)),
+    wait(facesMsMax),
   ])
 }

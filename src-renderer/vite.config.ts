@@ -34,9 +34,10 @@ export default defineConfig({
 
 /**
  * One file for the scripts that the start needs. Left alone, the bundler makes a file for each set of lazy parts that share a
- * module, and the start loads seventy. What main.tsx needs stays apart, because it must run before any text is translated.
+ * module, and the start loads seventy. What main.tsx needs is a second file, because it must run before any text is translated.
  */
 function windowGroup(): Rolldown.CodeSplittingGroup {
+  let first: ReadonlySet<string> | undefined
   let needed: ReadonlySet<string> | undefined
   const name: Rolldown.CodeSplittingNameFunction = (id, graph) => {
     const importedBy = (file: string): Set<string> => {
@@ -47,11 +48,10 @@ function windowGroup(): Rolldown.CodeSplittingGroup {
       }
       return found
     }
-    if (needed === undefined) {
-      const first = importedBy('main.tsx')
-      needed = new Set([...importedBy('start.tsx')].filter((each) => !first.has(each)))
-    }
-    return needed.has(id) && !id.endsWith('.css') ? 'window' : null
+    first ??= importedBy('main.tsx')
+    needed ??= importedBy('start.tsx')
+    if (id.endsWith('.css')) return null
+    return first.has(id) ? 'first' : needed.has(id) ? 'window' : null
   }
   return { name, debugName: 'window', includeDependenciesRecursively: false }
 }

@@ -487,6 +487,8 @@ const rules: Readonly<Record<string, Rule>> = {
     modules: [
       'src-main/entry/cli',
       'src-main/entry/serve',
+      'src-main/entry/shell/main.ts',
+      'src-main/entry/shell/profile.ts',
       'src-main/storage/disk',
       'src-main/storage/wal',
       'src-main/storage/host',

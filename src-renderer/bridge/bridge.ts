@@ -104,7 +104,7 @@ function desktopBridge(desktop: DesktopBridge): WindowBridge {
   const connection = createStore<Connection>({ kind: 'open', visit: 1 })
   let connections = 1
   startHeartbeat({
-    ping: () => desktop.call('status/alive', null).catch(() => null), // an error also proves that it is alive
+    ping: async () => desktop.ping?.().catch(() => null), // an error also proves that it is alive
     after,
     now: () => performance.now(),
     silent: () => connection.set({ kind: 'lost', attempt: 1 }),

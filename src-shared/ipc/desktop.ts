@@ -130,6 +130,8 @@ export interface DesktopBridge extends Bridge {
   openNote?(note: NoteId): Promise<void>
   /** Sets the theme of native menus, dialogs and the window frame. */
   choose?(colors: 'system' | 'light' | 'dark'): Promise<void>
+  /** Resolves when the main process replies, also while it has no device yet. */
+  ping?(): Promise<void>
   /** The page takes keys now, so its window may be shown. */
   ready?(): Promise<void>
   /** Closes this window if it is the quick note. */

@@ -88,7 +88,9 @@ export class NotesApi {
 
   /** As in `all`, for those of these notes that exist. */
   async summaries(ids: readonly NoteId[]): Promise<readonly NoteSummary[]> {
-    return (await this.#ports.member()).view.displaySummaries(ids)
+    const { view } = await this.#ports.member()
+    await view.warmCache(ids)
+    return view.displaySummaries(ids)
   }
 
   async list(request: ListNotes): Result<NotePage> {

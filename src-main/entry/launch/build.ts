@@ -96,22 +96,8 @@ async function build(into: string): Promise<void> {
     sourcemap: true,
     license,
     rolldownOptions: {
-      input: {
-        serve: launch('serve'),
-        demo: launch('demo'),
-        main: join(root, 'src-main/entry/shell/main.ts'),
-      },
-      output: {
-        entryFileNames: '[name].js',
-        chunkFileNames: 'chunks/[name]-[hash].js',
-        comments: false,
-        // The desktop app is packed without source maps, so the stack traces in its log need the names.
-        minify: {
-          compress: false,
-          mangle: { keepNames: true },
-          codegen: { removeWhitespace: true },
-        },
-      },
+      input: { serve: launch('serve'), demo: launch('demo') },
+      output: { entryFileNames: '[name].js', chunkFileNames: 'chunks/[name]-[hash].js' },
     },
   })
   const cached = async (folder: string, input: Record<string, string>): Promise<void> => {
@@ -137,17 +123,22 @@ async function build(into: string): Promise<void> {
         },
       },
     })
-    loadCached(join(into, folder, 'main.cjs'))
   }
-  await cached('headless', {
-    main: join(root, 'src-main/entry/cli/engine/entry.ts'),
-    // As an entry of its own, a thread loads only the code that it shares with the main program.
+  // As an entry of its own, a thread loads only the code that it shares with the main program.
+  const workers = {
     worker: join(root, 'src-main/app/threads/worker.ts'),
     'pdf-worker': join(root, 'src-main/features/pdf-text/worker.ts'),
     'import-reader': join(root, 'src-main/features/import/reader/program.ts'),
-  })
+  }
+  await cached('headless', { main: join(root, 'src-main/entry/cli/engine/entry.ts'), ...workers })
   await cached('cli', { main: join(root, 'src-main/entry/cli/process-main.ts') })
-  writeCaches()
+  for (const folder of ['headless', 'cli']) loadCached(join(into, folder, 'main.cjs'))
+  await writeCaches()
+  // Electron has another V8, so the desktop app writes its caches itself.
+  await cached('desktop', { main: join(root, 'src-main/entry/shell/main.ts'), ...workers })
+  await forNode({
+    rolldownOptions: { input: { main: launch('desktop') }, output: { comments: false } },
+  })
   const singleFile = (input: Record<string, string>) => {
     const output = { format: 'cjs', entryFileNames: '[name].cjs', codeSplitting: false } as const
     return forNode({ rolldownOptions: { input, output } })
@@ -186,7 +177,9 @@ function pdfNotices(ownLicense: string): readonly string[] {
 
 /** Collects the licences of all bundled third-party code and fonts, each text once. */
 async function writeLicenses(into: string): Promise<void> {
-  const lists = ['', 'cli', 'headless', 'renderer'].map((part) => join(into, part, modulesFile))
+  const lists = ['', 'cli', 'headless', 'desktop', 'renderer'].map((part) =>
+    join(into, part, modulesFile),
+  )
   const modules = lists.flatMap((file) => JSON.parse(readFileSync(file, 'utf8')) as BuiltIn[])
   const byText = new Map<string, Set<string>>()
   for (const { name, version, text = licenseInReadme(name) } of modules) {

@@ -2,34 +2,74 @@
  * Loads built CommonJS files with V8's code cache, because compiling them takes a large part of a start. Node 20 has no such cache for
  * modules (`module.enableCompileCache` came with 22.1). V8 ignores a cache of another version, and compiles as usual.
  */
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
-import { dirname, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { Script } from 'node:vm'
+import { crc32 } from 'node:zlib'
 
-const loaded = new Map<string, { readonly script: Script; readonly exports: unknown }>()
+interface Loaded {
+  readonly script: Script
+  readonly exports: unknown
+  readonly cacheFile: string
+  readonly sourceSum: number
+}
 
-/** Runs the file, unless it has run already, and returns its exports. Files that it requires are loaded in the same way. */
-export function loadCached(file: string): unknown {
+const loaded = new Map<string, Loaded>()
+const ending = '.cache'
+/** A cache begins with a checksum of its source and its code. V8 compares only the source's length, and crashes on damaged code. */
+const sumBytes = 4
+
+/**
+ * Runs the file, unless it has run already, and returns its exports. Files that it requires are loaded in the same way. `caches` is
+ * the folder of their caches.
+ */
+export function loadCached(file: string, caches = dirname(file)): unknown {
   const known = loaded.get(file)
   if (known !== undefined) return known.exports
-  const source = `(function (exports, require, __filename) {${readFileSync(file, 'utf8')}\n})`
-  const cachedData = existsSync(cacheOf(file)) ? readFileSync(cacheOf(file)) : undefined
-  const script = new Script(source, { filename: file, cachedData })
+  const source = readFileSync(file)
+  const sourceSum = crc32(source)
+  const cacheFile = join(caches, basename(file) + ending)
+  const script = new Script(`(function (exports, require, __filename) {${source}\n})`, {
+    filename: file,
+    cachedData: readCache(cacheFile, sourceSum),
+  })
   const exports = {}
-  loaded.set(file, { script, exports })
-  const outside = createRequire(file)
+  loaded.set(file, { script, exports, cacheFile, sourceSum })
   const require = (name: string): unknown =>
-    name.startsWith('.') ? loadCached(join(dirname(file), name)) : outside(name)
+    name.startsWith('.') ? loadCached(join(dirname(file), name), caches) : createRequire(file)(name)
   script.runInThisContext()(exports, require, file)
   return exports
 }
 
-/** Stores the code of all files loaded so far beside them. V8 checks only a source's length, so rebuild both together. */
-export function writeCaches(): void {
-  for (const [file, { script }] of loaded) writeFileSync(cacheOf(file), script.createCachedData())
+function readCache(cacheFile: string, sourceSum: number): Buffer | undefined {
+  try {
+    const stored = readFileSync(cacheFile)
+    const code = stored.subarray(sumBytes)
+    return stored.readUInt32LE() === crc32(code, sourceSum) ? code : undefined
+  } catch {
+    return undefined // missing, unreadable or empty
+  }
 }
 
-function cacheOf(file: string): string {
-  return `${file}.cache`
+/** Stores the code of each loaded file that had no usable cache, with the functions that have run so far. Each file gets a turn. */
+export async function writeCaches(): Promise<void> {
+  for (const [file, { script, cacheFile, sourceSum }] of loaded) {
+    if (script.cachedDataRejected === false) continue
+    const code = script.createCachedData()
+    const sum = Buffer.alloc(sumBytes)
+    sum.writeUInt32LE(crc32(code, sourceSum))
+    mkdirSync(dirname(cacheFile), { recursive: true })
+    writeFileSync(cacheFile, Buffer.concat([sum, code]))
+    removeOrphans(dirname(cacheFile), dirname(file))
+    await new Promise(setImmediate)
+  }
+}
+
+/** Removes the caches of an earlier build's files. */
+function removeOrphans(caches: string, sources: string): void {
+  const current = readdirSync(sources).map((name) => name + ending)
+  for (const name of readdirSync(caches)) {
+    if (name.endsWith(ending) && !current.includes(name)) rmSync(join(caches, name))
+  }
 }

@@ -28,16 +28,16 @@ const sameOrigin = {
 const pageHeaders = { ...sameOrigin, 'cache-control': 'no-store', 'referrer-policy': 'no-referrer' }
 const assetHeaders = { ...sameOrigin, 'cache-control': 'public, max-age=31536000, immutable' }
 
+interface Page {
+  readonly body: string
+  readonly headers: Readonly<Record<string, string>>
+}
+
 /**
  * The window's page, with a fresh nonce. Its policy allows no foreign resources, and nothing inline except the editor's style
  * sheet, which carries the nonce. `connect` is the source list for API calls; `files` is that for the media of notes.
  */
-export function pageResponse(
-  html: string,
-  connect: string,
-  files: string,
-  headers: Record<string, string> = {},
-): Response {
+export function pageOf(html: string, connect: string, files: string): Page {
   const nonce = randomBytes(16).toString('base64')
   const policy = [
     "default-src 'none'",
@@ -51,9 +51,15 @@ export function pageResponse(
     "form-action 'none'",
     "frame-ancestors 'none'",
   ].join('; ')
-  return new Response(html.replaceAll(noncePlaceholder, nonce), {
-    headers: { 'content-type': htmlType, 'content-security-policy': policy, ...headers },
-  })
+  return {
+    body: html.replaceAll(noncePlaceholder, nonce),
+    headers: { 'content-type': htmlType, 'content-security-policy': policy },
+  }
+}
+
+/** Undefined: the window has no such files. */
+export function assetType(name: string): string | undefined {
+  return types[extname(name)]
 }
 
 /**
@@ -71,11 +77,14 @@ export async function serveAsset(root: string, path: string): Promise<Response> 
   const name = path === '/' ? 'index.html' : percentDecodedOrNull(path)
   const file = name === null || name.includes('\0') ? null : normalize(join(root, name))
   if (file === null || !file.startsWith(root + sep)) return notFound()
-  const type = types[extname(file)]
+  const type = assetType(file)
   const isPage = extname(file) === '.html'
   const bytes = type === undefined ? null : await readOnce(file, !isPage)
   if (type === undefined || bytes === null) return notFound()
-  if (isPage) return pageResponse(bytes.toString('utf8'), "'self'", "'self'", pageHeaders)
+  if (isPage) {
+    const { body, headers } = pageOf(bytes.toString('utf8'), "'self'", "'self'")
+    return new Response(body, { headers: { ...headers, ...pageHeaders } })
+  }
   return new Response(bytes, {
     headers: { 'content-type': type, ...assetHeaders, ...workerHeaders(file) },
   })

@@ -34,6 +34,7 @@ export const channels = {
   language: 'desktop/language',
   shortcuts: 'desktop/shortcuts',
   pauseShortcuts: 'desktop/pause-shortcuts',
+  ping: 'desktop/ping',
   ready: 'desktop/ready',
   dismiss: 'desktop/dismiss',
   leaving: 'desktop/leaving',

@@ -18,7 +18,8 @@ export interface ClosingState {
   readonly unsentDetail: string
 }
 
-export type Unsent = Pick<ClosingState, 'unsent' | 'unsentDetail'>
+type Unsent = Pick<ClosingState, 'unsent' | 'unsentDetail'>
+export type GroupState = Unsent & Pick<ClosingState, 'others'>
 
 /** Whether to ask the user, once, if Quire should keep running. Asked only if it has work to do in the background. */
 export function shouldAskToKeepRunning({ keepsRunning, others, hasKeys }: ClosingState): boolean {

@@ -1,26 +1,20 @@
 import { join } from 'node:path'
-import { setTimeout as wait } from 'node:timers/promises'
+import { setImmediate as nextTurn, setTimeout as wait } from 'node:timers/promises'
 import { app, type BrowserWindow, globalShortcut, powerMonitor } from 'electron'
-import { translateText } from '../../../src-shared/i18n/fields.ts'
-import type { Device } from '../../app/device/open-device.ts'
-import { leavingDetail } from '../../core/cluster/quit-warning.ts'
-import { onlyHere } from '../../core/cluster/status-sentence.ts'
-import { importInbox } from '../serve/inbox.ts'
-import { publishChannel } from '../serve/private-channel.ts'
 import type { StartRequest } from './arguments.ts'
-import { closingOf, quitQuestion, shouldAskToKeepRunning, type Unsent } from './closing.ts'
+import { closingOf, type GroupState, quitQuestion, shouldAskToKeepRunning } from './closing.ts'
 import type { SettingsFile } from './desktop-settings.ts'
+import type { DeviceLink } from './device-link.ts'
 import { Flushing, lossQuestion } from './flushing.ts'
-import { sendEvent, serveIpc, servePreferences, windowName } from './ipc.ts'
+import { serveIpc, servePreferences, windowName } from './ipc.ts'
 import { isOpenedAtLogin } from './login-item.ts'
-import { forgetPages, prepareSession } from './pages.ts'
+import { prepareSession } from './pages.ts'
 import { Preferences } from './preferences.ts'
 import { showQuestion } from './question.ts'
 import { isTrayVisible, TrayIcon } from './tray.ts'
 import { Windows } from './windows.ts'
 
 export interface DesktopPorts {
-  readonly device: Device
   readonly settings: SettingsFile
   /** The folder of the notes. */
   readonly notes: string
@@ -37,12 +31,17 @@ const closeMsMax = 20_000
 const shutdownMsMax = 1_000
 const quitSignals = ['SIGTERM', 'SIGINT', 'SIGHUP'] as const
 
-/** The running app: one device, its windows, menus and tray icon. */
+/** Before the device is attached, nothing can have been edited. */
+const noDevice: GroupState = { others: 0, unsent: 0, unsentDetail: '' }
+
+/** The running app: its windows, menus and tray icon, and the device, which is attached while the first page starts. */
 export class DesktopApp {
   readonly #ports: DesktopPorts
   readonly #windows: Windows
   readonly #preferences: Preferences
-  readonly #tray: TrayIcon
+  #tray: TrayIcon | null = null
+  #link: DeviceLink | null = null
+  #linked: (link: DeviceLink) => void = () => undefined
   readonly #flushing = new Flushing()
   /** Aborted by a signal to quit. */
   readonly #signaled = new AbortController()
@@ -51,12 +50,14 @@ export class DesktopApp {
   #ending: Promise<void> | null = null
   #shuttingDown: Promise<void> | null = null
   #hasLeft = false
-  #closeChannel: (() => Promise<void>) | null = null
 
   constructor(ports: DesktopPorts) {
     this.#ports = ports
-    const { device, settings, built, notes } = ports
-    prepareSession(join(built, 'renderer'), device.files)
+    const { settings, built, notes } = ports
+    const link = new Promise<DeviceLink>((resolve) => {
+      this.#linked = resolve
+    })
+    prepareSession(join(built, 'renderer'), async (request) => (await link).serveFile(request))
     this.#windows = new Windows({
       preload: join(built, 'preload.cjs'),
       icon: join(built, 'icons/icon.png'),
@@ -72,7 +73,7 @@ export class DesktopApp {
         // Windows tells each window of a shutdown; the other systems tell `powerMonitor`.
         window.on('query-session-end', (event) => this.#shutDown(event))
       },
-      closed: (contentsId) => device.windowClosed(windowName(contentsId)),
+      closed: (contentsId) => this.#link?.device.windowClosed(windowName(contentsId)),
       broken: (text) => ports.failed(new Error(text)),
     })
     this.#preferences = new Preferences({
@@ -80,42 +81,65 @@ export class DesktopApp {
       windows: this.#windows,
       notes,
       built,
-      languageChanged: () => this.#tray.redraw(),
+      languageChanged: () => this.#tray?.redraw(),
     })
     servePreferences(this.#preferences)
-    this.#tray = new TrayIcon(built, platform, {
-      open: () => this.#windows.bringToFront(),
-      quickNote: () => this.#windows.openQuick(),
-      quit: () => app.quit(),
-    })
-    serveIpc(device, settings, {
+    const handlers = link.then((attached) => attached.handlers)
+    serveIpc(handlers, {
       openNote: (note) => this.#windows.openNote(note),
       ready: (contentsId) => this.#windows.pageReady(contentsId),
       dismiss: (contentsId) => this.#windows.closeQuick(contentsId),
       left: (contentsId, unconfirmed) => this.#flushing.left(contentsId, unconfirmed),
-      erased: () => forgetPages(),
     })
-    device.subscribe((event) => {
-      for (const { webContents } of this.#windows.all) sendEvent(webContents, event)
-      if (event.name === 'status') this.#tray.setStatus(event.event)
-    })
-    powerMonitor.on('suspend', () => device.sleeping())
-    powerMonitor.on('resume', () => device.woke())
     powerMonitor.on('shutdown', (event?: Electron.Event) => this.#shutDown(event))
     // These replace Electron's handlers, which quit as the menu does. A second signal of a kind ends the process at once.
     for (const signal of quitSignals) process.once(signal, () => this.#quitOnSignal())
   }
 
-  async begin(request: StartRequest): Promise<void> {
-    const { device, notes } = this.#ports
-    await this.#openFirst(request)
-    if (this.#ending === null) this.#closeChannel = publishChannel(device, notes)
-    // The device may still be reading its log; a window shows the list meanwhile.
-    this.#tray.setStatus(await device.status())
-    await importInbox(notes, device)
+  /** Opens the windows, which stay hidden until the device is attached. */
+  async openFirst(request: StartRequest): Promise<void> {
+    await this.#openWindows(request)
+    await nextTurn() // the page's process starts meanwhile
+    this.#preferences.apply()
   }
 
-  async #openFirst(request: StartRequest): Promise<void> {
+  /** Shows the windows before their device is there, so that a question about it has one. */
+  windowForQuestion(): Promise<BrowserWindow | null> {
+    return this.#windows.showEarly()
+  }
+
+  /** The device may still be reading its log, and may still fail. The pages' calls wait for that. */
+  attach(link: DeviceLink): void {
+    const { device } = link
+    this.#link = link
+    device.subscribe((event) => {
+      for (const { webContents } of this.#windows.all) link.sendEvent(webContents, event)
+      if (event.name === 'status') this.#tray?.setStatus(event.event)
+    })
+    powerMonitor.on('suspend', () => device.sleeping())
+    powerMonitor.on('resume', () => device.woke())
+    this.#linked(link)
+    this.#windows.allowShowing()
+  }
+
+  /** Starts what the first screen does not need. Call when the device is open. */
+  async finishStart(): Promise<void> {
+    const link = this.#link
+    await this.#windows.shown()
+    if (link === null || this.#ending !== null) return
+    await link.publish()
+    await nextTurn()
+    if (this.#ending !== null) return
+    this.#tray = new TrayIcon(this.#ports.built, platform, {
+      open: () => this.#windows.bringToFront(),
+      quickNote: () => this.#windows.openQuick(),
+      quit: () => app.quit(),
+    })
+    this.#tray.setStatus(await link.device.status())
+    await link.importInbox()
+  }
+
+  async #openWindows(request: StartRequest): Promise<void> {
     if (request.isQuickNote) return this.#windows.openQuick({ isStart: true })
     const isBackground = request.isBackground || isOpenedAtLogin(platform)
     if (isBackground && (await isTrayVisible(platform))) return
@@ -124,8 +148,7 @@ export class DesktopApp {
 
   /** Handles the request of a second instance or a link. False: this instance is quitting, so the next must handle it. */
   async handleStartRequest(request: StartRequest): Promise<boolean> {
-    const { device, notes } = this.#ports
-    if (this.#ending === null) await importInbox(notes, device)
+    await this.#link?.importInbox()
     if (request.isAdding || request.isBackground) return true
     if (this.#ending !== null) return false
     if (request.note !== null) this.#windows.showNote(request.note)
@@ -194,24 +217,14 @@ export class DesktopApp {
     globalShortcut.unregisterAll()
     this.#windows.closeAll()
     // A hung disk must not keep a windowless process alive. All edits shown as saved are already durable.
-    await Promise.race([this.#closeDevice(), wait(closeMsMax, null, { ref: false })])
-    this.#tray.remove()
+    await Promise.race([this.#link?.close(), wait(closeMsMax, null, { ref: false })])
+    this.#tray?.remove()
     this.#hasLeft = true
     app.quit()
   }
 
-  async #closeDevice(): Promise<void> {
-    const { device } = this.#ports
-    await this.#closeChannel?.()
-    await device.close().catch((error: Error) => device.log.error(`shell: ${error.message}`))
-  }
-
-  async #groupState(): Promise<Unsent & { readonly others: number }> {
-    const status = await this.#ports.device.status()
-    const { outbox, members } = status
-    const count = members.filter(({ removed }) => !removed).length
-    const unsentDetail = translateText(leavingDetail(status))
-    return { others: count - 1, unsent: count > 1 ? onlyHere(outbox) : 0, unsentDetail }
+  async #groupState(): Promise<GroupState> {
+    return this.#link?.groupState() ?? noDevice
   }
 
   async #mayCloseLast(window: BrowserWindow): Promise<boolean> {

@@ -1,62 +1,53 @@
-/** Entry point of the desktop app: chooses folders, takes the single-instance lock and handles Electron's app events. */
+/** The desktop app's process: takes the single-instance lock, opens the windows and then the device, and handles Electron's app events. */
 
-import { mkdirSync, mkdtempSync, readFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { app, dialog } from 'electron'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { readFileSync } from 'node:fs'
+import { app, dialog, Menu } from 'electron'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Device } from '../../app/device/open-device.ts'
-import { addFromTerminal } from '../serve/inbox.ts'
 import type { ServeOptions } from '../serve/options.ts'
-import { argumentsFor, deviceOptions, parseStartRequest, textToAdd } from './arguments.ts'
+import { argumentsFor, parseStartRequest, textToAdd } from './arguments.ts'
+import { askChoice } from './ask-choice.ts'
 import { DesktopApp } from './desktop.ts'
 import { SettingsFile } from './desktop-settings.ts'
 import { applyLanguage } from './language.ts'
+import { loadDeviceCode } from './load-device.ts'
 import { registerScheme } from './pages.ts'
 import { preparePlatform } from './platform-setup.ts'
 import { failureQuestion } from './problem.ts'
+import type { Launch } from './profile.ts'
 import { notice, showQuestion } from './question.ts'
 import { startAgain } from './relaunch.ts'
-import { askChoice, openWithRetry } from './starting.ts'
 
-const args = process.argv.slice(process.defaultApp ? 2 : 1)
-const text = textToAdd(args)
-// npm runs scripts in the project folder; INIT_CWD is the user's working directory.
-const from = process.env.INIT_CWD ?? process.cwd()
-const options = deviceOptions(args, { from, dataDir: app.getPath('userData') })
+export interface Program {
+  /** The folder of the built files. */
+  readonly built: string
+  /** Stores the code that has been compiled, for the next start. */
+  storeCode(): Promise<void>
+}
 
-// Without this listener Electron would quit. Whether to quit is decided before the last window closes.
-app.on('window-all-closed', () => undefined)
+/** The code is stored when the functions of the first screen have run too, in ms after the start. */
+const storeCodeMs = 1_000
 
-if (!options.ok) {
-  await applyLanguage('system')
-  dialog.showErrorBox(t('Quire couldn’t start'), options.error)
-  app.exit(2)
-} else {
+export function main({ args, options, profile }: Launch, program: Program): void {
+  // Without this listener Electron would quit. Whether to quit is decided before the last window closes.
+  app.on('window-all-closed', () => undefined)
+  if (!options.ok) return void refuse(options.error)
   const { dataDir } = options.value
-  const profile = `${dataDir}-window`
-  const prepared = settleProfile(profile)
+  const text = textToAdd(args)
   if (text !== null) void add(dataDir, text)
-  else if (!prepared.ok) {
+  else if (!profile.ok) {
     void applyLanguage('system').then(() =>
-      stop(prepared.error, { notes: dataDir, isStarting: true }),
+      stop(profile.error, { notes: dataDir, isStarting: true }),
     )
-  } else if (app.requestSingleInstanceLock()) run(options.value, new SettingsFile(profile))
+  } else if (app.requestSingleInstanceLock())
+    run(args, options.value, new SettingsFile(profile.value), program)
   else app.quit() // the running instance gets our arguments through 'second-instance'
 }
 
-/** Chromium's profile is next to the notes folder, never inside it: Chromium keeps its files open and manages them itself. */
-function settleProfile(folder: string): Outcome<null, unknown> {
-  try {
-    mkdirSync(folder, { recursive: true, mode: 0o700 })
-    app.setPath('userData', folder)
-    return ok(null)
-  } catch (error) {
-    // Chromium needs a writable profile even to show the error dialog.
-    app.setPath('userData', mkdtempSync(join(tmpdir(), 'quire-')))
-    return fail(error)
-  }
+async function refuse(reason: string): Promise<void> {
+  await applyLanguage('system')
+  dialog.showErrorBox(t('Quire couldn’t start'), reason)
+  app.exit(2)
 }
 
 /** `quire add`: writes the text to disk first; a running Quire then turns it into a note. */
@@ -64,6 +55,7 @@ async function add(notes: string, given: string): Promise<void> {
   const isRunning = (): boolean => !app.requestSingleInstanceLock()
   try {
     const body = given === '' ? readFileSync(0, 'utf8') : given
+    const { addFromTerminal } = await import('../serve/inbox.ts')
     const added = await addFromTerminal(notes, body, isRunning)
     process[added.ok ? 'stdout' : 'stderr'].write(`${added.ok ? added.value : added.error}\n`)
     app.exit(added.ok ? 0 : 1)
@@ -99,10 +91,16 @@ async function reportNewerSettings(): Promise<void> {
   )
 }
 
-function run(options: ServeOptions, settings: SettingsFile): void {
+function run(
+  args: readonly string[],
+  options: ServeOptions,
+  settings: SettingsFile,
+  { built, storeCode }: Program,
+): void {
   const { dataDir: notes } = options
   let device: Device | null = null
   let desktop: DesktopApp | null = null
+  let isStarting = true
   let hasFailed = false
 
   const failed = async (error: unknown): Promise<void> => {
@@ -110,7 +108,29 @@ function run(options: ServeOptions, settings: SettingsFile): void {
     hasFailed = true
     // Close now, so that another Quire can open the notes while the error dialog is still shown.
     device?.close().catch((also: unknown) => process.stderr.write(`${also}\n`))
-    await stop(error, { notes, isStarting: desktop === null })
+    await stop(error, { notes, isStarting })
+  }
+
+  /** False: the user has been told why the device did not open, and the app is ending. */
+  const connect = async (shell: DesktopApp): Promise<boolean> => {
+    const { openWithRetry, DeviceLink } = await loadDeviceCode()
+    const attach = (given: Device): void => {
+      if (device !== null || hasFailed) return
+      device = given
+      shell.attach(new DeviceLink(given, settings, notes))
+    }
+    const opened = await openWithRetry(options, settings, {
+      early: attach,
+      parent: () => shell.windowForQuestion(),
+    })
+    if (opened === null || opened === 'again') {
+      if (opened === 'again') startAgain(process.argv.slice(1))
+      app.exit() // quit() would wait for a device that never opens
+      return false
+    }
+    if (hasFailed) await opened.close()
+    else attach(opened)
+    return !hasFailed
   }
 
   /** Null: the start failed, and the user has been told. */
@@ -118,27 +138,12 @@ function run(options: ServeOptions, settings: SettingsFile): void {
     try {
       await applyLanguage(settings.get().language)
       if (settings.isNewer) void reportNewerSettings()
-      let beginning: Promise<void> | null = null
-      const begin = (given: Device): Promise<void> => {
-        device = given
-        const built = import.meta.dirname
-        desktop = new DesktopApp({ device, settings, notes, built, failed })
-        beginning ??= desktop.begin(parseStartRequest(args))
-        return beginning
-      }
-      const opened = await openWithRetry(options, settings, (early) => void begin(early))
-      if (opened === null || opened === 'again') {
-        if (opened === 'again') startAgain(process.argv.slice(1))
-        // With open windows, quit() would wait for a device that never opens.
-        if (desktop === null) app.quit()
-        else app.exit()
-        return null
-      }
-      if (hasFailed) {
-        await opened.close()
-        return null
-      }
-      await (beginning ?? begin(opened))
+      desktop = new DesktopApp({ settings, notes, built, failed })
+      await desktop.openFirst(parseStartRequest(args))
+      if (!(await connect(desktop))) return null
+      await desktop.finishStart()
+      isStarting = false
+      setTimeout(() => storeCode().catch(reportUnstored), storeCodeMs).unref()
       return desktop
     } catch (error) {
       await failed(error)
@@ -150,6 +155,7 @@ function run(options: ServeOptions, settings: SettingsFile): void {
   // By default Electron only prints a warning, which the user does not see.
   process.on('unhandledRejection', failed)
   registerScheme()
+  Menu.setApplicationMenu(null) // or Electron builds a menu of its own first
   preparePlatform(settings.get().colours)
   const started = app.whenReady().then(start)
   /** A request during startup waits until the app has started. A request during shutdown relaunches the app. */
@@ -168,4 +174,8 @@ function run(options: ServeOptions, settings: SettingsFile): void {
   app.on('before-quit', (event) => {
     if (desktop !== null && !hasFailed && !desktop.mayQuit()) event.preventDefault()
   })
+}
+
+function reportUnstored(error: unknown): void {
+  process.stderr.write(`Quire could not store its compiled code: ${String(error)}\n`)
 }

@@ -1,12 +1,9 @@
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { pathToFileURL } from 'node:url'
-import { net, protocol, type Session, session } from 'electron'
-import type { FileApi } from '../../features/files/file-api.ts'
-import { parseProxyList } from '../../features/files/web/proxy.ts'
-import { pageResponse, workerHeaders } from '../serve/assets.ts'
-import { serveInlineFile } from '../serve/file-response.ts'
+import { type ProtocolResponse, protocol, type Session, session } from 'electron'
+import { assetType, pageOf, workerHeaders } from '../serve/assets.ts'
 import { fileScheme, windowOrigin, windowScheme } from './channels.ts'
+import type { FileServer } from './file-server.ts'
 import { assetName } from './navigation.ts'
 
 /** Gives the custom schemes the privileges of web schemes. Must be called before the app is ready. */
@@ -22,25 +19,12 @@ export function registerScheme(): void {
 }
 
 /** Installs the scheme handlers and denies all permissions except `permitted`. Call after the app is ready. */
-export function prepareSession(assets: string, files: FileApi): void {
-  protocol.handle(fileScheme, async (request) => {
-    const response = await serveInlineFile(files, request)
-    // So that a page of ours can copy a picture.
-    response.headers.set('access-control-allow-origin', windowOrigin)
-    return response
-  })
-  protocol.handle(windowScheme, async (request) => {
-    const name = assetName(request.url)
-    if (name === null) return new Response('nothing here', { status: 404 })
-    if (name === 'index.html')
-      return pageResponse(readFileSync(join(assets, name), 'utf8'), "'none'", `${fileScheme}:`)
-    const response = await net.fetch(pathToFileURL(join(assets, name)).href)
-    const policy = workerHeaders(name)
-    if (Object.keys(policy).length === 0) return response
-    return new Response(response.body, {
-      headers: { 'content-type': 'text/javascript', ...policy },
-    })
-  })
+export function prepareSession(assets: string, serveFile: FileServer): void {
+  protocol.handle(fileScheme, serveFile)
+  // `protocol.handle` would load Node's `fetch` and stream each file through it, which delays the first screen.
+  protocol.registerBufferProtocol(windowScheme, ({ url }, respond) =>
+    respond(assetResponse(assets, url)),
+  )
   const pages = session.defaultSession
   pages.setPermissionRequestHandler((_contents, permission, decide, { requestingUrl }) =>
     decide(permitted.includes(permission) && requestingUrl.startsWith(`${windowOrigin}/`)),
@@ -50,7 +34,19 @@ export function prepareSession(assets: string, files: FileApi): void {
       permitted.includes(permission) && origin.replace(/\/$/, '') === windowOrigin,
   )
   pages.setDevicePermissionHandler(() => false)
-  files.setProxyResolver(async (url) => parseProxyList(await pages.resolveProxy(url)))
+}
+
+const notFound: ProtocolResponse = { statusCode: 404, data: Buffer.from('nothing here') }
+
+function assetResponse(assets: string, url: string): ProtocolResponse {
+  const name = assetName(url)
+  const type = assetType(name ?? '')
+  if (name === null || type === undefined || !existsSync(join(assets, name))) return notFound
+  const data = readFileSync(join(assets, name))
+  if (name !== 'index.html')
+    return { data, headers: { 'content-type': type, ...workerHeaders(name) } }
+  const { body, headers } = pageOf(data.toString('utf8'), "'none'", `${fileScheme}:`)
+  return { data: Buffer.from(body), headers }
 }
 
 /** For `navigator.clipboard.writeText`, and for a video's full-screen button. */

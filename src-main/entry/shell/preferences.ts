@@ -47,10 +47,14 @@ export class Preferences {
       spellingSwitch: () =>
         this.options.spelling === false ? () => void this.turn('spelling', true) : null,
     })
-    const { colours, spelling, quickNoteKeys: hasKeys } = ports.settings.get()
+    const { colours, spelling } = ports.settings.get()
     nativeTheme.themeSource = colours
     checkSpelling(platform, spelling)
-    if (hasKeys) this.#registerShortcut()
+  }
+
+  /** Sets up what a hidden window does not need yet: the menu bar, the shortcut and the start at login. */
+  apply(): void {
+    if (this.#ports.settings.get().quickNoteKeys) this.#registerShortcut()
     if (isLoginItemStale(platform)) void this.#openAtLogin(true)
     this.#showMenu()
   }

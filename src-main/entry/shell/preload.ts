@@ -69,6 +69,7 @@ const desktop: DesktopBridge = {
   openLink: (address) => ipcRenderer.invoke(channels.openLink, address),
   openNote: (note) => ipcRenderer.invoke(channels.openNote, note),
   choose: (colors) => ipcRenderer.invoke(channels.colors, colors),
+  ping: () => ipcRenderer.invoke(channels.ping),
   ready: () => ipcRenderer.invoke(channels.ready),
   dismiss: () => ipcRenderer.invoke(channels.dismiss),
   onLeaving: (listener) => {

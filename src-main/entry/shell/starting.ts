@@ -1,13 +1,19 @@
-import { app, clipboard, safeStorage } from 'electron'
+import { type BrowserWindow, safeStorage } from 'electron'
 import { type Device, isKeyLocked, openDevice } from '../../app/device/open-device.ts'
-import { appVersion } from '../../app/version.ts'
 import { deviceOptionsOf, type ServeOptions } from '../serve/options.ts'
+import { askChoice } from './ask-choice.ts'
 import type { SettingsFile } from './desktop-settings.ts'
 import { keyRing } from './key-ring.ts'
-import { openPath } from './outside.ts'
 import { type Choice, openErrorQuestion, openKeyQuestion } from './problem.ts'
-import { type Question, showQuestion } from './question.ts'
+import type { Question } from './question.ts'
 import { startUtilityProcess } from './utility-process.ts'
+
+export interface OpeningPorts {
+  /** The device has its folder and its key, and now reads the notes. */
+  early(device: Device): void
+  /** Shows the window that a question belongs to. Null: there is none. */
+  parent(): Promise<BrowserWindow | null>
+}
 
 /**
  * Opens the device. Shows each failure and retries until it succeeds or the user quits (null). 'again': the retry needs a new
@@ -16,7 +22,7 @@ import { startUtilityProcess } from './utility-process.ts'
 export async function openWithRetry(
   options: ServeOptions,
   settings: SettingsFile,
-  early: (device: Device) => void,
+  { early, parent }: OpeningPorts,
 ): Promise<Device | 'again' | null> {
   const { dataDir } = options
   const keyRingErrors = new Set<string>()
@@ -24,15 +30,14 @@ export async function openWithRetry(
     if (!keyRingErrors.has(reason)) process.stderr.write(`Quire’s keyring: ${reason}\n`)
     keyRingErrors.add(reason)
   }
+  const ask = async (question: Question<Choice>, details: string) =>
+    askChoice(question, { notes: dataDir, details }, await parent())
   let hasJustAgreed = false
   for (let isKeyLost = false; ; ) {
     const { vault, caution } = await keyRing(safeStorage, process.platform, report)
     const isUnprotected = caution !== null && (isKeyLost || !(await isKeyLocked(dataDir, vault)))
     if (isUnprotected && !settings.get().isOpenKeyAgreed) {
-      const choice = await askChoice(openKeyQuestion(process.platform), {
-        notes: dataDir,
-        details: caution.text,
-      })
+      const choice = await ask(openKeyQuestion(process.platform), caution.text)
       if (choice === 'quit') return null
       if (choice === 'again') return 'again'
       settings.change({ isOpenKeyAgreed: true })
@@ -58,40 +63,12 @@ export async function openWithRetry(
       return device
     }
     const { kind, message } = opened.error
-    const choice = await askChoice(openErrorQuestion(opened.error, process.platform), {
-      notes: dataDir,
-      details: `${kind}: ${message}`,
-    })
+    const choice = await ask(
+      openErrorQuestion(opened.error, process.platform),
+      `${kind}: ${message}`,
+    )
     if (choice === 'quit') return null
     if (isVisible || (kind === 'locked' && choice === 'again')) return 'again'
     isKeyLost = choice === 'new-key'
   }
-}
-
-/** Asks again after "Open the folder" and "Copy details", until the user continues or quits. */
-export async function askChoice(
-  question: Question<Choice>,
-  { notes, details }: { readonly notes: string; readonly details: string },
-): Promise<Exclude<Choice, 'folder' | 'copy'>> {
-  for (;;) {
-    const choice = await showQuestion(question)
-    // On Linux, Electron never reports that it has opened a path.
-    if (choice === 'folder') void openPath(notes)
-    else if (choice === 'copy') await copy(`${versions()}\n${details}`)
-    else return choice
-  }
-}
-
-/** Newer versions of Electron write asynchronously. If that fails, the terminal gets the text. */
-async function copy(text: string): Promise<void> {
-  try {
-    await clipboard.writeText(text)
-  } catch (error) {
-    process.stderr.write(`Couldn’t copy the details (${error}):\n${text}\n`)
-  }
-}
-
-function versions(): string {
-  const { electron = 'unknown', node } = process.versions
-  return `Quire ${appVersion}, Electron ${electron}, Node ${node}, ${process.platform} ${process.arch}, packaged: ${app.isPackaged}`
 }

@@ -1,3 +1,4 @@
+import { once } from 'node:events'
 import { app, BrowserWindow, nativeTheme, screen } from 'electron'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
@@ -43,8 +44,11 @@ export class Windows {
   readonly #prompting = new Set<BrowserWindow>()
   /** Windows whose closing has been approved. */
   readonly #closing = new Set<BrowserWindow>()
-  /** What shows each window that still waits for its page, by the page's id. */
+  /** What shows each window that is still hidden, by the page's id. */
   readonly #unshown = new Map<number, () => void>()
+  /** The pages that were ready before the device. Null: windows may be shown. */
+  #heldBack: Set<number> | null = new Set()
+  #onAllShown: () => void = () => undefined
   #quick: BrowserWindow | null = null
   /** Quire had no window before the quick note opened, so closing the quick note must not quit. */
   #isQuickGuest = false
@@ -142,8 +146,40 @@ export class Windows {
 
   /** Shows the page's window, if it is new. A window that is shown earlier takes the keyboard, and drops what is typed. */
   pageReady(contentsId: number): void {
+    if (this.#heldBack !== null) return void this.#heldBack.add(contentsId)
     this.#unshown.get(contentsId)?.()
+    this.#settled(contentsId)
+  }
+
+  /** Until now no window is shown, because nothing could save what is typed there. */
+  allowShowing(): void {
+    const ready = this.#heldBack ?? []
+    this.#heldBack = null
+    for (const id of ready) this.pageReady(id)
+  }
+
+  /** Shows the windows as soon as their pages hold keys, and returns the front one. */
+  async showEarly(): Promise<BrowserWindow | null> {
+    const showLoaded = async ({ webContents }: BrowserWindow): Promise<void> => {
+      if (webContents.isLoading()) await once(webContents, 'did-stop-loading')
+      this.pageReady(webContents.id)
+    }
+    this.allowShowing()
+    await Promise.all(this.all.map(showLoaded))
+    return this.front
+  }
+
+  /** Resolves when no window waits for its page. For one caller. */
+  shown(): Promise<void> {
+    return new Promise((resolve) => {
+      this.#onAllShown = resolve
+      if (this.#unshown.size === 0) resolve()
+    })
+  }
+
+  #settled(contentsId: number): void {
     this.#unshown.delete(contentsId)
+    if (this.#unshown.size === 0) this.#onAllShown()
   }
 
   bringToFront(): void {
@@ -195,7 +231,7 @@ export class Windows {
     window.on('closed', () => {
       this.#all.delete(window)
       this.#closing.delete(window)
-      this.#unshown.delete(id)
+      this.#settled(id)
       this.#remember()
       this.#ports.closed(id)
     })

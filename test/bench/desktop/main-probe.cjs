@@ -34,6 +34,8 @@ app.once('browser-window-created', (_event, window) => {
     report(name, fields)
     if (name !== 'editor') return
     await shown
+    const seconds = app.getAppMetrics().map(({ cpu }) => cpu.cumulativeCPUUsage ?? 0)
+    report('usage', { cpuMs: 1_000 * seconds.reduce((sum, each) => sum + each) })
     webContents.sendInputEvent({ type: 'char', keyCode: '§' })
   })
 })

@@ -1,12 +1,13 @@
 /** An Electron app on a test's machine, with the two probes in it. Nothing asks the app anything, and no debugger is attached. */
-import { readFileSync } from 'node:fs'
+import { readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import type { App } from '../../entry/shell/support/app.ts'
 import type { Machine } from '../../entry/shell/support/machine.ts'
 import { root, runtime } from '../../entry/shell/support/runtime.ts'
+import { until } from '../../entry/shell/support/until.ts'
 import { HeadlessDevice } from '../../support/headless-device.ts'
-import { quiet } from '../speed/usage.ts'
-import { importVault, stateStored, vaultFiles, vaultZip } from '../speed/vault.ts'
+import { untilIdle } from '../speed/usage.ts'
+import { importVault, vaultFiles, vaultZip } from '../speed/vault.ts'
 
 /** The steps of a start. `editor`: list and editor are there. `first-key`: the key that was typed at that moment is in the text. */
 type Step = 'entered' | 'ready' | 'window' | 'shown' | 'scripts' | 'list' | 'editor' | 'first-key'
@@ -15,8 +16,11 @@ type Step = 'entered' | 'ready' | 'window' | 'shown' | 'scripts' | 'list' | 'edi
 type Report = { readonly at: number } & (
   | { readonly name: Step }
   | { readonly name: 'block'; readonly cpuMs: number }
+  | { readonly name: 'usage'; readonly cpuMs: number }
   | { readonly name: 'key'; readonly delayMs: number }
 )
+
+const noteStateBytesMin = 100
 
 export class MeasuredApp {
   readonly app: App
@@ -45,6 +49,11 @@ export class MeasuredApp {
   longestBlockMs(sinceMs: number): number {
     const blocks = this.#reports(sinceMs).filter((report) => report.name === 'block')
     return Math.max(0, ...blocks.map(({ cpuMs }) => cpuMs))
+  }
+
+  /** The processor time of all the app's processes until list and editor were there, in ms. */
+  startCpuMs(): number {
+    return this.#reports().find((report) => report.name === 'usage')?.cpuMs ?? Number.NaN
   }
 
   /** For each key of `machine.display` after this time: from its press to the page's next frame, in ms. */
@@ -82,9 +91,11 @@ export async function fillWithNotes(
   await device.start()
   try {
     await importVault(device, vaultZip(vaultFiles(notes, 2_000)), notes)
-    await quiet([device.pid])
-    await stateStored(device)
-    await quiet([device.pid])
+    // A device that is stopped before it has stored its state replays the whole import at its next start.
+    const stateBytes = () =>
+      statSync(join(machine.notes, 'notes/state.db'), { throwIfNoEntry: false })?.size ?? 0
+    await until('the stored state', () => stateBytes() > notes * noteStateBytesMin)
+    await untilIdle(device)
   } finally {
     await device.end('SIGTERM')
   }

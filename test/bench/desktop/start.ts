@@ -59,6 +59,7 @@ async function measureStart({ machine, project }: Contender): Promise<Named<numb
       scriptsMs: await measured.reached('scripts'),
       usableMs: Math.max(shownMs, await measured.reached('editor')),
       firstKeyMs,
+      usableCpuMs: measured.startCpuMs(),
       longestBlockMs: measured.longestBlockMs(windowMs),
       longestBlockShownMs: measured.longestBlockMs(shownMs),
       mainCpuMs: cpuMsOf([measured.pid]),

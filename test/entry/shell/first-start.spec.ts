@@ -1,8 +1,9 @@
-/** Questions that come before any window. No debugger and no request may wake the app while it waits for an answer. */
+/** Questions that come before the device is open. No debugger and no request may wake the app while it waits for an answer. */
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect } from '@playwright/test'
 import { appId } from '../../../src-main/entry/shell/channels.ts'
+import { HeadlessDevice } from '../../support/headless-device.ts'
 import { test } from './support/fixture.ts'
 import { packagedApp } from './support/packaged.ts'
 import { Shell } from './support/shell.ts'
@@ -87,5 +88,40 @@ test('an unexpected error at the start is shown with a way to diagnose it, and l
   await expect.poll(() => machine.opened()).toEqual([machine.notes])
   await broken.answer('Quit')
   expect(await broken.app.ended).toBe(1)
+  await Shell.start(machine).opened()
+})
+
+test('while another Quire has the folder, the question has its window, a signal quits, and “Try again” opens the notes', async ({
+  machine,
+}) => {
+  const { display } = machine
+  const other = await new HeadlessDevice('Other', machine.notes).start()
+  try {
+    await other.call('POST', '/v1/notes', { body: 'Milk' })
+    const waiting = machine.start()
+    const question = await display.dialog()
+    const [window] = await display.windows()
+    expect(await display.property(question, 'WM_TRANSIENT_FOR')).toContain(
+      `0x${Number(window?.id).toString(16)}`,
+    )
+    expect(await waiting.end()).toBe(0)
+    await display.closed(question)
+
+    machine.start()
+    await display.dialog()
+  } finally {
+    await other.end('SIGTERM')
+  }
+  await display.clickButton(0, 4)
+  await display.window('Milk · Quire')
+})
+
+test('quitting as soon as the hidden window exists ends the app without a question', async ({
+  machine,
+}) => {
+  const { app } = Shell.start(machine, [], {
+    prepare: ({ app }) => app.once('browser-window-created', () => setImmediate(() => app.quit())),
+  })
+  expect(await app.ended).toBe(0)
   await Shell.start(machine).opened()
 })

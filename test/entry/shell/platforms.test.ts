@@ -6,11 +6,11 @@ import { afterAll, afterEach, expect, onTestFinished, test, vi } from 'vitest'
 import { parse } from 'yaml'
 import { closingOf, quitQuestion } from '../../../src-main/entry/shell/closing.ts'
 import { SettingsFile } from '../../../src-main/entry/shell/desktop-settings.ts'
+import { fileServer } from '../../../src-main/entry/shell/file-server.ts'
 import { lossQuestion } from '../../../src-main/entry/shell/flushing.ts'
 import { keyRing } from '../../../src-main/entry/shell/key-ring.ts'
 import { applyLanguage } from '../../../src-main/entry/shell/language.ts'
 import { openAtLogin, opensAtLogin } from '../../../src-main/entry/shell/login-item.ts'
-import { prepareSession } from '../../../src-main/entry/shell/pages.ts'
 import { preparePlatform } from '../../../src-main/entry/shell/platform-setup.ts'
 import { Preferences } from '../../../src-main/entry/shell/preferences.ts'
 import {
@@ -139,7 +139,7 @@ test('the packaged app takes its About icon from outside the archive', () => {
     windows: { front: null },
     notes: folder,
     built,
-  })
+  }).apply()
   app.isPackaged = false
   expect(app.setAboutPanelOptions).toHaveBeenLastCalledWith(
     expect.objectContaining({ iconPath: '/opt/Quire/resources/icon.png' }),
@@ -148,7 +148,7 @@ test('the packaged app takes its About icon from outside the archive', () => {
 
 test('web images use the proxy that the system names', async () => {
   const setProxyResolver = vi.fn()
-  prepareSession(folder, { setProxyResolver })
+  fileServer({ setProxyResolver })
   system.proxy = 'PROXY cache.example:3128'
   const [[proxyFor]] = setProxyResolver.mock.calls
   expect(await proxyFor('https://example.com/')).toEqual({ host: 'cache.example', port: 3128 })

@@ -164,11 +164,11 @@ export class NotesView {
     })
   }
 
-  /** Fills the cache of titles and previews in time slices, so that `all` does not block for long. */
-  async warmCache(): Promise<void> {
+  /** Fills the cache of titles and previews in time slices, so that the summaries of these notes, or of all, do not block for long. */
+  async warmCache(ids?: readonly NoteId[]): Promise<void> {
     const { state, clock } = this.#ports
     const slice = timeSlices(clock, sliceMs, () => sleep(clock))
-    for (const id of [...state().notes.keys()]) {
+    for (const id of ids ?? [...state().notes.keys()]) {
       const note = state().notes.get(id)
       if (note !== undefined) headOfHeld(note)
       await slice()

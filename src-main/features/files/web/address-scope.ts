@@ -1,4 +1,4 @@
-import { BlockList, isIP } from 'node:net'
+import { BlockList } from 'node:net'
 import { isLocalAddress } from '../../../storage/host/local-hosts.ts'
 
 /** own: this machine or its link, whose services often trust any caller. private: a home or company network. */
@@ -34,5 +34,5 @@ function subnets(...all: readonly string[]): BlockList {
 }
 
 function familyOf(address: string): 'ipv4' | 'ipv6' {
-  return isIP(address) === 6 ? 'ipv6' : 'ipv4'
+  return address.includes(':') ? 'ipv6' : 'ipv4'
 }

@@ -1,0 +1,58 @@
+/** The channels that are answered once the device's code is loaded: its calls, and files on their way in and out. */
+import type { IpcMainInvokeEvent } from 'electron'
+import { fail } from '../../../src-shared/base/outcome.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { chosenNotesSchema, describeIssues } from '../../../src-shared/ipc/schemas.ts'
+import { localTimeOf } from '../../../src-shared/time/local-time.ts'
+import type { Device } from '../../app/device/open-device.ts'
+import { handlers, isCallName } from '../operations/window-handlers.ts'
+import { callChannel, channels } from './channels.ts'
+import type { SettingsFile } from './desktop-settings.ts'
+import { askForFolder, type DialogOwner } from './file-dialogs.ts'
+import { pickFiles, readPicked } from './files-in.ts'
+import { openFile, type Saved, saveAs, saveFile } from './files-out.ts'
+import { type DeviceHandlers, windowName } from './ipc.ts'
+import { readFile, saveHtml, savePdf } from './note-out.ts'
+import { forgetPages } from './pages.ts'
+
+/** The handlers validate their arguments. */
+export function deviceHandlers(device: Device, settings: SettingsFile): DeviceHandlers {
+  const ownerOf = ({ sender }: IpcMainInvokeEvent): DialogOwner => ({ contents: sender, settings })
+  const table = handlers(device)
+  const erase: (typeof table)['devices/erase'] = async (request, window) => {
+    const erased = await table['devices/erase'](request, window)
+    if (erased.ok) await forgetPages()
+    return erased
+  }
+  const callHandlers = { ...table, 'devices/erase': erase }
+  return {
+    [callChannel]: async (event, name, request) => {
+      if (!isCallName(name)) throw new Error('no such call')
+      return callHandlers[name](request, windowName(event.sender.id))
+    },
+    [channels.export]: (event, ids, title) => exportTo(ownerOf(event), device, ids, title),
+    [channels.saveFile]: (event, file) => saveFile(ownerOf(event), device.files, file),
+    [channels.readFile]: (_event, hash) => readFile(device.files, hash),
+    [channels.saveHtml]: (event, title, html) => saveHtml(ownerOf(event), title, html),
+    [channels.savePdf]: (event, title) => savePdf(ownerOf(event), title),
+    [channels.chooseFolder]: (event) => askForFolder(ownerOf(event)),
+    [channels.pickFiles]: (event, request) => pickFiles(ownerOf(event), request),
+    [channels.readPicked]: (event, request) => readPicked(event.sender, request),
+    [channels.openFile]: (_event, file) => openFile(device.files, file),
+  }
+}
+
+async function exportTo(
+  owner: DialogOwner,
+  device: Device,
+  ids: unknown,
+  title: unknown,
+): Promise<Saved> {
+  const chosen = ids === null ? null : chosenNotesSchema.safeParse({ ids })
+  if (chosen?.success === false) {
+    return fail({ kind: 'malformed', message: describeIssues(chosen.error) })
+  }
+  const name = `${typeof title === 'string' ? title : 'Quire'} ${localTimeOf(new Date()).date}.zip`
+  const format = { name: t('Zip archive'), ending: 'zip' }
+  return saveAs(owner, { use: 'export', name, format }, device.transfer.exportZip(chosen?.data.ids))
+}

@@ -1,0 +1,65 @@
+import { setImmediate as nextTurn } from 'node:timers/promises'
+import type { WebContents } from 'electron'
+import { translateText } from '../../../src-shared/i18n/fields.ts'
+import { type DeviceEvent, isForWindow } from '../../app/device/device-events.ts'
+import type { Device } from '../../app/device/open-device.ts'
+import { leavingDetail } from '../../core/cluster/quit-warning.ts'
+import { onlyHere } from '../../core/cluster/status-sentence.ts'
+import { importInbox } from '../serve/inbox.ts'
+import { eventChannel } from './channels.ts'
+import type { GroupState } from './closing.ts'
+import type { SettingsFile } from './desktop-settings.ts'
+import { deviceHandlers } from './device-ipc.ts'
+import { type FileServer, fileServer } from './file-server.ts'
+import { type DeviceHandlers, windowName } from './ipc.ts'
+
+/** What the shell does with its device. The windows open before this code is loaded. */
+export class DeviceLink {
+  readonly device: Device
+  readonly handlers: DeviceHandlers
+  readonly serveFile: FileServer
+  readonly #notes: string
+  #closeChannel: (() => Promise<void>) | null = null
+  #isClosed = false
+
+  /** `notes`: the device's folder. */
+  constructor(device: Device, settings: SettingsFile, notes: string) {
+    this.device = device
+    this.handlers = deviceHandlers(device, settings)
+    this.serveFile = fileServer(device.files)
+    this.#notes = notes
+  }
+
+  sendEvent(contents: WebContents, event: DeviceEvent): void {
+    if (contents.isDestroyed() || !isForWindow(event, windowName(contents.id))) return
+    contents.send(eventChannel(event.name), event.event)
+  }
+
+  /** Lets the `quire` command reach the device. */
+  async publish(): Promise<void> {
+    // The server needs Node's `fetch` classes, which load at their first use. Both take long, so each gets a turn.
+    void globalThis.Response
+    await nextTurn()
+    const { publishChannel } = await import('../serve/private-channel.ts')
+    if (!this.#isClosed) this.#closeChannel = publishChannel(this.device, this.#notes)
+  }
+
+  async importInbox(): Promise<void> {
+    if (!this.#isClosed) await importInbox(this.#notes, this.device)
+  }
+
+  async groupState(): Promise<GroupState> {
+    const status = await this.device.status()
+    const { outbox, members } = status
+    const count = members.filter(({ removed }) => !removed).length
+    const unsentDetail = translateText(leavingDetail(status))
+    return { others: count - 1, unsent: count > 1 ? onlyHere(outbox) : 0, unsentDetail }
+  }
+
+  async close(): Promise<void> {
+    const { device } = this
+    this.#isClosed = true
+    await this.#closeChannel?.()
+    await device.close().catch((error: Error) => device.log.error(`shell: ${error.message}`))
+  }
+}
