@@ -22,7 +22,7 @@ const none: readonly never[] = []
 const noProperties: ObjectValue = { kind: 'object', entries: new Map() }
 
 /** The base against which a file's links resolve. Files with the same base share it, and with it the cache of resolved links. */
-export interface LinkingFile {
+export interface LinkScope {
   readonly source: string
   readonly folder: string
   readonly home: LinkHome
@@ -32,7 +32,7 @@ export interface LinkingFile {
 export class CatalogFile implements VaultFile {
   readonly kind = 'file'
   target: Target
-  linkBase: LinkingFile | null = null
+  linkBase: LinkScope | null = null
   path = ''
   name = ''
   nameKey = ''

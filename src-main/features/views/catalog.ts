@@ -18,7 +18,7 @@ import { notePaths } from '../../core/link-index/note-paths.ts'
 import { exportFiles } from '../../core/note-files/export-files.ts'
 import { homeOfNote } from '../../core/notes/note-home.ts'
 import type { Link, Vault, VaultFile } from '../../logic/evaluator/values.ts'
-import { CatalogFile, type LinkingFile, targetOf } from './catalog-file.ts'
+import { CatalogFile, type LinkScope, targetOf } from './catalog-file.ts'
 
 export interface CatalogPorts extends IndexedNotes {
   readonly attachments: Pick<Attachments, 'names' | 'records'>
@@ -37,7 +37,7 @@ export class Catalog implements Vault {
   readonly #ports: CatalogPorts
   readonly #notes = new Map<NoteId, CatalogFile>()
   #attachments = new Map<string, CatalogFile>()
-  readonly #linkBases = new Map<string, LinkingFile>()
+  readonly #linkBases = new Map<string, LinkScope>()
   #targetCount = 0
   /** Null: any note may have. */
   #changed: Set<NoteId> | null = null
@@ -178,7 +178,7 @@ export class Catalog implements Vault {
       .sort((a, b) => compareCodeUnits(a.nameKey, b.nameKey) || compareCodeUnits(a.path, b.path))
   }
 
-  #linkBaseAt(source: string, folder: string, home: LinkHome): LinkingFile {
+  #linkBaseAt(source: string, folder: string, home: LinkHome): LinkScope {
     const key = [source, folder, home.source, home.folder].join('\n')
     const known = this.#linkBases.get(key)
     const linkBase = known ?? {
@@ -200,7 +200,7 @@ export class Catalog implements Vault {
   }
 
   /** As in a note's text: an attachment goes before a note, unless the link has a note's ending. */
-  #find({ form, name }: Link, { source, folder, home }: LinkingFile): CatalogFile | null {
+  #find({ form, name }: Link, { source, folder, home }: LinkScope): CatalogFile | null {
     if (name.length > linkLengthMax) return null
     const { index, attachments } = this.#ports
     const id = index.names.resolve({ id: '', source, folder }, { form, name })?.note.id
