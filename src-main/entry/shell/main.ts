@@ -137,7 +137,7 @@ function run(
   const start = async (): Promise<DesktopApp | null> => {
     try {
       await applyLanguage(settings.get().language)
-      if (settings.isNewer) void reportNewerSettings()
+      if (settings.isNewer) await reportNewerSettings()
       desktop = new DesktopApp({ settings, notes, built, failed })
       await desktop.openFirst(parseStartRequest(args))
       if (!(await connect(desktop))) return null
