@@ -15,7 +15,7 @@ const parts: readonly (() => Promise<unknown>)[] = [
 
 export async function loadDeviceCode() {
   for (const load of parts) await inOwnTurn(load)
-  const { openWithRetry } = await inOwnTurn(() => import('./starting.ts'))
+  const { openWithRetry } = await inOwnTurn(() => import('./opening.ts'))
   const { DeviceLink } = await inOwnTurn(() => import('./device-link.ts'))
   await nextTurn()
   return { openWithRetry, DeviceLink }
