@@ -9,7 +9,7 @@ export const joiningMutants: readonly Mutant[] = [
   {
     name: 'an exchange of memberships that a crash cut short is not finished',
     file: layout,
-    from: 'await exchange(disk, intent).catch(',
+    from: 'await exchange(disk, intent.value).catch(',
     to: 'await Promise.resolve().catch(',
     tests,
   },

@@ -9,6 +9,7 @@ const copied = [
   'src-shared',
   'src-renderer',
   'test',
+  '.gitignore',
   'package.json',
   'tsconfig.json',
   'vitest.config.ts',
