@@ -401,6 +401,7 @@ const rules: Readonly<Record<string, Rule>> = {
   'src-main/features/backup/candidates.ts': { modules: ['src-shared'], packages: [] },
   'src-main/features/mirror': deviceModule('mirror'),
   'src-main/features/daily': deviceModule('daily'),
+  'src-main/features/guests': deviceModule('guests'),
   'src-main/features/views': deviceModule('views'),
   'src-main/app': deviceModule('app'),
   'src-main/app/membership': {

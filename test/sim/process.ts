@@ -1,7 +1,8 @@
 /** One incarnation of a member: the app's own membership on the simulator's disk, clock and network. */
 
+import type { MemberParts } from '../../src-main/app/membership/assembly.ts'
 import type { WholeMembership } from '../../src-main/app/membership/membership.ts'
-import { type MemberParts, openMembership } from '../../src-main/app/membership/membership.ts'
+import { openMembership } from '../../src-main/app/membership/membership.ts'
 import type { MemberLimits } from '../../src-main/app/membership/membership-options.ts'
 import type { MemoryStorage } from '../../src-main/consensus/raft/log/memory-storage.ts'
 import type { Message } from '../../src-main/consensus/raft/message.ts'

@@ -12,6 +12,8 @@ import type { RecoverError } from '../../core/data-dir/recover.ts'
 import { Activity } from '../../features/activity/activity.ts'
 import { BackupApi } from '../../features/backup/backup-api.ts'
 import { FileApi } from '../../features/files/file-api.ts'
+import { GuestHost } from '../../features/guests/guest-host.ts'
+import type { GuestTable } from '../../features/guests/guest-table.ts'
 import type { ReaderOptions } from '../../features/import/reader/reader-process.ts'
 import { MirrorApi } from '../../features/mirror/mirror-api.ts'
 import { mayJoin } from '../../features/pairing/inviting.ts'
@@ -35,7 +37,7 @@ import { StoredSettings } from './stored-settings.ts'
 export interface DevicePorts
   extends Pick<
     MembershipsPorts,
-    'disk' | 'clock' | 'random' | 'log' | 'offload' | 'channel' | 'vault' | 'tickMs'
+    'disk' | 'clock' | 'random' | 'log' | 'offload' | 'channel' | 'vault' | 'tickMs' | 'limits'
   > {
   readonly dataDir: string
   /** Has a port, but is not listening yet. */
@@ -54,6 +56,7 @@ export interface DevicePorts
   /** The cost of a backup passphrase, if not the default. */
   readonly workFactor?: number | undefined
   readonly importReader?: ReaderOptions | undefined
+  readonly guestTable?: GuestTable | undefined
   /** Unlocks the data directory. Called last. */
   release(): Promise<void>
 }
@@ -79,6 +82,8 @@ export class Device {
   readonly pairing: PairingApi
   readonly group: GroupApi
   readonly activity: Activity
+  /** Undefined unless the device was opened with a table of guests. */
+  readonly guests: GuestHost | undefined
   readonly #settings: StoredSettings
   readonly #notices: Notices
   #isClosed = false
@@ -102,6 +107,8 @@ export class Device {
       changed: () => this.#events.emit({ name: 'activity', event: null }),
     })
     this.#contents = new Contents({ disk, warn: (line) => log.warn(line) })
+    const table = ports.guestTable
+    this.guests = table && new GuestHost({ table, clock, log, member: () => this.#hostingMember() })
     this.#memberships = this.#makeMemberships()
     const memberships = this.#memberships
     this.#notices = new Notices({ memberships, settings, caution })
@@ -260,6 +267,7 @@ export class Device {
     if (this.#isClosed) return
     this.#isClosed = true
     this.pairing.stop()
+    this.guests?.disconnectAll()
     await Promise.all([this.backup.backups.close(), this.mirror.close()])
     await this.#discovery.close()
     await this.#memberships.close()
@@ -319,11 +327,17 @@ export class Device {
     void this.member().then(({ deletedSearches }) => deletedSearches.end(window))
   }
 
+  #hostingMember(): Membership | null {
+    const isBusy = this.#opening !== null || this.#memberships.isSwitching || this.#isClosed
+    return isBusy ? null : this.#memberships.current
+  }
+
   #makeMemberships(): CurrentMembership {
     const { caution } = this.#ports
     return new CurrentMembership({
       ...this.#ports,
       contents: this.#contents,
+      guests: this.guests,
       name: () => this.#settings.current.name,
       isPresenceOn: () => this.#settings.current.presence,
       notices: caution === null ? [] : [englishOf(caution)],

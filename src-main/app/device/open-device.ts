@@ -16,6 +16,7 @@ import { archiveMembership, settleLayout } from '../../core/data-dir/layout.ts'
 import { newerFile } from '../../core/data-dir/recover.ts'
 import { removeStaleFiles } from '../../core/data-dir/stale-files.ts'
 import { backupsMeantBy, type RestoreOptions, restoreInto } from '../../features/backup/restore.ts'
+import type { GuestTable } from '../../features/guests/guest-table.ts'
 import type { ReaderOptions } from '../../features/import/reader/reader-process.ts'
 import { convertDirectory } from '../../features/upgrade/convert.ts'
 import { noOffload, type Offload } from '../../logic/scheduling/offload.ts'
@@ -43,6 +44,7 @@ import { systemClock } from '../../storage/host/system-clock.ts'
 import { systemRandom } from '../../storage/host/system-random.ts'
 import { withRoom } from '../../storage/wal/reserve.ts'
 import { newerFiles } from '../doctor/newer-files.ts'
+import type { MemberLimits } from '../membership/membership-options.ts'
 import { threads } from '../threads/threads.ts'
 import { Device } from './device.ts'
 import {
@@ -84,6 +86,8 @@ export interface DeviceOptions {
    * fail. Not called at the first start in a directory or with a lost key.
    */
   readonly early?: (device: Device) => void
+  /** Makes the device a host of these guests. */
+  readonly guestTable?: GuestTable | undefined
   /** Replacements for the real host ports. The directory is still locked. */
   readonly disk?: HostDisk
   readonly clock?: Clock
@@ -96,6 +100,8 @@ export interface DeviceOptions {
   readonly workFactor?: number
   /** A shorter Raft tick. */
   readonly tickMs?: number | undefined
+  /** Lower thresholds for snapshots and cleanup. */
+  readonly limits?: MemberLimits | undefined
 }
 
 /** Opens the data directory, or makes one, and takes part in its group. One at a time for each directory. */
@@ -192,6 +198,8 @@ export async function openLocked(parts: {
     workFactor: options.workFactor,
     importReader: options.importReader,
     tickMs: options.tickMs,
+    limits: options.limits,
+    guestTable: options.guestTable,
     release,
   })
   if (isRestart && !isKeyLost) options.early?.(device)

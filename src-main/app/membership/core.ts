@@ -1,3 +1,4 @@
+import { noGuests } from '../../core/cluster/guest-peers.ts'
 import { LocalMember } from '../../core/cluster/local-member.ts'
 import { NotesByIndex } from '../../core/cluster/replication/notes-by-index.ts'
 import { ReplicationStatus } from '../../core/cluster/replication/replication-status.ts'
@@ -16,7 +17,7 @@ export type Core = Readonly<ReturnType<typeof createCore>>
 
 export function createCore(options: MemberOptions, machine: StateMachine, files: Recovery) {
   const { identity, disk, clock, log, offload, events } = options
-  const self = new LocalMember()
+  const self = new LocalMember(options.beginning.kind === 'guest')
   return {
     options,
     files,
@@ -26,6 +27,7 @@ export function createCore(options: MemberOptions, machine: StateMachine, files:
     clock,
     offload,
     selfId: identity.nodeId,
+    guests: options.guests ?? noGuests,
     tickMs: options.tickMs ?? tickMs,
     conditions: new ConditionWaiter(clock),
     replication: new ReplicationStatus(identity.nodeId),
@@ -38,7 +40,7 @@ export function createCore(options: MemberOptions, machine: StateMachine, files:
       syncMs: options.limits?.saveMs,
       failed: (error) => log.error(`history: ${String(error)}; it is fetched from another device`),
     }),
-    contact: new GroupContact(clock),
+    contact: new GroupContact(clock, !self.isGuest),
     /** The shell's warnings, and what was repaired at this start. */
     notices: () => [...options.notices, ...files.notices],
     /** Reports why the disk refuses writes to the log or the outbox; null: writes work again. */

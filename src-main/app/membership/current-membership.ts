@@ -7,6 +7,7 @@ import { formerGroups } from '../../core/data-dir/former-groups.ts'
 import { forgetJoining, joiningDir, takeOver } from '../../core/data-dir/layout.ts'
 import { type Parent, readParent } from '../../core/data-dir/parent-file.ts'
 import type { RecoverError } from '../../core/data-dir/recover.ts'
+import type { GuestHost } from '../../features/guests/guest-host.ts'
 import type { Entering } from '../../features/pairing/pairing-member.ts'
 import { type MemberListener, shareListener } from '../../features/pairing/shared-listener.ts'
 import {
@@ -29,12 +30,22 @@ import type { MemberEvents, MemberOptions } from './membership-options.ts'
 export interface MembershipsPorts
   extends Pick<
     MemberOptions,
-    'contents' | 'clock' | 'random' | 'log' | 'offload' | 'notices' | 'isPresenceOn' | 'tickMs'
+    | 'contents'
+    | 'clock'
+    | 'random'
+    | 'log'
+    | 'offload'
+    | 'notices'
+    | 'isPresenceOn'
+    | 'tickMs'
+    | 'limits'
   > {
   readonly disk: HostDisk
   readonly listener: PeerListener
   readonly channel: ChannelOf
   readonly vault: Vault
+  /** Absent: this device is nobody's host. */
+  readonly guests?: GuestHost | undefined
   name(): string
   /** The ids under which this device was removed from a group. */
   removals(): readonly StoredRemoval[]
@@ -191,6 +202,7 @@ export class CurrentMembership {
     const before = this.current
     before.self.isLeaving = true
     try {
+      await this.ports.guests?.leave(before, how.isErasing === true)
       await how.migrate?.(before)
       // Or the notes would stay behind in the old membership.
       if (joining.proposer.isStopped)
@@ -243,6 +255,7 @@ export class CurrentMembership {
       beginning,
       readsPdfs: true,
       isBeside: disk !== this.ports.disk,
+      guests: disk === this.ports.disk ? this.ports.guests : undefined,
       network: (wiring) =>
         new PeerNetwork({ ...wiring, self, listener: memberListener, channel, clock, random, log }),
       versionFloor,

@@ -3,17 +3,10 @@ import type { ConfState } from '../../consensus/raft/entry.ts'
 import { type Removal, removalIn } from '../../core/cluster/conf-state.ts'
 import { clone, haltedBy, logTruncated } from '../../core/cluster/failure.ts'
 import { type FenceReason, readFenced, saveFenced } from '../../core/cluster/fenced-file.ts'
-import { markUnsent } from '../../core/data-dir/unsent-mark.ts'
 import type { FeatureParts } from './feature-parts.ts'
 import type { GroupParts } from './group-parts.ts'
 import type { Leadership } from './leadership.ts'
-
-/** How long a start waits for the committed log to be replayed, before it shows the state reached so far. */
-export const replayMs = 30_000
-/** How long a close writes notes to their files; what is left is rebuilt at the next start. */
-const storeCloseMs = 300
-/** The same for the state, which saves the next start seconds. */
-const stateCloseMs = 2_000
+import { closeFiles, startNotes } from './stored-notes.ts'
 
 type Parts = FeatureParts & GroupParts
 
@@ -36,28 +29,11 @@ export class Lifecycle {
    */
   async start(removal: Removal | null = null): Promise<void> {
     const parts = this.#parts
-    const { options, files, self, machine, replica, attachments } = parts
+    const { options, files, self, attachments } = parts
     self.removal = removal ?? self.removal
     self.isSilent = removal !== null
     if (files.isLogTruncated) return this.#startReadOnly()
-    // The outbox may have dropped commands beyond the commit index that the log stored. Show them from the start [R2].
-    replica.learnCommitted(files.committed)
-    const committed = replica.basicStatus()?.hardState.commit ?? 0
-    replica.start()
-    await parts.conditions.until(
-      () => machine.index >= committed || self.failure !== null,
-      replayMs,
-    )
-    await Promise.all(files.pending.map(({ noteId }) => parts.texts.load(noteId)))
-    parts.documents.resume(files.pending)
-    files.store.onFailureChange(() => options.events.status())
-    files.store.reconcile(machine.state.notes.values(), machine.index)
-    self.isStoreBased = true
-    parts.texts.start()
-    parts.derived.start()
-    parts.pdfs.start()
-    parts.saver.start()
-    await Promise.all([attachments.start(), parts.keptNotes.open(), parts.renames.open()])
+    await startNotes(parts)
     if (self.isRemoved) parts.proposer.stop()
     if (self.isSilent) return
     const fenced = await readFenced(options.disk)
@@ -223,30 +199,4 @@ export class Lifecycle {
     await stopping
     await network.close()
   }
-}
-
-/** A failure in one file does not stop the others from closing. */
-async function closeFiles(parts: FeatureParts): Promise<void> {
-  const { disk, log } = parts.options
-  const { journal, store, outbox, peerRecords, hints, hours } = parts.files
-  const closed = (what: string, closing: Promise<void>): Promise<void> =>
-    closing.catch((error: unknown) => {
-      log.error(`app: closing the ${what}: ${error instanceof Error ? error.message : error}`)
-    })
-  await peerRecords.close()
-  await hints.close()
-  await hours.close()
-  await parts.files.confirmedFile.close()
-  await parts.chosenVoters.close()
-  await Promise.all([parts.renames.settled(), parts.keptNotes.settled()])
-  const history = closed('history', parts.history.close(storeCloseMs))
-  await Promise.all([
-    history.then(() => closed('state', parts.saver.close(stateCloseMs))),
-    closed('outbox', outbox.close()),
-    closed('notes', store.close(storeCloseMs)),
-    closed('search cache', parts.derived.close()),
-    closed('text of PDFs', parts.pdfs.close()),
-    closed('journal', journal.close()),
-  ])
-  await closed('mark of the outbox', markUnsent(disk, outbox.sizes().commands))
 }

@@ -9,12 +9,13 @@ import type { FeatureParts } from './feature-parts.ts'
 import type { GroupParts } from './group-parts.ts'
 import type { Lifecycle } from './lifecycle.ts'
 
-type Parts = FeatureParts & Pick<GroupParts, 'repair'>
+/** A guest's state is not repaired. */
+type Parts = FeatureParts & Partial<Pick<GroupParts, 'repair'>>
 
 /** Passes applied entries on to documents, history, store and the derived views. Every handler must be quick. */
 export function machineEvents(
   member: Parts,
-  lifecycle: Lifecycle,
+  lifecycle: Pick<Lifecycle, 'membersChanged'>,
   views: NoteObserver,
 ): MachineEvents {
   const { machine } = member
@@ -45,7 +46,7 @@ export function machineEvents(
       member.renames.lateArrivals.restored()
       member.renames.lateTexts.check()
       member.documents.log.restored(isDifference(member.self.failure))
-      member.repair.restored(metadata.index)
+      member.repair?.restored(metadata.index)
       member.network.membersChanged()
       member.files.store.reconcile(notes, metadata.index)
       lifecycle.membersChanged([], metadata.confState)

@@ -6,6 +6,7 @@ import type { MemberRecord } from '../../../src-shared/members/member.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import type { SnapshotLimits } from '../../consensus/replica/snapshots.ts'
 import type { Removal } from '../../core/cluster/conf-state.ts'
+import type { GuestPeers } from '../../core/cluster/guest-peers.ts'
 import type { StorageLimits } from '../../core/data-dir/recover.ts'
 import type { TextLimits } from '../../core/state/text-eviction.ts'
 import type { Applied } from '../../logic/replicated/apply-entry.ts'
@@ -28,12 +29,15 @@ export interface MemberOptions {
   readonly identity: Identity
   /** This device's addresses, for a founder's member record. */
   readonly addresses: () => readonly string[]
-  /** How to start without a log: found a group of one, or join the given members. */
+  /** How to start without a log: found a group of one, join the given members, or copy the log as a guest. */
   readonly beginning:
     | { readonly kind: 'found' }
+    | { readonly kind: 'guest' }
     | { readonly kind: 'join'; readonly members: readonly MemberRecord[] }
   /** It is made ready beside the current membership, with which it shares `contents`. */
   readonly isBeside?: boolean
+  /** The guests that this device is the host of. Absent: it has none. */
+  readonly guests?: GuestPeers | undefined
   /** Creates the network; called once. */
   readonly network: (wiring: NetworkWiring) => MemberNetwork
   readonly offload: Offload
@@ -49,7 +53,7 @@ export interface MemberOptions {
   /** Length of a Raft tick. Only tests shorten it. */
   readonly tickMs?: number | undefined
   /** Default: the production limits. */
-  readonly limits?: MemberLimits
+  readonly limits?: MemberLimits | undefined
 }
 
 /** What the network needs to know about a member, and the callbacks by which it reports to that member. */

@@ -42,6 +42,7 @@ export function createNoteParts(
   const { identity, disk, clock, random, log, offload, events } = options
   const state = () => machine.state
   const writeBlocker = () => self.writeBlocker()
+  const proposalBlocker = () => self.proposalBlocker()
   const isClosed = () => self.isClosed
   const catchUp = async () => (await replica.read(catchUpTicks)).ok
   const isRemoved = (id: DeviceId) => isTombstoned(machine.state.members, id)
@@ -88,9 +89,10 @@ export function createNoteParts(
   )
   const carrier = new Carrier({
     clock,
-    peers,
+    peers: parts.carriers,
     isRemoved,
     failed,
+    mayBring: (from, author) => parts.guests.mayBring(from, author),
     notes: documents.carried,
     pending: () => proposer.pending,
     isCutOff: () => parts.contact.isCutOff,
@@ -134,9 +136,11 @@ export function createNoteParts(
       clock,
       offload,
       writeBlocker,
+      proposalBlocker,
       by,
       ...hooks,
-      isAlone: () => currentMembers(state().members).length < 2,
+      isAlone: () =>
+        currentMembers(state().members).length < 2 && !self.isGuest && !parts.guests.hasAny(),
       load: (id) => texts.load(id),
     })
   const renames: BulkRenames = new BulkRenames({
@@ -148,7 +152,7 @@ export function createNoteParts(
     conditions,
     documents,
     state,
-    writeBlocker,
+    writeBlocker: () => writeBlocker() ?? proposalBlocker(),
     isClosed,
     catchUp,
     writes: writes(),

@@ -7,8 +7,8 @@ import type { RecoverError } from '../../core/data-dir/recover.ts'
 import type { Identity } from '../../network/identity/identity.ts'
 import type { CurrentMembership } from './current-membership.ts'
 import { resumeJoin } from './join.ts'
-import { replayMs } from './lifecycle.ts'
 import { recoverGroup } from './start-over.ts'
+import { replayMs } from './stored-notes.ts'
 
 const settleMs = 5_000
 const attemptsMax = 5

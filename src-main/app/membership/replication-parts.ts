@@ -114,6 +114,8 @@ export function createReplicationParts(core: Core, raw: RawNode, listeners: Repl
     progress,
     network,
     peers,
+    /** The devices that pending edits and attachments pass between: the other members, and the guests. */
+    carriers: peers.including(core.guests),
     chosenVoters,
     replica,
     /** All other voters and learners. */

@@ -50,6 +50,8 @@ export interface Config {
   readonly disableConfChangeValidation?: boolean
   /** A leader that a change removed or made a learner becomes a follower once it is applied. */
   readonly stepDownOnRemoval?: boolean
+  /** It copies the committed log without ever being in a configuration, so it takes snapshots that do not name it. */
+  readonly isObserver?: boolean
 }
 
 /** A validated config with all defaults filled in. */
@@ -80,6 +82,7 @@ export function settingsOf(config: Config): Outcome<FullConfig, ConfigError> {
     disableProposalForwarding: config.disableProposalForwarding ?? false,
     disableConfChangeValidation: config.disableConfChangeValidation ?? false,
     stepDownOnRemoval: config.stepDownOnRemoval ?? false,
+    isObserver: config.isObserver ?? false,
   }
   const error = validateConfig(settings)
   return error === null ? ok(settings) : fail(error)

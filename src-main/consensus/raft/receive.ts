@@ -1,5 +1,5 @@
 import { becomeFollower } from './become.ts'
-import { nobody, type Snapshot } from './entry.ts'
+import { type ConfState, isMemberOf, nobody, type Snapshot } from './entry.ts'
 import type { EntryId } from './log/unstable.ts'
 import { restoreConfState } from './membership.ts'
 import type { MessageOf } from './message.ts'
@@ -85,7 +85,7 @@ export function restore(raft: Raft, snapshot: Snapshot): boolean {
     return false
   }
   const { voters, learners, votersOutgoing } = confState
-  if (![voters, learners, votersOutgoing].some((ids) => ids.includes(raft.id))) {
+  if (!isMeantFor(raft, confState)) {
     logger.warn(
       `${self} attempted to restore snapshot but it is not in the ConfState ` +
         `[voters: ${voters}, learners: ${learners}, outgoing: ${votersOutgoing}]; ` +
@@ -107,6 +107,11 @@ export function restore(raft: Raft, snapshot: Snapshot): boolean {
   raft.restored = { index, replaced }
   logger.info(`${describeEnd(raft)} restored ${named}`)
   return true
+}
+
+/** Whether a snapshot with this configuration may replace the log. */
+export function isMeantFor({ id, settings }: Raft, confState: ConfState): boolean {
+  return settings.isObserver || isMemberOf(confState, id)
 }
 
 function describeEnd({ id, log }: Raft): string {

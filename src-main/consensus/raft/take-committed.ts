@@ -1,9 +1,9 @@
 /** Accepts committed entries and snapshots from any member. The sender need not be the leader, so nothing is acknowledged [G1]. */
 import { becomeFollower } from './become.ts'
-import { isMemberOf, nobody } from './entry.ts'
+import { nobody } from './entry.ts'
 import type { MessageOf } from './message.ts'
 import type { Raft } from './raft.ts'
-import { restore } from './receive.ts'
+import { isMeantFor, restore } from './receive.ts'
 
 /** Shaped like a leader's message, but never stepped. It holds only what its sender has applied; `term` is the sender's term. */
 export type Committed = MessageOf<'MsgApp'> | MessageOf<'MsgSnap'>
@@ -36,7 +36,7 @@ function takeEntries(raft: Raft, { index, logTerm, entries, term }: MessageOf<'M
 function takeSnapshot(raft: Raft, { snapshot, term }: MessageOf<'MsgSnap'>): Taking {
   const { log } = raft
   if (snapshot === null || snapshot.metadata.index <= log.committed) return 'ignored'
-  if (!isMemberOf(snapshot.metadata.confState, raft.id)) return 'ignored'
+  if (!isMeantFor(raft, snapshot.metadata.confState)) return 'ignored'
   if (snapshot.metadata.term < log.termAt(log.committed)) return 'forked'
   followTerm(raft, Math.max(term, snapshot.metadata.term))
   return restore(raft, snapshot) ? 'restored' : 'taken'

@@ -34,11 +34,15 @@ import { Purges, type PurgesPorts } from './purges.ts'
 export interface AttachmentsPorts
   extends Omit<NamingPorts, 'state'>,
     Omit<PurgesPorts, 'state'>,
-    Pick<ExchangePorts, 'isCutOff'> {
+    Pick<ExchangePorts, 'isCutOff' | 'guests'> {
   state(): Pick<NotesState, 'files' | 'members' | 'notes' | 'purged'>
   /** Why writes are rejected now; null: they are allowed. */
   writeBlocker(): ApiError | null
+  /** Why replacing, trashing and purging are refused; null or absent: they are allowed. */
+  proposalBlocker?(): ApiError | null
   readonly peers: Peers
+  /** The peers with the guests, who pass names and bytes on, but never count as holders. Absent: `peers`. */
+  readonly carriers?: Peers
   readonly pipes: FetcherPorts['pipes']
   memberIds(): readonly DeviceId[]
   wholeEach(notes: readonly EvictedNote[]): AsyncIterable<Note>
@@ -72,8 +76,9 @@ export class Attachments {
       () => state().notes.values(),
     )
     const wanted = () => [...records(), ...this.naming.carried.records]
-    this.#fetcher = new Fetcher({ ...ports, records: wanted, arrived: () => ports.changed() })
-    this.#exchange = new Exchange(ports, {
+    const carrying = { ...ports, peers: ports.carriers ?? ports.peers }
+    this.#fetcher = new Fetcher({ ...carrying, records: wanted, arrived: () => ports.changed() })
+    this.#exchange = new Exchange(carrying, {
       naming: this.naming,
       isHere: (hash) => this.#here?.has(hash) ?? false,
       taken: () => this.#fetcher.scheduleScan(),
@@ -172,6 +177,11 @@ export class Attachments {
   withFilesOf(text: string, home: LinkHome, members: readonly DeviceId[]): DeviceId[] {
     const files = members.length === 0 ? [] : [...this.names.usedBy(text, home)]
     return members.filter((id) => files.every((file) => this.#holds(id, file)))
+  }
+
+  /** This device has the file's bytes, and the member has not confirmed that it has them too. */
+  isUnconfirmedBy(member: DeviceId, record: FileRecord): boolean {
+    return this.#here?.has(record.hash) !== false && !this.#holds(member, record)
   }
 
   #holds(member: DeviceId, record: FileRecord): boolean {
@@ -331,6 +341,8 @@ export class Attachments {
     bytes: ByteSource,
     { baseHash = this.at(address)?.hash }: { readonly baseHash?: string } = {},
   ): Result<{ readonly hash: string; readonly state: 'committed' | 'saved' }> {
+    const error = this.#ports.proposalBlocker?.()
+    if (error) return fail(error)
     const known = this.at(address) ?? this.#ports.state().files.get(folded(address))
     const { source, path } = known ?? { source: '', path: address }
     const problem = validatePath(path)
@@ -417,6 +429,8 @@ export class Attachments {
   }
 
   async mark(record: FileRecord, as: FileRecord['state']): Result<null> {
+    const error = this.#ports.proposalBlocker?.()
+    if (error) return fail(error)
     const waiting = this.pendingReplacement(addressOf(record))
     if (waiting !== null) return fail(notNow(waiting.reason))
     const mark = () => this.naming.mark(record, as)

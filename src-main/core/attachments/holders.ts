@@ -19,7 +19,7 @@ export interface HoldersPorts {
   changed(): void
 }
 
-const lackingRequest = 'files/lacking'
+export const lackingRequest = 'files/lacking'
 const lossRequest = 'files/lost'
 const lackingMs = 10_000
 /** Most hashes in one reply. A device that lacks more counts as holding nothing. */

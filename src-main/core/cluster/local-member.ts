@@ -21,6 +21,12 @@ export class LocalMember {
   /** Stays offline: a member confirmed this device's removal [E8], or it must not take part for another reason. */
   isSilent = false
   isClosed = false
+  /** It is outside the group, and reaches it only through a host. */
+  readonly isGuest: boolean
+
+  constructor(isGuest = false) {
+    this.isGuest = isGuest
+  }
 
   get failure(): DeviceFailure | null {
     return this.health.failure
@@ -33,6 +39,15 @@ export class LocalMember {
   /** The group rejects this identity: its files are a copy, or have lost data. It can still recover with its copy. */
   get isFenced(): boolean {
     return this.failure?.kind === 'clone' || this.failure?.kind === 'forgetful'
+  }
+
+  /** Why this device refuses a change that cannot travel as a parcel, but must be proposed by its author; null: it may propose. */
+  proposalBlocker(): ApiError | null {
+    if (!this.isGuest) return null
+    return userError(
+      'not-now',
+      message('guest.needs-member', 'This can’t be done on a phone. Use one of your computers.'),
+    )
   }
 
   /** Why this device refuses writes now; null: they are allowed. */

@@ -223,7 +223,8 @@ export async function forgetJoining(disk: Disk): Promise<void> {
   await removeFiles(disk, joiningDir)
 }
 
-async function removeFiles(
+/** Durably removes all files below `dir`. */
+export async function removeFiles(
   disk: Disk,
   dir: string,
   remove: (name: string) => Promise<void> = (name) => disk.remove(name),

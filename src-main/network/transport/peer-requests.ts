@@ -18,11 +18,21 @@ type Handler<Body> = (body: Body, from: DeviceId) => PeerReply | Promise<PeerRep
 export class Peers {
   readonly online: PeersPorts['online']
   readonly request: PeersPorts['request']
-  readonly #handlers = new Map<string, Handler<unknown>>()
+  #handlers = new Map<string, Handler<unknown>>()
 
   constructor({ online, request }: PeersPorts) {
     this.online = online
     this.request = request
+  }
+
+  /** These peers and some more, with the same handlers. */
+  including(more: PeersPorts): Peers {
+    const all = new Peers({
+      online: () => [...this.online(), ...more.online()],
+      request: (to, ...rest) => (more.online().includes(to) ? more : this).request(to, ...rest),
+    })
+    all.#handlers = this.#handlers
+    return all
   }
 
   /** Registers a handler. A request that does not match `schema` is refused before the handler runs. */

@@ -63,7 +63,7 @@ export const catchingUpMutants: readonly Mutant[] = [
   {
     name: '[G8] a removed device is given the log',
     file: rules,
-    from: 'takesPart() && isInLog(id) && partners().includes(id)',
+    from: 'takesPart() && (guests.isAdmitted(id) || (isInLog(id) && partners().includes(id)))',
     to: 'takesPart()',
     tests,
   },

@@ -30,8 +30,8 @@ const outbox: readonly Mutant[] = [
   },
   {
     name: 'a start does not know what its outbox let go of',
-    file: 'src-main/app/membership/lifecycle.ts',
-    from: '    replica.learnCommitted(files.committed)\n',
+    file: 'src-main/app/membership/stored-notes.ts',
+    from: '  replica.learnCommitted(files.committed)\n',
     to: '',
     tests: ['test/core/notes/documents/restart-after-kill.test.ts'],
   },

@@ -5,6 +5,7 @@ import { type FileRecord, fileKey } from '../../../../src-shared/files/file.ts'
 import { isTombstoned } from '../../../logic/replicated/members/table.ts'
 import type { PeerError } from '../../../network/transport/member-messages.ts'
 import type { PeerReply, Peers } from '../../../network/transport/peer-requests.ts'
+import type { GuestPeers } from '../../cluster/guest-peers.ts'
 import type { ApiError } from '../../requests/errors.ts'
 import type { Naming } from '../naming.ts'
 import type { NamingPorts } from '../naming-ports.ts'
@@ -14,6 +15,7 @@ import { additionsPerBatch, batchSchema } from './stored-additions.ts'
 export interface ExchangePorts
   extends Pick<NamingPorts, 'clock' | 'log' | 'state' | 'applied' | 'changed'> {
   readonly peers: Peers
+  readonly guests?: Pick<GuestPeers, 'isAdmitted' | 'mayBring'>
   memberIds(): readonly DeviceId[]
   /** This device has been without a leader for longer than an election takes. */
   isCutOff(): boolean
@@ -144,13 +146,15 @@ export class Exchange {
     { index, additions }: z.infer<typeof offerSchema>,
     from: DeviceId,
   ): Promise<PeerReply> {
-    const { state, memberIds, writeBlocker, log } = this.#ports
+    const { state, memberIds, guests, writeBlocker, log } = this.#ports
     const { naming, isHere, taken } = this.#files
     const { carried } = naming
-    if (isTombstoned(state().members, from) || !memberIds().includes(from)) return fail(notMember)
+    const isMember = !isTombstoned(state().members, from) && memberIds().includes(from)
+    if (!isMember && !guests?.isAdmitted(from)) return fail(notMember)
     if (writeBlocker() !== null) return fail(notTaken)
     const fresh = additions
       .filter((each) => !carried.has(idOf(each)))
+      .filter(({ client }) => guests?.mayBring(from, client) ?? true)
       .filter(this.#openTest(index))
       .slice(0, Math.max(0, carriedMax - carried.size))
     if (fresh.length > 0) {

@@ -6,6 +6,7 @@ import type { ConditionWaiter } from '../../../logic/scheduling/condition-waiter
 import type { Peers } from '../../../network/transport/peer-requests.ts'
 import type { StateMachine } from '../../state/machine.ts'
 import { isDifference } from '../failure.ts'
+import type { GuestPeers } from '../guest-peers.ts'
 import type { LocalMember } from '../local-member.ts'
 import type { Roster } from '../roster.ts'
 import { LogFetcher } from './log-fetcher.ts'
@@ -20,6 +21,7 @@ export interface CatchUpPorts {
   readonly journal: Journal
   readonly network: { isOnline(id: DeviceId): boolean }
   readonly peers: Peers
+  readonly guests: Pick<GuestPeers, 'isAdmitted'>
   readonly conditions: ConditionWaiter
   readonly clock: Clock
   readonly log: Log
@@ -32,7 +34,7 @@ export function createCatchUp(ports: CatchUpPorts): {
   readonly logServer: LogServer
   readonly logFetcher: LogFetcher
 } {
-  const { selfId, self, machine, roster, network, peers } = ports
+  const { selfId, self, machine, roster, network, peers, guests } = ports
   const isInLog = (id: DeviceId): boolean => machine.state.members.get(id)?.removedAt === null
   /** A new device gets its log from the leader, and one whose state is in doubt must not spread it. */
   const takesPart = (): boolean =>
@@ -48,7 +50,8 @@ export function createCatchUp(ports: CatchUpPorts): {
   const logServer = new LogServer({
     ...ports,
     // A log that is ahead of a member's has that member's addition, unless it has forked.
-    mayGiveTo: (id) => takesPart() && isInLog(id) && partners().includes(id),
+    mayGiveTo: (id) =>
+      takesPart() && (guests.isAdmitted(id) || (isInLog(id) && partners().includes(id))),
   })
   const logFetcher = new LogFetcher({
     ...ports,

@@ -36,6 +36,8 @@ export interface RaftOptions {
   readonly log: Log
   /** The founder's encoded member record, used only if no group is founded yet; null when joining. */
   readonly founder: Uint8Array | null
+  /** A guest copies the log from outside the group. */
+  readonly isGuest?: boolean
 }
 
 /** Raft as this app runs it. A founder with an empty log is a group of one. */
@@ -59,6 +61,7 @@ export function makeRaft(options: RaftOptions): RawNode {
     checkQuorum: true,
     preVote: true,
     stepDownOnRemoval: true,
+    isObserver: options.isGuest ?? false,
   })
   // Has no effect if the log belongs to a group already.
   if (founder !== null) raw.bootstrap([{ id, context: founder }])

@@ -37,6 +37,8 @@ export interface Offer {
   readonly keys: readonly string[]
 }
 
+type MayTake = (author: DeviceId) => boolean
+
 /** Changes the documents for the exchange of parcels, and rescues the text of parcels that the group cannot take. */
 export class CarriedNotes {
   readonly #ports: DocumentsPorts
@@ -93,14 +95,17 @@ export class CarriedNotes {
     return keys.filter((key) => !held.has(key))
   }
 
-  /** Resolves to true when the parcels are durable. */
-  async receive(shipment: Shipment): Promise<boolean> {
+  /**
+   * Resolves to true when the parcels are durable. `mayTake` is asked at the last moment: while the text loads or merges, this
+   * device may begin to move to another group, and a parcel that it confirmed then would stay behind.
+   */
+  async receive(shipment: Shipment, mayTake: MayTake = () => true): Promise<boolean> {
     const { id } = shipment
     await this.#ports.load(id)
     if (this.#ports.state().purged.has(id)) return false
     const open = this.#notes.find(id) ?? this.#notes.add(this.#notes.documentOf(id, null), null)
     try {
-      return await this.#receive(open, shipment)
+      return await this.#receive(open, shipment, mayTake)
     } finally {
       this.#notes.release(open)
     }
@@ -131,7 +136,7 @@ export class CarriedNotes {
     this.#ports.gaveUp(document.noteId, 'the note was permanently deleted on another device')
   }
 
-  async #receive(open: OpenNote, shipment: Shipment): Promise<boolean> {
+  async #receive(open: OpenNote, shipment: Shipment, mayTake: MayTake): Promise<boolean> {
     const { document } = open
     const isLevel = appliedIndexOf(document.note) === shipment.index
     if (open.late !== null || !isLevel || !this.#maySeal(document)) return false
@@ -142,6 +147,7 @@ export class CarriedNotes {
       ? sharing(await this.#ports.offload.run(receive, document, arriving), document, document.note)
       : receive(document, arriving)
     if (!this.#mayReplace(open, document, received)) return false
+    if (!arriving.parcels.every(({ command }) => mayTake(command.client))) return false
     this.#notes.moved(open, received)
     return open.saving.then(
       () => !this.#ports.proposer.isStopped,

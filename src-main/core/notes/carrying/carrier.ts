@@ -24,6 +24,8 @@ export interface CarrierPorts extends Omit<SenderPorts, 'sealDue'> {
   /** False while this device refuses writes. */
   mayWrite(): boolean
   isRemoved(id: DeviceId): boolean
+  /** Whether this peer may bring that author's parcels. Absent: any peer may. */
+  mayBring?(from: DeviceId, author: DeviceId): boolean
   /** Parcels of these notes are durable here now. */
   arrived(from: DeviceId, ids: readonly NoteId[]): void
   failed(error: unknown): void
@@ -108,7 +110,9 @@ export class Carrier {
     }
     const shipments = shipmentsIn(before + part.text)
     if (shipments === null) return malformed
-    const receiving = shipments.map((each) => this.#ports.notes.receive(each).catch(this.#refusal))
+    const { notes, mayBring } = this.#ports
+    const mayTake = (author: DeviceId) => this.#meets(from) && (mayBring?.(from, author) ?? true)
+    const receiving = shipments.map((each) => notes.receive(each, mayTake).catch(this.#refusal))
     const taken = await Promise.all(receiving)
     const ids = shipments.flatMap(({ id }, at) => (taken[at] ? [id] : []))
     if (ids.length > 0) this.#ports.arrived(from, ids)

@@ -25,6 +25,7 @@ interface Arrival {
  */
 export class GroupContact {
   readonly #clock: Clock
+  readonly #cutOffMs: number
   /** Start of the current unbroken contact; null: no contact. */
   #since: number | null = null
   #lostAt: number
@@ -32,15 +33,17 @@ export class GroupContact {
   #gapMs = 0
   #arrivals: Arrival[] = []
 
-  constructor(clock: Clock) {
+  /** `expectsLeader`: false for a guest, which has no election to wait for. */
+  constructor(clock: Clock, expectsLeader = true) {
     this.#clock = clock
+    this.#cutOffMs = expectsLeader ? cutOffMs : 0
     this.#seenAt = clock.now()
     this.#lostAt = clock.now()
   }
 
   /** Only a device that is cut off offers its pending edits to the devices that it meets. */
   get isCutOff(): boolean {
-    return this.#since === null && this.#clock.now() - this.#lostAt >= cutOffMs
+    return this.#since === null && this.#clock.now() - this.#lostAt >= this.#cutOffMs
   }
 
   led(isLed: boolean): void {

@@ -28,6 +28,8 @@ export interface WritesPorts {
   load(id: NoteId): Promise<void> | null
   /** Why writes are refused now; null: they are allowed. */
   writeBlocker(): ApiError | null
+  /** Why purging and forgetting are refused; null or absent: they are allowed. */
+  proposalBlocker?(): ApiError | null
   /** Whether the group has no other device. Absent: it has none. */
   isAlone?(): boolean
   /** The newest revision that has this text; null: none is known here. */
@@ -138,6 +140,9 @@ export class Writes {
 
   /** Trash, restore, purge, or forget older versions everywhere. */
   editMetadata(id: NoteId, edit: MetadataEdit, wait: Wait): Promise<Result> {
+    const staysHome = edit.kind === 'purge' || edit.kind === 'forget'
+    const error = staysHome ? this.#ports.proposalBlocker?.() : null
+    if (error) return Promise.resolve(fail(error))
     return this.#edit(id, wait, (document, at) => {
       const isAlone = this.#ports.isAlone?.() ?? true
       return withMetadataEdits(document, withTrashRecord(document, edit, isAlone), at)

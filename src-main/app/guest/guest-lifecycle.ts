@@ -1,0 +1,100 @@
+import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { LogFetcher } from '../../core/cluster/catch-up/log-fetcher.ts'
+import { haltedBy } from '../../core/cluster/failure.ts'
+import type { FeatureParts } from '../membership/feature-parts.ts'
+import { closeFiles, startNotes } from '../membership/stored-notes.ts'
+
+type Parts = FeatureParts & { readonly hostId: DeviceId; readonly logFetcher: LogFetcher }
+
+/** Starts, ticks and stops the parts of a guest's membership. */
+export class GuestLifecycle {
+  readonly #parts: Parts
+  #isCurrent = false
+
+  constructor(parts: Parts) {
+    this.#parts = parts
+  }
+
+  /** Resolves when the stored log is replayed. Until `takeOver`, the membership only fetches the log. */
+  async start(): Promise<void> {
+    const parts = this.#parts
+    // This ends the scans for missing histories. One that a merge needs is still fetched.
+    parts.fetcher.close()
+    await startNotes(parts)
+    parts.confirmed.start()
+    if (parts.self.failure?.kind !== 'halted') parts.ticker.start()
+  }
+
+  /** From now on it hands edits over, and looks after the attachments, which a guest's memberships share. */
+  takeOver(): void {
+    this.#isCurrent = true
+  }
+
+  tick(): void {
+    const { logFetcher, replica, proposer, carrier, attachments, debounced, confirmed } =
+      this.#parts
+    logFetcher.tick()
+    replica.tick()
+    proposer.tick()
+    if (!this.#isCurrent) return
+    carrier.tick()
+    attachments.tick()
+    debounced.tick()
+    confirmed.tick()
+  }
+
+  connected(): void {
+    const { hostId, logFetcher, carrier, attachments, options } = this.#parts
+    logFetcher.onConnected(hostId)
+    logFetcher.onReport(hostId, Number.POSITIVE_INFINITY) // asks at once
+    carrier.onConnectionChange(hostId)
+    if (this.#isCurrent) attachments.onPeerConnected()
+    options.events.status()
+  }
+
+  disconnected(): void {
+    const { hostId, carrier, confirmed, self, options } = this.#parts
+    if (self.isClosed) return
+    carrier.onConnectionChange(hostId)
+    confirmed.save()
+    options.events.status()
+  }
+
+  /** Stops after a fatal error, and reports the reason. */
+  halt(error: unknown): void {
+    const { self, saver, options } = this.#parts
+    if (self.failure?.kind === 'halted' || self.isClosed) return
+    const failure = haltedBy(error)
+    self.health.stop(failure)
+    saver.distrust()
+    options.log.error(`app: ${failure.message}`)
+    this.#stop().catch((cause: unknown) => options.log.error(`app: closing: ${cause}`))
+    options.events.status()
+  }
+
+  async close(): Promise<void> {
+    const parts = this.#parts
+    if (parts.self.isClosed) return
+    await parts.documents.flush().catch(() => undefined) // the proposer has reported the error
+    parts.self.isClosed = true
+    parts.conditions.close()
+    parts.presence.close()
+    parts.links.index.close()
+    parts.view.searchIndex.close()
+    await this.#stop()
+    parts.confirmed.save()
+    parts.attachments.close()
+    await parts.links.settled()
+    await closeFiles(parts)
+  }
+
+  #stop(): Promise<void> {
+    const { ticker, texts, proposer, replica, machine } = this.#parts
+    ticker.stop()
+    texts.stop()
+    proposer.stop()
+    const stopping = replica.stop()
+    machine.release()
+    return stopping
+  }
+}

@@ -1,0 +1,89 @@
+/**
+ * A membership outside the group: the layers of a member up to its features, and of the group's parts only the one that fetches the
+ * log. It never has a leader, so its edits leave only as parcels.
+ */
+import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import { LogFetcher } from '../../core/cluster/catch-up/log-fetcher.ts'
+import type { RecoverError } from '../../core/data-dir/recover.ts'
+import type { NoteObserver } from '../../core/notes/note-observer.ts'
+import type { MachineEvents } from '../../core/state/machine.ts'
+import type { NetworkEvents } from '../../network/transport/network.ts'
+import {
+  beginViews,
+  editingListeners,
+  type MemberParts,
+  openAssembled,
+} from '../membership/assembly.ts'
+import { createCore } from '../membership/core.ts'
+import { derivedViews } from '../membership/derived-views.ts'
+import { createFeatureParts, type FeatureParts } from '../membership/feature-parts.ts'
+import { machineEvents } from '../membership/machine-events.ts'
+import type { MemberOptions } from '../membership/membership-options.ts'
+import { createNoteParts } from '../membership/note-parts.ts'
+import { createReplicationParts } from '../membership/replication-parts.ts'
+import { GuestLifecycle } from './guest-lifecycle.ts'
+
+export interface GuestMembership extends FeatureParts {
+  readonly hostId: DeviceId
+  readonly lifecycle: GuestLifecycle
+  readonly machineEvents: MachineEvents
+}
+
+export function openGuestMembership(
+  options: MemberOptions,
+  hostId: DeviceId,
+): Promise<Outcome<GuestMembership, RecoverError>> {
+  return openAssembled(options, (parts) => assemble(options, hostId, parts))
+}
+
+function assemble(
+  options: MemberOptions,
+  hostId: DeviceId,
+  { machine, files, raw }: MemberParts,
+): GuestMembership {
+  const halt = (error: unknown): void => lifecycle.halt(error)
+  const nothing = (): void => undefined
+  const ticks = { tick: () => lifecycle.tick(), isIdle: () => false, announce: nothing }
+  const replication = createReplicationParts(createCore(options, machine, files), raw, {
+    halt,
+    // A guest's network reports nothing: `Guest` passes the host's requests on.
+    network: {} as NetworkEvents,
+    ticks: () => ticks,
+    transferLeadership: nothing,
+    changed: () => replication.conditions.check(),
+  })
+  const editing = createNoteParts(
+    replication,
+    editingListeners(
+      halt,
+      () => features,
+      () => views,
+    ),
+  )
+  const features: FeatureParts = createFeatureParts(editing)
+  const views: NoteObserver = derivedViews(features)
+  const { network, peers, self } = features
+  const logFetcher = new LogFetcher({
+    ...features,
+    log: options.log,
+    journal: files.journal,
+    // Until the log has arrived, it does not name the host.
+    peers: { online: () => (network.isOnline(hostId) ? [hostId] : []), request: peers.request },
+    isNeeded: () => !self.isClosed && !machine.isWaiting,
+    taken: nothing,
+    broken: halt,
+  })
+  const lifecycle: GuestLifecycle = new GuestLifecycle({ ...features, hostId, logFetcher })
+  beginViews(features)
+  return {
+    ...features,
+    hostId,
+    lifecycle,
+    machineEvents: machineEvents(
+      features,
+      { membersChanged: () => options.events.status() },
+      views,
+    ),
+  }
+}

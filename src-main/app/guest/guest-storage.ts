@@ -1,0 +1,94 @@
+import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import { fail, type Outcome } from '../../../src-shared/base/outcome.ts'
+import { removeFiles } from '../../core/data-dir/layout.ts'
+import type { RecoverError } from '../../core/data-dir/recover.ts'
+import { newCredential } from '../../network/identity/credential.ts'
+import { diskUnder } from '../../storage/disk/disk-under.ts'
+import { makeDurableDir } from '../../storage/disk/durable.ts'
+import type { MemberEvents, MemberOptions } from '../membership/membership-options.ts'
+import { appVersion } from '../version.ts'
+import { damaged, type StoredGuest } from './guest-file.ts'
+import { type GuestMembership, openGuestMembership } from './guest-membership.ts'
+import { type ChannelTo, guestNetwork } from './guest-network.ts'
+
+export interface GuestPorts
+  extends Pick<
+    MemberOptions,
+    | 'disk'
+    | 'contents'
+    | 'clock'
+    | 'random'
+    | 'log'
+    | 'offload'
+    | 'versionFloor'
+    | 'tickMs'
+    | 'limits'
+  > {
+  readonly events: Pick<MemberEvents, 'notes' | 'status' | 'stepped' | 'applied' | 'files'> & {
+    /** The guest has followed its host into another group. */
+    replaced(before: GuestMembership, now: GuestMembership): void
+  }
+}
+
+/** How a membership reaches what outlives it. */
+export interface GuestWiring {
+  readonly channelTo: ChannelTo
+  /** Only the current membership's events are passed on. */
+  isCurrent(hostId: DeviceId): boolean
+}
+
+type Opening = Promise<Outcome<GuestMembership, RecoverError>>
+
+/** Opens the membership in `stored.dir`. Without its log, the id would number its edits from the start again [V16]. */
+export async function openStored(
+  ports: GuestPorts,
+  stored: StoredGuest,
+  wiring: GuestWiring,
+): Opening {
+  const wal = `${stored.dir}/wal`
+  if ((await ports.disk.names(wal)).length === 0) return fail(damaged(wal))
+  const opened = await openIn(ports, stored, wiring)
+  if (!opened.ok || !opened.value.files.isLogTruncated) return opened
+  await opened.value.files.outbox.close()
+  return fail(damaged(wal))
+}
+
+/** Opens a membership without a log, in place of whatever `stored.dir` holds. */
+export async function openEmpty(
+  ports: GuestPorts,
+  stored: StoredGuest,
+  wiring: GuestWiring,
+): Opening {
+  await removeFiles(ports.disk, stored.dir)
+  await makeDurableDir(ports.disk, stored.dir)
+  await makeDurableDir(ports.disk, `${stored.dir}/identity`)
+  return openIn(ports, stored, wiring)
+}
+
+function openIn(ports: GuestPorts, stored: StoredGuest, wiring: GuestWiring): Opening {
+  const { id: nodeId, hostId, clusterId, dir } = stored
+  const { events, random } = ports
+  const isCurrent = () => wiring.isCurrent(hostId)
+  const options: MemberOptions = {
+    ...ports,
+    disk: diskUnder(ports.disk, dir),
+    version: appVersion,
+    // No peer ever sees this key.
+    identity: { nodeId, clusterId, name: '', credential: newCredential(random), bootCounter: 0 },
+    addresses: () => [],
+    beginning: { kind: 'guest' },
+    network: () => guestNetwork(hostId, wiring.channelTo),
+    isPresenceOn: () => false,
+    notices: [],
+    events: {
+      notes: (ids) => isCurrent() && events.notes(ids),
+      status: () => isCurrent() && events.status(),
+      stepped: (steps, windows) => isCurrent() && events.stepped(steps, windows),
+      applied: (id, rev) => isCurrent() && events.applied(id, rev),
+      files: () => isCurrent() && events.files(),
+      presence: () => undefined,
+      removed: () => undefined,
+    },
+  }
+  return openGuestMembership(options, hostId)
+}

@@ -1,0 +1,23 @@
+import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import { fail } from '../../../src-shared/base/outcome.ts'
+import type { PeersPorts } from '../../network/transport/peer-requests.ts'
+
+/**
+ * What a membership knows of its device's guests, which copy the log and bring edits without being in the group. `online`: those
+ * that are connected and follow this membership.
+ */
+export interface GuestPeers extends PeersPorts {
+  /** False again after revocation. */
+  isAdmitted(id: DeviceId): boolean
+  /** Whether a device may bring that author's edits and files. A guest may bring only its own. */
+  mayBring(from: DeviceId, author: DeviceId): boolean
+  hasAny(): boolean
+}
+
+export const noGuests: GuestPeers = {
+  online: () => [],
+  request: async () => fail({ kind: 'unreachable' }),
+  isAdmitted: () => false,
+  mayBring: () => true,
+  hasAny: () => false,
+}

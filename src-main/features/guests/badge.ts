@@ -1,0 +1,40 @@
+import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
+import type { FileRecord } from '../../../src-shared/files/file.ts'
+import type { Attachments } from '../../core/attachments/attachments.ts'
+import { carriersOf } from '../../core/notes/carrying/carrier-rules.ts'
+import type { Documents } from '../../core/notes/documents/documents.ts'
+import { homeOfNote } from '../../core/notes/note-home.ts'
+import { draftOfDocument } from '../../logic/edits/document.ts'
+import { authoredCommands } from '../../logic/edits/parcels/handover.ts'
+
+/** Where a note's last edit is, with the attachments that it links to. `unsaved`: the disk refuses it. */
+export type GuestBadge = 'unsaved' | 'only-here' | 'on-host' | 'synced'
+
+export interface BadgeParts {
+  readonly selfId: DeviceId
+  readonly hostId: DeviceId
+  readonly documents: Pick<Documents, 'pending' | 'isUnsaved'>
+  readonly attachments: Pick<Attachments, 'names' | 'links' | 'isUnconfirmedBy'>
+}
+
+/** In doubt it claims less [V13]. */
+export function badgeOf(parts: BadgeParts, id: NoteId): GuestBadge {
+  const { selfId, hostId, documents, attachments } = parts
+  if (documents.isUnsaved(id)) return 'unsaved'
+  const files = filesOf(parts, id)
+  if (files.some((file) => attachments.isUnconfirmedBy(hostId, file))) return 'only-here'
+  const pending = documents.pending(id)?.pending
+  if (pending === undefined) {
+    return files.every(({ changedAt }) => Number.isFinite(changedAt)) ? 'synced' : 'on-host'
+  }
+  // The parcels of other authors have come from the host.
+  const hasOwn = authoredCommands(pending).some(({ client }) => client === selfId)
+  return hasOwn && carriersOf(pending, [hostId]).length === 0 ? 'only-here' : 'on-host'
+}
+
+function filesOf({ documents, attachments }: BadgeParts, id: NoteId): readonly FileRecord[] {
+  const document = documents.pending(id)
+  if (document === null) return attachments.links.filesOf(id)
+  const home = homeOfNote(draftOfDocument(document)?.origin ?? null)
+  return [...attachments.names.usedBy(document.text, home)]
+}

@@ -1,0 +1,30 @@
+import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
+
+/** For each note, the last seq of a guest that its host had applied or held when it left a group. */
+export type Brought = Readonly<Record<NoteId, number>>
+
+interface GuestRecord {
+  readonly id: DeviceId
+  readonly name: string
+  /** The record stays, so that its id is not admitted again [V16]. */
+  readonly isRevoked: boolean
+  /** By the id that the host had in each group that it has left. */
+  readonly brought: Readonly<Record<DeviceId, Brought>>
+}
+
+/** A host's guests. The table belongs to the device, and outlives its memberships. */
+export interface GuestTable {
+  get(id: DeviceId): GuestRecord | undefined
+  all(): readonly GuestRecord[]
+  /** `get` and `all` show the record at once. Resolves when it is durable. */
+  put(record: GuestRecord): Promise<void>
+}
+
+export function guestTableInMemory(): GuestTable {
+  const records = new Map<DeviceId, GuestRecord>()
+  return {
+    get: (id) => records.get(id),
+    all: () => [...records.values()],
+    put: async (record) => void records.set(record.id, record),
+  }
+}

@@ -1,0 +1,106 @@
+/**
+ * A guest follows its host into another group. The host takes along all that it had applied or held, and says how much of the
+ * guest's that was. The guest moves exactly the rest [V17].
+ */
+import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
+import type { Attachments } from '../../core/attachments/attachments.ts'
+import type { Documents } from '../../core/notes/documents/documents.ts'
+import type { StateMachine } from '../../core/state/machine.ts'
+import type { TextEviction } from '../../core/state/text-eviction.ts'
+import { type Document, draftOfDocument } from '../../logic/edits/document.ts'
+import { openDocument } from '../../logic/edits/opening.ts'
+import { receive, sealedQueue } from '../../logic/edits/parcels/carrying.ts'
+import type { ParcelList } from '../../logic/edits/parcels/parcel.ts'
+import { filtered } from '../../logic/edits/parcels/parcel-list.ts'
+import { writesText } from '../../logic/edits/queue.ts'
+import { loadedNote } from '../../logic/replicated/state.ts'
+import type { Brought } from './guest-table.ts'
+
+interface Holder {
+  readonly machine: Pick<StateMachine, 'state'>
+  readonly documents: Pick<Documents, 'withPending'>
+}
+
+/** One of a guest's two memberships during a move. */
+export interface MovingGuest extends Holder {
+  readonly selfId: DeviceId
+  readonly documents: Pick<Documents, 'withPending' | 'enqueue' | 'migrate'>
+  readonly texts: Pick<TextEviction, 'load'>
+  readonly attachments: Pick<Attachments, 'naming' | 'rescueAll'>
+}
+
+export function broughtOf({ machine, documents }: Holder, guest: DeviceId): Brought {
+  const brought: Record<NoteId, number> = {}
+  const count = (id: NoteId, seq = 0): void => {
+    if (seq > (brought[id] ?? 0)) brought[id] = seq
+  }
+  for (const { id, seqs } of machine.state.notes.values()) count(id, seqs[guest]?.seq)
+  for (const { id, seqs } of machine.state.purged.values()) count(id, seqs?.[guest]?.seq)
+  for (const { noteId, pending } of documents.withPending()) {
+    for (const { command } of pending.carried?.parcels ?? []) {
+      if (command.client === guest) count(noteId, command.seq)
+    }
+  }
+  return brought
+}
+
+/** `to` must have applied all that the host brought along. Resolves when the rest is durable there. */
+export async function moveUnsent(
+  from: MovingGuest,
+  to: MovingGuest,
+  brought: Brought,
+): Promise<void> {
+  const documents = [...from.documents.withPending()]
+  await moveFiles(from, to)
+  for (const document of documents) await moveNote(document, to, brought[document.noteId] ?? 0)
+  to.attachments.rescueAll()
+}
+
+async function moveFiles(from: MovingGuest, { attachments }: MovingGuest): Promise<void> {
+  const { unshared, carried } = from.attachments.naming
+  const shared = carried.additions.filter(({ client }) => client === from.selfId)
+  for (const file of [...unshared, ...shared.map((addition) => addition.file)]) {
+    const status = attachments.naming.statusOf(file)
+    if (status === 'free') await attachments.naming.assignAll([file])
+    if (status === 'taken') await attachments.naming.name(file)
+  }
+}
+
+async function moveNote(document: Document, to: MovingGuest, broughtSeq: number): Promise<void> {
+  const { noteId, client, pending } = document
+  const { carried } = sealedQueue(pending)
+  if (carried === undefined) return
+  const rest = filtered(
+    carried,
+    ({ command }) => command.client === client && command.seq > broughtSeq,
+  )
+  if (rest.parcels.length === 0) return
+  await to.texts.load(noteId)
+  const { state } = to.machine
+  const note = loadedNote(state, noteId) ?? null
+  const creates = rest.parcels[0]?.command.kind === 'note.create' && !state.purged.has(noteId)
+  if (note === null && !creates) return recreate(document, rest, to)
+  const committed = openDocument({ noteId, client, note, pending: null, version: 0 })
+  const moved = receive(committed, renumbered(rest, note?.seqs[client]?.seq ?? 0))
+  await to.documents.enqueue(moved.pending)
+}
+
+/** No other device holds these parcels, so they may be sealed anew. Revisions of the former log mean nothing in this one. */
+function renumbered({ start, parcels }: ParcelList, lastSeq: number): ParcelList {
+  return {
+    start,
+    parcels: parcels.map(({ command, clock, from }, at) => {
+      return { command: { ...command, seq: lastSeq + 1 + at }, clock, ...(from && { from }) }
+    }),
+  }
+}
+
+/** The note was deleted permanently, or was left behind because it was blank. What the user wrote in it becomes a new note. */
+async function recreate(document: Document, rest: ParcelList, to: MovingGuest): Promise<void> {
+  const draft = draftOfDocument(document)
+  const { text: body } = document
+  if (body !== '' && !rest.parcels.some(({ command }) => writesText(command))) return
+  const { title = null, tags = [], fields = {}, origin = null, trashed = false } = draft ?? {}
+  const at = rest.parcels.at(-1)?.command.at ?? ''
+  await to.documents.migrate(document.noteId, { title, body, tags, fields, origin, at }, trashed)
+}
