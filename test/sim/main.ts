@@ -6,7 +6,14 @@ import { mutants } from './mutants.ts'
 
 const simulations: Readonly<
   Record<string, (options: ReadonlyMap<string, string>) => number | Promise<number>>
-> = { carrying, editing, group, joining: (options) => group(options, 'joining'), mutants }
+> = {
+  carrying,
+  editing,
+  group,
+  guests: (options) => group(options, 'guests'),
+  joining: (options) => group(options, 'joining'),
+  mutants,
+}
 
 function optionsOf(args: readonly string[]): ReadonlyMap<string, string> {
   const options = new Map<string, string>()

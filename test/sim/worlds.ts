@@ -1,7 +1,8 @@
+import { runGuests } from './guests/run.ts'
 import { runJoining } from './joining/run.ts'
 import { runSeed } from './run.ts'
 
 /** The simulations that share one runner and one report. */
-export const worlds = { group: runSeed, joining: runJoining } as const
+export const worlds = { group: runSeed, guests: runGuests, joining: runJoining } as const
 
 export type WorldName = keyof typeof worlds

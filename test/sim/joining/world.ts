@@ -2,7 +2,11 @@
  * A world of whole devices that pair: the app's own installs with their files, codes and network code, on simulated disks, clocks
  * and wires. They are driven only through calls that a window can make.
  */
-import { checkedClock, openLocked } from '../../../src-main/app/device/open-device.ts'
+import {
+  checkedClock,
+  type DeviceOptions,
+  openLocked,
+} from '../../../src-main/app/device/open-device.ts'
 import type { Log } from '../../../src-main/consensus/replica/ports.ts'
 import { acquireOwnership } from '../../../src-main/storage/host/ownership.ts'
 import type { Clock } from '../../../src-shared/base/clock.ts'
@@ -33,6 +37,8 @@ export class JoiningWorld {
   readonly machines: Machine[] = []
   readonly words: Word[] = []
   readonly violations: string[] = []
+  /** More options for each start of a device. */
+  optionsOf: (machine: Machine) => Partial<DeviceOptions> = () => ({})
   injectsFaults = true
   crashes = 0
   cuts = 0
@@ -65,6 +71,11 @@ export class JoiningWorld {
   log(line: string): void {
     this.schedule.note(line)
     this.#log?.(`${(this.schedule.now / 1_000_000).toFixed(3)} ${line}`)
+  }
+
+  /** For the trace alone: it does not count towards the run's hash. */
+  trace(line: string): void {
+    this.#log?.(line)
   }
 
   /** Machines that a person still has. */
@@ -152,7 +163,7 @@ export class JoiningWorld {
       if (!reading.has(call.verb)) check()
       return this.#disk(machine, incarnation, call)
     }
-    const print = (line: string): void => this.#log?.(`  ${name}: ${line}`)
+    const print = (line: string): void => this.trace(`  ${name}: ${line}`)
     const log: Log = { debug: () => undefined, info: print, warn: print, error: print }
     const opened = await openLocked({
       options: {
@@ -163,6 +174,7 @@ export class JoiningWorld {
         clock: checkedClock(clock, { check }),
         random: seededRandom(this.dice.below(2 ** 31)),
         channel: (credential) => this.wires.channel(incarnation, host, credential),
+        ...this.optionsOf(machine),
       },
       disk,
       log,

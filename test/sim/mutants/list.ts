@@ -1,6 +1,7 @@
 import { catchingUpMutants } from './catching-up.ts'
 import { deletionsMutants } from './deletions.ts'
 import { filesMutants } from './files.ts'
+import { guestsMutants } from './guests.ts'
 import { joiningMutants } from './joining.ts'
 import { journalMutants } from './journal.ts'
 import { memberMutants } from './members.ts'
@@ -26,6 +27,7 @@ export const mutants: readonly Mutant[] = [
   ...catchingUpMutants,
   ...votersMutants,
   ...joiningMutants,
+  ...guestsMutants,
   ...slowMutants,
   ...speedMutants,
 ]

@@ -1,0 +1,155 @@
+import { Guest } from '../../../src-main/app/guest/guest.ts'
+import type { GuestPorts } from '../../../src-main/app/guest/guest-storage.ts'
+import type { MemberLimits } from '../../../src-main/app/membership/membership-options.ts'
+import { noOffload } from '../../../src-main/logic/scheduling/offload.ts'
+import { Contents } from '../../../src-main/storage/contents/contents.ts'
+import { type Call, type Fault, LyingDisk, luck } from '../../support/lying-disk.ts'
+import { seededRandom } from '../../support/seeded-random.ts'
+import type { Incarnation } from '../agenda.ts'
+import type { Machine } from '../joining/machine.ts'
+import type { JoiningWorld } from '../joining/world.ts'
+import { virtualClock } from '../virtual-clock.ts'
+import { Cable } from './cable.ts'
+
+/** Snapshots replace the log within a run. */
+export const limits: MemberLimits = {
+  hourMs: 3_600_000,
+  putOffMs: 200,
+  saveMs: 1_000,
+  segmentBytes: 64 * 1024,
+  outboxGarbageBytes: 4_096,
+  snapshots: { entries: 25, bytes: 1_000_000, trailingEntries: 5, trailingBytes: 1_000_000 },
+  texts: null,
+}
+
+/** A guest's storage, through all lives of its app. */
+export class Phone {
+  readonly #world: JoiningWorld
+  readonly #host: Machine
+  readonly name: string
+  disk = new LyingDisk()
+  incarnation: Incarnation = this.#newLife()
+  /** Null while the app is closed, or starts. */
+  guest: Guest | null = null
+  id = ''
+  cable: Cable | null = null
+  /** Changes of its disk that still go well; then the app ends. */
+  changesLeft = Number.POSITIVE_INFINITY
+  isRevoked = false
+  /** The browser has deleted its storage. */
+  isEvicted = false
+  crashes = 0
+  moves = 0
+
+  constructor(world: JoiningWorld, host: Machine, name: string) {
+    this.#world = world
+    this.#host = host
+    this.name = name
+  }
+
+  /** False: the host has not admitted it. */
+  async pair(): Promise<boolean> {
+    const { device } = this.#host
+    if (device === null) return false
+    const { selfId: hostId, identity } = await device.member()
+    const created = await Guest.create(this.ports(), { hostId, clusterId: identity.clusterId })
+    if (!created.ok) throw new Error(created.error.message)
+    this.id = created.value.id
+    this.guest = created.value
+    return (await device.guests?.admit(this.id, this.name)) === true
+  }
+
+  start(): void {
+    if (this.incarnation.isAlive || this.isEvicted) return
+    const life = this.#newLife()
+    this.incarnation = life
+    this.#world.log(`${this.name} starts`)
+    const refuse = (why: unknown) => this.#world.accuse('a guest starts', `${this.name}: ${why}`)
+    Guest.open(this.ports()).then((opened) => {
+      if (!life.isAlive) return
+      if (opened.ok && opened.value !== null) this.guest = opened.value
+      else refuse(opened.ok ? 'it is gone' : opened.error.message)
+    }, refuse)
+  }
+
+  /** The app is ended, or the power goes. */
+  crash(isPower = this.#world.dice.chance(50)): void {
+    if (!this.incarnation.isAlive) return
+    this.#world.log(`${this.name} ${isPower ? 'has no power' : 'is killed'}`)
+    this.crashes++
+    this.incarnation.isAlive = false
+    this.guest = null
+    this.changesLeft = Number.POSITIVE_INFINITY
+    this.disk.capacity = Number.POSITIVE_INFINITY
+    const random = seededRandom(this.#world.dice.below(2 ** 31))
+    if (isPower) this.disk = this.disk.crash(luck(random))
+  }
+
+  /** As for an update. */
+  async close(): Promise<void> {
+    const { guest, incarnation } = this
+    if (guest === null) return
+    this.#world.log(`${this.name} closes`)
+    this.guest = null
+    await guest.close()
+    incarnation.isAlive = false
+  }
+
+  connect(): void {
+    const { guest, incarnation } = this
+    const { device, incarnation: hostLife } = this.#host
+    if (guest === null || !device?.guests || hostLife === null || this.cable?.isUp) return
+    this.#world.log(`${this.name} connects`)
+    const cable = new Cable(this.#world, incarnation, hostLife)
+    this.cable = cable
+    cable.onHostSends = () => {
+      if (this.isRevoked) this.#world.accuse('a revoked guest hears nothing', this.name)
+    }
+    cable.host.listener = device.guests.connect(this.id, cable.socketOf('host'))
+    cable.phone.listener = guest.connect(cable.socketOf('phone'))
+  }
+
+  ports(): GuestPorts {
+    const { disk, incarnation, name } = this
+    const world = this.#world
+    disk.fault = (call) => this.#slowly(incarnation, call)
+    const print = (line: string): void => world.trace(`  ${name}: ${line}`)
+    const nothing = (): void => undefined
+    const replaced = (): void => {
+      this.moves++
+      world.log(`${name} has followed its host`)
+    }
+    return {
+      disk,
+      contents: new Contents({ disk, warn: print }),
+      clock: virtualClock(world.schedule, incarnation, { driftPercent: 0, wallOffMs: 0 }),
+      random: seededRandom(world.dice.below(2 ** 31)),
+      log: { debug: nothing, info: print, warn: print, error: print },
+      offload: noOffload,
+      versionFloor: 0,
+      limits,
+      events: {
+        notes: nothing,
+        status: nothing,
+        stepped: nothing,
+        applied: nothing,
+        files: nothing,
+        replaced,
+      },
+    }
+  }
+
+  #slowly(incarnation: Incarnation, { verb }: Call): Promise<Fault | null> {
+    const { schedule, dice } = this.#world
+    return new Promise((resolve) => {
+      if (!incarnation.isAlive) return
+      if (verb !== 'read' && verb !== 'list' && this.changesLeft-- <= 0) return this.crash()
+      const max = verb.startsWith('sync') ? 8_000 : 200
+      schedule.after(1 + dice.below(max), verb, incarnation, () => resolve(null))
+    })
+  }
+
+  #newLife(): Incarnation {
+    return { id: 0, isAlive: true, pausedUntil: 0, starvedUntil: 0, aheadMs: 0 }
+  }
+}
