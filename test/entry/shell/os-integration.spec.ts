@@ -41,6 +41,7 @@ test('a text from a terminal is kept while the running Quire does not answer', a
 }) => {
   const shell = Shell.start(machine)
   const page = await shell.opened()
+  await shell.app.api() // the socket for the terminal opens just after the window
   shell.app.child.kill('SIGSTOP')
   const output = await machine.start(['add', 'no hurry']).output()
   shell.app.child.kill('SIGCONT')
