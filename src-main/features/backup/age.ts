@@ -1,10 +1,11 @@
 /** Encryption in the age format. The library is large, so other files load this one through `loadAge`. */
-import { createHmac, randomBytes, scrypt } from 'node:crypto'
+import { createHmac, randomBytes } from 'node:crypto'
 import { buffer } from 'node:stream/consumers'
 import { ReadableStream as NodeStream } from 'node:stream/web'
 import { chacha20poly1305 } from '@noble/ciphers/chacha.js'
 import { Decrypter, Encrypter, identityToRecipient, Stanza } from 'age-encryption'
 import { chunkBytes } from './chunks.ts'
+import { scryptInThread } from './scrypt.ts'
 import { inSlices } from './slices.ts'
 
 export { generateX25519Identity as newIdentity } from 'age-encryption'
@@ -112,11 +113,7 @@ export async function unwrapIdentities(
 async function wrapperOf(passphrase: string, salt: Uint8Array, workFactor: number) {
   const labeled = Buffer.concat([Buffer.from('age-encryption.org/v1/scrypt'), salt])
   const cost = { N: 2 ** workFactor, r: 8, p: 1, maxmem: 2 ** (workFactorMax + 11) - 1 }
-  const key = await new Promise<Buffer>((resolve, reject) =>
-    // Systems differ in how they encode a typed accent.
-    scrypt(passphrase.normalize('NFC'), labeled, 32, cost, (error, derived) =>
-      error === null ? resolve(derived) : reject(error),
-    ),
-  )
+  // Systems differ in how they encode a typed accent.
+  const key = await scryptInThread(passphrase.normalize('NFC'), labeled, 32, cost)
   return chacha20poly1305(key, new Uint8Array(12))
 }

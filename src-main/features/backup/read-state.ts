@@ -2,7 +2,7 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { NamedFile } from '../../../src-shared/files/file.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import { asEvicted } from '../../../src-shared/notes/evicted-text.ts'
+import { asEvicted, rememberFileLinks } from '../../../src-shared/notes/evicted-text.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'
 import {
   finishReading,
@@ -17,7 +17,7 @@ import type { RecordWithOffset } from './records.ts'
 import { inSlices } from './slices.ts'
 
 export interface BackedUpState {
-  /** Only the notes with pending edits have their texts in memory. */
+  /** Only the notes with pending edits have their texts in memory. The others do not list their links to files. */
   readonly state: NotesState
   readonly pending: readonly PendingNote[]
   readonly pendingFiles: readonly NamedFile[]
@@ -46,7 +46,9 @@ export async function readState(
       const note = state.notes.size > notesBefore ? noteIn(record.bytes) : null
       if (note === null) continue
       spans.set(note.id, [from, from + record.bytes.length])
-      if (!pending.has(note.id)) exchangeNote(state, asEvicted(note))
+      if (pending.has(note.id)) continue
+      rememberFileLinks(note, []) // finding them would parse the whole text in one turn
+      exchangeNote(state, asEvicted(note))
     }
   }
   const finished = isWhole ? finishReading(reading) : null

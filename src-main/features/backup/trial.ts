@@ -1,5 +1,6 @@
 /** Verifies a backup by a restore into a scratch directory. [K2] */
-import { rm } from 'node:fs/promises'
+import { readdir, rm, unlink } from 'node:fs/promises'
+import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'
@@ -26,8 +27,19 @@ interface TrialPorts extends Pick<RestorePorts, 'clock' | 'random'> {
   readonly signal: AbortSignal
 }
 
-export function clearScratch(scratch: string): Promise<void> {
-  return rm(scratch, { recursive: true, force: true, maxRetries: 3 })
+const deviceDir = 'device'
+/** `rm` starts on all files of a folder at once, and their results then fill one long turn. */
+const removalsAtOnceMax = 64
+
+export async function clearScratch(scratch: string): Promise<void> {
+  const history = join(scratch, deviceDir, 'history')
+  const names = await readdir(history).catch(() => [])
+  while (names.length > 0) {
+    // What stays is left to `rm`, which reports it.
+    const some = names.splice(-removalsAtOnceMax)
+    await Promise.allSettled(some.map((name) => unlink(join(history, name))))
+  }
+  await rm(scratch, { recursive: true, force: true, maxRetries: 3 })
 }
 
 export async function verifyBackup(path: string, access: Access, ports: TrialPorts): Promise<void> {
@@ -123,7 +135,7 @@ function expectSame(what: Message, restored: unknown, held: unknown): void {
 
 /** Nothing in a scratch directory has to survive a crash, and its work may end at any write. */
 function disposable(scratch: Disk, signal: AbortSignal): Disk {
-  const disk = diskUnder(scratch, 'device')
+  const disk = diskUnder(scratch, deviceDir)
   const { write } = disk
   return {
     ...disk,

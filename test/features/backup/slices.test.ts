@@ -1,5 +1,5 @@
 /** [K9] Every reading of the clock takes a whole slice here, so each chance to pause shows as a turn of the event loop. */
-import { randomBytes } from 'node:crypto'
+import { randomBytes, scryptSync } from 'node:crypto'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -10,6 +10,7 @@ import { chunkBytes } from '../../../src-main/features/backup/chunks.ts'
 import { readState } from '../../../src-main/features/backup/read-state.ts'
 import { readIndex } from '../../../src-main/features/backup/record-index.ts'
 import type { RecordWithOffset } from '../../../src-main/features/backup/records.ts'
+import { scryptInThread } from '../../../src-main/features/backup/scrypt.ts'
 import type { NamedFile } from '../../../src-shared/files/file.ts'
 import { unpackFixture } from './support.ts'
 
@@ -79,4 +80,12 @@ test('a long file is encrypted and decrypted in slices', async () => {
   expect(encrypted.turns).toBeGreaterThanOrEqual(pieces)
   const decrypted = await counted(() => cipher.decrypt(encrypted.result))
   expect(decrypted.turns).toBeGreaterThanOrEqual(pieces)
+})
+
+test('a thread derives the same key as Node itself, and rejects a cost that is refused', async () => {
+  const salt = randomBytes(16)
+  const cost = { N: 4, r: 8, p: 1, maxmem: 2 ** 20 }
+  const key = await scryptInThread('grüner Tee', salt, 32, cost)
+  expect(Buffer.from(key)).toEqual(scryptSync('grüner Tee', salt, 32, cost))
+  await expect(scryptInThread('grüner Tee', salt, 32, { ...cost, N: 3 })).rejects.toThrow(/scrypt/i)
 })
