@@ -32,8 +32,8 @@ export function fileLinkOf(link: MarkdownLink): string {
 }
 
 /** The distinct links of a text, as `fileLinkOf` writes them. */
-export function linksIn(text: string): readonly string[] {
-  return [...new Set(linksOf(text).map(fileLinkOf))]
+export function linksIn(text: string, all = linksOf(text)): readonly string[] {
+  return [...new Set(all.map(fileLinkOf))]
 }
 
 /** What `relinked` replaces: the destination, or the name of a wiki link. */
@@ -44,8 +44,8 @@ export function targetOf(link: MarkdownLink): Span & { readonly text: string } {
 }
 
 /** One link for each target that is written in the text, in their order. Reference links share the target in their definition. */
-export function linksByTarget(text: string): MarkdownLink[] {
-  const links = new Map(linksOf(text).map((link) => [targetOf(link).from, link]))
+export function linksByTarget(text: string, all = linksOf(text)): MarkdownLink[] {
+  const links = new Map(all.map((link) => [targetOf(link).from, link]))
   return [...links].sort(([a], [b]) => a - b).map(([, link]) => link)
 }
 

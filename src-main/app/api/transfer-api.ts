@@ -80,7 +80,7 @@ export class TransferApi {
     const { out } = attachments
     const slice = timeSlices(clock, sliceMs, () => sleep(clock))
     if (named === null) {
-      const { outlines, whole } = await outlinesOf(source, out.records, clock)
+      const { outlines, whole } = await outlinesOf(source, out.records, clock, parts.offload)
       return yield* zipOfNotes(outlines, out, whole, slice)
     }
     const { notes, records } = await selectionOf(parts, named)

@@ -73,7 +73,7 @@ export class ExportLinks {
     if (!mayChange) return { text: body, links: [] }
     const edits: Edit[] = []
     const all: { readonly from: number; readonly pair: ChangedLink }[] = []
-    for (const link of linksByTarget(body)) {
+    for (const link of linksByTarget(body, exported.note.parsedLinks)) {
       const { from, text } = targetOf(link)
       const written = link.isExternal
         ? this.#toNote(link, exported.path)

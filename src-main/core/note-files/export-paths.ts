@@ -3,6 +3,7 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { runSteps, type Steps } from '../../../src-shared/base/time-slices.ts'
 import { withinBytes } from '../../../src-shared/base/utf8.ts'
 import { nameFieldsIn, namesOf, renamedField } from '../../../src-shared/links/note-names.ts'
+import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { type FieldValues, fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
 import {
   avoidReservedName,
@@ -29,6 +30,8 @@ export type ExportedNote = Pick<
     readonly names?: FieldMap
     /** In an outline, whose `body` is empty: the links that may name a file. See note-outlines.ts. */
     readonly fileLinks?: readonly string[]
+    /** The links of a long `body`, which another thread has parsed. */
+    readonly parsedLinks?: MarkdownLink[] | undefined
   }
 
 /** The note with its pending edits; null if it is trashed or purged. */

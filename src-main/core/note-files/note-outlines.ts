@@ -5,6 +5,7 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import { FileNames, linksIn } from '../../../src-shared/files/links.ts'
+import { linksOf } from '../../../src-shared/markdown/links.ts'
 import {
   asLoaded,
   copyString,
@@ -16,6 +17,7 @@ import { isNoteFile } from '../../../src-shared/notes/file-names.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'
+import type { Offload } from '../../logic/scheduling/offload.ts'
 import { chosenNote, type ExportedNote, exportedNote } from './export-paths.ts'
 
 export interface NoteSource {
@@ -50,27 +52,41 @@ export function capture(source: NoteSource, id: NoteId): () => Promise<ExportedN
 
 /** Other work gets a turn this often, in ms. */
 const sliceMs = 8
+/** A longer text is parsed in another thread. Parsing costs far more than the copying that `Offload.lengthMin` is chosen for. */
+export const parsedHereLengthMax = 64 * 1024
 
 /** The notes outside the trash as they are now. `whole` reads the text of one of them again. */
-export async function outlinesOf(source: NoteSource, files: Iterable<FileRecord>, clock: Clock) {
+export async function outlinesOf(
+  source: NoteSource,
+  files: Iterable<FileRecord>,
+  clock: Clock,
+  offload: Offload,
+) {
   const names = new FileNames(files)
   const captured = new Map(source.ids().map((id) => [id, capture(source, id)]))
   const outlines: ExportedNote[] = []
   const slice = timeSlices(clock, sliceMs, () => sleep(clock))
+  const parsed = async (note: ExportedNote): Promise<ExportedNote> =>
+    note.body.length <= parsedHereLengthMax
+      ? note
+      : { ...note, parsedLinks: await offload.run(linksOf, note.body) }
   for (const read of captured.values()) {
     const note = await read()
-    if (note !== null) outlines.push(outlineOf(note, names.mayBeLinkedFrom(note.body)))
+    if (note !== null) {
+      const mayLink = names.mayBeLinkedFrom(note.body)
+      outlines.push(outlineOf(mayLink ? await parsed(note) : note, mayLink))
+    }
     await slice()
   }
-  const whole = async ({ id }: ExportedNote) => (await captured.get(id)?.()) as ExportedNote
+  const whole = async ({ id }: ExportedNote) => parsed((await captured.get(id)?.()) as ExportedNote)
   return { outlines, whole }
 }
 
 /** The note without its text: it has its title and its links instead. `mayLink` false spares parsing it. */
 export function outlineOf(note: ExportedNote, mayLink: boolean): ExportedNote {
-  const { title, body } = note
-  const fileLinks = mayLink ? linksIn(body).filter(mayNameFile).map(copyString) : []
-  return { ...note, title: title ?? copyString(derivedTitle(body)), body: '', fileLinks }
+  const { title, body, parsedLinks, ...rest } = note
+  const fileLinks = mayLink ? linksIn(body, parsedLinks).filter(mayNameFile).map(copyString) : []
+  return { ...rest, title: title ?? copyString(derivedTitle(body)), body: '', fileLinks }
 }
 
 /** Most wiki links name a note, and have no ending. */

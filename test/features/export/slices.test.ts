@@ -2,9 +2,18 @@ import { buffer } from 'node:stream/consumers'
 import { setImmediate as turn } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 import type { FilesOut } from '../../../src-main/core/attachments/exported-files.ts'
+import {
+  exportedNotes,
+  type NoteSource,
+  outlinesOf,
+  parsedHereLengthMax,
+} from '../../../src-main/core/note-files/note-outlines.ts'
 import { zipOfNotes } from '../../../src-main/features/export/write-zip.ts'
+import { pendingCreation } from '../../../src-main/logic/edits/creation.ts'
+import { noOffload, type Offload } from '../../../src-main/logic/scheduling/offload.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import { exampleNote } from '../../core/note-files/example-notes.ts'
+import { ManualClock } from '../../network/transport/manual-clock.ts'
 
 const pond = { source: '', path: 'pond.png', state: 'active', hash: 'a', at: '' } as FileRecord
 const files: FilesOut = {
@@ -38,3 +47,35 @@ test('an export can pause after any note, in every phase, and then writes the sa
   expect(readMax).toBeGreaterThan(0)
   expect(readMax).toBeLessThanOrEqual(2)
 })
+
+test.each([
+  [parsedHereLengthMax, 0],
+  [parsedHereLengthMax + 1, 2],
+])(
+  'a text of %i characters goes to another thread %i times, for the same zip',
+  async (length, times) => {
+    const { id, createdAt } = exampleNote(1)
+    const body = '# Plan: May\n\n[[Plan: May]] ![](pond.png)\n\n'.padEnd(length, 'Feed the fish. ')
+    const head = { noteId: id, client: '1', seq: 1, at: createdAt }
+    const content = { title: null, body, tags: [], fields: {}, origin: null, createdAt }
+    const creation = pendingCreation({ kind: 'note.create', ...head, ...content })
+    const source: NoteSource = {
+      ids: () => [id],
+      note: () => undefined,
+      pending: () => creation,
+      whole: () => expect.unreachable(),
+    }
+    let runs = 0
+    const offload: Offload = {
+      ...noOffload,
+      run: async (work, ...args) => {
+        runs++
+        return structuredClone(work(...args))
+      },
+    }
+    const { outlines, whole } = await outlinesOf(source, [pond], new ManualClock(), offload)
+    const zip = await buffer(zipOfNotes(outlines, files, whole))
+    expect(runs).toBe(times)
+    expect(zip).toEqual(await buffer(zipOfNotes(exportedNotes(source), files)))
+  },
+)
