@@ -106,6 +106,7 @@ export const slow = [
   'features/history/forgetting.test.ts',
   'features/history/history.test.ts',
   'storage/history-files/history.test.ts',
+  'features/import/apply/batches.test.ts',
   'features/import/apply/large-notes.test.ts',
   'features/import/apply/reimport-property.test.ts',
   'features/import/mirrored-vault.test.ts',

@@ -12,8 +12,7 @@ import { type UploadChunk, Uploads } from '../../core/requests/uploads.ts'
 import type { TextEviction } from '../../core/state/text-eviction.ts'
 import { zipOfNotes } from '../../features/export/write-zip.ts'
 import type { ImportParts } from '../../features/import/apply/existing-notes.ts'
-import type { Importing } from '../../features/import/apply/import.ts'
-import type { ReaderOptions } from '../../features/import/reader/reader-process.ts'
+import type { Importing, ImportOptions } from '../../features/import/apply/import.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 
 /** A chunk of a zip or of an attachment. */
@@ -26,14 +25,14 @@ type AttachedChunk = ImportChunk & { readonly path: string }
 /** What import and export need of the current membership. */
 export interface TransferParts extends ImportParts {
   readonly source: NoteSource
-  readonly texts: Pick<TextEviction, 'note' | 'load'>
+  readonly texts: Pick<TextEviction, 'note' | 'load' | 'evictIdle'>
 }
 
 /** The API for import and export. */
 export class TransferApi {
   readonly #parts: () => Promise<TransferParts>
   readonly #disk: Disk
-  readonly #reading: ReaderOptions
+  readonly #options: ImportOptions
   readonly #hasMirroredFile: (id: NoteId) => boolean
   /** Zips that windows send in chunks. */
   readonly zipUploads: Uploads<ImportChunk, ImportReport>
@@ -45,9 +44,9 @@ export class TransferApi {
     parts: () => Promise<TransferParts>,
     disk: Disk,
     hasMirroredFile: (id: NoteId) => boolean,
-    reading: ReaderOptions = {},
+    options: ImportOptions = {},
   ) {
-    this.#reading = reading
+    this.#options = options
     this.#hasMirroredFile = hasMirroredFile
     this.#parts = parts
     this.#disk = disk
@@ -68,7 +67,7 @@ export class TransferApi {
   importing(): Promise<Importing> {
     this.#importing ??= import('../../features/import/apply/import.ts').then(
       ({ Importing }) =>
-        new Importing(this.#parts, this.#disk, this.#hasMirroredFile, this.#reading),
+        new Importing(this.#parts, this.#disk, this.#hasMirroredFile, this.#options),
     )
     return this.#importing
   }

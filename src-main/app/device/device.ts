@@ -14,7 +14,7 @@ import { BackupApi } from '../../features/backup/backup-api.ts'
 import { FileApi } from '../../features/files/file-api.ts'
 import { GuestHost } from '../../features/guests/guest-host.ts'
 import type { GuestTable } from '../../features/guests/guest-table.ts'
-import type { ReaderOptions } from '../../features/import/reader/reader-process.ts'
+import type { ImportOptions } from '../../features/import/apply/import.ts'
 import { MirrorApi } from '../../features/mirror/mirror-api.ts'
 import { mayJoin } from '../../features/pairing/inviting.ts'
 import { PairingApi } from '../../features/pairing/pairing-api.ts'
@@ -55,8 +55,8 @@ export interface DevicePorts
   readonly caution: Text | null
   /** The cost of a backup passphrase, if not the default. */
   readonly workFactor?: number | undefined
-  readonly importReader?: ReaderOptions | undefined
   readonly guestTable?: GuestTable | undefined
+  readonly importing?: ImportOptions | undefined
   /** Unlocks the data directory. Called last. */
   release(): Promise<void>
 }
@@ -162,7 +162,7 @@ export class Device {
       member,
       disk,
       (id) => this.mirror.hasFoundFile(id),
-      ports.importReader,
+      ports.importing,
     )
     this.windows = new WindowsApi({
       member,

@@ -17,7 +17,7 @@ import { newerFile } from '../../core/data-dir/recover.ts'
 import { removeStaleFiles } from '../../core/data-dir/stale-files.ts'
 import { backupsMeantBy, type RestoreOptions, restoreInto } from '../../features/backup/restore.ts'
 import type { GuestTable } from '../../features/guests/guest-table.ts'
-import type { ReaderOptions } from '../../features/import/reader/reader-process.ts'
+import type { ImportOptions } from '../../features/import/apply/import.ts'
 import { convertDirectory } from '../../features/upgrade/convert.ts'
 import { noOffload, type Offload } from '../../logic/scheduling/offload.ts'
 import {
@@ -95,7 +95,7 @@ export interface DeviceOptions {
   readonly offload?: Offload
   readonly channel?: ChannelOf
   /** How the process that reads imports is started, and its limits. */
-  readonly importReader?: ReaderOptions
+  readonly importing?: ImportOptions
   /** A lower cost for the passphrase of backups. */
   readonly workFactor?: number
   /** A shorter Raft tick. */
@@ -196,7 +196,7 @@ export async function openLocked(parts: {
     vault,
     caution: options.caution ?? null,
     workFactor: options.workFactor,
-    importReader: options.importReader,
+    importing: options.importing,
     tickMs: options.tickMs,
     limits: options.limits,
     guestTable: options.guestTable,

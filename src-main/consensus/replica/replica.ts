@@ -270,6 +270,14 @@ export class Replica {
     return this.#writer.saved.commit
   }
 
+  /** Takes a due snapshot without waiting for the next tick. Resolves when none is being taken. */
+  async snapshotIfDue(): Promise<void> {
+    await this.#snapshots.settled()
+    while (this.#applier.applying !== null) await this.#applier.applying
+    this.#applier.snapshotIfDue()
+    await this.#snapshots.settled()
+  }
+
   /** Takes a snapshot now if anything was applied since the last one. Resolves when it is durable. */
   snapshot(): Promise<void> {
     return this.#applier.snapshot()

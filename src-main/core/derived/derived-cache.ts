@@ -1,10 +1,11 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { type Slice, sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
+import { isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import type { Offload } from '../../logic/scheduling/offload.ts'
 import { QuietTimer } from '../../logic/scheduling/quiet-timer.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
-import { type DerivedText, deriveText, type TextFacts } from './derive-text.ts'
+import { type DerivedText, deriveText, type ParsedText, type TextFacts } from './derive-text.ts'
 import { FreshTexts } from './fresh-texts.ts'
 import { type KeyedText, NoteTexts, type NoteTextsPorts, readAheadMax } from './note-texts.ts'
 import { buildSegment, type DerivedNote, type Segment, segmentNotesMax } from './segment.ts'
@@ -51,6 +52,8 @@ export class DerivedCache {
   readonly #fresh: FreshTexts
   /** Long texts that a thread is working on, by key. */
   readonly #running = new Map<string, Promise<DerivedText>>()
+  /** What `adopt` was given for notes that are not committed yet. */
+  readonly #offered = new Map<NoteId, { readonly text: string; readonly derived: ParsedText }>()
   /** Null: any note may have. */
   #changed: Set<NoteId> | null = null
   /** Changes since the segments were last looked through; infinite if one may hold something that must go. */
@@ -99,6 +102,7 @@ export class DerivedCache {
     this.#changed?.add(id)
     this.#unchecked++
     this.#timer.changed()
+    this.#takeOffered(id)
     const start = this.#ports.notes().get(id)?.historyStart?.rev
     if (start === undefined || start === this.#historyStarts.get(id)) return
     this.#historyStarts.set(id, start)
@@ -107,14 +111,27 @@ export class DerivedCache {
 
   purged(id: NoteId): void {
     this.#fresh.delete(id)
+    this.#offered.delete(id)
     this.#eraseSoon()
   }
 
   /** The whole state was replaced. */
   reset(): void {
     this.#changed = null
+    this.#offered.clear()
     this.#timer.changed()
     this.#eraseSoon()
+  }
+
+  /** Takes what `deriveText` has given elsewhere for a new note. It counts only if the note is committed with this very text. */
+  adopt(id: NoteId, text: string, derived: ParsedText): void {
+    this.#offered.set(id, { text, derived })
+    this.#takeOffered(id)
+  }
+
+  /** Puts what has been derived into segments now. Never rejects. */
+  async flush(): Promise<void> {
+    if (!this.#isClosed) await this.#store()
   }
 
   /** Reads the files, once. Null: that is done. */
@@ -197,6 +214,16 @@ export class DerivedCache {
     const isFull = this.#fresh.add({ id, key, text }, derived)
     if (isFull && !this.#isClosed) void this.#store()
     return derived.facts
+  }
+
+  #takeOffered(id: NoteId): void {
+    const offered = this.#offered.get(id)
+    const note = this.#ports.notes().get(id)
+    if (offered === undefined || (note === undefined && this.#ports.pending(id) !== null)) return
+    this.#offered.delete(id)
+    if (note === undefined || !isLoaded(note) || note.body !== offered.text) return
+    const isFull = this.#fresh.add({ id, key: note.chain, text: note.body }, offered.derived)
+    if (isFull && !this.#isClosed) void this.#store()
   }
 
   #eraseSoon(): void {

@@ -48,7 +48,7 @@ export async function openWithRetry(
       vault,
       caution,
       isKeyLost,
-      importReader: { start: startUtilityProcess },
+      importing: { start: startUtilityProcess },
       ...deviceOptionsOf(options),
       early: (device) => {
         isVisible = true

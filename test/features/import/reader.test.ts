@@ -30,7 +30,7 @@ async function opened(path: string, data: string | Uint8Array, reading: ReaderOp
   const { items } = value(await reader.open({ kind: 'file', source: '', file }, options))
   const read = async (): Promise<string[]> => {
     const lines: string[] = []
-    for await (const item of items(true)) {
+    for await (const item of items({ attachments: true, derived: false })) {
       if (item.kind === 'note') lines.push(`note ${item.note.path}`)
       else if (item.kind === 'text') lines.push(`text ${item.path}`)
       else if (item.kind === 'attachment') lines.push(`attachment ${item.file.path}`)
@@ -70,7 +70,7 @@ const killedAt = (...paths: string[]) => stoppingAt(paths, (kill) => kill())
 
 test('of files that are chosen together, one that takes too much memory is refused and the others are imported', async () => {
   const limits = { ...readerLimits, memoryBytesMax: 160 * 2 ** 20 }
-  const device = await household.start('Laptop', undefined, { importReader: { limits } })
+  const device = await household.start('Laptop', undefined, { importing: { limits } })
   const { staged } = await device.transfer.importing()
   // One call of `JSON.parse` makes all these objects.
   const roam = `[{"title":"Big","edit-time":1,"children":[{"string":"a","uid":"b"}${',{}'.repeat(5e6)}]}]`

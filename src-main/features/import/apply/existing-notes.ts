@@ -2,8 +2,10 @@ import type { Clock } from '../../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import type { WindowId } from '../../../../src-shared/ipc/contract.ts'
 import { nameFieldsIn } from '../../../../src-shared/links/note-names.ts'
+import type { Replica } from '../../../consensus/replica/replica.ts'
 import type { Attachments } from '../../../core/attachments/attachments.ts'
 import type { LocalMember } from '../../../core/cluster/local-member.ts'
+import type { DerivedCache } from '../../../core/derived/derived-cache.ts'
 import { exportPaths } from '../../../core/note-files/export-paths.ts'
 import type { KnownNote, NoteVersions } from '../../../core/note-files/reading/known-note.ts'
 import type { Documents } from '../../../core/notes/documents/documents.ts'
@@ -13,6 +15,8 @@ import type { StateMachine } from '../../../core/state/machine.ts'
 import type { TextEviction } from '../../../core/state/text-eviction.ts'
 import { draftOfDocument } from '../../../logic/edits/document.ts'
 import type { Offload } from '../../../logic/scheduling/offload.ts'
+import type { History } from '../../../storage/history-files/history.ts'
+import type { NoteStore } from '../../../storage/store/note-store.ts'
 
 /** What an import needs of the current membership. */
 export interface ImportParts {
@@ -21,7 +25,11 @@ export interface ImportParts {
   readonly self: Pick<LocalMember, 'writeBlocker'>
   readonly machine: Pick<StateMachine, 'state'>
   readonly documents: Pick<Documents, 'get' | 'isGiven'>
-  readonly texts: Pick<TextEviction, 'note'>
+  readonly texts: Pick<TextEviction, 'note' | 'evictIdle'>
+  readonly derived: Pick<DerivedCache, 'adopt' | 'flush'>
+  readonly history: Pick<History, 'flush'>
+  readonly files: { readonly store: Pick<NoteStore, 'flush'> }
+  readonly replica: Pick<Replica, 'snapshotIfDue'>
   readonly view: Pick<NotesView, 'all' | 'metadata'>
   readonly historyView: NoteVersions
   readonly attachments: Attachments

@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { causeOf, type Text, textField } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
@@ -38,6 +39,7 @@ export interface UndoPorts {
 
 const mirrored = message('import.mirrored', 'Its original file is in the mirror folder.')
 const undoneAtOnceMax = 256
+const readAtOnceMax = 1_000
 /** An undo is durable on this device when it resolves, and does not wait for the group. */
 const wait = { ms: 0 }
 
@@ -45,21 +47,29 @@ const wait = { ms: 0 }
 export class ImportUndo {
   readonly #changes: readonly ImportedChange[]
   readonly #ports: UndoPorts
-  readonly #metadata: ReadonlyMap<NoteId, string>
+  readonly #metadata = new Map<NoteId, string | null>()
 
   /** Call it when the import has ended: later changes count as the user's. */
-  constructor(changes: readonly ImportedChange[], ports: UndoPorts) {
+  static async of(changes: readonly ImportedChange[], ports: UndoPorts): Promise<ImportUndo> {
+    const undo = new ImportUndo(changes, ports)
+    for (const [at, { id }] of changes.entries()) {
+      if (at % readAtOnceMax === readAtOnceMax - 1) await nextTurn()
+      undo.#metadata.set(id, undo.#readMetadata(id))
+    }
+    return undo
+  }
+
+  private constructor(changes: readonly ImportedChange[], ports: UndoPorts) {
     this.#changes = changes
     this.#ports = ports
-    this.#metadata = this.#readMetadata()
   }
 
   async run(): Promise<ImportUndone> {
     await this.#ports.restoreFileNames()
-    const metadata = this.#readMetadata()
+    const metadata = new Map(this.#changes.map(({ id }) => [id, this.#readMetadata(id)]))
     const undone = { trashed: 0, reverted: 0, kept: [] as ReportLine[] }
     const undo = async (change: ImportedChange): Promise<void> => {
-      if (!metadata.has(change.id)) return
+      if (metadata.get(change.id) === null) return
       const isSame = metadata.get(change.id) === this.#metadata.get(change.id)
       const reason = this.#ports.hasMirroredFile(change.id)
         ? mirrored
@@ -74,16 +84,11 @@ export class ImportUndo {
     return undone
   }
 
-  /** Of this import's notes outside the trash. */
-  #readMetadata(): Map<NoteId, string> {
-    const metadata = new Map<NoteId, string>()
-    for (const { id } of this.#changes) {
-      const note = this.#ports.metadata(id)
-      if (note === null || note.trashed) continue
-      const fields = fieldsWithDefaults(note.fields)
-      metadata.set(id, JSON.stringify([note.title, note.tags.toSorted(), fields]))
-    }
-    return metadata
+  /** Null: the note is in the trash, or gone. */
+  #readMetadata(id: NoteId): string | null {
+    const note = this.#ports.metadata(id)
+    if (note === null || note.trashed) return null
+    return JSON.stringify([note.title, note.tags.toSorted(), fieldsWithDefaults(note.fields)])
   }
 
   /** Returns why the note was kept, or null. */

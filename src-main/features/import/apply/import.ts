@@ -21,6 +21,7 @@ import { ExportReader, type ReadExport } from '../reader/export-reader.ts'
 import type { ReaderOptions } from '../reader/reader-process.ts'
 import { spool } from '../uploads.ts'
 import { AttachmentImporter } from './attachment-importer.ts'
+import { Batches } from './batches.ts'
 import { type ImportParts, knownNotes, textOf } from './existing-notes.ts'
 import { Report } from './import-report.ts'
 import { type ImportedChange, ImportUndo } from './import-undo.ts'
@@ -42,6 +43,11 @@ export interface UploadFrom {
   readonly notebook?: string | null
 }
 
+export interface ImportOptions extends ReaderOptions {
+  /** Only tests lower it. */
+  readonly batchLengthMax?: number
+}
+
 /** How many of the latest imports can be undone. They are remembered until the device stops. */
 const undoableImportsMax = 16
 
@@ -51,7 +57,7 @@ export class Importing {
   readonly #parts: () => Promise<ImportParts>
   readonly #disk: Disk
   readonly #hasMirroredFile: (id: NoteId) => boolean
-  readonly #reading: ReaderOptions
+  readonly #options: ImportOptions
   readonly #undoable = new Map<
     string,
     { readonly member: ImportParts; readonly undo: ImportUndo }
@@ -64,15 +70,15 @@ export class Importing {
     parts: () => Promise<ImportParts>,
     disk: Disk,
     hasMirroredFile: (id: NoteId) => boolean,
-    reading: ReaderOptions,
+    options: ImportOptions,
   ) {
-    this.#reading = reading
+    this.#options = options
     this.#parts = parts
     this.#hasMirroredFile = hasMirroredFile
     this.#disk = disk
     this.staged = new StagedImports({
       newScratch: () => this.#newScratch(),
-      newReader: (scratch) => new ExportReader(scratch, reading),
+      newReader: (scratch) => new ExportReader(scratch, options),
       preview: (...all) => this.#preview(...all),
       run: (...all) => this.#run(...all),
     })
@@ -88,7 +94,7 @@ export class Importing {
     const member = await this.#member()
     if (!member.ok) return member
     const scratch = this.#newScratch()
-    const reader = new ExportReader(scratch, this.#reading)
+    const reader = new ExportReader(scratch, this.#options)
     try {
       const span = await spool(scratch, bytes)
       if (!span.ok) return span
@@ -144,19 +150,21 @@ export class Importing {
     if (!found.ok) return found
     const member = found.value
     const writes = member.writes(by)
-    const ports = () => ({ ...this.#ports(member, language, writes), notebook })
+    const batches = new Batches(member, this.#options.batchLengthMax)
+    const ports = () => ({ ...this.#ports(member, language, writes), notebook, batches })
     const { report, changes, moved } = await writes.inBatch(() =>
       importAll(opened, ports, control, true),
     )
     const removed = await removeFormerNames(member, moved)
     const id = randomUUID()
-    const undo = new ImportUndo(changes, {
+    const undo = await ImportUndo.of(changes, {
       hasMirroredFile: this.#hasMirroredFile,
       restoreFileNames: () => restoreFormerNames(member, removed),
       writes: member.writes(),
       metadata: (id) => member.view.metadata(id),
       text: (id) => textOf(member, id),
     })
+    await batches.end()
     this.#undoable.set(id, { member, undo })
     for (const old of [...this.#undoable.keys()].slice(0, -undoableImportsMax))
       this.#undoable.delete(old)
@@ -254,19 +262,29 @@ async function importAll(
   opened: readonly ReadExport[],
   ports: () => ImporterPorts,
   control: ImportControl,
-  withAttachments: boolean,
+  isWriting: boolean,
 ): Promise<{ report: ImportReport; changes: ImportedChange[]; moved: FileRecord[] }> {
   const report = new Report()
   const changes: (readonly ImportedChange[])[] = []
   const moved: (readonly FileRecord[])[] = []
-  for (const { source, listing, items } of opened) {
+  for (const { source, formats, listing, items } of opened) {
     if (control.isCancelled) break
-    const importer = new NoteImporter({ ...ports(), control }, source, listing)
-    report.add(await importer.import(items(withAttachments)))
+    const own = ports()
+    const importer = new NoteImporter({ ...own, control }, source, listing)
+    // An import that is repeated creates few notes, so deriving all would be wasted.
+    const isRepeated = hasNotesFrom(own.known, [source, ...formats.map(({ label }) => label)])
+    const wanted = { attachments: isWriting, derived: isWriting && !isRepeated }
+    report.add(await importer.import(items(wanted)))
     changes.push(importer.changes)
     moved.push(importer.movedFiles)
   }
   return { report: report.summary, changes: changes.flat(), moved: moved.flat() }
+}
+
+function hasNotesFrom(known: ImporterPorts['known'], sources: readonly string[]): boolean {
+  return [...known].some(
+    ({ origin }) => origin !== null && sources.includes(origin.imported.source),
+  )
 }
 
 function describe(opened: readonly ReadExport[]): Pick<ImportPreview, 'formats' | 'codePage'> {

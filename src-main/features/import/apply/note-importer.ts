@@ -19,14 +19,13 @@ import {
   readManifest,
 } from '../../../core/note-files/manifest.ts'
 import { kindOfFile } from '../../../core/note-files/markdown-file.ts'
-import type { ImportedNote } from '../../../core/note-files/reading/imported-note.ts'
 import type { KnownNote } from '../../../core/note-files/reading/known-note.ts'
 import { type Converted, validMetadata } from '../../../core/note-files/reading/note-metadata.ts'
 import { displayPath } from '../../../core/note-files/reading/report-lines.ts'
 import { offloadFor } from '../../../logic/scheduling/offload.ts'
 import { type ImportItem, type SourceFile, Unreadable } from '../importer.ts'
 import { type DecodingPorts, decodeFile } from '../reader/decoded-file.ts'
-import type { AttachmentItem, ReadItem, TextItem } from '../reader/read-items.ts'
+import type { AttachmentItem, NoteItem, ReadItem, TextItem } from '../reader/read-items.ts'
 import type { Address, AttachmentImporter } from './attachment-importer.ts'
 import { FileMatcher, type Match } from './file-matcher.ts'
 import { addressesIn, type HeldAttachment, HeldItems, isInVaults } from './held-items.ts'
@@ -94,10 +93,11 @@ export class NoteImporter {
     const tasks = new Tasks()
     try {
       for await (const item of items) {
+        if (this.#ports.batches?.isFull) await this.#storeBatch(tasks)
         if (this.#control.isCancelled) break
         if (item.kind === 'refused') report.reject(item.path, readField(item, 'reason'))
         else if (item.kind === 'warning') report.warn(item.path, [readField(item, 'reason')])
-        else if (item.kind === 'note') await tasks.add(this.#note(item.note, report, item.source))
+        else if (item.kind === 'note') await tasks.add(this.#note(item, report))
         else if (item.kind === 'text') await tasks.add(this.#readFile(item, report))
         else if (isLeftOut(item.file.path)) continue
         else if (item.kind === 'file') await tasks.add(this.#file(item.file, report))
@@ -114,6 +114,11 @@ export class NoteImporter {
     return report.summary
   }
 
+  async #storeBatch(tasks: Tasks): Promise<void> {
+    await tasks.end()
+    await this.#ports.batches?.store()
+  }
+
   async #importHeld(tasks: Tasks, report: Report): Promise<void> {
     const { attachments } = this.#held
     const notes = this.#held.notes.splice(0)
@@ -128,6 +133,7 @@ export class NoteImporter {
     }
     await this.#ports.files.settle()
     for (const held of notes) {
+      if (this.#ports.batches?.isFull) await this.#storeBatch(tasks)
       if (this.#control.isCancelled) break
       const { converted, ...file } = held
       const [place] = addressesIn(vaults, file)
@@ -169,11 +175,11 @@ export class NoteImporter {
     given: Omit<TextItem, 'kind' | 'isRereadable'>,
     report: Report,
   ): Promise<void> {
-    const { path, modifiedAt, entry, decoded, metadata, reread } = given
+    const { path, modifiedAt, entry, decoded, metadata, derived, reread } = given
     if (!decoded.ok) return void report.reject(path, decoded.error)
     const { warnings, ...text } = decoded.value
     report.warn(path, warnings)
-    const file = { source: this.#source, path, modifiedAt, ...text, entry, metadata }
+    const file = { source: this.#source, path, modifiedAt, ...text, entry, metadata, derived }
     await this.#text(file, report, undefined, reread)
   }
 
@@ -185,7 +191,8 @@ export class NoteImporter {
     }
   }
 
-  async #note(note: ImportedNote, report: Report, source = this.#source): Promise<void> {
+  async #note(item: NoteItem, report: Report): Promise<void> {
+    const { note, source = this.#source, derived } = item
     const { path, text: _text, ...rest } = note
     const { key, trashed = false } = rest
     const keyedId =
@@ -196,7 +203,16 @@ export class NoteImporter {
     }
     const { title, tags, text, warnings } = validMetadata(note)
     const hash = await offloadFor(this.#ports.offload, text.length).run(textHash, text)
-    const file = { source, path, text, bom: false, hash, entry: null, keyedId }
+    const file = {
+      source,
+      path,
+      text,
+      bom: false,
+      hash,
+      entry: null,
+      keyedId,
+      derived: text === note.text ? derived : undefined,
+    }
     await this.#text(file, report, { ...rest, title, tags, warnings })
   }
 

@@ -17,6 +17,7 @@ import { type Converted, metadataIn } from '../../../core/note-files/reading/not
 import { displayPath } from '../../../core/note-files/reading/report-lines.ts'
 import type { Writes } from '../../../core/notes/writes/writes.ts'
 import { derivedId } from '../../../logic/matching/derived-id.ts'
+import type { Batches } from './batches.ts'
 import type { Report } from './import-report.ts'
 import type { ImportedChange } from './import-undo.ts'
 import type { KnownFile, KnownFiles } from './known-files.ts'
@@ -30,6 +31,7 @@ export interface WriterPorts extends NoteTexts {
   isGiven(id: NoteId): boolean
   /** The notebook that new notes go into, with their own notebooks below it. */
   readonly notebook?: string | null
+  readonly batches?: Batches
 }
 
 /** Total time that an import waits for commits, in ms. Later writes are saved locally and replicated afterwards. */
@@ -90,6 +92,7 @@ export class NoteWriter {
     const created = await this.#create(file, report, converted, place)
     if (!created.ok) return report.reject(path, causeOf(created.error))
     const { id } = created.value
+    this.#ports.batches?.created(id, file.text, file.derived)
     const isTrashed =
       converted?.trashed &&
       (await this.#ports.writes.editMetadata(id, { kind: 'trash' }, this.#wait())).ok

@@ -13,12 +13,13 @@ import { type ReaderLimits, readerLimits } from '../limits.ts'
 import type { ExportFacts, NotOpened } from '../open-import.ts'
 import type { Upload } from '../uploads.ts'
 import { Attempts } from './attempts.ts'
+import type { Wanted } from './messages.ts'
 import type { AttachmentItem, ReadItem } from './read-items.ts'
 import { ReaderEnded, type ReaderOptions, ReaderProcess } from './reader-process.ts'
 
 export interface ReadExport extends ExportFacts {
-  /** May be called again, but not concurrently. Without `withAttachments`, those come without their bytes. */
-  items(withAttachments: boolean): AsyncIterable<ReadItem>
+  /** May be called again, but not concurrently. */
+  items(wanted: Wanted): AsyncIterable<ReadItem>
 }
 
 interface Export {
@@ -32,6 +33,8 @@ interface Export {
   process: ReaderProcess | null
 }
 
+/** The device derives the notes of a smaller upload within moments, after the import has answered. */
+export const derivedBytesMin = 2 * 1024 * 1024
 const filesPerMessageMax = 2_000
 /** Items that have arrived are used without waiting, so the device's other work gets a turn after this long, in ms. */
 const turnMsMax = 5
@@ -60,7 +63,7 @@ export class ExportReader {
       try {
         const facts = await this.#open(one, await this.#running())
         if (!facts.ok) return facts
-        return ok({ ...facts.value, items: (withAttachments) => this.#items(one, withAttachments) })
+        return ok({ ...facts.value, items: (wanted) => this.#items(one, wanted) })
       } catch (cause) {
         if (!(cause instanceof ReaderEnded)) throw cause
         if (opening.refuse(cause) !== null) continue
@@ -114,11 +117,11 @@ export class ExportReader {
     return process
   }
 
-  async *#items(one: Export, withAttachments: boolean): AsyncGenerator<ReadItem> {
+  async *#items(one: Export, wanted: Wanted): AsyncGenerator<ReadItem> {
     const { reading, upload } = one
     for (let fromStep: number | null = 0; fromStep !== null; ) {
       try {
-        return yield* this.#attempt(one, fromStep, withAttachments)
+        return yield* this.#attempt(one, fromStep, wanted)
       } catch (cause) {
         if (!(cause instanceof ReaderEnded)) throw cause
         fromStep = reading.refuse(cause, fromStep)
@@ -129,15 +132,18 @@ export class ExportReader {
     }
   }
 
-  async *#attempt(
-    one: Export,
-    fromStep: number,
-    withAttachments: boolean,
-  ): AsyncGenerator<ReadItem> {
+  async *#attempt(one: Export, fromStep: number, wanted: Wanted): AsyncGenerator<ReadItem> {
     const { id, reading } = one
     reading.setStep(null)
     const process = await this.#holding(one)
-    process.send({ kind: 'read', id, fromStep, withAttachments, refusals: reading.refusals })
+    const derived = wanted.derived && this.#scratch.size >= derivedBytesMin
+    process.send({
+      kind: 'read',
+      id,
+      fromStep,
+      wanted: { ...wanted, derived },
+      refusals: reading.refusals,
+    })
     const slice = timeSlices(performance, turnMsMax, nextTurn)
     let response = await process.next()
     try {

@@ -11,7 +11,7 @@ import type { StoredFile } from '../uploads.ts'
 import { decodeFile } from './decoded-file.ts'
 import { DeviceLink, type Order, pieceBytesMax } from './device-link.ts'
 import type { Job, Refusals } from './messages.ts'
-import { type AttachmentItem, type ReadItem, readItems } from './read-items.ts'
+import { type AttachmentItem, derivedOf, readItems, textOfItem } from './read-items.ts'
 import { startWatchdog } from './watchdog.ts'
 
 type JobOf<Kind> = Extract<Job, { kind: Kind }>
@@ -62,13 +62,17 @@ class Jobs {
     await this.link.respond({ kind: 'opened', outcome: ok({ source, formats, codePage, listing }) })
   }
 
-  async #read({ id, fromStep, withAttachments, refusals }: JobOf<'read'>): Promise<void> {
+  async #read({ id, fromStep, wanted, refusals }: JobOf<'read'>): Promise<void> {
     this.#countSteps(refusals)
     const { opened, language } = this.#export(id)
     for await (const item of readItems(opened.items(), language)) {
       if (this.#step < fromStep) continue
-      if (item.kind === 'attachment') await this.#sendAttachment(item, withAttachments)
-      else await this.link.respond({ kind: 'item', item }, lengthOf(item))
+      if (item.kind === 'attachment') await this.#sendAttachment(item, wanted.attachments)
+      else {
+        const text = textOfItem(item)
+        const whole = wanted.derived ? { ...item, ...derivedOf(text) } : item
+        await this.link.respond({ kind: 'item', item: whole }, text?.length)
+      }
     }
     await this.link.respond({ kind: 'end' })
   }
@@ -114,9 +118,4 @@ class Jobs {
       return refusals.get(number) ?? null
     })
   }
-}
-
-function lengthOf(item: ReadItem): number {
-  if (item.kind === 'note') return item.note.text.length
-  return item.kind === 'text' && item.decoded.ok ? item.decoded.value.text.length : 0
 }
