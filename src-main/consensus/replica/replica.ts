@@ -274,7 +274,7 @@ export class Replica {
   async snapshotIfDue(): Promise<void> {
     await this.#snapshots.settled()
     while (this.#applier.applying !== null) await this.#applier.applying
-    this.#applier.snapshotIfDue()
+    if (!this.#stopped) this.#applier.snapshotIfDue()
     await this.#snapshots.settled()
   }
 

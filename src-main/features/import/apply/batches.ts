@@ -31,8 +31,9 @@ export class Batches {
 
   /** Does now what the background would do after the import. Notes that the group has not committed stay in memory. */
   async store(): Promise<void> {
-    const { history, files, derived, replica, texts } = this.#member
+    const { history, files, derived, replica, texts, self } = this.#member
     this.#length = 0
+    if (self.writeBlocker() !== null) return
     await Promise.all([history.flush(), files.store.flush().catch(leaveToStore), derived.flush()])
     await replica.snapshotIfDue()
     await texts.evictIdle()

@@ -1,12 +1,13 @@
 import type { Clock } from '../../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { Steps } from '../../../../src-shared/base/time-slices.ts'
 import type { WindowId } from '../../../../src-shared/ipc/contract.ts'
 import { nameFieldsIn } from '../../../../src-shared/links/note-names.ts'
 import type { Replica } from '../../../consensus/replica/replica.ts'
 import type { Attachments } from '../../../core/attachments/attachments.ts'
 import type { LocalMember } from '../../../core/cluster/local-member.ts'
 import type { DerivedCache } from '../../../core/derived/derived-cache.ts'
-import { exportPaths } from '../../../core/note-files/export-paths.ts'
+import { exportPathsInSteps, type NamedNote } from '../../../core/note-files/export-paths.ts'
 import type { KnownNote, NoteVersions } from '../../../core/note-files/reading/known-note.ts'
 import type { Documents } from '../../../core/notes/documents/documents.ts'
 import type { NotesView } from '../../../core/notes/reading/notes-view.ts'
@@ -30,7 +31,7 @@ export interface ImportParts {
   readonly history: Pick<History, 'flush'>
   readonly files: { readonly store: Pick<NoteStore, 'flush'> }
   readonly replica: Pick<Replica, 'snapshotIfDue'>
-  readonly view: Pick<NotesView, 'all' | 'metadata'>
+  readonly view: Pick<NotesView, 'all' | 'idsByAge' | 'summary' | 'metadata'>
   readonly historyView: NoteVersions
   readonly attachments: Attachments
   writes(by?: WindowId): Writes
@@ -45,13 +46,18 @@ export async function textOf(
 }
 
 /** The notes outside the trash, each with its import origin and its export path. */
-export function knownNotes({ view, documents, machine }: ImportParts): KnownNote[] {
-  const notes = view.all().flatMap(({ id, title, notebook, createdAt, trashed }) => {
-    if (trashed) return []
+export function* knownNotes({ view, documents, machine }: ImportParts): Steps<KnownNote[]> {
+  const notes: (NamedNote & Omit<KnownNote, 'path'>)[] = []
+  for (const id of view.idsByAge()) {
+    yield
+    const summary = view.summary(id)
+    if (summary === null || summary.trashed) continue
+    const { title, notebook, createdAt } = summary
     const document = documents.get(id)
     const note = document === undefined ? machine.state.notes.get(id) : draftOfDocument(document)
     const names = nameFieldsIn(note?.fields ?? {})
-    return { id, title, body: '', notebook, createdAt, origin: note?.origin ?? null, names }
-  })
-  return exportPaths(notes).map(({ path, note }) => ({ ...note, path }))
+    notes.push({ id, title, body: '', notebook, createdAt, origin: note?.origin ?? null, names })
+  }
+  const paths = yield* exportPathsInSteps(notes)
+  return paths.map(({ path, note }) => ({ ...note, path }))
 }

@@ -1,4 +1,3 @@
-import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { causeOf, type Text, textField } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
@@ -9,6 +8,7 @@ import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
 import type { NoteMetadata } from '../../../core/notes/reading/notes-view.ts'
 import type { ImportedFile } from '../../../core/notes/writes/imported-file.ts'
 import type { Writes } from '../../../core/notes/writes/writes.ts'
+import { turns } from '../turns.ts'
 
 export type ImportedChange =
   /** `hash`: `textHash` of the imported text. */
@@ -39,7 +39,6 @@ export interface UndoPorts {
 
 const mirrored = message('import.mirrored', 'Its original file is in the mirror folder.')
 const undoneAtOnceMax = 256
-const readAtOnceMax = 1_000
 /** An undo is durable on this device when it resolves, and does not wait for the group. */
 const wait = { ms: 0 }
 
@@ -52,9 +51,10 @@ export class ImportUndo {
   /** Call it when the import has ended: later changes count as the user's. */
   static async of(changes: readonly ImportedChange[], ports: UndoPorts): Promise<ImportUndo> {
     const undo = new ImportUndo(changes, ports)
-    for (const [at, { id }] of changes.entries()) {
-      if (at % readAtOnceMax === readAtOnceMax - 1) await nextTurn()
+    const slice = turns()
+    for (const { id } of changes) {
       undo.#metadata.set(id, undo.#readMetadata(id))
+      await slice()
     }
     return undo
   }

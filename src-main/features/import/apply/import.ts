@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { fail, ok } from '../../../../src-shared/base/outcome.ts'
+import { runSteps, runStepsInSlices } from '../../../../src-shared/base/time-slices.ts'
 import type { FileRecord } from '../../../../src-shared/files/file.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import type { WindowId } from '../../../../src-shared/ipc/contract.ts'
@@ -12,6 +13,7 @@ import type {
 } from '../../../../src-shared/ipc/imports.ts'
 import { folderOf } from '../../../../src-shared/notes/file-path.ts'
 import { systemLanguage } from '../../../core/note-files/reading/encoding.ts'
+import type { KnownNote } from '../../../core/note-files/reading/known-note.ts'
 import type { Writes } from '../../../core/notes/writes/writes.ts'
 import { failWith, type Result } from '../../../core/requests/errors.ts'
 import type { Disk } from '../../../storage/disk/disk.ts'
@@ -19,6 +21,7 @@ import { DiskScratch } from '../containers/scratch.ts'
 import type { ImportItem, SourceFile } from '../importer.ts'
 import { ExportReader, type ReadExport } from '../reader/export-reader.ts'
 import type { ReaderOptions } from '../reader/reader-process.ts'
+import { turns } from '../turns.ts'
 import { spool } from '../uploads.ts'
 import { AttachmentImporter } from './attachment-importer.ts'
 import { Batches } from './batches.ts'
@@ -47,6 +50,8 @@ export interface ImportOptions extends ReaderOptions {
   /** Only tests lower it. */
   readonly batchLengthMax?: number
 }
+
+type Ports = Omit<ImporterPorts, 'known'>
 
 /** How many of the latest imports can be undone. They are remembered until the device stops. */
 const undoableImportsMax = 16
@@ -153,7 +158,7 @@ export class Importing {
     const batches = new Batches(member, this.#options.batchLengthMax)
     const ports = () => ({ ...this.#ports(member, language, writes), notebook, batches })
     const { report, changes, moved } = await writes.inBatch(() =>
-      importAll(opened, ports, control, true),
+      importAll(member, opened, ports, control, true),
     )
     const removed = await removeFormerNames(member, moved)
     const id = randomUUID()
@@ -185,7 +190,7 @@ export class Importing {
       files,
       refused,
       warnings = [],
-    } = (await importAll(opened, ports, control, false)).report
+    } = (await importAll(member.value, opened, ports, control, false)).report
     const notes = [...files.created, ...files.changed, ...files.unchanged]
     return ok({
       ...describe(opened),
@@ -210,7 +215,8 @@ export class Importing {
     const member = found.value
     if (this.#last?.run !== run || this.#last.member !== member) {
       const writes = member.writes(by)
-      const importer = new NoteImporter(this.#ports(member, systemLanguage(), writes), source)
+      const ports = this.#ports(member, systemLanguage(), writes)
+      const importer = new NoteImporter({ ...ports, known: runSteps(knownNotes(member)) }, source)
       this.#last = { run, member, importer, writes }
     }
     const { importer, writes } = this.#last
@@ -228,14 +234,13 @@ export class Importing {
     return new DiskScratch(this.#disk, `import-${++this.#scratches}.zip`)
   }
 
-  #ports(member: ImportParts, language: string, writes: ImporterPorts['writes']): ImporterPorts {
+  #ports(member: ImportParts, language: string, writes: ImporterPorts['writes']): Ports {
     const { documents, historyView, attachments, offload } = member
     return {
       clock: member.clock,
       offload,
       language,
       writes,
-      known: knownNotes(member),
       files: new AttachmentImporter(attachments),
       isGiven: (id) => documents.isGiven(id),
       text: (id) => textOf(member, id),
@@ -257,10 +262,11 @@ const unwrittenFiles: ImporterPorts['files'] = {
   settle: async () => undefined,
 }
 
-/** `ports` is called for each export, so that it sees the notes of those before it. */
+/** Each export has ports of its own, and sees the notes of those before it. */
 async function importAll(
+  member: ImportParts,
   opened: readonly ReadExport[],
-  ports: () => ImporterPorts,
+  ports: () => Ports,
   control: ImportControl,
   isWriting: boolean,
 ): Promise<{ report: ImportReport; changes: ImportedChange[]; moved: FileRecord[] }> {
@@ -269,10 +275,10 @@ async function importAll(
   const moved: (readonly FileRecord[])[] = []
   for (const { source, formats, listing, items } of opened) {
     if (control.isCancelled) break
-    const own = ports()
-    const importer = new NoteImporter({ ...own, control }, source, listing)
+    const known = await runStepsInSlices(knownNotes(member), turns())
+    const importer = new NoteImporter({ ...ports(), known, control }, source, listing)
     // An import that is repeated creates few notes, so deriving all would be wasted.
-    const isRepeated = hasNotesFrom(own.known, [source, ...formats.map(({ label }) => label)])
+    const isRepeated = hasNotesFrom(known, [source, ...formats.map(({ label }) => label)])
     const wanted = { attachments: isWriting, derived: isWriting && !isRepeated }
     report.add(await importer.import(items(wanted)))
     changes.push(importer.changes)
@@ -281,10 +287,8 @@ async function importAll(
   return { report: report.summary, changes: changes.flat(), moved: moved.flat() }
 }
 
-function hasNotesFrom(known: ImporterPorts['known'], sources: readonly string[]): boolean {
-  return [...known].some(
-    ({ origin }) => origin !== null && sources.includes(origin.imported.source),
-  )
+function hasNotesFrom(known: readonly KnownNote[], sources: readonly string[]): boolean {
+  return known.some(({ origin }) => origin !== null && sources.includes(origin.imported.source))
 }
 
 function describe(opened: readonly ReadExport[]): Pick<ImportPreview, 'formats' | 'codePage'> {

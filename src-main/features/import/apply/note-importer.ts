@@ -26,6 +26,7 @@ import { offloadFor } from '../../../logic/scheduling/offload.ts'
 import { type ImportItem, type SourceFile, Unreadable } from '../importer.ts'
 import { type DecodingPorts, decodeFile } from '../reader/decoded-file.ts'
 import type { AttachmentItem, NoteItem, ReadItem, TextItem } from '../reader/read-items.ts'
+import { turns } from '../turns.ts'
 import type { Address, AttachmentImporter } from './attachment-importer.ts'
 import { FileMatcher, type Match } from './file-matcher.ts'
 import { addressesIn, type HeldAttachment, HeldItems, isInVaults } from './held-items.ts'
@@ -132,6 +133,7 @@ export class NoteImporter {
       await this.#name(held, addresses, mayReplace, report)
     }
     await this.#ports.files.settle()
+    const slice = turns()
     for (const held of notes) {
       if (this.#ports.batches?.isFull) await this.#storeBatch(tasks)
       if (this.#control.isCancelled) break
@@ -140,6 +142,7 @@ export class NoteImporter {
       const write = (text: string) =>
         this.#write({ ...file, text }, matches.get(held) ?? null, report, converted, place)
       await tasks.add(held.text().then(write))
+      await slice()
     }
     await tasks.end()
   }

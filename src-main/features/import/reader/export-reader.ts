@@ -2,7 +2,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { assert } from '../../../../src-shared/base/assert.ts'
 import { type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
-import { timeSlices } from '../../../../src-shared/base/time-slices.ts'
 import { sentences } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { rejectedFile } from '../../../core/note-files/reading/report-lines.ts'
@@ -11,6 +10,7 @@ import type { UnpackOptions } from '../containers/unpacking.ts'
 import { Unreadable } from '../importer.ts'
 import { type ReaderLimits, readerLimits } from '../limits.ts'
 import type { ExportFacts, NotOpened } from '../open-import.ts'
+import { turns } from '../turns.ts'
 import type { Upload } from '../uploads.ts'
 import { Attempts } from './attempts.ts'
 import type { Wanted } from './messages.ts'
@@ -36,8 +36,6 @@ interface Export {
 /** The device derives the notes of a smaller upload within moments, after the import has answered. */
 export const derivedBytesMin = 2 * 1024 * 1024
 const filesPerMessageMax = 2_000
-/** Items that have arrived are used without waiting, so the device's other work gets a turn after this long, in ms. */
-const turnMsMax = 5
 
 export class ExportReader {
   readonly #scratch: Scratch
@@ -144,7 +142,7 @@ export class ExportReader {
       wanted: { ...wanted, derived },
       refusals: reading.refusals,
     })
-    const slice = timeSlices(performance, turnMsMax, nextTurn)
+    const slice = turns()
     let response = await process.next()
     try {
       // Chunks that come here are those of an attachment that was skipped.

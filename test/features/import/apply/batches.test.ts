@@ -23,10 +23,10 @@ test('the reader derives the words and links of a large upload, and they are sto
   const photo = createHash('shake256', { outputLength: derivedBytesMin }).digest()
   value(await upload(device, 'Garden.zip', zipOf({ ...notes, 'photo.bin': photo }), from))
   const { derived, machine } = await device.member()
-  const places = [...machine.state.notes.values()].map(({ id, chain }) =>
-    derived.segments.placeOf(id, chain),
+  const numbers = [...machine.state.notes.values()].map(({ id, chain }) =>
+    derived.segments.docNumberOf(id, chain),
   )
-  expect(places.map((place) => place >= 0)).toEqual([true, true, true])
+  expect(numbers.map((number) => number >= 0)).toEqual([true, true, true])
   for (const { id, text } of await notesOn(device))
     expect(derived.known(id)).toEqual(deriveText(text).facts)
   const page = { tag: null, trashed: null, limit: 5, cursor: null }
@@ -45,7 +45,7 @@ test('what was derived from another text than the note’s is not used', async (
 })
 
 test('the texts of a full batch leave memory, and the import can still be repeated and undone', async () => {
-  const importing = { batchLengthMax: snapshotBytes }
+  const importing = { batchLengthMax: snapshotBytes / 4 }
   const device = await household.start('Laptop', undefined, { importing })
   const longNotes = 40
   const line = 'Water the tomatoes, then the beans, and close the gate of the garden behind you.\n'
@@ -61,7 +61,7 @@ test('the texts of a full batch leave memory, and the import can still be repeat
   expect(first.files.created).toHaveLength(texts.length)
   const { machine } = await device.member()
   const loaded = [...machine.state.notes.values()].filter(isLoaded)
-  expect(loaded.reduce((sum, { body }) => sum + body.length, 0)).toBeLessThan(4 * long.length)
+  expect(loaded.reduce((sum, { body }) => sum + body.length, 0)).toBeLessThan(snapshotBytes / 2)
 
   const moved = value(await upload(device, 'Garden.zip', zipIn('Summer'), from))
   expect(moved.files.changed).toHaveLength(texts.length)
