@@ -20,8 +20,11 @@ export type StartProcess = (
   events: ProgramEvents,
 ) => ChildProgram
 
-/** Above the limit on memory, so that the watchdog ends the process and not V8, whatever `NODE_OPTIONS` says. */
-const heapMiBMax = 2048
+/**
+ * Above the limit on memory, so that the watchdog ends the process and not V8, whatever `NODE_OPTIONS` says. Not far above it,
+ * because V8 leaves more garbage in a larger heap.
+ */
+const heapMiBMax = 1536
 
 /** The desktop app cannot run as Node, and brings its own. */
 export const startNodeProcess: StartProcess = (file, args, events) => {
