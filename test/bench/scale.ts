@@ -66,7 +66,7 @@ async function imported(device: HeadlessDevice, zip: Buffer, notes: number) {
     commonMs: (await searched(device, commonWord)).medianMs,
     absentMs: (await searched(device, absentWord)).medianMs,
   }
-  await stateStored(device)
+  await stateStored(device, notes)
   await quiet([device.pid], restMs)
   return { ...early, backgroundSeconds: used().seconds - seconds - restMs / 1_000 }
 }

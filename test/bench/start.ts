@@ -42,7 +42,7 @@ async function startsWith(notes: number, browser: BareBrowser): Promise<object> 
       try {
         await importVault(device, zip, notes)
         await quiet([device.pid])
-        await stateStored(device)
+        await stateStored(device, notes)
         await quiet([device.pid])
       } finally {
         await device.end('SIGTERM')

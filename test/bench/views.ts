@@ -48,7 +48,7 @@ export async function benchViews(print: (line: object) => void): Promise<void> {
   const groups = await forEachOf(Object.fromEntries(counts.map((n) => [n, n])), async (notes) => {
     const group = await startGroup(['Laptop'])
     await importVault(group.device(0), vaultZip(vaultFiles(notes).map(withProperties)), notes)
-    await stateStored(group.device(0))
+    await stateStored(group.device(0), notes)
     await untilIdle(group.device(0))
     print({ notes, ...(await afterRestart(group.device(0))) })
     return group

@@ -1,5 +1,5 @@
 /** Notes (by default ten thousand, 23 MB) cut from text that people wrote: the Markdown that came with the dependencies. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { rawZip } from '../../features/export/raw-zip.ts'
 import { type HeadlessDevice, until } from '../../support/headless-device.ts'
@@ -41,13 +41,18 @@ export async function importVault(
   if (body.imported !== notes) throw new Error(`${body.imported} notes were imported`)
 }
 
+/** A note's id alone takes this much. */
+const storedNoteBytesMin = 32
+
 /**
  * Resolves when a build with a search cache has stored its state. That follows the sync of the history, which takes so
- * little processor time that the device seems at rest.
+ * little processor time that the device seems at rest. The file is there earlier, with the state before the import.
  */
-export async function stateStored({ dataDir }: HeadlessDevice): Promise<void> {
-  const has = (name: string) => existsSync(join(dataDir, 'notes', name))
-  await until('the state to be stored', () => !has('derived') || has('state.db'))
+export async function stateStored({ dataDir }: HeadlessDevice, notes: number): Promise<void> {
+  if (!existsSync(join(dataDir, 'notes/derived'))) return
+  const file = join(dataDir, 'notes/state.db')
+  const size = () => statSync(file, { throwIfNoEntry: false })?.size ?? 0
+  await until('the state to be stored', () => size() >= notes * storedNoteBytesMin)
 }
 
 /** Resolves when each note has its own file and that of its history. */
