@@ -16,7 +16,7 @@ export async function benchGraph(print: (line: object) => void): Promise<void> {
   const device = await TestDevice.start()
   const notes = manyNotes(noteCount)
   const titles = notes.map(({ body = '' }) => body.slice('# '.length, body.indexOf('\n')))
-  // Most links stay among neighbours; one in ten goes far.
+  // Most links stay among neighbors; one in ten goes far.
   const target = (from: number, nth: number) =>
     (nth === 0 ? from * 7_919 + 1 : from + nth * nth) % noteCount
   const linksOf = (from: number) =>

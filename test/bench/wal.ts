@@ -264,7 +264,7 @@ async function rate(count: number, work: () => Promise<void>): Promise<number> {
   return Math.round((count / (performance.now() - started)) * 1000)
 }
 
-/** The middle one of the ratios of each round with its neighbour. */
+/** The middle one of the ratios of each round with its neighbor. */
 function ratioOf(rates: readonly number[], bare: readonly number[]): number {
   return rounded(median(rates.map((rate, round) => rate / (bare[round] ?? Number.NaN))))
 }

@@ -75,7 +75,7 @@ function isAlive(pid: number): boolean {
 /** Vite is large, so it is loaded only when a build is needed. */
 async function build(into: string): Promise<void> {
   const { build: vite } = await import('vite')
-  // Lists the modules that went into a build, with the text of their licences.
+  // Lists the modules that went into a build, with the text of their licenses.
   const license = { fileName: modulesFile }
   await vite({
     configFile: join(root, 'src-renderer/vite.config.ts'),
@@ -155,7 +155,7 @@ interface BuiltIn {
   readonly text?: string
 }
 
-/** Some old packages have the text of their licence only at the end of their README. */
+/** Some old packages have the text of their license only at the end of their README. */
 function licenseInReadme(name: string): string | undefined {
   const readme = join(root, 'node_modules', name, 'README.md')
   if (!existsSync(readme)) return undefined
@@ -175,7 +175,7 @@ function pdfNotices(ownLicense: string): readonly string[] {
   ]
 }
 
-/** Collects the licences of all bundled third-party code and fonts, each text once. */
+/** Collects the licenses of all bundled third-party code and fonts, each text once. */
 async function writeLicenses(into: string): Promise<void> {
   const lists = ['', 'cli', 'headless', 'desktop', 'renderer'].map((part) =>
     join(into, part, modulesFile),

@@ -31,7 +31,7 @@ function prepareLinux(colors: Colors): void {
   commandLine.appendSwitch('class', appId)
   if (!commandLine.hasSwitch('password-store') && needsSecretService(safeStorage, process.env))
     commandLine.appendSwitch('password-store', 'gnome-libsecret')
-  // The menu bar and the dialogs have GTK's colours, which `nativeTheme` does not change (electron/electron#28887).
+  // The menu bar and the dialogs have GTK's colors, which `nativeTheme` does not change (electron/electron#28887).
   if (colors === 'dark' && process.env.GTK_THEME === undefined) {
     process.env.GTK_THEME = 'Adwaita:dark'
     // GTK has read it by then. The programs that Quire starts, itself included, must not inherit it.

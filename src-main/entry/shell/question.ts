@@ -63,7 +63,7 @@ async function showMessageBox(
   options: MessageBoxOptions,
   window: BrowserWindow | null,
 ): Promise<MessageBoxReturnValue> {
-  // A dialog attached to a hidden or minimised window would be hidden too.
+  // A dialog attached to a hidden or minimized window would be hidden too.
   if (window?.isVisible() && !window.isMinimized()) return dialog.showMessageBox(window, options)
   if (process.platform !== 'darwin') return dialog.showMessageBox(options)
   // On macOS a dialog without a parent blocks the event loop, and with it the device.

@@ -29,7 +29,7 @@ export function parsePlacement(value: unknown): Placement | null {
   return placementSchema.safeParse(value).data ?? null
 }
 
-/** The page's background colours, so that a window does not flash while loading. */
+/** The page's background colors, so that a window does not flash while loading. */
 const paper = { light: '#fffefb', dark: '#1c1b19' } as const
 
 /** Sets all options of Electron's security checklist (1-12) explicitly, defaults included, so that a test can check them. */

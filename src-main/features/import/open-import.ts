@@ -136,7 +136,7 @@ function entriesByPath(detected: readonly Detected[]): ReadonlyMap<string, Sourc
   return new Map(entries.reverse().map((entry) => [entry.path, entry]))
 }
 
-/** Why a single file that no importer recognises is rejected. */
+/** Why a single file that no importer recognizes is rejected. */
 async function unknownReason(file: SourceEntry, head: Uint8Array): Promise<Message> {
   if (file.size === 0) return message('import.empty-file', 'The file is empty. Export it again.')
   if (officeName.test(file.path)) return unopenedOfficeReason(file.path, head)

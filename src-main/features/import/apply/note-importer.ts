@@ -219,7 +219,7 @@ export class NoteImporter {
     await this.#text(file, report, { ...rest, title, tags, warnings })
   }
 
-  /** The normalised path; null if it was rejected. */
+  /** The normalized path; null if it was rejected. */
   #checked(given: string, report: Report): string | null {
     const checked = checkedName(given)
     const error = !checked.ok

@@ -165,7 +165,7 @@ function plausibility(word: string, { name, usual }: CodePage): number {
       const isInRows = name === 'big5' || name === 'shift_jis' || trail > 0xa0
       return isInRows && usual.some(([from, to]) => code >= from && code <= to)
     })
-    // One ideograph among Latin letters is rather an accented letter and its neighbour.
+    // One ideograph among Latin letters is rather an accented letter and its neighbor.
     return special.length === 1 && ascii > 0 ? frequent / 3 : frequent
   }
   const isLatin = special.every((letter) => /[\p{sc=Latin}°]/u.test(letter))

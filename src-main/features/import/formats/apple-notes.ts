@@ -10,7 +10,7 @@ const attachmentName = /(^|\/)Attachments\/[0-9A-F]{8}(-[0-9A-F]{4}){3}-[0-9A-F]
 /** How many notes are searched for links of Apple Notes. */
 const samplesMax = 20
 
-/** The export has no sure mark. What is not recognised is imported as Markdown, and only its underlines and links differ. */
+/** The export has no sure mark. What is not recognized is imported as Markdown, and only its underlines and links differ. */
 export const appleNotes: Importer = {
   format: 'apple-notes',
   label: 'Apple Notes',

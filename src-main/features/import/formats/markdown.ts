@@ -45,7 +45,7 @@ export const markdown: Importer = {
   },
 }
 
-/** The reason to reject a file that is named like an export, but that no importer has recognised. Null for other names. */
+/** The reason to reject a file that is named like an export, but that no importer has recognized. Null for other names. */
 export function unrecognizedExport(path: string): Message | null {
   if (/\.json$/i.test(path))
     return message('import.unknown-json', 'This JSON file isn’t an export that Quire can read.')
