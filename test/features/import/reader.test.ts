@@ -4,7 +4,7 @@ import { DiskScratch } from '../../../src-main/features/import/containers/scratc
 import { readerLimits, wordParagraphsMax } from '../../../src-main/features/import/limits.ts'
 import { ExportReader } from '../../../src-main/features/import/reader/export-reader.ts'
 import type { ReaderMessage } from '../../../src-main/features/import/reader/messages.ts'
-import type { ReaderOptions } from '../../../src-main/features/import/reader/reader-process.ts'
+import { type ReaderOptions, ReaderProcess } from '../../../src-main/features/import/reader/reader-process.ts'
 import {
   type StartProcess,
   startNodeProcess,
@@ -15,6 +15,7 @@ import { enexNote, enexOf, enexResource, md5, notesOn, wordDocument, zipOf } fro
 
 const household = new Household()
 afterEach(async () => {
+  vi.restoreAllMocks()
   vi.useRealTimers()
   await household.close()
 })
@@ -102,13 +103,20 @@ test('of files that are chosen together, one that takes too much memory is refus
 
 test('a step is refused at the time limit and not before, and the import does not wait for it again', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
-  const timersLeft: number[] = []
+  const timers = vi.spyOn(globalThis, 'setTimeout')
+  const kills = vi.spyOn(ReaderProcess.prototype, 'kill')
+  const killsSoFar: number[] = []
   const start = stoppingAt(['b.md'], async () => {
+    // Other tests in this process may have left timers, so the reader's is known by its length.
+    timers.mockClear()
+    kills.mockClear()
     do await new Promise(setImmediate)
-    while (vi.getTimerCount() === 0)
+    while (!timers.mock.calls.some(([, ms]) => ms === readerLimits.stepMsMax))
+    const forTime = () => kills.mock.calls.filter(([failure]) => failure?.reason === 'time').length
     vi.advanceTimersByTime(readerLimits.stepMsMax - 1)
-    timersLeft.push(vi.getTimerCount())
+    killsSoFar.push(forTime())
     vi.advanceTimersByTime(1)
+    killsSoFar.push(forTime())
   })
   const { read, close } = await opened('v.zip', zipOf({ 'b.md': 'B', 'c.md': 'C' }), { start })
   const expected = [
@@ -116,7 +124,7 @@ test('a step is refused at the time limit and not before, and the import does no
     'text c.md',
   ]
   expect(await read()).toEqual(expected)
-  expect(timersLeft).toEqual([1])
+  expect(killsSoFar).toEqual([0, 1])
   expect(await read()).toEqual(expected)
   await close()
 })

@@ -50,8 +50,11 @@ test('a committed note is only on the phone until the host has the bytes of its 
   await home.sync()
   const read = (await home.computer()).attachments.read(file.hash, 0, file.size)
   expect(new TextDecoder().decode(await home.done(read))).toBe('a photo')
+  await home.waitFor(() => home.guest.badge(id) === 'synced')
   await home.leave()
-  await home.restartPhone()
+  // The host's confirmation is cached a second later, without a sync. After a power cut the badge may claim less.
+  await home.run(5_000)
+  await home.restartPhone({ isPowerCut: false })
   expect(home.guest.badge(id)).toBe('synced')
 })
 

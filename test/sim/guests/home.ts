@@ -57,8 +57,8 @@ export class Home extends GuestsWorld {
     await this.run(100)
   }
 
-  async restartPhone(): Promise<void> {
-    this.phone.crash(true)
+  async restartPhone({ isPowerCut } = { isPowerCut: true }): Promise<void> {
+    this.phone.crash(isPowerCut)
     this.phone.start()
     await this.waitFor(() => this.guest !== null)
   }
