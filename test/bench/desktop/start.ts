@@ -15,6 +15,8 @@ const putOffMs = 2_000
 interface Contender {
   readonly machine: Machine
   readonly project: string
+  /** An earlier release may drop the key that is typed as its editor appears. */
+  readonly takesFirstKey: boolean
 }
 
 export async function measureStarts(print: (line: object) => void): Promise<void> {
@@ -22,7 +24,11 @@ export async function measureStarts(print: (line: object) => void): Promise<void
     const contenders: Record<string, Contender> = {}
     try {
       for (const [name, project] of Object.entries({ least: leastApp, ...projects() })) {
-        const contender = { machine: await Machine.create(), project }
+        const contender = {
+          machine: await Machine.create(),
+          project,
+          takesFirstKey: name !== 'against',
+        }
         contenders[name] = contender
         if (project !== leastApp) await fillWithNotes(contender.machine, notes, project)
         for (let turn = 0; turn < warmUps; turn++) await warmUp(contender)
@@ -44,10 +50,12 @@ async function warmUp({ machine, project }: Contender): Promise<void> {
   await measured.app.end()
 }
 
-async function measureStart({ machine, project }: Contender): Promise<Named<number>> {
+async function measureStart(contender: Contender): Promise<Named<number>> {
+  const { machine, project, takesFirstKey } = contender
   const measured = new MeasuredApp(machine, project)
   try {
-    const firstKeyMs = await measured.reached('first-key')
+    const firstKey = takesFirstKey ? { firstKeyMs: await measured.reached('first-key') } : {}
+    const editorMs = await measured.reached('editor')
     const windowMs = await measured.reached('window')
     const shownMs = await measured.reached('shown')
     await wait(putOffMs)
@@ -57,8 +65,8 @@ async function measureStart({ machine, project }: Contender): Promise<Named<numb
       readyMs: await measured.reached('ready'),
       windowMs,
       scriptsMs: await measured.reached('scripts'),
-      usableMs: Math.max(shownMs, await measured.reached('editor')),
-      firstKeyMs,
+      usableMs: Math.max(shownMs, editorMs),
+      ...firstKey,
       usableCpuMs: measured.startCpuMs(),
       longestBlockMs: measured.longestBlockMs(windowMs),
       longestBlockShownMs: measured.longestBlockMs(shownMs),
