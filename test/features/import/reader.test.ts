@@ -4,7 +4,10 @@ import { DiskScratch } from '../../../src-main/features/import/containers/scratc
 import { readerLimits, wordParagraphsMax } from '../../../src-main/features/import/limits.ts'
 import { ExportReader } from '../../../src-main/features/import/reader/export-reader.ts'
 import type { ReaderMessage } from '../../../src-main/features/import/reader/messages.ts'
-import { type ReaderOptions, ReaderProcess } from '../../../src-main/features/import/reader/reader-process.ts'
+import {
+  type ReaderOptions,
+  ReaderProcess,
+} from '../../../src-main/features/import/reader/reader-process.ts'
 import {
   type StartProcess,
   startNodeProcess,
