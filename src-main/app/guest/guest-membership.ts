@@ -11,8 +11,8 @@ import type { MachineEvents } from '../../core/state/machine.ts'
 import type { NetworkEvents } from '../../network/transport/network.ts'
 import {
   beginViews,
-  editingListeners,
   type MemberParts,
+  noteListeners,
   openAssembled,
 } from '../membership/assembly.ts'
 import { createCore } from '../membership/core.ts'
@@ -53,15 +53,15 @@ function assemble(
     transferLeadership: nothing,
     changed: () => replication.conditions.check(),
   })
-  const editing = createNoteParts(
+  const noteParts = createNoteParts(
     replication,
-    editingListeners(
+    noteListeners(
       halt,
       () => features,
       () => views,
     ),
   )
-  const features: FeatureParts = createFeatureParts(editing)
+  const features: FeatureParts = createFeatureParts(noteParts)
   const views: NoteObserver = derivedViews(features)
   const { network, peers, self } = features
   const logFetcher = new LogFetcher({

@@ -11,7 +11,7 @@ import { commandVersion } from '../../logic/replicated/command-codec.ts'
 import { encodeMemberContext } from '../../logic/replicated/members/context.ts'
 import type { FeatureParts } from './feature-parts.ts'
 import type { MemberOptions } from './membership-options.ts'
-import type { EditingListeners } from './note-parts.ts'
+import type { NoteListeners } from './note-parts.ts'
 
 /** What a membership is put together from: its state, its files, and raft on top of them. */
 export interface MemberParts {
@@ -49,11 +49,11 @@ export async function openAssembled<Assembled extends { readonly machineEvents: 
 }
 
 /** Connects the note parts to the features and views, which are created after them. */
-export function editingListeners(
+export function noteListeners(
   halt: (error: unknown) => void,
   features: () => FeatureParts,
   views: () => NoteObserver,
-): EditingListeners {
+): NoteListeners {
   return {
     halt,
     edited: (id) => views().changed(id, 'pending'),

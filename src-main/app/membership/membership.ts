@@ -6,7 +6,7 @@ import type { NoteObserver } from '../../core/notes/note-observer.ts'
 import type { MachineEvents } from '../../core/state/machine.ts'
 import type { NetworkEvents } from '../../network/transport/network.ts'
 import { createReports, type Reports } from '../api/status/status.ts'
-import { beginViews, editingListeners, type MemberParts, openAssembled } from './assembly.ts'
+import { beginViews, type MemberParts, noteListeners, openAssembled } from './assembly.ts'
 import { type Core, createCore } from './core.ts'
 import { derivedViews } from './derived-views.ts'
 import { createFeatureParts, type FeatureParts } from './feature-parts.ts'
@@ -57,21 +57,21 @@ function assemble(options: MemberOptions, { machine, files, raw }: MemberParts):
     transferLeadership: () => void leadership.handOverLate(),
     changed: () => leadership.check(),
   })
-  const editing = createNoteParts(
+  const noteParts = createNoteParts(
     replication,
-    editingListeners(
+    noteListeners(
       halt,
       () => features,
       () => views,
     ),
   )
-  const group = createGroupParts(editing, {
+  const group = createGroupParts(noteParts, {
     halt,
     compared: (verdict) => leadership.compared(verdict),
     handOver: () => leadership.handOver(),
     left: () => lifecycle.left(),
   })
-  const features: FeatureParts = createFeatureParts(editing)
+  const features: FeatureParts = createFeatureParts(noteParts)
   const parts = { ...features, ...group }
   const views: NoteObserver = derivedViews(features)
   const leadership: Leadership = new Leadership(parts)

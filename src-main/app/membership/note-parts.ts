@@ -23,7 +23,7 @@ import type { ReplicationParts } from './replication-parts.ts'
 export type NoteParts = Readonly<ReturnType<typeof createNoteParts>>
 
 /** None is called before the membership is complete. */
-export interface EditingListeners
+export interface NoteListeners
   extends Required<Pick<WritesPorts, 'amend' | 'revisionOf' | 'watchCreation'>> {
   /** A note's pending edits have changed. */
   edited(id: NoteId): void
@@ -36,7 +36,7 @@ export const catchUpTicks = 30
 
 export function createNoteParts(
   parts: ReplicationParts,
-  { edited, halt, history, ...hooks }: EditingListeners,
+  { edited, halt, history, ...hooks }: NoteListeners,
 ) {
   const { options, files, machine, self, selfId, replica, peers, conditions } = parts
   const { identity, disk, clock, random, log, offload, events } = options
