@@ -36,9 +36,12 @@ import {
 
 export { type Connection, LostConnection, unlessLost } from './socket-bridge.ts'
 
+/** Where the window runs. A phone has the engine in a worker of its own; see ../phone/README.md. */
+export type Shell = 'desktop' | 'browser' | 'phone'
+
 /** The device API, plus the operations that differ between the desktop app and a browser. */
 export interface WindowBridge extends Bridge {
-  readonly shell: 'desktop' | 'browser'
+  readonly shell: Shell
   /** Null in a browser. */
   readonly desktop: DesktopPreferences | null
   /** Null in a browser. */

@@ -1,6 +1,6 @@
 import { EditorView, runScopeHandlers } from '@codemirror/view'
 import { type CommandId, isCommandId, neededBy } from '../../src-shared/ipc/commands.ts'
-import type { WindowBridge } from '../bridge/bridge.ts'
+import type { Shell, WindowBridge } from '../bridge/bridge.ts'
 import { activeCell } from '../editor/tables/find-table.ts'
 import { changedShortcuts, currentKeys, type ShortcutChanges } from '../ui/changed-shortcuts.ts'
 import { letOvertake } from '../ui/held-keys/capture.ts'
@@ -10,8 +10,6 @@ import { isBehindDialog } from './behind-dialog.ts'
 import type { Commands } from './commands.ts'
 import { pressedShortcuts } from './pressed-shortcuts.ts'
 import { type Shortcut, shortcutTable } from './shortcut-table.ts'
-
-type Shell = 'desktop' | 'browser'
 
 /** The shortcut of each command, as menus and tooltips show it. */
 export function keysIn(

@@ -3,6 +3,7 @@
 import type { EditorView } from '@codemirror/view'
 import { t, tIn } from '../../src-shared/i18n/translate.ts'
 import { type CommandEntry, commands } from '../../src-shared/ipc/commands.ts'
+import type { Shell } from '../bridge/bridge.ts'
 import { tableCommands } from '../editor/tables/table-commands.ts'
 import { tableShortcut } from '../editor/tables/table-shortcuts.ts'
 import type { DefaultShortcut } from '../ui/changed-shortcuts.ts'
@@ -81,14 +82,14 @@ function unlessReserved(keys: string | null, isApple: boolean): string | null {
 }
 
 /** Some defaults differ in a browser, which reserves keys for itself. */
-export function shortcutTable(shell: 'desktop' | 'browser', isApple: boolean): readonly Shortcut[] {
+export function shortcutTable(shell: Shell, isApple: boolean): readonly Shortcut[] {
   const ofCommands = commands.map(
     ({ id, label, group, accelerator, inBrowser, keys }): Shortcut => ({
       id,
       label: t(label),
       group,
       keys:
-        (shell === 'browser' ? withoutTyping(inBrowser, isApple) : null) ??
+        (shell === 'desktop' ? null : withoutTyping(inBrowser, isApple)) ??
         unlessReserved(accelerator, isApple),
       scope: keys,
     }),
