@@ -230,8 +230,8 @@ type Frame =
 
 /** Null for unknown frames, which a newer main process may send. */
 function parseFrame(data: unknown): Frame | null {
-  if (typeof data !== 'string') return null
-  const frame = JSON.parse(data) as Record<string, unknown>
+  // A phone's worker posts an answer with bytes as an object.
+  const frame = (typeof data === 'string' ? JSON.parse(data) : data) as Record<string, unknown>
   if (typeof frame.hear === 'string') {
     return Object.hasOwn(eventNames, frame.hear) ? (frame as unknown as Frame) : null
   }

@@ -1,11 +1,11 @@
 import type { EventName, Events } from './contract.ts'
+import type { GuestCalls } from './guest.ts'
 
 /**
  * Every call that a window may make, by name, as `{ params, result }`. The tables of operations declare the members
  * (src-main/entry/operations/operations.ts), so the window gets their types and none of their code.
  */
-// biome-ignore lint/suspicious/noEmptyInterface: only an interface can be extended from another file
-export interface Calls {}
+export interface Calls extends GuestCalls {}
 
 export type CallName = keyof Calls
 

@@ -4,6 +4,7 @@ import type { z } from 'zod'
 import type { DeviceId, NoteId } from '../base/ids.ts'
 import type { PairingState } from './devices.ts'
 import type { FileHit } from './files.ts'
+import type { GuestStatus } from './guest.ts'
 import type { LinksChanged } from './links.ts'
 import type { newNote, noteEdit, summaryFields } from './note-schemas.ts'
 import type { Public } from './public-schema.ts'
@@ -117,6 +118,8 @@ export interface Events {
   links: LinksChanged
   /** The activity log has changed. */
   activity: null
+  /** Only on a phone. */
+  guest: GuestStatus
 }
 
 export type EventName = keyof Events
@@ -133,4 +136,5 @@ export const eventNames = {
   files: true,
   links: true,
   activity: true,
+  guest: true,
 } as const satisfies Record<EventName, true>

@@ -1,9 +1,10 @@
 import { assert } from '../../../src-shared/base/assert.ts'
 import { type DeviceId, type NoteId, newDeviceId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import type { GuestBadge } from '../../../src-shared/ipc/guest.ts'
 import { removeFiles } from '../../core/data-dir/layout.ts'
 import type { RecoverError } from '../../core/data-dir/recover.ts'
-import { badgeOf, type GuestBadge } from '../../features/guests/badge.ts'
+import { badgeOf } from '../../features/guests/badge.ts'
 import type { Brought } from '../../features/guests/guest-table.ts'
 import { moveUnsent } from '../../features/guests/moving.ts'
 import {

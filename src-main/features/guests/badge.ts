@@ -1,14 +1,12 @@
 import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
+import type { GuestBadge } from '../../../src-shared/ipc/guest.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
 import { carriersOf } from '../../core/notes/carrying/carrier-rules.ts'
 import type { Documents } from '../../core/notes/documents/documents.ts'
 import { homeOfNote } from '../../core/notes/note-home.ts'
 import { draftOfDocument } from '../../logic/edits/document.ts'
 import { authoredCommands } from '../../logic/edits/parcels/handover.ts'
-
-/** Where a note's last edit is, with the attachments that it links to. `unsaved`: the disk refuses it. */
-export type GuestBadge = 'unsaved' | 'only-here' | 'on-host' | 'synced'
 
 export interface BadgeParts {
   readonly selfId: DeviceId

@@ -1,0 +1,61 @@
+/** What a phone's page and its worker exchange, beside the calls and events of any window. */
+
+import type { NoteId } from '../base/ids.ts'
+import type { Outcome } from '../base/outcome.ts'
+import type { UserError } from '../i18n/fields.ts'
+
+/** Where a note's last edit is, with the attachments that it links to. `unsaved`: the disk refuses it. */
+export type GuestBadge = 'unsaved' | 'only-here' | 'on-host' | 'synced'
+
+export type GuestStatus =
+  | { readonly kind: 'unpaired' }
+  /** The code is sent, and the user has to confirm on the host. */
+  | { readonly kind: 'confirming' }
+  /** The stored notes do not open, and are left as they are. The error's kind is `newer` if an update helps. */
+  | { readonly kind: 'failed'; readonly error: UserError }
+  | PairedGuest
+
+export interface PairedGuest {
+  readonly kind: 'paired'
+  readonly hostName: string
+  readonly connection: 'connected' | 'offline' | 'revoked'
+  /** In ms since 1970. While connected, it moves on about once a minute. */
+  readonly lastContact: number | null
+  /** The host's notes have not all arrived yet. */
+  readonly isFirstSync: boolean
+  /** The log has an entry that only a later version reads. Edits are still saved. */
+  readonly needsUpdate: boolean
+  /** Only the notes that are not `synced`. */
+  readonly badges: Readonly<Record<NoteId, GuestBadge>>
+}
+
+/**
+ * Beside the text frames of a window's socket, the worker posts these, also as JSON text. `ready`: it owns the storage and takes
+ * calls. `waiting`: another tab owns it; `ready` follows when that one closes. `crashed`: the page must start another worker.
+ */
+export type WorkerSignal =
+  | { readonly ready: true }
+  | { readonly waiting: true }
+  | { readonly crashed: string }
+
+/** The calls that only a phone's worker answers, also before pairing. An answer with a `Uint8Array` is posted as an object. */
+export interface GuestCalls {
+  'guest/status': { params: null; result: GuestStatus }
+  /** Answers when the host has confirmed or refused. */
+  'guest/pair': {
+    params: { readonly code: string; readonly name: string }
+    result: Outcome<null, UserError>
+  }
+  /** Tries to connect now. With an `address`, such as `192.168.1.7:4820` or a URL, the socket uses that from now on. */
+  'guest/reconnect': { params: { readonly address?: string }; result: Outcome<null, UserError> }
+  /** The notes and attachments that may be only here, as a zip of Markdown; null if there are none. Also after `failed`. */
+  'guest/unsent': {
+    params: null
+    result: { readonly name: string; readonly bytes: Uint8Array<ArrayBuffer> } | null
+  }
+  /** An attachment, which is fetched first if need be. Null: it is unknown, or neither here nor to be had from the host now. */
+  'guest/file': {
+    params: { readonly hash: string }
+    result: { readonly type: string; readonly bytes: Uint8Array<ArrayBuffer> } | null
+  }
+}
