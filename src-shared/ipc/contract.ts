@@ -118,6 +118,8 @@ export interface Events {
   links: LinksChanged
   /** The activity log has changed. */
   activity: null
+  /** What `phones/get` responds with has changed. */
+  phones: null
   /** Only on a phone. */
   guest: GuestStatus
 }
@@ -136,5 +138,6 @@ export const eventNames = {
   files: true,
   links: true,
   activity: true,
+  phones: true,
   guest: true,
 } as const satisfies Record<EventName, true>

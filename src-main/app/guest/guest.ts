@@ -64,15 +64,16 @@ export class Guest {
     this.#stored = stored
   }
 
-  /** Makes a guest of this host, under a new id [V16], on a disk that holds none. */
+  /** Makes a guest of this host, on a disk that holds none. Its id is new, or comes from a pairing that was just made [V16]. */
   static async create(
     ports: GuestPorts,
-    { hostId, clusterId }: Pick<Greeting, 'hostId' | 'clusterId'>,
+    pairing: Pick<Greeting, 'hostId' | 'clusterId'> & { readonly id?: DeviceId },
   ): Promise<Outcome<Guest, RecoverError>> {
     const found = await Guest.#read(ports)
     if (!found.ok) return found
     assert(found.value === null, '[V17] a guest is not created over another')
-    const stored = { id: newDeviceId(ports.random), hostId, clusterId, dir: 'group-a' } as const
+    const { id = newDeviceId(ports.random), hostId, clusterId } = pairing
+    const stored = { id, hostId, clusterId, dir: 'group-a' } as const
     const guest = new Guest(ports, stored)
     const opened = await openEmpty(ports, stored, guest.#wiring)
     if (!opened.ok) return opened

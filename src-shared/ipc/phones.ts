@@ -1,0 +1,66 @@
+/** Adding and managing the phones that this device serves. */
+
+import { z } from 'zod'
+import {
+  boolean,
+  int,
+  named,
+  object,
+  type Public,
+  string,
+  stringOrNull,
+  strings,
+  translation,
+} from './public-schema.ts'
+
+export type PhoneListenerState = Public<typeof listener>
+const listener = object(() => ({
+  /** Where the app is installed from: under the device's name, or the proxy. */
+  appUrl: string,
+  /** The app under each private address, for a phone that cannot resolve the name. Empty behind a proxy. */
+  addressUrls: strings,
+  /** What the QR code holds: the guide and the root certificate, over plain HTTP. Behind a proxy it is `appUrl`. */
+  setupUrl: string,
+  /** The root certificate's SHA-256. Null behind a proxy. */
+  fingerprint: stringOrNull,
+  proxy: stringOrNull,
+  port: int,
+}))
+
+export type Phone = Public<typeof phone>
+const phone = object(() => ({
+  id: string,
+  name: string,
+  /** ISO 8601 UTC. Null: it has never connected. */
+  lastContact: stringOrNull,
+  isConnected: boolean,
+}))
+
+export type PhonesState = Public<typeof phonesState>
+export const phonesState = named('Phones', () => ({
+  /** Null: it is off, or cannot listen. */
+  listener: listener.nullable(),
+  /** Why the listener does not run although it is turned on. */
+  problem: stringOrNull,
+  problemI18n: translation,
+  /** `expiresAt` is ISO 8601 UTC. */
+  invitation: object(() => ({ code: string, expiresAt: string })).nullable(),
+  /** A phone has sent the right code, and waits for the user's answer. */
+  asking: object(() => ({ name: string })).nullable(),
+  /** How the last invitation ended. Null: there was none, it is still open, or the user canceled it. */
+  outcome: z.enum(['paired', 'declined', 'expired', 'burnt', 'failed']).nullable(),
+  /** The outcome in plain words, or a warning about wrong codes. */
+  detail: stringOrNull,
+  detailI18n: translation,
+  phones: z.array(phone),
+}))
+
+/** An absent field keeps its value while the listener is on. */
+export interface PhoneListenerOptions {
+  /** The origin of the user's own HTTPS proxy. Null: none. */
+  readonly proxy?: string | null | undefined
+  /** 0: any free port, which is then kept. */
+  readonly port?: number | undefined
+  /** The address to listen on. Null: that of the peer listener, or loopback behind a proxy. */
+  readonly host?: string | null | undefined
+}
