@@ -5,7 +5,8 @@ import { applyLanguage } from './ui/language.ts'
 
 async function start(): Promise<boolean> {
   await applyLanguage()
-  await import('./start.tsx')
+  const { startWindow } = await import('./start.tsx')
+  await startWindow()
   return true
 }
 

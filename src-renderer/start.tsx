@@ -18,7 +18,7 @@ import { closeQuickNoteOnEscape } from './app/quick-note.ts'
 import { resumeWriting } from './app/resume-writing.ts'
 import { takesKeys } from './app/takes-keys.ts'
 import { guardUndelivered } from './app/undelivered-keys.tsx'
-import { openBridge } from './bridge/bridge.ts'
+import { openBridge, type WindowBridge } from './bridge/bridge.ts'
 import { createCommands } from './commands/commands.ts'
 import { editorExtensions } from './editor/editor-setup.ts'
 import { applyAppearance } from './features/settings/appearance.ts'
@@ -29,49 +29,9 @@ import { nonceOfPage } from './ui/nonce.ts'
 import { watchPointer } from './ui/pointer.ts'
 import { followAddress } from './workspace/address.ts'
 import { isNoteComing, missingReason } from './workspace/command-needs.ts'
+import type { Feature } from './workspace/feature.tsx'
+import type { Services } from './workspace/services.ts'
 import { activePage } from './workspace/tabs.ts'
-
-shortenParseSlices()
-
-applyAppearance()
-const services = createServices(openBridge())
-const { bridge, notices, sessions, workspace, unconfirmed, editRecovery } = services
-const features = createFeatures(services)
-const commands = createCommands(
-  features.flatMap((feature) => feature.commands ?? []),
-  {
-    notices,
-    missing: (needs) => missingReason(needs, services),
-    isNoteComing: () => isNoteComing(services),
-  },
-)
-sessions.configure([editorExtensions(nonceOfPage()), features.map(({ editor = [] }) => editor)])
-workspace.start()
-followAddress(services)
-followTitle(services)
-closeQuickNoteOnEscape(services)
-keepFocus(document.body, '[data-pane]')
-watchPointer()
-guardUndelivered(unconfirmed)
-resumeWriting(services)
-for (const feature of features) feature.start?.()
-
-// A browser does not wait for a flush: store the edits for a reload and make it ask the user. The desktop shell asks by itself.
-addEventListener('beforeunload', (event) => {
-  const isSaved = editRecovery.now()
-  const mayLose = bridge.connection.get().kind !== 'elsewhere' && unconfirmed.isAtRisk()
-  if (bridge.shell === 'browser' && (mayLose || !isSaved)) event.preventDefault()
-})
-// Reload if a different device answers. Unsent edits stay in the tab's storage for the original device.
-bridge.connection.subscribe(() => {
-  if (bridge.connection.get().kind === 'elsewhere') location.reload()
-})
-addEventListener('pagehide', () => editRecovery.now())
-bridge.onLeaving(() => {
-  // The desktop app quits without a `pagehide`.
-  workspace.save()
-  return unconfirmed.handOver().finally(closing)
-})
 
 /** How long the first render waits for fonts, in ms. They are local, and a short wait is better than a layout shift. */
 const facesMsMax = 400
@@ -82,8 +42,55 @@ const listMsMax = 1_000
 /** How long menus and Settings may wait for an idle moment to load, in ms. */
 const deferredMsMax = 1_000
 
-const container = document.getElementById('page')
-if (container !== null) {
+/** A phone brings its own bridge, and features that no other shell loads. */
+export async function startWindow(
+  bridge: WindowBridge = openBridge(),
+  shellFeatures: (services: Services) => readonly Feature[] = () => [],
+): Promise<void> {
+  shortenParseSlices()
+
+  applyAppearance()
+  const services = createServices(bridge)
+  const { notices, sessions, workspace, unconfirmed, editRecovery } = services
+  const features = [...createFeatures(services), ...shellFeatures(services)]
+  const commands = createCommands(
+    features.flatMap((feature) => feature.commands ?? []),
+    {
+      notices,
+      missing: (needs) => missingReason(needs, services),
+      isNoteComing: () => isNoteComing(services),
+    },
+  )
+  sessions.configure([editorExtensions(nonceOfPage()), features.map(({ editor = [] }) => editor)])
+  workspace.start()
+  followAddress(services)
+  followTitle(services)
+  closeQuickNoteOnEscape(services)
+  keepFocus(document.body, '[data-pane]')
+  watchPointer()
+  guardUndelivered(unconfirmed)
+  resumeWriting(services)
+  for (const feature of features) feature.start?.()
+
+  // A browser does not wait for a flush: store the edits for a reload and make it ask the user. The desktop shell asks by itself.
+  addEventListener('beforeunload', (event) => {
+    const isSaved = editRecovery.now()
+    const mayLose = bridge.connection.get().kind !== 'elsewhere' && unconfirmed.isAtRisk()
+    if (bridge.shell === 'browser' && (mayLose || !isSaved)) event.preventDefault()
+  })
+  // Reload if a different device answers. Unsent edits stay in the tab's storage for the original device.
+  bridge.connection.subscribe(() => {
+    if (bridge.connection.get().kind === 'elsewhere') location.reload()
+  })
+  addEventListener('pagehide', () => editRecovery.now())
+  bridge.onLeaving(() => {
+    // The desktop app quits without a `pagehide`.
+    workspace.save()
+    return unconfirmed.handOver().finally(closing)
+  })
+
+  const container = document.getElementById('page')
+  if (container === null) return
   await facesLoaded()
   // At once: the keys that were typed meanwhile follow, and may be shortcuts.
   flushSync(() =>
@@ -91,13 +98,14 @@ if (container !== null) {
       <App services={services} features={features} commands={commands} />,
     ),
   )
-  if (bridge.shell === 'desktop') void showWindow()
-  void listAnswered().then(loadWhenIdle)
+  if (bridge.shell === 'desktop') void showWindow(services)
+  void listAnswered(services).then(loadWhenIdle)
 }
 
 /** The shell shows the window earlier if it has a question, and the user may type as soon as that is answered. */
-async function showWindow(): Promise<void> {
-  const answered = listAnswered().then(() => true)
+async function showWindow(services: Services): Promise<void> {
+  const { bridge, workspace } = services
+  const answered = listAnswered(services).then(() => true)
   if (activePage(workspace.get()).kind === 'empty') keysWaitFor(answered, { yields: true })
   await Promise.race([answered, wait(listMsMax)])
   await takesKeys(services)
@@ -116,15 +124,15 @@ function loadWhenIdle(): void {
 }
 
 /** Until then the window is idle only because it waits for the device, which needs the processor more. */
-function listAnswered(): Promise<void> {
+function listAnswered({ store }: Services): Promise<void> {
   return new Promise((resolve) => {
     const check = (): void => {
-      const { phase, first } = services.store.get()
+      const { phase, first } = store.get()
       if (phase === 'loading' && first.length === 0) return
       unsubscribe()
       resolve()
     }
-    const unsubscribe = services.store.subscribe(check)
+    const unsubscribe = store.subscribe(check)
     check()
   })
 }

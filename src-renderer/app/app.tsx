@@ -73,7 +73,7 @@ function Frame({ bridge, browse, layout, unconfirmed, editRecovery, dialogs }: S
           list={
             <>
               <ListPane before={<BeforeList />} />
-              <TroubleLine />
+              {bridge.shell === 'phone' ? <Slot name="belowList" /> : <TroubleLine />}
             </>
           }
           main={

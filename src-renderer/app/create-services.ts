@@ -34,7 +34,8 @@ export function createServices(bridge: WindowBridge): Services {
   })
   const router = createRouter(workspace, store, browse)
   const layout = createLayout()
-  const editStorage = editStorageIn(sessionStorage)
+  // A phone ends the app without asking, and its sessionStorage with it.
+  const editStorage = editStorageIn(bridge.shell === 'phone' ? localStorage : sessionStorage)
   const base = { bridge, status, notices, sessions, additions, store, browse, selection }
   return {
     ...base,

@@ -9,6 +9,7 @@ import {
 } from 'lucide-react'
 
 import { t } from '../../src-shared/i18n/translate.ts'
+import { useBridge } from '../bridge/bridge.ts'
 import { useCommands } from '../commands/commands.ts'
 import { BackupLine, MirrorLine } from '../features/backup/backup-line.tsx'
 import { SidebarNav } from '../features/list/sidebar-nav.tsx'
@@ -21,6 +22,7 @@ import './sidebar.css'
 
 export function Sidebar() {
   const { run, keysOf, menuItem, button } = useCommands()
+  const { shell } = useBridge()
   const { mode, screen } = useStore(useLayout())
   return (
     <>
@@ -39,7 +41,7 @@ export function Sidebar() {
           </IconButton>
         )}
       </header>
-      <GroupPanel />
+      {shell === 'phone' ? null : <GroupPanel />}
       <SidebarNav />
       <MirrorLine />
       <BackupLine />

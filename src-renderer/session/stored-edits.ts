@@ -4,7 +4,7 @@ import type { UnsentEdits } from './session-ports.ts'
 
 /**
  * Unconfirmed edits in the tab's sessionStorage: they survive a reload, but not closing the tab. They are sent only to the device
- * on which they were typed.
+ * on which they were typed. A phone keeps them in localStorage.
  */
 export interface StoredEdits extends UnsentEdits {
   readonly install: string

@@ -40,6 +40,8 @@ export interface SettingsPage {
 interface Slots {
   /** Always mounted: dialogs that follow a feature's state, and hidden inputs. */
   readonly window: object
+  /** On a phone, in place of the group's status. */
+  readonly belowList: object
   readonly besideText: object
   readonly belowText: { readonly note: NoteSummary }
   readonly footerStart: { readonly note: NoteSummary }
