@@ -53,7 +53,7 @@ const layers = [
     'storage/contents',
   ],
   ['network/identity'],
-  ['network/transport'],
+  ['network/transport', 'network/certificates'],
   ['network/mdns'],
   ['core/state', 'core/requests', 'core/derived'],
   ['core/search', 'core/cluster'],
@@ -306,6 +306,10 @@ const rules: Readonly<Record<string, Rule>> = {
   'src-main/network/mdns': {
     modules: [...networkLayer, 'src-main/network/transport/address.ts'],
     packages: ['bonjour-service', 'zod', '@noble/hashes', 'node:dgram', 'node:net'],
+  },
+  'src-main/network/certificates': {
+    modules: networkLayer,
+    packages: ['@peculiar/*', 'reflect-metadata', 'zod', 'node:crypto', 'node:net'],
   },
   'src-main/network/identity': {
     modules: [

@@ -19,6 +19,8 @@ import { writeApiFile } from '../../src-main/entry/serve/api-file.ts'
 import { publishChannel } from '../../src-main/entry/serve/private-channel.ts'
 import { SettingsFile } from '../../src-main/entry/shell/desktop-settings.ts'
 import { encodeChecked } from '../../src-main/features/backup/checked-json.ts'
+import { ensureCertificates } from '../../src-main/network/certificates/certificates.ts'
+import { fileVault } from '../../src-main/network/identity/vault.ts'
 import { withDisk } from '../../src-main/storage/host/node-disk.ts'
 import { systemClock } from '../../src-main/storage/host/system-clock.ts'
 import { systemRandom } from '../../src-main/storage/host/system-random.ts'
@@ -278,6 +280,16 @@ function storageWith(items: Record<string, string>) {
 const kept: Record<string, (dir: string, name: string, version: number) => Promise<void>> = {
   'backups.json': backupsPause,
   'backup-keys/keys.json': backupsPause,
+  'phones/certificates.json': async (dir, name, version) => {
+    const planted = plant(dir, name, version)
+    await house.stop(await house.start('Laptop', dir))
+    await withDisk(dir, async (disk) => {
+      const ports = { disk, vault: fileVault, random: systemRandom, clock: systemClock }
+      const { message } = errorOf(await ensureCertificates(ports))
+      expect(message.text).toContain(`A newer version of Quire wrote ${name}`)
+    })
+    expect(planted.isUnchanged()).toBe(true)
+  },
   'mirror/settings.json': mirroringPauses,
   'mirror/*.record': mirroringPauses,
   commands: (dir, _, version) =>

@@ -70,9 +70,18 @@ export const intentFile: JsonFile<Intent> = {
 /** Texts that were left for this device while it did not run, one file for each. */
 export const inboxDir = 'inbox'
 export const activityDir = 'activity'
+const phonesDir = 'phones'
 
 /** Other directories that may hold user text, keys or traces of notes. Listed explicitly, because Quire must not delete files that it did not write. */
-const wipedDirs = [oldDir, quarantineDir, inboxDir, mirrorDir, backupKeysDir, activityDir] as const
+const wipedDirs = [
+  oldDir,
+  quarantineDir,
+  inboxDir,
+  mirrorDir,
+  backupKeysDir,
+  activityDir,
+  phonesDir,
+] as const
 
 /** Call before opening anything else. Completes an interrupted switch, or discards a join that has no invitation. */
 export async function settleLayout(disk: HostDisk): Promise<void> {
