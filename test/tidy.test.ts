@@ -305,7 +305,7 @@ const rules: Readonly<Record<string, Rule>> = {
   },
   'src-main/network/mdns': {
     modules: [...networkLayer, 'src-main/network/transport/address.ts'],
-    packages: ['bonjour-service', 'zod', '@noble/hashes', 'node:dgram', 'node:net'],
+    packages: ['bonjour-service', 'dns-packet', 'zod', '@noble/hashes', 'node:dgram', 'node:net'],
   },
   'src-main/network/certificates': {
     modules: networkLayer,
