@@ -22,6 +22,7 @@ import { openBridge, type WindowBridge } from './bridge/bridge.ts'
 import { createCommands } from './commands/commands.ts'
 import { editorExtensions } from './editor/editor-setup.ts'
 import { applyAppearance } from './features/settings/appearance.ts'
+import type { PhoneStart } from './phone/boot.tsx'
 import { shortenParseSlices } from './session/parse-slices.ts'
 import { loadDeferred } from './ui/deferred.tsx'
 import { keysWaitFor } from './ui/held-keys/held-keys.ts'
@@ -41,6 +42,12 @@ const listMsMax = 1_000
 
 /** How long menus and Settings may wait for an idle moment to load, in ms. */
 const deferredMsMax = 1_000
+
+/** Imported from here, the phone's part takes no styles out of the window's file, and follows them in the cascade. */
+export async function startPhone(start: PhoneStart): Promise<void> {
+  const { boot } = await import('./phone/boot.tsx')
+  await boot(start, startWindow)
+}
 
 /** A phone brings its own bridge, and features that no other shell loads. */
 export async function startWindow(

@@ -16,19 +16,23 @@ export default defineConfig({
   root: here,
   // Relative, because the same files are served from an ephemeral port and from Electron's own scheme.
   base: './',
+  publicDir: 'phone/public',
   plugins: [react(), markdownChunk(), preloadStart(), katexWoff2Only(), pdfAssets(), iconShapes()],
   // The server replaces this with a fresh nonce for every page, as the content security policy requires.
   html: { cspNonce: '__CSP_NONCE__' },
   build: {
     outDir: '../dist/renderer',
     emptyOutDir: true,
-    target: 'chrome140',
+    target: ['chrome140', 'safari18'],
     // No data: addresses, so that the policy need not allow them for scripts, styles or fonts.
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
     chunkSizeWarningLimit: 1_800,
     reportCompressedSize: false,
-    rolldownOptions: { output: { codeSplitting: { groups: [windowGroup()] } } },
+    rolldownOptions: {
+      input: [`${here}index.html`, `${here}phone.html`],
+      output: { codeSplitting: { groups: [windowGroup()] } },
+    },
   },
 })
 

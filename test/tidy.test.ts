@@ -504,10 +504,13 @@ const rules: Readonly<Record<string, Rule>> = {
     packages: ['vite', '@electron/get', '@resvg/resvg-js', '@shockpkg/icon-encoder', 'node:*'],
   },
   'src-renderer/main.tsx': { modules: ['src-renderer'], packages: [] },
+  'src-renderer/phone-main.ts': { modules: ['src-renderer'], packages: [] },
   'src-renderer/start.tsx': {
     modules: ['src-renderer'],
     packages: ['react-dom', '@fontsource-variable/*'],
   },
+  'src-renderer/phone': { modules: ['src-shared', 'src-renderer'], packages: windowPackages },
+  'src-renderer/phone/service-worker': { modules: ['src-shared'], packages: [] },
   'src-renderer/ui': { modules: base, packages: windowPackages },
   ...windowRules,
 }

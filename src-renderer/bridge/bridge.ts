@@ -1,5 +1,6 @@
 /**
  * The window's two transports to its device, for the desktop app and for a browser. They share a file so that their APIs stay equal.
+ * Only a phone loads the third, phone-bridge.ts.
  */
 
 import { toHex } from '../../src-shared/base/bytes.ts'
@@ -211,13 +212,8 @@ function browserBridge(): WindowBridge {
       const response = await fetch(filesAt + hash)
       return response.ok ? new Uint8Array(await response.arrayBuffer()) : null
     },
-    saveHtml: async (title, html) => {
-      const name = portableFileName(`${title}.html`)
-      const address = URL.createObjectURL(new Blob([html], { type: 'text/html' }))
-      startDownload(address, name)
-      after(60_000, () => URL.revokeObjectURL(address))
-      return { kind: 'begun', name }
-    },
+    saveHtml: async (title, html) =>
+      saveBlob(new Blob([html], { type: 'text/html' }), portableFileName(`${title}.html`)),
     savePdf: null,
     chooseFolder: null,
     pickFiles: null,
@@ -320,6 +316,13 @@ async function problemIn(response: Response): Promise<string> {
   })
 }
 
+export function saveBlob(blob: Blob, name: string): Exported {
+  const address = URL.createObjectURL(blob)
+  startDownload(address, name)
+  after(60_000, () => URL.revokeObjectURL(address))
+  return { kind: 'begun', name }
+}
+
 function startDownload(address: string, name: string): void {
   const link = document.createElement('a')
   link.href = address
@@ -327,7 +330,7 @@ function startDownload(address: string, name: string): void {
   link.click()
 }
 
-function openOutside(address: URL): void {
+export function openOutside(address: URL): void {
   window.open(address.href, '_blank', 'noopener,noreferrer')
 }
 

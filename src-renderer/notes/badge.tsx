@@ -1,10 +1,11 @@
-import { useEffect, useState } from 'react'
+import { createContext, useContext, useEffect, useState, useSyncExternalStore } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { Durability, NoteSummary } from '../../src-shared/ipc/contract.ts'
 import { type NameOf, useNameOf } from '../bridge/status.ts'
 import { type NotSaved, useUnconfirmed } from '../session/unconfirmed.ts'
 import { classes } from '../ui/button.tsx'
 import { listed } from '../ui/number-format.ts'
+import type { Provider } from '../ui/service.ts'
 import { useSelected } from '../ui/store.ts'
 import { settledMs } from '../ui/use-settled.ts'
 import './badge.css'
@@ -89,6 +90,33 @@ export function durabilitySentence(durability: Durability, nameOf = noNames): st
   )
 }
 
+/** Where a note's last edit is, and the words for that. A phone has rules of its own. */
+export interface BadgeRules {
+  /** Calls the listener when `durabilityOf` may answer differently for the same summary. */
+  subscribe(listener: () => void): () => void
+  durabilityOf(note: Pick<NoteSummary, 'id' | 'durability'>): Durability
+  label(durability: Durability, nameOf?: NameOf): string
+  sentence(durability: Durability, nameOf?: NameOf): string
+}
+
+const Rules = createContext<BadgeRules>({
+  subscribe: () => () => {},
+  durabilityOf: ({ durability }) => durability,
+  label: durabilityLabel,
+  sentence: durabilitySentence,
+})
+
+export function provideBadgeRules(rules: BadgeRules): Provider {
+  return (children) => <Rules value={rules}>{children}</Rules>
+}
+
+/** The rules, and the note with the durability that they give it. */
+export function useBadgeRules(summary: NoteSummary): readonly [BadgeRules, NoteSummary] {
+  const rules = useContext(Rules)
+  const durability = useSyncExternalStore(rules.subscribe, () => rules.durabilityOf(summary))
+  return [rules, { ...summary, durability }]
+}
+
 export function isWaitingLong(note: NoteSummary, now: number): boolean {
   const { state, members, carriedBy } = note.durability
   if (carriedBy !== undefined) return false
@@ -125,13 +153,14 @@ interface BadgeProps {
   readonly quiet?: boolean
 }
 
-export function Badge({ note, now, full = false, quiet = false }: BadgeProps) {
+export function Badge({ note: summary, now, full = false, quiet = false }: BadgeProps) {
+  const [rules, note] = useBadgeRules(summary)
   const settled = useSettled(note)
   const notSaved = useNotSaved(note.id)
   const nameOf = useNameOf()
   if (notSaved !== null) return <NotSavedBadge notSaved={notSaved} full={full} />
   const waits = isWaitingLong(note, now)
-  const label = durabilityLabel(settled, nameOf)
+  const label = rules.label(settled, nameOf)
   const isCarried = settled.carriedBy !== undefined
   const isQuiet = quiet && isOnAllDevices(settled)
   return (

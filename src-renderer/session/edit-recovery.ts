@@ -77,7 +77,11 @@ export function preserveUnsentEdits(ports: Ports): EditRecovery {
     if (!isDue) setTimeout(poll, saveAfterMs)
     isDue = true
   }
-  sessions.unsent.subscribe(schedulePoll)
+  sessions.unsent.subscribe(() => {
+    // At once: a phone may end the page before the next poll, and the stored edits would be taken for unsent.
+    if (sessions.unsent.get() === 0 && rescues.size > 0) save(saveAfterMs)
+    schedulePoll()
+  })
 
   /** Saves the text as a new note if its note was permanently deleted before the device received the edits. */
   const rescue = async (session: NoteSession): Promise<void> => {

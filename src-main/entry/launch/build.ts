@@ -9,8 +9,10 @@ import { chmod, cp, mkdir, rename, rm } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { BuildEnvironmentOptions } from 'vite'
+import { appVersion } from '../../app/version.ts'
 import { retryWhileBusy } from '../../storage/host/busy-retry.ts'
 import { loadCached, writeCaches } from './cached-code.ts'
+import { listPhoneFiles } from './phone-build.ts'
 import { readText } from './read-text.ts'
 
 const root = resolve(import.meta.dirname, '../../..')
@@ -81,6 +83,19 @@ async function build(into: string): Promise<void> {
     configFile: join(root, 'src-renderer/vite.config.ts'),
     logLevel: 'warn',
     build: { outDir: join(into, 'renderer'), emptyOutDir: true, license },
+  })
+  await vite({
+    configFile: false,
+    logLevel: 'warn',
+    publicDir: false,
+    build: {
+      outDir: join(into, 'renderer'),
+      emptyOutDir: false,
+      rolldownOptions: {
+        input: join(root, 'src-renderer/phone/service-worker/main.ts'),
+        output: { format: 'iife', entryFileNames: 'service-worker.js' },
+      },
+    },
   })
   const launch = (name: string) => join(root, 'src-main/entry/launch', `${name}.ts`)
   const forNode = (build: BuildEnvironmentOptions) =>
@@ -213,6 +228,7 @@ while (!isFresh(fingerprint())) {
     await mkdir(next, { recursive: true })
     await build(next)
     await writeLicenses(next)
+    listPhoneFiles(join(next, 'renderer'), appVersion)
     const resources = join(root, 'src-main/entry/shell/resources')
     await cp(join(resources, 'tray'), join(next, 'icons'), { recursive: true })
     await cp(join(resources, 'icons/256x256.png'), join(next, 'icons/icon.png'))

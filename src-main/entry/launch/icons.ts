@@ -1,5 +1,5 @@
 /**
- * Generates the desktop icons from src-renderer/icon.svg: `npx tsx src-main/entry/launch/icons.ts`. The results are committed, so that
+ * Generates the desktop's and the phone's icons from src-renderer/icon.svg: `npx tsx src-main/entry/launch/icons.ts`. The results are committed, so that
  * builds do not need the SVG renderer.
  */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
@@ -58,4 +58,17 @@ for (const [name, svg, size] of [
   ['trayTemplate@2x.png', template, 36],
 ] as const) {
   writeFileSync(join(resources, 'tray', name), drawn(svg, size))
+}
+
+/** A phone cuts an icon to a shape of its own. */
+const filled = drawing.replace(' rx="7"', '')
+const phoneIcons = join(root, 'src-renderer/phone/public/icons')
+mkdirSync(phoneIcons, { recursive: true })
+for (const [name, svg, size] of [
+  ['rounded', drawing, 192],
+  ['rounded', drawing, 512],
+  ['filled', filled, 180],
+  ['filled', filled, 512],
+] as const) {
+  writeFileSync(join(phoneIcons, `${name}-${size}.png`), drawn(svg, size))
 }

@@ -3,7 +3,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { useNameOf } from '../../bridge/status.ts'
 import { useCommands } from '../../commands/commands.ts'
-import { Badge, durabilitySentence, isWaitingLong, useNotSaved } from '../../notes/badge.tsx'
+import { Badge, isWaitingLong, useBadgeRules, useNotSaved } from '../../notes/badge.tsx'
 import { richText } from '../../ui/rich-text.tsx'
 import { useStore } from '../../ui/store.ts'
 import { exactTime, relativeTimePhrase, useNow } from '../../ui/time.ts'
@@ -11,7 +11,8 @@ import { usePane } from '../../workspace/workspace.ts'
 import './saved-button.css'
 
 /** The open note's badge. A click or the Save shortcut opens its explanation. */
-export function SavedButton({ note }: { readonly note: NoteSummary }) {
+export function SavedButton({ note: summary }: { readonly note: NoteSummary }) {
+  const [rules, note] = useBadgeRules(summary)
   const keys = useCommands().keysOf('note.saved')
   const { request, editor } = usePane()
   const isRequested = useStore(request) === 'note.saved'
@@ -48,7 +49,7 @@ export function SavedButton({ note }: { readonly note: NoteSummary }) {
         }}
       >
         <Badge note={note} now={now} />
-        <p>{notSaved?.reason ?? durabilitySentence(note.durability, nameOf)}</p>
+        <p>{notSaved?.reason ?? rules.sentence(note.durability, nameOf)}</p>
         <Waiting note={note} now={now} />
         <p className="saved-when">
           {richText('Last edited: {time}', {

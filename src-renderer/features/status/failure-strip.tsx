@@ -5,7 +5,7 @@ import { translate } from '../../../src-shared/i18n/message.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { keptNotesMessage } from '../../../src-shared/ipc/kept-notes.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'
-import { unlessLost, useBridge } from '../../bridge/bridge.ts'
+import { type Shell, unlessLost, useBridge } from '../../bridge/bridge.ts'
 import { useStatus } from '../../bridge/status.ts'
 import { Button } from '../../ui/button.tsx'
 import { type Readable, useSelected, useStore } from '../../ui/store.ts'
@@ -36,7 +36,7 @@ export function FailureStrip({ unsent, otherDevice, children }: FailureStripProp
   const keptNotes = keptNotesMessage(status?.keptNotes ?? [])
   const keptNotesText = keptNotes && translate(keptNotes)
   const message = isLost
-    ? disconnectedMessage(hasUnsent)
+    ? disconnectedMessage(hasUnsent, bridge.shell)
     : ((status && fieldText(status, 'trouble')) ??
       loss ??
       keptNotesText ??
@@ -86,7 +86,10 @@ function otherDeviceMessage(device: string): string {
   )
 }
 
-function disconnectedMessage(hasUnsent: boolean): string {
+function disconnectedMessage(hasUnsent: boolean, shell: Shell): string {
+  // On a phone, “connection” would be taken for the one to the computer.
+  if (shell === 'phone')
+    return t('Quire isn’t responding. What you type is saved as soon as it does.')
   return !hasUnsent
     ? t('Lost connection to Quire. All your edits were saved.')
     : t(

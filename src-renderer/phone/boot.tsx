@@ -1,0 +1,60 @@
+import { createRoot, type Root } from 'react-dom/client'
+import type { WindowBridge } from '../bridge/bridge.ts'
+import { type EngineWorker, startWorker } from '../bridge/engine-worker.ts'
+import { phoneBridge } from '../bridge/phone-bridge.ts'
+import { applyAppearance } from '../features/settings/appearance.ts'
+import type { Feature } from '../workspace/feature.tsx'
+import type { Services } from '../workspace/services.ts'
+import { phoneFeature } from './feature.tsx'
+import { answerFileRequests } from './file-answers.ts'
+import { followGuest } from './guest-status.ts'
+import { lockPage } from './page-lock.ts'
+import { Elsewhere, Installing, NotInstalled, Setup } from './setup-screens.tsx'
+import { keepShared } from './shared-text.ts'
+import { followUpdates, installApp } from './updates.ts'
+import './phone.css'
+
+export interface PhoneStart {
+  /** The page came from the service worker. */
+  readonly isCached: boolean
+  /** Null: none could be started yet. */
+  readonly worker: EngineWorker | null
+}
+
+type StartWindow = (
+  bridge: WindowBridge,
+  features: (services: Services) => Feature[],
+) => Promise<void>
+
+/** Leads through what must come before the window: caching the app, being its only page, pairing and the first sync. */
+export async function boot(
+  { isCached, worker }: PhoneStart,
+  startWindow: StartWindow,
+): Promise<void> {
+  applyAppearance()
+  keepShared()
+  const screen = createRoot(document.getElementById('page') as HTMLElement)
+  if (!isCached) return install(screen)
+  navigator.serviceWorker.addEventListener('controllerchange', () => location.reload()) // [V33]
+  if (worker === null) {
+    screen.render(<Elsewhere />)
+    await lockPage()
+  }
+  const started = worker === null ? [] : [worker]
+  const bridge = phoneBridge(() => started.pop() ?? startWorker())
+  const guest = followGuest(bridge)
+  const updates = followUpdates(guest)
+  answerFileRequests(bridge)
+  await new Promise<void>((onDone) =>
+    screen.render(<Setup bridge={bridge} guest={guest} updates={updates} onDone={onDone} />),
+  )
+  screen.unmount()
+  await startWindow(bridge, (services) => [phoneFeature(services, guest, updates)])
+}
+
+async function install(screen: Root): Promise<void> {
+  screen.render(<Installing />)
+  const outcome = await installApp()
+  if (outcome === 'installed') location.reload()
+  else screen.render(<NotInstalled cause={outcome} />)
+}

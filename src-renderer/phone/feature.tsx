@@ -1,0 +1,79 @@
+import { t } from '../../src-shared/i18n/translate.ts'
+import type { PairedGuest } from '../../src-shared/ipc/guest.ts'
+import { provideBadgeRules } from '../notes/badge.tsx'
+import { createStore, type Readable, when } from '../ui/store.ts'
+import type { Feature } from '../workspace/feature.tsx'
+import type { Services } from '../workspace/services.ts'
+import type { GuestStore } from './guest-status.ts'
+import { createNoteBadges } from './note-badges.ts'
+import { providePhone } from './phone-state.ts'
+import { ShareDialog } from './share-dialog.tsx'
+import { waitingShared } from './shared-text.ts'
+import { SyncDialog } from './sync-dialog.tsx'
+import { SyncLine } from './sync-line.tsx'
+import type { Updates } from './updates.ts'
+
+/** What the window has only on a paired phone. */
+export function phoneFeature(services: Services, status: GuestStore, updates: Updates): Feature {
+  const { sessions, notices, dialogs, editRecovery, unconfirmed, workspace } = services
+  const guest = whilePaired(status)
+  const badges = createNoteBadges({ guest, sessions })
+  const mayBeEvicted = createStore(false)
+  /** Keys that the worker has not confirmed when the page goes are stored for the next one. */
+  const update = async (): Promise<void> => {
+    await unconfirmed.handOver()
+    if (editRecovery.now() && !unconfirmed.isAtRisk()) updates.apply()
+    else notices.notify(t('Your latest edits aren’t saved yet. Try again in a moment.'))
+  }
+  const start = (): void => {
+    // A phone ends an app in the background without `pagehide`.
+    document.addEventListener('visibilitychange', () => {
+      if (document.visibilityState === 'visible') return
+      editRecovery.now()
+      workspace.save()
+    })
+    void isStorageKept().then((isKept) => mayBeEvicted.set(!isKept))
+    when(updates.isReady, updates.isReady.get, () =>
+      notices.notify(t('A new version of Quire is ready.'), { label: t('Reload'), run: update }),
+    )
+    when(
+      guest,
+      () => guest.get().connection === 'revoked',
+      () =>
+        notices.notify(t('This phone no longer syncs.'), {
+          label: t('Details'),
+          run: () => dialogs.open(SyncDialog),
+        }),
+    )
+    const shared = waitingShared()
+    if (shared !== null) dialogs.open((props) => <ShareDialog {...props} shared={shared} />)
+  }
+  return {
+    slots: { belowList: SyncLine },
+    providers: [
+      provideBadgeRules(badges),
+      providePhone({
+        guest,
+        unsentCount: badges.unsentCount,
+        mayBeEvicted,
+        updates: { isReady: updates.isReady, apply: update },
+      }),
+    ],
+    start,
+  }
+}
+
+/** A restarted worker may find its storage empty or damaged. The screens for that come before the window, so the page reloads. */
+function whilePaired(status: GuestStore): Readable<PairedGuest> {
+  const paired = createStore(status.get() as PairedGuest)
+  status.subscribe(() => {
+    const next = status.get()
+    if (next?.kind === 'paired') paired.set(next)
+    else location.reload()
+  })
+  return paired
+}
+
+async function isStorageKept(): Promise<boolean> {
+  return (await navigator.storage?.persist?.().catch(() => false)) ?? false
+}
