@@ -439,6 +439,18 @@ const rules: Readonly<Record<string, Rule>> = {
     ],
     packages: ['hono', '@hono/node-server', 'ws', 'zod', 'node:*'],
   },
+  // Phones reach neither the device nor the operations.
+  'src-main/entry/serve/phones': {
+    modules: [
+      ...base,
+      'src-shared/ipc/phones.ts',
+      'src-main/features/guests',
+      'src-main/network',
+      'src-main/storage/host/local-hosts.ts',
+      ...['assets', 'gate', 'phone-setup'].map((name) => `src-main/entry/serve/${name}.ts`),
+    ],
+    packages: ['@hono/node-server', 'ws', 'node:*'],
+  },
   'src-main/entry/shell': {
     modules: [
       ...base,

@@ -55,7 +55,7 @@ export const phonesState = named('Phones', () => ({
   phones: z.array(phone),
 }))
 
-/** An absent field keeps its value while the listener is on. */
+/** An absent field keeps its stored value. */
 export interface PhoneListenerOptions {
   /** The origin of the user's own HTTPS proxy. Null: none. */
   readonly proxy?: string | null | undefined

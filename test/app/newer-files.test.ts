@@ -27,6 +27,7 @@ import { systemRandom } from '../../src-main/storage/host/system-random.ts'
 import { openJournal } from '../../src-main/storage/wal/open.ts'
 import { loadTabs, saveTabs } from '../../src-renderer/workspace/stored-tabs.ts'
 import { activePage, singleTab } from '../../src-renderer/workspace/tabs.ts'
+import { servingPhones } from '../support/phones.ts'
 import { pdfOf } from '../support/sample-pdfs.ts'
 import { applied, errorOf, Household, textOf, until, value, wait } from './support/devices.ts'
 import {
@@ -288,6 +289,16 @@ const kept: Record<string, (dir: string, name: string, version: number) => Promi
       const { message } = errorOf(await ensureCertificates(ports))
       expect(message.text).toContain(`A newer version of Quire wrote ${name}`)
     })
+    expect(planted.isUnchanged()).toBe(true)
+  },
+  'phones/phones.json': async (dir, name, version) => {
+    const planted = plant(dir, name, version)
+    const device = await house.start('Laptop', dir, servingPhones())
+    const expected = `(${name}) is from a newer version of Quire`
+    expect((await device.phones.state()).problem).toContain(expected)
+    expect(errorOf(await device.phones.invite({ port: 0 })).message).toContain(expected)
+    value(await device.phones.turnOff())
+    await house.stop(device)
     expect(planted.isUnchanged()).toBe(true)
   },
   'mirror/settings.json': mirroringPauses,

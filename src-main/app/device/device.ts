@@ -14,6 +14,9 @@ import { BackupApi } from '../../features/backup/backup-api.ts'
 import { FileApi } from '../../features/files/file-api.ts'
 import { GuestHost } from '../../features/guests/guest-host.ts'
 import type { GuestTable } from '../../features/guests/guest-table.ts'
+import type { StartListener } from '../../features/guests/phones/listener-port.ts'
+import { Phones } from '../../features/guests/phones/phones.ts'
+import type { StoredPhones } from '../../features/guests/phones/phones-file.ts'
 import type { ImportOptions } from '../../features/import/apply/import.ts'
 import { MirrorApi } from '../../features/mirror/mirror-api.ts'
 import { mayJoin } from '../../features/pairing/inviting.ts'
@@ -56,6 +59,10 @@ export interface DevicePorts
   /** The cost of a backup passphrase, if not the default. */
   readonly workFactor?: number | undefined
   readonly guestTable?: GuestTable | undefined
+  readonly storedPhones: StoredPhones
+  readonly startPhoneListener?: StartListener | undefined
+  /** The address that the user has named for the peer listener. */
+  readonly peerHost: string | null
   readonly importing?: ImportOptions | undefined
   /** Unlocks the data directory. Called last. */
   release(): Promise<void>
@@ -82,8 +89,8 @@ export class Device {
   readonly pairing: PairingApi
   readonly group: GroupApi
   readonly activity: Activity
-  /** Undefined unless the device was opened with a table of guests. */
-  readonly guests: GuestHost | undefined
+  readonly guests: GuestHost
+  readonly phones: Phones
   readonly #settings: StoredSettings
   readonly #notices: Notices
   #isClosed = false
@@ -107,8 +114,8 @@ export class Device {
       changed: () => this.#events.emit({ name: 'activity', event: null }),
     })
     this.#contents = new Contents({ disk, warn: (line) => log.warn(line) })
-    const table = ports.guestTable
-    this.guests = table && new GuestHost({ table, clock, log, member: () => this.#hostingMember() })
+    const table = ports.guestTable ?? ports.storedPhones
+    this.guests = new GuestHost({ table, clock, log, member: () => this.#hostingMember() })
     this.#memberships = this.#makeMemberships()
     const memberships = this.#memberships
     this.#notices = new Notices({ memberships, settings, caution })
@@ -202,6 +209,15 @@ export class Device {
     })
     const port = () => this.pairing.port
     this.group = new GroupApi({ clock, dataDir, memberships, discovery, name, port })
+    this.phones = new Phones({
+      ...ports,
+      stored: ports.storedPhones,
+      guests: this.guests,
+      startListener: ports.startPhoneListener,
+      member,
+      name,
+      changed: () => this.#events.emit({ name: 'phones', event: null }),
+    })
   }
 
   /** Opens and starts the stored membership. `isKeyLost`: `identity` has a substitute key that no member knows. */
@@ -219,6 +235,7 @@ export class Device {
     this.#settings.save({})
     await this.pairing.start()
     this.#discovery.start()
+    this.phones.start()
     if (this.#ports.requestedName !== null) void this.#applyName(this.#ports.requestedName)
     return ok(null)
   }
@@ -267,8 +284,8 @@ export class Device {
     if (this.#isClosed) return
     this.#isClosed = true
     this.pairing.stop()
-    this.guests?.disconnectAll()
-    await Promise.all([this.backup.backups.close(), this.mirror.close()])
+    this.guests.disconnectAll()
+    await Promise.all([this.backup.backups.close(), this.mirror.close(), this.phones.close()])
     await this.#discovery.close()
     await this.#memberships.close()
     await this.activity.close()
@@ -347,8 +364,14 @@ export class Device {
         status: () => this.#onStatusChanged(),
         stepped: (event, windows) => this.#events.emit({ name: 'note', event, windows }),
         applied: (id, rev) => this.#events.emit({ name: 'applied', event: { id, rev } }),
-        entry: (applied, index) => this.activity.applied(applied, index),
-        snapshot: () => this.activity.restored(),
+        entry: (applied, index) => {
+          this.activity.applied(applied, index)
+          this.phones.logGrew()
+        },
+        snapshot: () => {
+          this.activity.restored()
+          this.phones.logGrew()
+        },
         arrivedDirectly: (from, notes) => this.activity.arrivedDirectly(from, notes),
         presence: () => this.#events.presence(),
         files: () => this.#events.files(),
@@ -395,6 +418,7 @@ export class Device {
   }
 
   #replaced(before: Membership, now: Membership, isErased: boolean): void {
+    if (isErased) this.phones.erase()
     if (isErased) this.activity.erase()
     else this.activity.record({ kind: now.isAlone() ? 'recovered' : 'joined' })
     this.activity.follow(now)

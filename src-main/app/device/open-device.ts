@@ -17,6 +17,8 @@ import { newerFile } from '../../core/data-dir/recover.ts'
 import { removeStaleFiles } from '../../core/data-dir/stale-files.ts'
 import { backupsMeantBy, type RestoreOptions, restoreInto } from '../../features/backup/restore.ts'
 import type { GuestTable } from '../../features/guests/guest-table.ts'
+import type { StartListener } from '../../features/guests/phones/listener-port.ts'
+import { StoredPhones } from '../../features/guests/phones/phones-file.ts'
 import type { ImportOptions } from '../../features/import/apply/import.ts'
 import { convertDirectory } from '../../features/upgrade/convert.ts'
 import { noOffload, type Offload } from '../../logic/scheduling/offload.ts'
@@ -86,7 +88,9 @@ export interface DeviceOptions {
    * fail. Not called at the first start in a directory or with a lost key.
    */
   readonly early?: (device: Device) => void
-  /** Makes the device a host of these guests. */
+  /** Without it, no phone can be added or served. */
+  readonly startPhoneListener?: StartListener | undefined
+  /** Replaces the stored table, for guests that connect without the listener. */
   readonly guestTable?: GuestTable | undefined
   /** Replacements for the real host ports. The directory is still locked. */
   readonly disk?: HostDisk
@@ -200,6 +204,9 @@ export async function openLocked(parts: {
     tickMs: options.tickMs,
     limits: options.limits,
     guestTable: options.guestTable,
+    storedPhones: await StoredPhones.open({ disk, clock, log }),
+    startPhoneListener: options.startPhoneListener,
+    peerHost: options.listen.host,
     release,
   })
   if (isRestart && !isKeyLost) options.early?.(device)

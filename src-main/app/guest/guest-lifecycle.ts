@@ -46,10 +46,15 @@ export class GuestLifecycle {
   connected(): void {
     const { hostId, logFetcher, carrier, attachments, options } = this.#parts
     logFetcher.onConnected(hostId)
-    logFetcher.onReport(hostId, Number.POSITIVE_INFINITY) // asks at once
+    this.catchUp()
     carrier.onConnectionChange(hostId)
     if (this.#isCurrent) attachments.onPeerConnected()
     options.events.status()
+  }
+
+  catchUp(): void {
+    const { hostId, logFetcher } = this.#parts
+    logFetcher.onReport(hostId, Number.POSITIVE_INFINITY)
   }
 
   disconnected(): void {

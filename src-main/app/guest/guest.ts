@@ -147,6 +147,11 @@ export class Guest {
     return channel
   }
 
+  /** Fetches new entries now, instead of at the next poll. */
+  catchUp(): void {
+    if (this.isFollowing) this.current.lifecycle.catchUp()
+  }
+
   async close(): Promise<void> {
     this.#stopClock()
     this.#link?.channel.close()

@@ -70,7 +70,7 @@ export const intentFile: JsonFile<Intent> = {
 /** Texts that were left for this device while it did not run, one file for each. */
 export const inboxDir = 'inbox'
 export const activityDir = 'activity'
-const phonesDir = 'phones'
+export const phonesDir = 'phones'
 
 /** Other directories that may hold user text, keys or traces of notes. Listed explicitly, because Quire must not delete files that it did not write. */
 const wipedDirs = [

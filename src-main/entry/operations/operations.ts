@@ -11,6 +11,7 @@ import { linkOperations } from './tables/links.ts'
 import { noteOperations } from './tables/notes.ts'
 import { openNoteOperations } from './tables/open-notes.ts'
 import { pairingOperations } from './tables/pairing.ts'
+import { phoneOperations } from './tables/phones.ts'
 import { propertyOperations } from './tables/properties.ts'
 import { searchOperations } from './tables/search.ts'
 import { statusOperations } from './tables/status.ts'
@@ -33,6 +34,7 @@ export const operations = [
   ...activityOperations,
   ...pairingOperations,
   ...deviceOperations,
+  ...phoneOperations,
 ] as const
 
 type Part<Key extends string> = Extract<

@@ -17,11 +17,12 @@ const types: Readonly<Record<string, string>> = {
   '.ico': 'image/x-icon',
   '.woff2': 'font/woff2',
   '.json': 'application/json',
+  '.webmanifest': 'application/manifest+json',
   '.bcmap': 'application/octet-stream',
   '.pfb': 'application/octet-stream',
 }
 
-const sameOrigin = {
+export const sameOrigin = {
   'cross-origin-resource-policy': 'same-origin',
   'x-content-type-options': 'nosniff',
 }
@@ -37,7 +38,12 @@ interface Page {
  * The window's page, with a fresh nonce. Its policy allows no foreign resources, and nothing inline except the editor's style
  * sheet, which carries the nonce. `connect` is the source list for API calls; `files` is that for the media of notes.
  */
-export function pageOf(html: string, connect: string, files: string): Page {
+export function pageOf(
+  html: string,
+  connect: string,
+  files: string,
+  more: readonly string[] = [],
+): Page {
   const nonce = randomBytes(16).toString('base64')
   const policy = [
     "default-src 'none'",
@@ -50,6 +56,7 @@ export function pageOf(html: string, connect: string, files: string): Page {
     "base-uri 'none'",
     "form-action 'none'",
     "frame-ancestors 'none'",
+    ...more,
   ].join('; ')
   return {
     body: html.replaceAll(noncePlaceholder, nonce),
@@ -101,7 +108,7 @@ const assets = new Map<string, ReturnType<typeof readOrNull>>()
  * All responses share one copy: no token is needed to ask for a file many times and never read it. An asset's name holds its hash,
  * so its copy is kept; the page changes with a build.
  */
-async function readOnce(file: string, isCached: boolean): ReturnType<typeof readOrNull> {
+export async function readOnce(file: string, isCached: boolean): ReturnType<typeof readOrNull> {
   const key = isCached ? file.toLowerCase() : file
   const reading = assets.get(key) ?? readOrNull(file)
   assets.set(key, reading)

@@ -35,7 +35,7 @@ export async function serveMain(main: ServeMain): Promise<void> {
     return serving
   }
   const early = (device: Device): void => void serve(device)
-  const opened = await openDevice({ ...deviceOptionsOf(main.options), early })
+  const opened = await openDevice({ ...deviceOptionsOf(main.options, main.assets), early })
   if (!opened.ok) {
     const { kind, message } = opened.error
     if (serving !== null) {

@@ -73,8 +73,8 @@ export function serveOptionsOf(
   })
 }
 
-/** The options as `openDevice` takes them. */
-export function deviceOptionsOf(options: ServeOptions): DeviceOptions {
+/** The options as `openDevice` takes them. `assets`: the built window's folder. */
+export function deviceOptionsOf(options: ServeOptions, assets: string): DeviceOptions {
   const { dataDir, name, peerHost, peerPort, discovery, restoreFrom, mirror } = options
   const listen = { host: peerHost, port: peerPort }
   const names = { name: name ?? undefined, defaultName: hostname() }
@@ -84,7 +84,9 @@ export function deviceOptionsOf(options: ServeOptions): DeviceOptions {
       ? (part) => void import('./print-missing.ts').then(({ printMissing }) => printMissing(part))
       : undefined,
   }
-  return { dataDir, ...names, listen, discovery, restoreFrom, restore, mirror }
+  const startPhoneListener: DeviceOptions['startPhoneListener'] = async (request) =>
+    (await import('./phones/phone-listener.ts')).startPhoneListener({ assets }, request)
+  return { dataDir, ...names, listen, discovery, restoreFrom, restore, mirror, startPhoneListener }
 }
 
 export const passphraseVariable = 'QUIRE_BACKUP_PASSPHRASE'

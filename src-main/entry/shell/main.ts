@@ -120,6 +120,7 @@ function run(
       shell.attach(new DeviceLink(given, settings, notes))
     }
     const opened = await openWithRetry(options, settings, {
+      assets: join(built, 'renderer'),
       early: attach,
       parent: () => shell.windowForQuestion(),
     })

@@ -9,6 +9,8 @@ import type { Question } from './question.ts'
 import { startUtilityProcess } from './utility-process.ts'
 
 export interface OpeningPorts {
+  /** The built window's folder. */
+  readonly assets: string
   /** The device has its folder and its key, and now reads the notes. */
   early(device: Device): void
   /** Shows the window that a question belongs to. Null: there is none. */
@@ -22,7 +24,7 @@ export interface OpeningPorts {
 export async function openWithRetry(
   options: ServeOptions,
   settings: SettingsFile,
-  { early, parent }: OpeningPorts,
+  { assets, early, parent }: OpeningPorts,
 ): Promise<Device | 'again' | null> {
   const { dataDir } = options
   const keyRingErrors = new Set<string>()
@@ -49,7 +51,7 @@ export async function openWithRetry(
       caution,
       isKeyLost,
       importing: { start: startUtilityProcess },
-      ...deviceOptionsOf(options),
+      ...deviceOptionsOf(options, assets),
       early: (device) => {
         isVisible = true
         early(device)

@@ -6,28 +6,50 @@ export const requestsPerSecondMax = 256
 export const requestBytesAtOnceMax = 32 * 1024 * 1024
 export const requestBytesPerSecondMax = 4 * 1024 * 1024
 
-/** Limits the rate of one guest's requests, over all its connections. */
-export class Allowance {
+/** A token bucket. */
+export class RateLimit {
   readonly #clock: Pick<Clock, 'now'>
-  #requests = requestsAtOnceMax
-  #bytes = requestBytesAtOnceMax
+  readonly #atOnceMax: number
+  readonly #perSecondMax: number
+  #left: number
   #refilledAt: number
 
-  constructor(clock: Pick<Clock, 'now'>) {
+  constructor(clock: Pick<Clock, 'now'>, atOnceMax: number, perSecondMax: number) {
     this.#clock = clock
+    this.#atOnceMax = atOnceMax
+    this.#perSecondMax = perSecondMax
+    this.#left = atOnceMax
     this.#refilledAt = clock.now()
+  }
+
+  allows(amount: number): boolean {
+    const now = this.#clock.now()
+    const seconds = (now - this.#refilledAt) / 1_000
+    this.#refilledAt = now
+    this.#left = Math.min(this.#atOnceMax, this.#left + seconds * this.#perSecondMax)
+    return this.#left >= amount
+  }
+
+  /** False: there is not so much left, and nothing was taken. */
+  take(amount: number): boolean {
+    if (!this.allows(amount)) return false
+    this.#left -= amount
+    return true
+  }
+}
+
+/** Limits the rate of one guest's requests, over all its connections. */
+export class Allowance {
+  readonly #requests: RateLimit
+  readonly #bytes: RateLimit
+
+  constructor(clock: Pick<Clock, 'now'>) {
+    this.#requests = new RateLimit(clock, requestsAtOnceMax, requestsPerSecondMax)
+    this.#bytes = new RateLimit(clock, requestBytesAtOnceMax, requestBytesPerSecondMax)
   }
 
   /** False: a request of this size must be refused now. */
   take(bytes: number): boolean {
-    const now = this.#clock.now()
-    const seconds = (now - this.#refilledAt) / 1_000
-    this.#refilledAt = now
-    this.#requests = Math.min(requestsAtOnceMax, this.#requests + seconds * requestsPerSecondMax)
-    this.#bytes = Math.min(requestBytesAtOnceMax, this.#bytes + seconds * requestBytesPerSecondMax)
-    if (this.#requests < 1 || this.#bytes < bytes) return false
-    this.#requests--
-    this.#bytes -= bytes
-    return true
+    return this.#requests.allows(1) && this.#bytes.take(bytes) && this.#requests.take(1)
   }
 }

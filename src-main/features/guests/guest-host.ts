@@ -66,11 +66,11 @@ export class GuestHost implements GuestPeers {
   }
 
   /** False: the id is or was a guest's or a member's [V16], there are `guestsMax` already, or the device is busy. */
-  async admit(id: DeviceId, name: string): Promise<boolean> {
+  async admit(id: DeviceId, name: string, tokenHash = ''): Promise<boolean> {
     const { table, member } = this.#ports
     const isFree = table.get(id) === undefined && member()?.machine.state.members.has(id) === false
     if (!isFree || this.#admitted().length >= guestsMax) return false
-    await table.put({ id, name, isRevoked: false, brought: {} })
+    await table.put({ id, name, tokenHash, lastContact: null, isRevoked: false, brought: {} })
     return true
   }
 

@@ -3,9 +3,13 @@ import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
 /** For each note, the last seq of a guest that its host had applied or held when it left a group. */
 export type Brought = Readonly<Record<NoteId, number>>
 
-interface GuestRecord {
+export interface GuestRecord {
   readonly id: DeviceId
   readonly name: string
+  /** It stays after revocation, so that the guest can be told of that. */
+  readonly tokenHash: string
+  /** ISO 8601 UTC. Null: it has never connected. */
+  readonly lastContact: string | null
   /** The record stays, so that its id is not admitted again [V16]. */
   readonly isRevoked: boolean
   /** By the id that the host had in each group that it has left. */

@@ -24,7 +24,7 @@ export interface HostLinkPorts extends DialPorts {
   readonly origin: string
   /** As it was stored. */
   readonly lastContact: number | null
-  readonly guest: { connect(socket: MessageSocket): SocketListener }
+  readonly guest: { connect(socket: MessageSocket): SocketListener; catchUp(): void }
   /** The connection, the host's name or the origin has changed. */
   changed(): void
 }
@@ -90,7 +90,8 @@ export class HostLink {
   }
 
   #receive(socket: MessageSocket, message: HostMessage): void {
-    if (message.kind === 'revoked') {
+    if (message.kind === 'news') this.#ports.guest.catchUp()
+    else if (message.kind === 'revoked') {
       this.#report({ connection: 'revoked' })
       socket.close()
     } else if (message.kind === 'welcome' && this.#channel === null) {

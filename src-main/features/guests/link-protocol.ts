@@ -12,7 +12,6 @@ export const aliveEveryMs = 10_000
 /** Both ends close a socket that has been silent for so long. */
 export const silentMsMax = 30_000
 
-export const tokenBytes = 32
 const tokenSchema = z.string().regex(/^[0-9a-f]{64}$/)
 
 /** What a phone must store to connect again. The token is a secret. */
@@ -41,6 +40,8 @@ export const hostMessage = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('paired'), pairing: pairingSchema }),
   z.object({ kind: z.literal('refused'), reason: pairingRefusal.catch('failed') }),
   z.object({ kind: z.literal('welcome'), hostName: z.string() }),
+  /** The log has grown, so the phone need not wait for its next poll. */
+  z.object({ kind: z.literal('news') }),
   /** Only a host that has the hash of the phone's token says this. */
   z.object({ kind: z.literal('revoked') }),
   z.object({ kind: z.literal('alive') }),

@@ -20,7 +20,7 @@ import { ProblemError, unwrap } from '../problem.ts'
 const confirmLengthMax = 256
 
 const deviceId = string.refine(isDeviceId, 'expected the id of a device')
-const oneDevice = z.strictObject({ id: deviceId })
+export const oneDevice = z.strictObject({ id: deviceId })
 const newAddress = oneDevice.extend({ address: string.trim().pipe(addressSchema) })
 const newName = oneDevice.extend({ name: deviceNameSchema })
 const removal = oneDevice.extend({ successor: deviceId.nullable() })
@@ -28,12 +28,13 @@ const removal = oneDevice.extend({ successor: deviceId.nullable() })
 const confirmation = z.strictObject({ confirm: string.max(confirmLengthMax) })
 const voters = z.strictObject({ most: voterLimit })
 
-const params = {
+export const deviceParams = {
   id: parameter({ type: 'string' }, (id) => {
     if (id !== null && isDeviceId(id)) return id
     throw new ProblemError('unknown-device', `there is no device ${id?.slice(0, 64)}`)
   }),
 }
+const params = deviceParams
 const namedDevice = object(() => ({ deviceId: string }))
 /** For a route that names the device in its body, and returns that. */
 const byDeviceId = {

@@ -1,0 +1,312 @@
+import { type DeviceId, newDeviceId } from '../../../../src-shared/base/ids.ts'
+import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { causeOf, englishOf, type Text, textField } from '../../../../src-shared/i18n/fields.ts'
+import { message } from '../../../../src-shared/i18n/message.ts'
+import type { PhoneListenerOptions, PhonesState } from '../../../../src-shared/ipc/phones.ts'
+import { failWith, type Result } from '../../../core/requests/errors.ts'
+import { Coalesced } from '../../../logic/scheduling/coalesce.ts'
+import { type GuestHost, guestsMax, type HostingMember } from '../guest-host.ts'
+import type { Pairing } from '../link-protocol.ts'
+import { Invitation } from './invitation.ts'
+import type { ListenerError, ListenerPorts, PhoneListener, StartListener } from './listener-port.ts'
+import { PhoneSession, type PhoneSocket } from './phone-session.ts'
+import { type ListenerSettings, phonesFile, type StoredPhones } from './phones-file.ts'
+import { hashOfToken, newToken } from './tokens.ts'
+
+/** Below the ports that systems give to outgoing connections, one of which could otherwise take it. */
+const usualPorts = [7847, 7848, 7849, 7850, 0]
+/** How often the listener looks for new addresses, or tries a busy port again. */
+export const refreshEveryMs = 15_000
+/** The least time between two notices to the phones that the log has grown. */
+const newsGapMs = 100
+
+export interface PhonesPorts extends ListenerPorts {
+  readonly stored: StoredPhones
+  readonly guests: GuestHost
+  /** Absent in a command that opens a stopped device. */
+  readonly startListener: StartListener | undefined
+  /** The peer listener's address. Null: all. */
+  readonly peerHost: string | null
+  member(): Promise<HostingMember>
+  name(): string
+  changed(): void
+}
+
+/** Adds, lists and revokes a device's phones, and runs their listener while it is turned on. */
+export class Phones {
+  readonly #ports: PhonesPorts
+  readonly #invitation: Invitation
+  readonly #sessions = new Set<PhoneSession>()
+  readonly #news: Coalesced
+  #listener: PhoneListener | null = null
+  #error: ListenerError | null = null
+  #stopRefreshing: () => void = () => undefined
+  #turn: Promise<unknown> = Promise.resolve()
+  #isClosed = false
+
+  constructor(ports: PhonesPorts) {
+    this.#ports = ports
+    this.#invitation = new Invitation({ ...ports, admit: (name) => this.#admit(name) })
+    this.#news = new Coalesced(ports.clock, newsGapMs, () => {
+      for (const session of this.#sessions) session.announce()
+    })
+  }
+
+  /** Starts the listener in the background, if it is turned on. */
+  start(): void {
+    void this.#inTurn(() => this.#resume())
+  }
+
+  state(): Promise<PhonesState> {
+    return this.#inTurn(async () => this.#state())
+  }
+
+  /** Also of a revoked phone. Null: this device has never served it. */
+  nameOf(id: DeviceId): string | null {
+    return this.#ports.stored.get(id)?.name ?? null
+  }
+
+  /** Turns the listener on, and shows a new code. */
+  invite(options: PhoneListenerOptions = {}): Result<PhonesState> {
+    return this.#inTurn(async () => {
+      const refusal = await this.#turnOn(options)
+      if (refusal !== null) return failWith('not-now', refusal)
+      const known = this.#admitted().filter(({ lastContact }) => lastContact !== null)
+      if (known.length >= guestsMax) return failWith('not-now', full)
+      this.#invitation.open()
+      return ok(this.#state())
+    })
+  }
+
+  cancel(): Promise<PhonesState> {
+    return this.#inTurn(async () => {
+      this.#invitation.cancel()
+      return this.#state()
+    })
+  }
+
+  async confirm(isAccepted: boolean): Promise<PhonesState> {
+    await this.#invitation.confirm(isAccepted)
+    return this.state()
+  }
+
+  /** Takes effect at once, even if it cannot be saved yet. */
+  async revoke(id: DeviceId): Result<PhonesState> {
+    const { stored, guests, changed } = this.#ports
+    if (stored.get(id) === undefined) {
+      return failWith('unknown-device', message('phones.unknown', 'There is no such phone.'))
+    }
+    const failure = await guests.revoke(id).then(() => null, causeOf)
+    changed()
+    return failure === null ? ok(await this.state()) : failWith('stopped', unsaved(failure))
+  }
+
+  /** The phones stay paired, and connect again when it is turned on. */
+  turnOff(): Result<PhonesState> {
+    return this.#inTurn(async () => {
+      const { listener } = this.#ports.stored
+      await this.#stop()
+      const failure = listener?.isOn ? await this.#save({ ...listener, isOn: false }) : null
+      return failure === null ? ok(this.#state()) : failWith('stopped', failure)
+    })
+  }
+
+  /** An entry or a snapshot was applied. */
+  logGrew(): void {
+    if (this.#sessions.size > 0) this.#news.request()
+  }
+
+  /** The device was erased, and its certificates with it. */
+  erase(): void {
+    void this.#inTurn(async () => {
+      await this.#stop()
+      await this.#ports.stored.erase()
+      this.#ports.changed()
+    })
+  }
+
+  close(): Promise<void> {
+    this.#isClosed = true
+    this.#news.close()
+    return this.#inTurn(() => this.#stop().then(() => this.#ports.stored.close()))
+  }
+
+  #state(): PhonesState {
+    const connected = new Set([...this.#sessions].map(({ phoneId }) => phoneId))
+    return {
+      listener: this.#listener?.state ?? null,
+      ...textField('problem', this.#fileProblem() ?? this.#error?.message ?? null),
+      ...this.#invitation.state,
+      phones: this.#admitted().map(({ id, name, lastContact }) => {
+        return { id, name, lastContact, isConnected: connected.has(id) }
+      }),
+    }
+  }
+
+  #admitted() {
+    return this.#ports.stored.all().filter(({ isRevoked }) => !isRevoked)
+  }
+
+  #fileProblem(): Text | null {
+    const { error } = this.#ports.stored
+    if (error === null) return null
+    const file = phonesFile.path
+    return error.kind === 'newer'
+      ? message(
+          'phones.newer',
+          'The list of phones ({file}) is from a newer version of Quire. Update Quire on this device.',
+          { file },
+        )
+      : message(
+          'phones.damaged',
+          'The list of phones ({file}) is damaged. On each phone, save its unsent notes. Then add it again.',
+          { file },
+        )
+  }
+
+  /** Null: it listens as requested. If it cannot, it listens as before. */
+  async #turnOn(options: PhoneListenerOptions): Promise<Text | null> {
+    const { stored, startListener } = this.#ports
+    if (stored.error?.kind === 'newer') return this.#fileProblem()
+    if (startListener === undefined || this.#isClosed) {
+      return message('phones.not-running', 'Start Quire first, so that a phone can reach it.')
+    }
+    const former = stored.listener
+    const { proxy = former?.proxy ?? null, port = former?.port } = options
+    // An address that was chosen for a proxy, or for none, is not meant for the other.
+    const isSameKind = (proxy === null) === (former?.proxy === null)
+    const { host = isSameKind ? (former?.host ?? null) : null } = options
+    const isSame = proxy === former?.proxy && host === former.host && port === former.port
+    if (isSame && this.#listener !== null) return this.#listener.refresh().then(() => null)
+    await this.#stop()
+    const ports = port === undefined ? usualPorts : [port]
+    const started = await this.#listen(startListener, { proxy, host, ports, isInviting: true })
+    const refusal = started.ok
+      ? await this.#save({ isOn: true, port: started.value.state.port, proxy, host })
+      : started.error.message
+    if (refusal !== null && !started.ok) await this.#resume()
+    return refusal
+  }
+
+  async #resume(): Promise<void> {
+    const { stored, startListener, log, changed } = this.#ports
+    if (!stored.listener?.isOn || startListener === undefined || this.#isClosed) return
+    const { proxy, host, port } = stored.listener
+    const request = { proxy, host, ports: [port], isInviting: false }
+    const started = await this.#listen(startListener, request)
+    if (started.ok) return
+    const isNew = this.#error === null
+    this.#error = started.error
+    this.#refreshLater()
+    if (!isNew) return
+    log.warn(`guests: ${englishOf(started.error.message)}`)
+    changed()
+  }
+
+  async #listen(
+    start: StartListener,
+    request: Pick<ListenerSettings, 'proxy' | 'host'> & { ports: number[]; isInviting: boolean },
+  ): ReturnType<StartListener> {
+    const { peerHost, changed } = this.#ports
+    const host = request.host ?? (request.proxy === null ? peerHost : '127.0.0.1')
+    const accept = (socket: PhoneSocket) => this.#accept(socket)
+    const started = await start({ ...this.#ports, ...request, host, accept }).catch(
+      (error: unknown) => fail({ kind: 'certificates', message: causeOf(error) } as const),
+    )
+    if (!started.ok) return started
+    this.#listener = started.value
+    this.#error = null
+    this.#refreshLater()
+    changed()
+    return started
+  }
+
+  #refreshLater(): void {
+    this.#stopRefreshing()
+    this.#stopRefreshing = this.#ports.clock.after(refreshEveryMs, () => {
+      void this.#inTurn(async () => {
+        if (this.#error?.kind === 'port') return this.#resume()
+        if (this.#listener === null) return
+        this.#refreshLater()
+        await this.#listener.refresh()
+      })
+    })
+  }
+
+  async #stop(): Promise<void> {
+    const listener = this.#listener
+    const wasOn = listener !== null || this.#error !== null
+    this.#stopRefreshing()
+    this.#invitation.cancel()
+    this.#listener = null
+    this.#error = null
+    for (const session of [...this.#sessions]) session.close()
+    await listener?.close()
+    if (wasOn) this.#ports.changed()
+  }
+
+  #accept(socket: PhoneSocket): PhoneSession {
+    const ports = {
+      ...this.#ports,
+      invitation: this.#invitation,
+      hostName: this.#ports.name,
+      closed: (session: PhoneSession) => this.#sessions.delete(session),
+    }
+    const session = new PhoneSession(ports, socket)
+    this.#sessions.add(session)
+    return session
+  }
+
+  /** The phone is durable here before it gets its token. If that answer is lost, the next pairing drops it. */
+  async #admit(name: string): Promise<Outcome<Pairing, Text>> {
+    const { guests, random } = this.#ports
+    const id = newDeviceId(random)
+    const token = newToken(random)
+    try {
+      const unused = this.#admitted().filter(({ lastContact }) => lastContact === null)
+      await Promise.all(unused.map((record) => guests.revoke(record.id)))
+      const { selfId: hostId, identity } = await this.#ports.member()
+      if (await guests.admit(id, name, hashOfToken(token))) {
+        return ok({
+          id,
+          token,
+          hostId,
+          clusterId: identity.clusterId,
+          hostName: this.#ports.name(),
+        })
+      }
+      return fail(this.#admitted().length >= guestsMax ? full : busy)
+    } catch (error) {
+      await guests.revoke(id).catch(() => undefined) // the table repeats its write
+      return fail(unsaved(causeOf(error)))
+    }
+  }
+
+  #save(listener: ListenerSettings): Promise<Text | null> {
+    return this.#ports.stored.setListener(listener).then(
+      () => null,
+      (error: unknown) => unsaved(causeOf(error)),
+    )
+  }
+
+  #inTurn<T>(work: () => Promise<T>): Promise<T> {
+    const mine = this.#turn.then(work)
+    this.#turn = mine.catch((error: unknown) => this.#ports.log.warn(`guests: ${String(error)}`))
+    return mine
+  }
+}
+
+const full = message(
+  'phones.full',
+  'A device serves at most {count, number} phones. Remove one first.',
+  { count: guestsMax },
+)
+const busy = message('phones.busy', 'This device is changing its group. Try again in a moment.')
+
+function unsaved(cause: Text): Text {
+  return message(
+    'phones.unsaved',
+    'The list of phones couldn’t be saved, so a restart may undo this change: {cause}',
+    { cause },
+  )
+}
