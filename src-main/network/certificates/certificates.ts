@@ -60,7 +60,7 @@ const messages: Readonly<Record<AuthorityError, Message>> = {
   ),
 }
 
-/** For a start, which never replaces them [T4]. */
+/** For a start, which never replaces them [V44]. */
 export async function loadCertificates({
   disk,
   vault,

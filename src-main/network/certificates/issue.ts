@@ -45,7 +45,7 @@ const signsCertificates = new x509.KeyUsagesExtension(x509.KeyUsageFlags.keyCert
 const serversOnly = new x509.ExtendedKeyUsageExtension([x509.ExtendedKeyUsage.serverAuth])
 
 export async function issueAuthority(name: string): Promise<Authority> {
-  // Not extractable, so nothing can store it [T1].
+  // Not extractable, so nothing can store it [V41].
   const rootKeys = await subtle.generateKey(algorithm, false, ['sign', 'verify'])
   const root = await x509.X509CertificateGenerator.createSelfSigned({
     // Phones list a root under one or the other.
