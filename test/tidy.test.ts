@@ -63,7 +63,7 @@ const layers = [
   readdirSync(join(root, 'src-main/features')).map((name) => `features/${name}`),
   ['app'],
   ['entry/operations'],
-  ['entry/serve'],
+  ['entry/serve', 'entry/phone'],
   ['entry/shell', 'entry/cli'],
   ['entry/launch'],
 ].map((names) => names.map((name) => `src-main/${name}`))
@@ -408,6 +408,7 @@ const rules: Readonly<Record<string, Rule>> = {
   'src-main/features/guests': deviceModule('guests'),
   'src-main/features/views': deviceModule('views'),
   'src-main/app': deviceModule('app'),
+  'src-main/app/guest/unsent.ts': deviceModule('app', 'fflate'),
   'src-main/app/membership': {
     ...deviceModule('app'),
     modules: [
@@ -450,6 +451,18 @@ const rules: Readonly<Record<string, Rule>> = {
       ...['assets', 'gate', 'phone-setup'].map((name) => `src-main/entry/serve/${name}.ts`),
     ],
     packages: ['@hono/node-server', 'ws', 'node:*'],
+  },
+  'src-main/entry/phone': {
+    modules: [
+      ...base,
+      scheduling,
+      'src-shared/ipc',
+      'src-main/app/guest',
+      'src-main/entry/operations',
+      'src-main/storage/disk',
+      'src-main/storage/host/intervals.ts',
+    ],
+    packages: ['buffer', '@noble/hashes'],
   },
   'src-main/entry/shell': {
     modules: [

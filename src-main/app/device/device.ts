@@ -222,7 +222,7 @@ export class Device {
 
   /** Opens and starts the stored membership. `isKeyLost`: `identity` has a substitute key that no member knows. */
   async open(identity: Identity, isKeyLost = false): Promise<Outcome<null, RecoverError>> {
-    this.#notices.reportInterrupted(await this.#contents.cutOff())
+    this.#notices.loss.reportInterrupted(await this.#contents.cutOff())
     const opened = isKeyLost
       ? await openWithoutKey(this.#memberships, identity)
       : await openStored(this.#memberships, identity)

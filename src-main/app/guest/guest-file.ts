@@ -8,13 +8,15 @@ import type { Disk } from '../../storage/disk/disk.ts'
 import { syncFound } from '../../storage/disk/durable.ts'
 import { type JsonFile, readJsonFile, writeJsonFile } from '../../storage/disk/json-file.ts'
 
+export const groupDirs = ['group-a', 'group-b'] as const
+
 const recordSchema = z.object({
   id: deviceIdSchema,
   /** The host's id in the group that the guest follows. It changes with each of the host's memberships. */
   hostId: deviceIdSchema,
   clusterId: clusterIdSchema,
   /** The current membership's directory. The next one is prepared in the other. */
-  dir: z.enum(['group-a', 'group-b']),
+  dir: z.enum(groupDirs),
 })
 
 export type StoredGuest = Readonly<z.infer<typeof recordSchema>>

@@ -3,16 +3,19 @@ import type { LogFetcher } from '../../core/cluster/catch-up/log-fetcher.ts'
 import { haltedBy } from '../../core/cluster/failure.ts'
 import type { FeatureParts } from '../membership/feature-parts.ts'
 import { closeFiles, startNotes } from '../membership/stored-notes.ts'
+import { GuestTicker } from './guest-ticker.ts'
 
 type Parts = FeatureParts & { readonly hostId: DeviceId; readonly logFetcher: LogFetcher }
 
 /** Starts, ticks and stops the parts of a guest's membership. */
 export class GuestLifecycle {
   readonly #parts: Parts
+  readonly ticker: GuestTicker
   #isCurrent = false
 
   constructor(parts: Parts) {
     this.#parts = parts
+    this.ticker = new GuestTicker(parts.clock, parts.tickMs, (isResting) => this.#tick(isResting))
   }
 
   /** Resolves when the stored log is replayed. Until `takeOver`, the membership only fetches the log. */
@@ -22,7 +25,7 @@ export class GuestLifecycle {
     parts.fetcher.close()
     await startNotes(parts)
     parts.confirmed.start()
-    if (parts.self.failure?.kind !== 'halted') parts.ticker.start()
+    if (parts.self.failure?.kind !== 'halted') this.ticker.start()
   }
 
   /** From now on it hands edits over, and looks after the attachments, which a guest's memberships share. */
@@ -30,10 +33,11 @@ export class GuestLifecycle {
     this.#isCurrent = true
   }
 
-  tick(): void {
-    const { logFetcher, replica, proposer, carrier, attachments, debounced, confirmed } =
+  #tick(isResting: boolean): void {
+    const { hostId, logFetcher, replica, proposer, carrier, attachments, debounced, confirmed } =
       this.#parts
     logFetcher.tick()
+    if (isResting) logFetcher.onReport(hostId, Number.POSITIVE_INFINITY)
     replica.tick()
     proposer.tick()
     if (!this.#isCurrent) return
@@ -45,6 +49,7 @@ export class GuestLifecycle {
 
   connected(): void {
     const { hostId, logFetcher, carrier, attachments, options } = this.#parts
+    this.ticker.wake()
     logFetcher.onConnected(hostId)
     this.catchUp()
     carrier.onConnectionChange(hostId)
@@ -94,8 +99,8 @@ export class GuestLifecycle {
   }
 
   #stop(): Promise<void> {
-    const { ticker, texts, proposer, replica, machine } = this.#parts
-    ticker.stop()
+    const { texts, proposer, replica, machine } = this.#parts
+    this.ticker.stop()
     texts.stop()
     proposer.stop()
     const stopping = replica.stop()

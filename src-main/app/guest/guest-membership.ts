@@ -33,18 +33,33 @@ export interface GuestMembership extends FeatureParts {
 export function openGuestMembership(
   options: MemberOptions,
   hostId: DeviceId,
+  caughtUp: () => void,
 ): Promise<Outcome<GuestMembership, RecoverError>> {
-  return openAssembled(options, (parts) => assemble(options, hostId, parts))
+  return openAssembled(options, (parts) => assemble(options, hostId, caughtUp, parts))
 }
 
 function assemble(
-  options: MemberOptions,
+  given: MemberOptions,
   hostId: DeviceId,
+  caughtUp: () => void,
   { machine, files, raw }: MemberParts,
 ): GuestMembership {
   const halt = (error: unknown): void => lifecycle.halt(error)
   const nothing = (): void => undefined
-  const ticks = { tick: () => lifecycle.tick(), isIdle: () => false, announce: nothing }
+  const { events } = given
+  const wake = (): void => lifecycle.ticker.wake()
+  const options: MemberOptions = {
+    ...given,
+    events: {
+      ...events,
+      notes: (ids) => {
+        wake()
+        events.notes(ids)
+      },
+    },
+  }
+  // The member's ticker is never started.
+  const ticks = { tick: nothing, isIdle: () => false, announce: nothing }
   const replication = createReplicationParts(createCore(options, machine, files), raw, {
     halt,
     // A guest's network reports nothing: `Guest` passes the host's requests on.
@@ -72,6 +87,7 @@ function assemble(
     peers: { online: () => (network.isOnline(hostId) ? [hostId] : []), request: peers.request },
     isNeeded: () => !self.isClosed && !machine.isWaiting,
     taken: nothing,
+    caughtUp,
     broken: halt,
   })
   const lifecycle: GuestLifecycle = new GuestLifecycle({ ...features, hostId, logFetcher })

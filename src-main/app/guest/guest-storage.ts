@@ -1,8 +1,16 @@
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome } from '../../../src-shared/base/outcome.ts'
+import type { FileRecord } from '../../../src-shared/files/file.ts'
 import { removeFiles } from '../../core/data-dir/layout.ts'
 import type { RecoverError } from '../../core/data-dir/recover.ts'
-import { newCredential } from '../../network/identity/credential.ts'
+import {
+  type FileBudget,
+  fileBudget,
+  prefetchedFiles,
+  surplusContents,
+} from '../../features/guests/file-budget.ts'
+import { aliasOf } from '../../logic/edits/parcels/slots.ts'
+import type { Credential } from '../../network/identity/credential.ts'
 import { diskUnder } from '../../storage/disk/disk-under.ts'
 import { makeDurableDir } from '../../storage/disk/durable.ts'
 import type { MemberEvents, MemberOptions } from '../membership/membership-options.ts'
@@ -24,7 +32,11 @@ export interface GuestPorts
     | 'tickMs'
     | 'limits'
   > {
+  /** Default: the production budget. */
+  readonly fileBudget?: FileBudget
   readonly events: Pick<MemberEvents, 'notes' | 'status' | 'stepped' | 'applied' | 'files'> & {
+    /** The guest has all that its host has applied. Comes at each poll. */
+    caughtUp?(): void
     /** The guest has followed its host into another group. */
     replaced(before: GuestMembership, now: GuestMembership): void
   }
@@ -35,6 +47,14 @@ export interface GuestWiring {
   readonly channelTo: ChannelTo
   /** Only the current membership's events are passed on. */
   isCurrent(hostId: DeviceId): boolean
+}
+
+/** A guest proves itself to its host by a token. */
+const noCredential: Credential = {
+  secret: new Uint8Array(0),
+  keyPem: '',
+  certificatePem: '',
+  pin: '',
 }
 
 type Opening = Promise<Outcome<GuestMembership, RecoverError>>
@@ -65,17 +85,33 @@ export async function openEmpty(
   return openIn(ports, stored, wiring)
 }
 
+/** Call at a start, before anything can be added. What was added here, or what the host has not confirmed, stays [V13]. */
+export async function dropSurplus(
+  ports: GuestPorts,
+  { attachments, selfId, hostId }: GuestMembership,
+): Promise<void> {
+  const { contents, log } = ports
+  const here = await contents.hashes()
+  const held = [...attachments.records()].filter(({ hash }) => here.has(hash))
+  const mustStay = (file: FileRecord): boolean =>
+    [selfId, aliasOf(selfId)].includes(file.client) || attachments.isUnconfirmedBy(hostId, file)
+  for (const hash of surplusContents(held, mustStay, ports.fileBudget ?? fileBudget)) {
+    await contents.remove(hash).catch((error: unknown) => log.warn(`files: ${error}`))
+  }
+}
+
 function openIn(ports: GuestPorts, stored: StoredGuest, wiring: GuestWiring): Opening {
   const { id: nodeId, hostId, clusterId, dir } = stored
-  const { events, random } = ports
+  const { events } = ports
   const isCurrent = () => wiring.isCurrent(hostId)
   const options: MemberOptions = {
     ...ports,
     disk: diskUnder(ports.disk, dir),
     version: appVersion,
-    // No peer ever sees this key.
-    identity: { nodeId, clusterId, name: '', credential: newCredential(random), bootCounter: 0 },
+    identity: { nodeId, clusterId, name: '', credential: noCredential, bootCounter: 0 },
     addresses: () => [],
+    prefetched: (records) => prefetchedFiles(records, ports.fileBudget ?? fileBudget),
+    hasNoteFiles: false,
     beginning: { kind: 'guest' },
     network: () => guestNetwork(hostId, wiring.channelTo),
     isPresenceOn: () => false,
@@ -90,5 +126,5 @@ function openIn(ports: GuestPorts, stored: StoredGuest, wiring: GuestWiring): Op
       removed: () => undefined,
     },
   }
-  return openGuestMembership(options, hostId)
+  return openGuestMembership(options, hostId, () => isCurrent() && events.caughtUp?.())
 }

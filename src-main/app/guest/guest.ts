@@ -22,13 +22,28 @@ import {
 } from '../../features/guests/request-channel.ts'
 import type { PeerReply } from '../../network/transport/peer-requests.ts'
 import { isTransient } from '../../storage/disk/durable.ts'
-import { damaged, otherDir, readGuest, type StoredGuest, writeGuest } from './guest-file.ts'
+import {
+  damaged,
+  groupDirs,
+  otherDir,
+  readGuest,
+  type StoredGuest,
+  writeGuest,
+} from './guest-file.ts'
 import type { GuestMembership } from './guest-membership.ts'
-import { type GuestPorts, type GuestWiring, openEmpty, openStored } from './guest-storage.ts'
+import {
+  dropSurplus,
+  type GuestPorts,
+  type GuestWiring,
+  openEmpty,
+  openStored,
+} from './guest-storage.ts'
 
 /** A guest that is connected, but does not follow its host's group yet, greets it again after this long. */
 const greetAgainMs = 1_000
 const greetingMs = 10_000
+/** More versions than a membership's documents reach in one run [D3]. */
+export const versionFloorStep = 2 ** 32
 
 interface Link {
   readonly channel: RequestChannel
@@ -97,7 +112,7 @@ export class Guest {
   static async #read({ disk }: GuestPorts): ReturnType<typeof readGuest> {
     const found = await readGuest(disk)
     if (!found.ok || found.value !== null) return found
-    for (const dir of ['group-a', 'group-b']) {
+    for (const dir of groupDirs) {
       if ((await disk.names(`${dir}/outbox`)).length > 0) return fail(damaged('guest.json'))
     }
     return found
@@ -162,6 +177,7 @@ export class Guest {
 
   async #start(member: GuestMembership): Promise<Guest> {
     await member.lifecycle.start()
+    await dropSurplus(this.#ports, member)
     member.lifecycle.takeOver()
     this.#member = member
     this.#stopClock = this.#ports.clock.every(greetAgainMs, () => this.#approach())
@@ -197,8 +213,7 @@ export class Guest {
     if (this.#next?.stored.hostId !== hostId) await this.#dropNext()
     if (this.#next === null && move !== null) {
       const stored = { ...this.#stored, hostId, clusterId, dir: otherDir(this.#stored) }
-      // Far above the versions that the current membership will reach meanwhile [D3].
-      const versionFloor = this.current.documents.versionFloor + 2 ** 32
+      const versionFloor = this.current.documents.versionFloor + versionFloorStep
       const opened = await openEmpty({ ...this.#ports, versionFloor }, stored, this.#wiring)
       if (!opened.ok) throw new Error(opened.error.message)
       this.#next = { stored, member: opened.value, ...move }

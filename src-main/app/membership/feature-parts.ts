@@ -159,6 +159,7 @@ function createAttachments(parts: NoteParts, changed: () => void): Attachments {
     carriers: parts.carriers,
     guests: parts.guests,
     pipes: parts.network,
+    prefetched: options.prefetched,
     isBeside: options.isBeside ?? false,
     isClosed: () => self.isClosed,
     writeBlocker: () => self.writeBlocker(),

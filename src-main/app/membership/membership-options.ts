@@ -5,9 +5,10 @@ import type { StepBatch, WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { MemberRecord } from '../../../src-shared/members/member.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import type { SnapshotLimits } from '../../consensus/replica/snapshots.ts'
+import type { FetcherPorts } from '../../core/attachments/fetcher.ts'
 import type { Removal } from '../../core/cluster/conf-state.ts'
 import type { GuestPeers } from '../../core/cluster/guest-peers.ts'
-import type { StorageLimits } from '../../core/data-dir/recover.ts'
+import type { RecoverOptions, StorageLimits } from '../../core/data-dir/recover.ts'
 import type { TextLimits } from '../../core/state/text-eviction.ts'
 import type { Applied } from '../../logic/replicated/apply-entry.ts'
 import type { Offload } from '../../logic/scheduling/offload.ts'
@@ -22,6 +23,7 @@ export interface MemberOptions {
   readonly disk: Disk
   /** The contents of attachments. They belong to the device and outlive a membership. */
   readonly contents: Contents
+  readonly prefetched?: FetcherPorts['prefetched']
   readonly clock: Clock
   readonly random: Random
   readonly log: Log
@@ -34,6 +36,7 @@ export interface MemberOptions {
     | { readonly kind: 'found' }
     | { readonly kind: 'guest' }
     | { readonly kind: 'join'; readonly members: readonly MemberRecord[] }
+  readonly hasNoteFiles?: RecoverOptions['hasNoteFiles']
   /** It is made ready beside the current membership, with which it shares `contents`. */
   readonly isBeside?: boolean
   /** The guests that this device is the host of. Absent: it has none. */

@@ -34,6 +34,7 @@ import { Purges, type PurgesPorts } from './purges.ts'
 export interface AttachmentsPorts
   extends Omit<NamingPorts, 'state'>,
     Omit<PurgesPorts, 'state'>,
+    Pick<FetcherPorts, 'prefetched'>,
     Pick<ExchangePorts, 'isCutOff' | 'guests'> {
   state(): Pick<NotesState, 'files' | 'members' | 'notes' | 'purged'>
   /** Why writes are rejected now; null: they are allowed. */
@@ -308,6 +309,11 @@ export class Attachments {
       .filter((record) => this.#holders.mayHave(member, record))
       .filter((record) => !others.some((id) => this.#holders.has(id, record)))
       .map(({ path }) => nameOf(path))
+  }
+
+  /** Resolves when the bytes are here, or cannot be had now. */
+  async fetchNow(hash: string): Promise<void> {
+    if (this.#here?.has(hash) === false) await this.#fetcher.fetchNow(hash)
   }
 
   read(hash: string, from: number, to: number): Promise<Uint8Array | null> {

@@ -23,6 +23,8 @@ export interface FetcherPorts {
   readonly peers: Peers
   readonly pipes: Pick<PeerNetwork, 'pipeFrom' | 'pipeTo'>
   records(): Iterable<FileRecord>
+  /** Those that are fetched although no window has asked for them, in this order. Absent: all. */
+  readonly prefetched?: ((records: Iterable<FileRecord>) => Iterable<FileRecord>) | undefined
   arrived(hash: string): void
 }
 
@@ -66,6 +68,8 @@ export class Fetcher {
   #requested: readonly string[] = []
   /** The large content that is being fetched, and whether it has to make way for one that a window wants. */
   #large: { readonly hash: string; isOvertaken: boolean } | null = null
+  /** The callers of `fetchNow`. */
+  readonly #waiting = new Set<{ readonly hash: string; resume(): void }>()
   #editedAt = Number.NEGATIVE_INFINITY
 
   constructor(ports: FetcherPorts) {
@@ -107,6 +111,25 @@ export class Fetcher {
     this.scheduleScan(0)
   }
 
+  /** Resolves when the content has arrived, or an attempt at it has failed. */
+  fetchNow(hash: string): Promise<void> {
+    if (this.#isClosed) return Promise.resolve()
+    return new Promise((resume) => {
+      this.#waiting.add({ hash, resume })
+      this.prioritize([hash])
+      void this.#scan() // A scan that is ending must go round again before it resumes its callers.
+    })
+  }
+
+  /** Without a hash, for all contents. */
+  #resume(hash?: string): void {
+    for (const waiter of this.#waiting) {
+      if ((hash ?? waiter.hash) !== waiter.hash) continue
+      this.#waiting.delete(waiter)
+      waiter.resume()
+    }
+  }
+
   /** Throttles fetching for a moment, so that file transfers do not delay edits. */
   throttle(): void {
     this.#editedAt = this.#ports.clock.now()
@@ -115,6 +138,7 @@ export class Fetcher {
   close(): void {
     this.#isClosed = true
     this.#cancel()
+    this.#resume()
   }
 
   async #scan(): Promise<void> {
@@ -133,29 +157,38 @@ export class Fetcher {
       this.scheduleScan(retryMs)
     } finally {
       this.#isScanning = false
+      this.#resume()
     }
   }
 
   /** False: something is still missing. */
   async #fetchAll(): Promise<boolean> {
-    const { contents, records, peers } = this.#ports
+    const { contents, records, peers, prefetched } = this.#ports
     const here = await contents.hashes()
     const lacking = new Map<string, number>()
     for (const { hash, size, state } of records()) {
       if (state !== 'purged' && !here.has(hash)) lacking.set(hash, size)
     }
-    let missing = lacking.size
+    const queue = new Set(
+      prefetched ? Array.from(prefetched(records()), ({ hash }) => hash) : lacking.keys(),
+    )
+    for (const hash of queue) if (!lacking.has(hash)) queue.delete(hash)
+    const nextHash = () =>
+      this.#requested.find((hash) => lacking.has(hash)) ?? queue.keys().next().value
+    let isAll = true
     while (!this.#isClosed && peers.online().length > 0) {
-      const next = this.#requested.find((hash) => lacking.has(hash)) ?? lacking.keys().next().value
+      const next = nextHash()
       if (next === undefined) break
       const size = lacking.get(next) ?? 0
       this.#large = size < pipedBytesMin ? null : { hash: next, isOvertaken: false }
-      if (await this.#fetch(next, size)) missing--
+      if (!(await this.#fetch(next, size))) isAll = false
       lacking.delete(next)
+      queue.delete(next)
       if (this.#isInterrupted) break // the next round resumes it
+      this.#resume(next)
     }
     this.#large = null
-    return missing === 0
+    return isAll && nextHash() === undefined
   }
 
   get #isInterrupted(): boolean {

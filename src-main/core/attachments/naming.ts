@@ -8,10 +8,9 @@ import {
   type NamedFile,
 } from '../../../src-shared/files/file.ts'
 import { hasRecordOf } from '../../../src-shared/files/replacing.ts'
-import { decodeEntry, encodeCommand } from '../../logic/replicated/command-codec.ts'
+import { encodeCommand } from '../../logic/replicated/command-codec.ts'
 import {
   makeDurableDir,
-  readSmallFile,
   removeForGood,
   replaceFile,
   syncFound,
@@ -23,6 +22,7 @@ import { CarriedNames } from './carried/carried-names.ts'
 import { markFile } from './marking.ts'
 import { type NamingPorts, namesPerCommand, proposeAgainMs } from './naming-ports.ts'
 import { Replacements } from './replacements.ts'
+import { pendingRecords, readAddFiles } from './stored-names.ts'
 
 /** How long to wait for a name to commit before falling back to a name with a hash suffix, which cannot collide. */
 const commitWaitMs = 1_500
@@ -76,10 +76,8 @@ export class Naming {
       if (!/^\d+$/.test(name)) continue
       this.#next = Math.max(this.#next, Number(name) + 1)
       const file = `${namesDir}/${name}`
-      const bytes = await readSmallFile(disk, file)
-      const decoded = bytes === null ? null : decodeEntry(bytes)
-      const command = decoded?.ok && decoded.value.kind === 'command' ? decoded.value.command : null
-      if (command?.kind === 'files.add') this.#save(file, command)
+      const command = await readAddFiles(disk, file)
+      if (command !== null) this.#save(file, command)
       else log.error(`files: ${file} cannot be read; the attachment names in it are lost`)
     }
     for (const { file, command } of this.#pending.values()) {
@@ -243,9 +241,7 @@ export class Naming {
   }
 
   #save(file: string, command: AddFiles): Pending {
-    const { client, at } = command
-    const metadata = { state: 'active', client, at, changedAt: Number.POSITIVE_INFINITY } as const
-    const records = command.files.map((named) => ({ ...named, ...metadata }))
+    const records = pendingRecords(command)
     const pending = { file, command, records, proposedAt: Number.NEGATIVE_INFINITY }
     this.#pending.set(file, pending)
     this.#ports.changed()

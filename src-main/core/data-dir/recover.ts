@@ -85,6 +85,8 @@ export interface RecoverOptions {
   readonly version: string
   readonly offload?: Offload
   readonly limits?: StorageLimits
+  /** False: no note gets a file. Texts are then read from the snapshot, and leave memory only by a restart [E15]. */
+  readonly hasNoteFiles?: boolean | undefined
 }
 
 /** Opens a membership's log, snapshot, outbox and note files, and restores the state machine. */
@@ -152,7 +154,7 @@ const nothingLogged: Omit<Logged, 'notices' | 'stateFile'> = {
 
 /** Opens all files of the membership other than the journal. */
 async function openFiles(
-  { disk, clock, log, limits, offload, machine }: RecoverOptions,
+  { disk, clock, log, limits, offload, machine, hasNoteFiles }: RecoverOptions,
   { journal, recovered, stateFile, isLogTruncated, notices }: Logged,
 ): Promise<Outcome<Recovery, RecoverError>> {
   const peerRecords = await PeerRecords.open({ disk, clock, log })
@@ -165,6 +167,7 @@ async function openFiles(
   })
   if (!outbox.ok) return closing(journal, outboxError(outbox.error))
   const store = new NoteStore(disk, {
+    isOff: hasNoteFiles === false,
     putOffMs: limits?.putOffMs,
     clock,
     dir: notesDir,

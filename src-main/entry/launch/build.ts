@@ -13,6 +13,7 @@ import { appVersion } from '../../app/version.ts'
 import { retryWhileBusy } from '../../storage/host/busy-retry.ts'
 import { loadCached, writeCaches } from './cached-code.ts'
 import { listPhoneFiles } from './phone-build.ts'
+import { phoneWorkerConfig } from './phone-worker.ts'
 import { readText } from './read-text.ts'
 
 const root = resolve(import.meta.dirname, '../../..')
@@ -22,6 +23,7 @@ const waitMsMax = 180_000
 const denialsMax = 20
 let denials = 0
 const modulesFile = 'modules.json'
+const workerModulesFile = 'worker-modules.json'
 const sources = ['src-shared', 'src-main', 'src-renderer', 'package-lock.json', 'LICENSE']
 
 /** A fingerprint of everything that a build reads: names, sizes and times, and the Node that compiles it. */
@@ -76,7 +78,7 @@ function isAlive(pid: number): boolean {
 
 /** Vite is large, so it is loaded only when a build is needed. */
 async function build(into: string): Promise<void> {
-  const { build: vite } = await import('vite')
+  const { build: vite, mergeConfig } = await import('vite')
   // Lists the modules that went into a build, with the text of their licenses.
   const license = { fileName: modulesFile }
   await vite({
@@ -97,6 +99,11 @@ async function build(into: string): Promise<void> {
       },
     },
   })
+  await vite(
+    mergeConfig(phoneWorkerConfig(join(into, 'renderer')), {
+      build: { license: { fileName: workerModulesFile } },
+    }),
+  )
   const launch = (name: string) => join(root, 'src-main/entry/launch', `${name}.ts`)
   const forNode = (build: BuildEnvironmentOptions) =>
     vite({
@@ -195,6 +202,7 @@ async function writeLicenses(into: string): Promise<void> {
   const lists = ['', 'cli', 'headless', 'desktop', 'renderer'].map((part) =>
     join(into, part, modulesFile),
   )
+  lists.push(join(into, 'renderer', workerModulesFile))
   const modules = lists.flatMap((file) => JSON.parse(readFileSync(file, 'utf8')) as BuiltIn[])
   const byText = new Map<string, Set<string>>()
   for (const { name, version, text = licenseInReadme(name) } of modules) {

@@ -7,6 +7,7 @@ import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import type { WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { Frozen, Public } from '../../../src-shared/ipc/public-schema.ts'
 import type { Device } from '../../app/device/open-device.ts'
+import type { NotesDevice } from '../../app/guest/notes-device.ts'
 import type { ApiError } from '../../core/requests/errors.ts'
 import type { Wait } from '../../core/requests/wait.ts'
 import type { Parameter } from './parameters.ts'
@@ -22,9 +23,9 @@ export interface HttpCaller extends Caller {
   readonly http: Context<{ Bindings: HttpBindings }>
 }
 
-type Handler<Input, Result, From = Caller> = (
+type Handler<Input, Result, From = Caller, On = Device> = (
   input: Input,
-  device: Device,
+  device: On,
   caller: From,
 ) => Result | Promise<Result>
 
@@ -72,7 +73,9 @@ export interface WindowCall {
   readonly mayFail: boolean
   /** What the window gets of a successful `Outcome`'s value; absent: all of it. */
   readonly toWindow?: (value: never) => unknown
-  readonly run: Handler<never, unknown>
+  /** A guest answers it too. Its handler needs only a `NotesDevice`. */
+  readonly isForGuests: boolean
+  readonly run: Handler<never, unknown, Caller, never>
 }
 
 export interface Operation {
@@ -133,7 +136,16 @@ type Requires<IsMet, Key extends string> = IsMet extends true ? unknown : Record
 function row(call: WindowCall) {
   const route = (name: RouteName, summary: string, spec: Partial<Route>): Operation => {
     const body = spec.body ?? (name.startsWith('P') ? rest(call.input, spec.params) : undefined)
-    return { call, http: { ...spec, name, summary, body, run: call.run } }
+    return {
+      call,
+      http: {
+        ...spec,
+        name,
+        summary,
+        body,
+        run: call.run as Handler<never, unknown, Caller, unknown>,
+      },
+    }
   }
   return { call, route } as never
 }
@@ -144,34 +156,43 @@ function rest(input: z.ZodType, params: Params = {}): z.ZodType | undefined {
   return fields.length === 0 ? undefined : z.strictObject(Object.fromEntries(fields))
 }
 
-/** A window call that cannot fail. If the handler returns nothing, the response is null. */
-export function call<const Name extends string, Input extends z.ZodType, Result>(
-  name: Name,
-  input: Input,
-  run: Handler<z.output<Input>, Result>,
-  // biome-ignore lint/suspicious/noConfusingVoidType: matches a handler that returns nothing
-): CallRow<Name, Input, [Result] extends [void] ? null : Result> & Routable<Input, Result> {
-  return row({ name, input, run, mayFail: false })
+function windowRows<On>(isForGuests: boolean) {
+  /** A window call that cannot fail. If the handler returns nothing, the response is null. */
+  function call<const Name extends string, Input extends z.ZodType, Result>(
+    name: Name,
+    input: Input,
+    run: Handler<z.output<Input>, Result, Caller, On>,
+    // biome-ignore lint/suspicious/noConfusingVoidType: matches a handler that returns nothing
+  ): CallRow<Name, Input, [Result] extends [void] ? null : Result> & Routable<Input, Result> {
+    return row({ name, input, run, isForGuests, mayFail: false })
+  }
+
+  /** A window call that responds with an `Outcome`. On a route, its error becomes a problem document. */
+  function fallible<const Name extends string, Input extends z.ZodType, Value, Failure>(
+    name: Name,
+    input: Input,
+    run: Handler<z.output<Input>, Outcome<Value, Failure>, Caller, On>,
+  ): CallRow<Name, Input, Outcome<Value, Failure>> & Routable<Input, Value> {
+    return row({ name, input, run, isForGuests, mayFail: true })
+  }
+
+  /** Like `fallible`, but the window learns only whether it succeeded, or what `toWindow` picks. A route gets the whole value. */
+  function write<const Name extends string, Input extends z.ZodType, Value, Picked = null>(
+    name: Name,
+    input: Input,
+    run: Handler<z.output<Input>, Outcome<Value, ApiError>, Caller, On>,
+    toWindow?: (value: Value) => Picked,
+  ): CallRow<Name, Input, Outcome<NoInfer<Picked>, ApiError>> & Routable<Input, Value> {
+    return row({ name, input, run, isForGuests, mayFail: true, toWindow: toWindow ?? (() => null) })
+  }
+
+  return { call, fallible, write }
 }
 
-/** A window call that responds with an `Outcome`. On a route, its error becomes a problem document. */
-export function fallible<const Name extends string, Input extends z.ZodType, Value, Failure>(
-  name: Name,
-  input: Input,
-  run: Handler<z.output<Input>, Outcome<Value, Failure>>,
-): CallRow<Name, Input, Outcome<Value, Failure>> & Routable<Input, Value> {
-  return row({ name, input, run, mayFail: true })
-}
+export const { call, fallible, write } = windowRows<Device>(false)
 
-/** Like `fallible`, but the window learns only whether it succeeded, or what `toWindow` picks. A route gets the whole value. */
-export function write<const Name extends string, Input extends z.ZodType, Value, Picked = null>(
-  name: Name,
-  input: Input,
-  run: Handler<z.output<Input>, Outcome<Value, ApiError>>,
-  toWindow?: (value: Value) => Picked,
-): CallRow<Name, Input, Outcome<NoInfer<Picked>, ApiError>> & Routable<Input, Value> {
-  return row({ name, input, run, mayFail: true, toWindow: toWindow ?? (() => null) })
-}
+/** The same rows, for calls that a guest answers too. */
+export const guest = windowRows<NotesDevice>(true)
 
 /** A route without a window call. The handler returns the response, or an `Outcome` of it. */
 export function route<

@@ -2,13 +2,12 @@ import type { IncomingMessage } from 'node:http'
 import type { Duplex } from 'node:stream'
 import { type RawData, type WebSocket, WebSocketServer } from 'ws'
 import { z } from 'zod'
-import { type UserError, userError } from '../../../src-shared/i18n/fields.ts'
+import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import type { CallName } from '../../../src-shared/ipc/calls.ts'
-import { isForWindow } from '../../app/device/device-events.ts'
 import type { Device } from '../../app/device/open-device.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
-import { type Handlers, isCallName, MalformedRequest } from '../operations/window-handlers.ts'
+import { callFrame, eventFrame, type Frame, respond } from '../operations/window-frames.ts'
+import { type DeviceCallName, type Handlers, isCallName } from '../operations/window-handlers.ts'
 import { jsonBytesMax } from './body.ts'
 import type { Connections } from './connections.ts'
 import { checkOrigin, isToken, pathOf } from './gate.ts'
@@ -101,13 +100,14 @@ function serveWindow(page: WebSocket, window: string, options: Options): void {
   const { device, handlers, log } = options
   let inFlight = 0
   let alive = true
-  const send = (frame: unknown): void => {
+  const send = (frame: Frame): void => {
     if (page.readyState !== page.OPEN) return
     if (page.bufferedAmount > windowBytesWaitingMax) return page.close(1013, 'not reading')
     page.send(JSON.stringify(frame))
   }
   const unsubscribe = device.subscribe((event) => {
-    if (isForWindow(event, window)) send({ hear: event.name, event: event.event })
+    const frame = eventFrame(event, window)
+    if (frame !== null) send(frame)
   })
   const ping = setInterval(() => {
     if (!alive) return page.terminate()
@@ -123,12 +123,9 @@ function serveWindow(page: WebSocket, window: string, options: Options): void {
     if (frame === null) return page.close(1003, 'invalid request')
     if (inFlight >= windowRequestsMax) return send({ id: frame.id, problem: tooManyRequests })
     inFlight++
-    handlers[frame.call](frame.ask, window)
-      .then((response) => send({ id: frame.id, answer: response }))
-      .catch((error: unknown) => send({ id: frame.id, problem: problemOf(error, log) }))
-      .finally(() => {
-        inFlight--
-      })
+    void respond(frame.id, handlers[frame.call](frame.ask, window), send, log).finally(() => {
+      inFlight--
+    })
   })
   page.on('error', (error) => log.warn(`serve: ${window}: ${error.message}`))
   page.on('close', () => {
@@ -138,11 +135,7 @@ function serveWindow(page: WebSocket, window: string, options: Options): void {
   })
 }
 
-const frameSchema = z.object({
-  id: z.int(),
-  call: z.custom<CallName>(isCallName),
-  ask: z.unknown().optional(),
-})
+const frameSchema = callFrame.extend({ call: z.custom<DeviceCallName>(isCallName) })
 
 function parseFrame(text: string): z.infer<typeof frameSchema> | null {
   try {
@@ -150,13 +143,4 @@ function parseFrame(text: string): z.infer<typeof frameSchema> | null {
   } catch {
     return null // the caller closes the socket: a Quire page sends only valid frames
   }
-}
-
-function problemOf(error: unknown, log: Log): UserError {
-  if (error instanceof MalformedRequest) return { kind: 'malformed', message: error.message }
-  log.error(`serve: a call failed: ${error instanceof Error ? error.stack : String(error)}`)
-  return userError(
-    'broken',
-    message('device.internal', 'Something went wrong. Your saved notes are safe.'),
-  )
 }

@@ -30,7 +30,7 @@ import { linkingTexts, mentionsOf } from './mentions.ts'
 import { thumbnailOf } from './thumbnails.ts'
 import type { ProxyResolver } from './web/proxy.ts'
 import { RequestedImages } from './web/requested-images.ts'
-import { type WebImage, webPicture } from './web/web-image.ts'
+import type { WebImage } from './web/web-image.ts'
 
 /** What the calls about attachments need of the current membership. */
 export interface FileParts {
@@ -187,7 +187,8 @@ export class FileApi {
   }
 
   /** Fetches a web picture without storing it. Call only at the user's request. */
-  fromWeb(address: string): Result<WebImage> {
+  async fromWeb(address: string): Result<WebImage> {
+    const { webPicture } = await import('./web/web-image.ts') // A phone's worker is built without it.
     return webPicture(address, { proxyFor: this.#proxyFor })
   }
 

@@ -28,6 +28,8 @@ export const retryMs = 5_000
 export const putOffMsMax = 30_000
 
 export interface StoreOptions {
+  /** It takes no notes, and so holds none. */
+  readonly isOff?: boolean
   /** Instead of `putOffMsMax`. */
   readonly putOffMs?: number | undefined
   readonly clock: Clock
@@ -115,6 +117,7 @@ export class NoteStore {
    * damaged, outdated and surplus files are repaired in the background; until then the durable index is 0.
    */
   reconcile(notes: Iterable<HeldNote>, index: number): void {
+    if (this.#options.isOff) return
     this.#present = new Set()
     this.#unchecked = []
     this.#reach(index)
@@ -184,7 +187,7 @@ export class NoteStore {
 
   /** `since`: index of the first command that the note's file may lack. */
   #put(noteId: NoteId, note: HeldNote | null, since: number): void {
-    if (this.#failure !== null) return
+    if (this.#failure !== null || this.#options.isOff) return
     const isQueued = this.#waiting.has(noteId) || this.#inFlight.has(noteId)
     if (!isQueued && this.#directory?.holds(noteId, note)) return
     this.#arm(this.#waiting.put(noteId, note, { since, now: this.#clock.now() }))

@@ -1,10 +1,7 @@
 import { afterEach, expect, test } from 'vitest'
 import { operations } from '../../../src-main/entry/operations/operations.ts'
-import {
-  type Handlers,
-  handlers,
-  MalformedRequest,
-} from '../../../src-main/entry/operations/window-handlers.ts'
+import { MalformedRequest } from '../../../src-main/entry/operations/run-call.ts'
+import { type Handlers, handlers } from '../../../src-main/entry/operations/window-handlers.ts'
 import type { CallName } from '../../../src-shared/ipc/calls.ts'
 import { searchLimitMax, summariesPerRequestMax } from '../../../src-shared/ipc/contract.ts'
 import {

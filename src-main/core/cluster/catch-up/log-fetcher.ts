@@ -38,6 +38,8 @@ export interface LogFetcherPorts {
   isNeeded(): boolean
   /** The peer has given the log up to `index`, so it holds that much. */
   taken(from: DeviceId, index: number): void
+  /** The peer has nothing more. */
+  caughtUp?(): void
   broken(error: unknown): void
 }
 
@@ -131,8 +133,12 @@ export class LogFetcher {
       if (isOlderRelease) this.#backOffUntil.set(from, Number.POSITIVE_INFINITY)
       return false
     }
-    if (response.value === null) this.#slow.delete(from)
-    if (response.value === null || !this.#mayTakeFrom(from)) return false
+    if (response.value === null) {
+      this.#slow.delete(from)
+      this.#ports.caughtUp?.()
+      return false
+    }
+    if (!this.#mayTakeFrom(from)) return false
     const committed = this.#decoded(from, response.value)
     if (committed === null) return this.#backOff(from, 'its response is malformed')
     const taking =

@@ -12,7 +12,7 @@ import { boolean, string } from '../../../../src-shared/ipc/public-schema.ts'
 import { isDate, isTimeOfDay } from '../../../../src-shared/time/local-time.ts'
 import { openDailyNote } from '../../../features/daily/daily-note.ts'
 import { listTasks, tickEdit } from '../../../features/tasks/tasks.ts'
-import { call, fallible, route, write } from '../operation.ts'
+import { guest, route } from '../operation.ts'
 import { integer, noteWrite, oneOf, segment, wait } from '../parameters.ts'
 import { oneNote, written } from '../shared-schemas.ts'
 
@@ -23,7 +23,7 @@ const day = z.strictObject({
 const tick = oneNote.extend({ key: string.max(64), done: boolean })
 
 export const dailyOperations = [
-  fallible('daily/open', day, async (request, device, { wait }) => {
+  guest.fallible('daily/open', day, async (request, device, { wait }) => {
     const opened = await openDailyNote(await device.member(), request, wait)
     if (!opened.ok) return opened
     const { written: _written, ...note } = opened.value
@@ -37,16 +37,20 @@ export const dailyOperations = [
     isCreated: ({ state }) => state === 'created',
     isPending: ({ written }) => written?.state === 'saved',
   }),
-  call('tasks/list', tasksRequest, async (request, device) =>
-    listTasks(await device.member(), request),
-  ).route('GET /v1/tasks', 'List the open tasks outside templates and the trash', {
-    params: { by: oneOf('note', 'due'), limit: integer(1, tasksLimitMax, 1_000) },
-    output: taskPage,
-  }),
-  write('tasks/tick', tick, async ({ id, key, done }, device, { wait }) =>
-    (await device.member()).writes().change(id, tickEdit(key, done), wait),
-  ).route('PATCH /v1/notes/{id}/tasks/{key}', 'Check or uncheck a task', {
-    params: { ...noteWrite, key: segment },
-    ...written,
-  }),
+  guest
+    .call('tasks/list', tasksRequest, async (request, device) =>
+      listTasks(await device.member(), request),
+    )
+    .route('GET /v1/tasks', 'List the open tasks outside templates and the trash', {
+      params: { by: oneOf('note', 'due'), limit: integer(1, tasksLimitMax, 1_000) },
+      output: taskPage,
+    }),
+  guest
+    .write('tasks/tick', tick, async ({ id, key, done }, device, { wait }) =>
+      (await device.member()).writes().change(id, tickEdit(key, done), wait),
+    )
+    .route('PATCH /v1/notes/{id}/tasks/{key}', 'Check or uncheck a task', {
+      params: { ...noteWrite, key: segment },
+      ...written,
+    }),
 ] as const

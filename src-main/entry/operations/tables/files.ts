@@ -9,13 +9,13 @@ import { int, object, string, strings } from '../../../../src-shared/ipc/public-
 import { chosenNotesSchema, noteIdSchema as note } from '../../../../src-shared/ipc/schemas.ts'
 import { baseLengthMax } from '../../../../src-shared/ipc/views.ts'
 import { mergedBodyBytesMax } from '../../../../src-shared/notes/replicated/limits.ts'
-import type { Device } from '../../../app/device/device.ts'
+import type { NotesDevice } from '../../../app/guest/notes-device.ts'
 import { listOpenable, readText, replaceText } from '../../../core/attachments/text-files.ts'
 import type { Result } from '../../../core/requests/errors.ts'
 import type { ListFiles } from '../../../features/files/file-api.ts'
 import { linkToPage, suggestFiles } from '../../../features/files/link-names.ts'
 import { stateFrom } from '../../../logic/replicated/files/codec.ts'
-import { call, fallible, nothing, route, write } from '../operation.ts'
+import { call, fallible, guest, nothing, route } from '../operation.ts'
 import { filePath, flag, invalid, parameter, wait } from '../parameters.ts'
 import { noSuchRoute, ProblemError, unwrap } from '../problem.ts'
 import {
@@ -54,13 +54,13 @@ const searchability = z.object({
   reason: z.enum(unreadReasons).optional(),
 })
 
-async function listed(device: Device, filter: ListFiles) {
+async function listed(device: NotesDevice, filter: ListFiles) {
   return (await device.member()).pdfs.described(await device.files.list(filter))
 }
 
 export const fileOperations = [
   // The largest first.
-  call('files/list', nothing, async (_, device) =>
+  guest.call('files/list', nothing, async (_, device) =>
     (await listed(device, { note: null, unused: null })).toSorted((a, b) => b.size - a.size),
   ),
   route('GET /v1/files', 'List attachments', {
@@ -73,34 +73,40 @@ export const fileOperations = [
     }),
   }),
   // `file` is null if there is none at this path.
-  call('files/info', namedFile, async ({ path }, { files }) => ({
+  guest.call('files/info', namedFile, async ({ path }, { files }) => ({
     file: await files.infoAt(path),
   })),
-  call('files/openable', nothing, async (_, device) => listOpenable(await device.member())),
+  guest.call('files/openable', nothing, async (_, device) => listOpenable(await device.member())),
   // For the completion of a link.
-  call('files/names', typedName, async ({ query, from }, device) =>
+  guest.call('files/names', typedName, async ({ query, from }, device) =>
     suggestFiles(await device.member(), query, from),
   ),
-  call('files/page-link', filePage, async ({ path, page }, device) => ({
+  guest.call('files/page-link', filePage, async ({ path, page }, device) => ({
     link: linkToPage(await device.member(), path, page),
   })),
-  call('files/text', namedFile, async ({ path }, device) => readText(await device.member(), path)),
+  guest.call('files/text', namedFile, async ({ path }, device) =>
+    readText(await device.member(), path),
+  ),
   // Responds when the new content is durable here, also without a majority.
-  fallible('files/replace-text', newText, async (text, device) =>
+  guest.fallible('files/replace-text', newText, async (text, device) =>
     replaceText(await device.member(), text),
   ),
   // Resolves each link to a file, in order; null where there is none.
-  call('files/look', noteLinks, ({ note, links }, { files }) => files.resolveLinks(note, links)),
+  guest.call('files/look', noteLinks, ({ note, links }, { files }) =>
+    files.resolveLinks(note, links),
+  ),
   // The picture of each note for the list, in order; null where there is none.
-  call('files/thumbnails', shownNotes, ({ ids }, { files }) => files.thumbnails(ids)),
+  guest.call('files/thumbnails', shownNotes, ({ ids }, { files }) => files.thumbnails(ids)),
   // The text with which a copy of the note shows the same files.
-  call('files/relink', noteText, ({ note, text }, { files }) => files.relinkForCopy(note, text)),
+  guest.call('files/relink', noteText, ({ note, text }, { files }) =>
+    files.relinkForCopy(note, text),
+  ),
   // The files that an export of these notes (null: all) would lack, because they are not on this device.
   call('files/missing', exportedNotes, ({ ids }, { transfer }) => transfer.missingFiles(ids)),
   // For each file that no note links to any more: how many older versions do, by path. Reads every note's history.
   call('files/past', nothing, (_, { files }) => files.inOlderVersions()),
   // A file for a note, in chunks. Null: send the next chunk. The last response waits until bytes and name are durable here.
-  fallible('files/add', fileChunk, (part, { files }, { window }) =>
+  guest.fallible('files/add', fileChunk, (part, { files }, { window }) =>
     files.addChunk(withBytes(part), window),
   ),
   route('PUT /v1/files/{+path}', 'Add or replace an attachment', {
@@ -132,7 +138,7 @@ export const fileOperations = [
   fallible('files/keep', z.strictObject({ note, address }), ({ note, address }, { files }) =>
     files.saveFromWeb(note, address),
   ),
-  write('files/mark', mark, ({ path, as }, { files }) => files.mark(path, stateFrom(as))),
+  guest.write('files/mark', mark, ({ path, as }, { files }) => files.mark(path, stateFrom(as))),
   route('DELETE /v1/files/{+path}', 'Move an attachment to the trash, or delete it permanently', {
     params: { path: filePath, purge: flag },
     output: file,

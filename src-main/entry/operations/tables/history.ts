@@ -19,14 +19,14 @@ import {
   stringOrNull,
 } from '../../../../src-shared/ipc/public-schema.ts'
 import { bodyBytesMax, sectionsMax } from '../../../../src-shared/notes/replicated/limits.ts'
-import type { Device } from '../../../app/device/open-device.ts'
+import type { NotesDevice } from '../../../app/guest/notes-device.ts'
 import { listLimitDefault, listLimitMax } from '../../../core/notes/reading/note-list.ts'
 import { noSuchNote } from '../../../core/requests/errors.ts'
 import type { Wait } from '../../../core/requests/wait.ts'
 import { historyPageVersions } from '../../../features/history/history-view.ts'
 import { previewRevert, revert } from '../../../features/history/revert.ts'
 import { type ResolveReview, resolveReview } from '../../../features/history/reviews.ts'
-import { call, fallible, route, write } from '../operation.ts'
+import { fallible, guest, route, write } from '../operation.ts'
 import { integer, invalid, note, parameter, required, wait, wholeNumber } from '../parameters.ts'
 import { oneNote, written } from '../shared-schemas.ts'
 
@@ -58,7 +58,7 @@ const review = parameter(
   (text, name) => reviewId.safeParse(text).data ?? invalid(name, 'a revision number or "title"'),
 )
 
-const viewOf = async (device: Device) => (await device.member()).historyView
+const viewOf = async (device: NotesDevice) => (await device.member()).historyView
 
 export const historyOperations = [
   fallible('notes/history', page, async ({ id, cursor }, device) =>
@@ -129,8 +129,10 @@ export const historyOperations = [
     params: { id: note, before: required(revision), wait },
     ...written,
   }),
-  fallible('notes/reviews', oneNote, async ({ id }, device) => (await viewOf(device)).reviews(id)),
-  call('notes/carried-conflicts', oneNote, async ({ id }, device) =>
+  guest.fallible('notes/reviews', oneNote, async ({ id }, device) =>
+    (await viewOf(device)).reviews(id),
+  ),
+  guest.call('notes/carried-conflicts', oneNote, async ({ id }, device) =>
     (await viewOf(device)).carriedConflicts(id),
   ),
   route('GET /v1/notes/{id}/receipts', 'List the unresolved conflicts of a note', {
@@ -147,7 +149,7 @@ export const historyOperations = [
       return ok({ receipts: receipts.value, ...(carried !== null && { carried }) })
     },
   }),
-  write('notes/resolve', resolution, ({ id, ...request }, device, { wait, window }) =>
+  guest.write('notes/resolve', resolution, ({ id, ...request }, device, { wait, window }) =>
     resolveIn(device, id, request, wait, window),
   ),
   route('POST /v1/notes/{id}/receipts/{review}', 'Resolve a conflict', {
@@ -161,7 +163,7 @@ export const historyOperations = [
 
 /** `by`: the requesting window, which may undo the change. */
 async function resolveIn(
-  device: Device,
+  device: NotesDevice,
   id: NoteId,
   request: ResolveReview,
   wait: Wait,

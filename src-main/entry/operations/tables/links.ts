@@ -14,7 +14,7 @@ import {
 import { int, object, string, strings } from '../../../../src-shared/ipc/public-schema.ts'
 import { noteIdSchema as id, titleSchema } from '../../../../src-shared/ipc/schemas.ts'
 import { queryLengthMax } from '../../../../src-shared/notes/query.ts'
-import type { Device } from '../../../app/device/open-device.ts'
+import type { NotesDevice } from '../../../app/guest/notes-device.ts'
 import {
   linkGraph,
   matchNames,
@@ -29,7 +29,7 @@ import { exportLocations } from '../../../features/links/export-locations.ts'
 import { linkMention, nameBlock } from '../../../features/links/link-edits.ts'
 import { listLinks, noteLinks } from '../../../features/links/outgoing-links.ts'
 import { usedPropertyNames, usedPropertyValues } from '../../../features/links/used-properties.ts'
-import { call, fallible, nothing, route, write } from '../operation.ts'
+import { guest, nothing, route } from '../operation.ts'
 import { note, noteWrite } from '../parameters.ts'
 import { isPending, oneNote, saved } from '../shared-schemas.ts'
 
@@ -58,15 +58,15 @@ const ofProperty = z.strictObject({ name: linkName, except: id.nullable() })
 const newName = oneNote.extend({ name: titleSchema.nullable() })
 const undoToken = z.strictObject({ undo: string.max(64) })
 
-const linksOf = async (device: Device) => (await device.member()).links
-const indexOf = async (device: Device) => (await linksOf(device)).index
+const linksOf = async (device: NotesDevice) => (await device.member()).links
+const indexOf = async (device: NotesDevice) => (await linksOf(device)).index
 
 export const linkOperations = [
   // The note that each link leads to, in order. `from` null: a note that does not exist yet.
-  call('links/resolve', linksFrom, async ({ from, links }, device) =>
+  guest.call('links/resolve', linksFrom, async ({ from, links }, device) =>
     resolveLinks(await indexOf(device), from, links),
   ),
-  call('links/backlinks', someNotes, async (request, device) =>
+  guest.call('links/backlinks', someNotes, async (request, device) =>
     findBacklinks(await linksOf(device), request, withSentences),
   ),
   route('GET /v1/notes/{id}/links', 'List the links and backlinks of a note', {
@@ -81,41 +81,47 @@ export const linkOperations = [
     },
   }),
   // Where the note's title, name or aliases stand without a link.
-  call('links/mentions', someNotes, async (request, device) => {
+  guest.call('links/mentions', someNotes, async (request, device) => {
     const { links, view } = await device.member()
     return findMentions(links, view.searchIndex, request)
   }),
   // Makes the mention in `note` a link to `id`.
-  write('links/link-mention', mention, async (request, device) =>
+  guest.write('links/link-mention', mention, async (request, device) =>
     linkMention(await linksOf(device), request),
   ),
-  write('links/name-block', block, async ({ id, paragraph, block }, device) =>
+  guest.write('links/name-block', block, async ({ id, paragraph, block }, device) =>
     nameBlock(await linksOf(device), id, paragraph, block),
   ),
   // `id` null: all notes.
-  call('links/graph', graph, async (request, device) => {
+  guest.call('links/graph', graph, async (request, device) => {
     const { index, slices } = await linksOf(device)
     return linkGraph(index, slices, request)
   }),
   // Notes by title, name, alias or path, best first; the newest for an empty query.
-  call('links/names', nameQuery, async (query, device) => matchNames(await indexOf(device), query)),
-  call('links/aliases', nothing, async (_, device) => otherNames(await indexOf(device))),
+  guest.call('links/names', nameQuery, async (query, device) =>
+    matchNames(await indexOf(device), query),
+  ),
+  guest.call('links/aliases', nothing, async (_, device) => otherNames(await indexOf(device))),
   // The notes with open tasks, newest first.
-  call('links/tasks', nothing, async (_, device) => notesWithOpenTasks(await indexOf(device))),
+  guest.call('links/tasks', nothing, async (_, device) =>
+    notesWithOpenTasks(await indexOf(device)),
+  ),
   // Tags of both kinds, with the parents of nested ones.
-  call('links/tags', nothing, async (_, device) => tagCounts(await indexOf(device))),
+  guest.call('links/tags', nothing, async (_, device) => tagCounts(await indexOf(device))),
   // What the notes' properties use, the most frequent first.
-  call('links/property-names', nothing, async (_, device) =>
+  guest.call('links/property-names', nothing, async (_, device) =>
     usedPropertyNames(await indexOf(device)),
   ),
-  call('links/property-values', ofProperty, async (request, device) => {
+  guest.call('links/property-values', ofProperty, async (request, device) => {
     const { index, notes } = await linksOf(device)
     return usedPropertyValues(index, notes, request)
   }),
   // A note's text with its pending edits, without opening it.
-  call('links/text', oneNote, async ({ id }, device) => (await linksOf(device)).notes.text(id)),
+  guest.call('links/text', oneNote, async ({ id }, device) =>
+    (await linksOf(device)).notes.text(id),
+  ),
   // `name` null: back to the name that the note's file or first line gives it.
-  fallible('links/rename', newName, ({ id, name }, device) => rename(device, id, name)),
+  guest.fallible('links/rename', newName, ({ id, name }, device) => rename(device, id, name)),
   route('POST /v1/notes/{id}/rename', 'Rename a note, and repair the links to it', {
     params: noteWrite,
     body: z.strictObject({ name: string.trim().min(1).pipe(titleSchema) }),
@@ -134,10 +140,10 @@ export const linkOperations = [
     },
   }),
   // The cursor has left the line that the note takes its title from. If that was changed, this is a rename.
-  fallible('links/title-left', oneNote, async ({ id }, device) =>
+  guest.fallible('links/title-left', oneNote, async ({ id }, device) =>
     (await linksOf(device)).titles.left(id),
   ),
-  fallible('links/undo', undoToken, async ({ undo }, device): Result<Renamed> => {
+  guest.fallible('links/undo', undoToken, async ({ undo }, device): Result<Renamed> => {
     const { renames, tags } = await linksOf(device)
     if (undo !== inlineTagsUndo) return renames.undo(undo)
     const undone = await tags.undo()
@@ -146,7 +152,7 @@ export const linkOperations = [
 ] as const
 
 /** Resolves when all is saved here. */
-async function rename(device: Device, id: NoteId, name: string | null): Result<Renamed> {
+async function rename(device: NotesDevice, id: NoteId, name: string | null): Result<Renamed> {
   const { renames, titles } = await linksOf(device)
   await titles.left(id)
   return renames.rename(id, name)

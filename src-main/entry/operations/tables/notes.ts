@@ -30,7 +30,7 @@ import {
 } from '../../../../src-shared/notes/replicated/limits.ts'
 import { listLimitDefault, listLimitMax } from '../../../core/notes/reading/note-list.ts'
 import type { EditNote } from '../../../core/notes/writes/write-requests.ts'
-import { call, nothing, route, write } from '../operation.ts'
+import { guest, nothing, route } from '../operation.ts'
 import { flag, integer, note, noteWrite, oneOf, text, wait } from '../parameters.ts'
 import { file, isPending, oneNote, publicFile, saved, written } from '../shared-schemas.ts'
 
@@ -79,13 +79,13 @@ function organizing<Edit extends EditNote>(edit: Edit): Edit {
 
 export const noteOperations = [
   // The top rows of the list, which a window draws before it has the whole list.
-  call('notes/first', nothing, (_, { notes }) => notes.first()),
+  guest.call('notes/first', nothing, (_, { notes }) => notes.first()),
   // Requested while the device starts: one note's text with all saved edits. Null: wait for `notes/open`.
-  call('notes/first-text', oneNote, ({ id }, { notes }) => notes.firstText(id)),
-  call('notes/list', nothing, (_, { notes }) => notes.all()),
+  guest.call('notes/first-text', oneNote, ({ id }, { notes }) => notes.firstText(id)),
+  guest.call('notes/list', nothing, (_, { notes }) => notes.all()),
   // The same list in parts: all ids in its order, then the summaries of some. Notes that are gone by then are left out.
-  call('notes/ids', nothing, (_, { notes }) => notes.ids()),
-  call('notes/summaries', listPart, ({ ids }, { notes }) => notes.summaries(ids)),
+  guest.call('notes/ids', nothing, (_, { notes }) => notes.ids()),
+  guest.call('notes/summaries', listPart, ({ ids }, { notes }) => notes.summaries(ids)),
   route('GET /v1/notes', 'List notes, newest first', {
     params: {
       query: text,
@@ -115,20 +115,22 @@ export const noteOperations = [
     },
   }),
 
-  write(
-    'notes/create',
-    newNote,
-    (note, { notes }, { wait }) => notes.create(note, wait),
-    ({ id }) => ({ id }),
-  ).route('POST /v1/notes', 'Create a note', {
-    params: { wait },
-    body: newNote.extend({
-      body: body.optional(),
-      title: title.transform((title) => title ?? undefined).optional(),
+  guest
+    .write(
+      'notes/create',
+      newNote,
+      (note, { notes }, { wait }) => notes.create(note, wait),
+      ({ id }) => ({ id }),
+    )
+    .route('POST /v1/notes', 'Create a note', {
+      params: { wait },
+      body: newNote.extend({
+        body: body.optional(),
+        title: title.transform((title) => title ?? undefined).optional(),
+      }),
+      ...written,
+      isCreated: (write) => write.state === 'applied' && !write.isRepeat,
     }),
-    ...written,
-    isCreated: (write) => write.state === 'applied' && !write.isRepeat,
-  }),
   route('PUT /v1/notes/{id}', 'Replace the text of a note', {
     params: noteWrite,
     body: z.strictObject({ body, baseRev: int.min(0).optional(), ...someFields }),
@@ -158,18 +160,18 @@ export const noteOperations = [
         ? notes.changeText(id, edit, wait)
         : notes.edit(id, { ...edit, isPatch: true }, wait),
   }),
-  write('notes/edit', noteEdit, ({ id, ...edit }, { notes }, { wait }) =>
+  guest.write('notes/edit', noteEdit, ({ id, ...edit }, { notes }, { wait }) =>
     notes.edit(id, organizing(edit), wait),
   ),
   // Every edit is attempted, even if one fails.
-  write('notes/edit-all', noteEdits, ({ edits }, { notes }) =>
+  guest.write('notes/edit-all', noteEdits, ({ edits }, { notes }) =>
     notes.editAll(edits.map(organizing)),
   ),
 
   // A window names several notes at once, and a route one.
-  write('notes/trash', deletion, (request, { notes }) => notes.markAll('trash', request)),
-  write('notes/purge', deletion, (request, { notes }) => notes.markAll('purge', request)),
-  write('notes/restore', noteIds, (request, { notes }) => notes.markAll('restore', request)),
+  guest.write('notes/trash', deletion, (request, { notes }) => notes.markAll('trash', request)),
+  guest.write('notes/purge', deletion, (request, { notes }) => notes.markAll('purge', request)),
+  guest.write('notes/restore', noteIds, (request, { notes }) => notes.markAll('restore', request)),
   route('DELETE /v1/notes/{id}', 'Move a note to the trash, or delete it permanently', {
     params: { ...noteWrite, purge: flag },
     ...written,
@@ -182,11 +184,11 @@ export const noteOperations = [
   }),
 
   // Renames a notebook or a tag, and those nested in it, also in notes that arrive later.
-  write('names/rename', nameChange, async (change, device, { wait }) =>
+  guest.write('names/rename', nameChange, async (change, device, { wait }) =>
     (await device.member()).allRenames.rename(change, wait),
   ),
   // Takes a rename back in the views that have followed it.
-  write('names/restore-in-views', nameChange, async (change, device) => {
+  guest.write('names/restore-in-views', nameChange, async (change, device) => {
     await (await device.member()).baseRenames.restore(change)
     return ok(null)
   }),

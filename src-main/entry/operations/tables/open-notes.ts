@@ -8,7 +8,7 @@ import {
   stepsPerPushMax,
 } from '../../../../src-shared/ipc/schemas.ts'
 import { mergedBodyBytesMax } from '../../../../src-shared/notes/replicated/limits.ts'
-import { call, fallible, nothing, write } from '../operation.ts'
+import { call, guest, nothing } from '../operation.ts'
 import { oneNote } from '../shared-schemas.ts'
 
 const cursorsPerReportMax = 100
@@ -20,19 +20,27 @@ const offset = int.min(0).max(mergedBodyBytesMax)
 const cursors = z.array(z.strictObject({ anchor: offset, head: offset })).max(cursorsPerReportMax)
 
 export const openNoteOperations = [
-  fallible('notes/open', oneNote, ({ id }, { windows }, { window }) => windows.open(id, window)),
-  call('notes/close', oneNote, ({ id }, { windows }, { window }) => windows.close(id, window)),
+  guest.fallible('notes/open', oneNote, ({ id }, { windows }, { window }) =>
+    windows.open(id, window),
+  ),
+  guest.call('notes/close', oneNote, ({ id }, { windows }, { window }) =>
+    windows.close(id, window),
+  ),
   // Takes steps made at `version` and answers when they are durable; the window keeps them until then.
   // `behind`: the window must apply the steps in `missed` and try again.
-  fallible('notes/push', steps, (batch, { windows }, { window }) => windows.push(batch, window)),
+  guest.fallible('notes/push', steps, (batch, { windows }, { window }) =>
+    windows.push(batch, window),
+  ),
   // Answers when all that was typed into the note until now is durable: for a window that lost the response to a push.
-  write('notes/kept', oneNote, ({ id }, { windows }) => windows.whenDurable(id)),
+  guest.write('notes/kept', oneNote, ({ id }, { windows }) => windows.whenDurable(id)),
   // For a window that lost events: everything since its version, or null when that is no longer known (open it again).
-  call('notes/pull', noteAt, ({ id, version }, { windows }) => windows.pull(id, version)),
-  call('presence/get', nothing, (_, { windows }) => windows.presence()),
+  guest.call('notes/pull', noteAt, ({ id, version }, { windows }) => windows.pull(id, version)),
+  guest.call('presence/get', nothing, (_, { windows }) => windows.presence()),
   // The note that this window has open and its cursors at `version`; null: no note is open.
-  call('presence/tell', noteAt.extend({ cursors }).nullable(), (where, { windows }, { window }) =>
-    windows.reportPresence(where, window),
+  guest.call(
+    'presence/tell',
+    noteAt.extend({ cursors }).nullable(),
+    (where, { windows }, { window }) => windows.reportPresence(where, window),
   ),
   call('presence/turn', z.strictObject({ on: boolean }), ({ on }, { windows }) =>
     windows.turnPresence(on),

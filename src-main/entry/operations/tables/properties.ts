@@ -8,7 +8,7 @@ import {
   propertyNameLengthMax,
 } from '../../../../src-shared/properties/property-change.ts'
 import { writeProperty } from '../../../core/notes/writes/property-edit.ts'
-import { fallible } from '../operation.ts'
+import { guest } from '../operation.ts'
 import { noteWrite } from '../parameters.ts'
 import { isPending, oneNote, saved } from '../shared-schemas.ts'
 
@@ -40,19 +40,21 @@ const request = oneNote.extend({
 
 export const propertyOperations = [
   // The response's `change` undoes the request.
-  fallible('notes/set-property', request, async (request, device, { wait }) =>
-    writeProperty((await device.member()).writes(), request, wait),
-  ).route('POST /v1/notes/{id}/properties', 'Set or remove a property of a note', {
-    params: noteWrite,
-    output: named('PropertyWrite', () => ({
-      id: string,
-      rev: int,
-      index: int.optional(),
-      state: saved,
-      change: changeOf(string, z.array(string), string),
-      unchanged: boolean.optional(),
-    })),
-    present: (write) => (write.state === 'saved' ? write : { ...write, state: undefined }),
-    isPending,
-  }),
+  guest
+    .fallible('notes/set-property', request, async (request, device, { wait }) =>
+      writeProperty((await device.member()).writes(), request, wait),
+    )
+    .route('POST /v1/notes/{id}/properties', 'Set or remove a property of a note', {
+      params: noteWrite,
+      output: named('PropertyWrite', () => ({
+        id: string,
+        rev: int,
+        index: int.optional(),
+        state: saved,
+        change: changeOf(string, z.array(string), string),
+        unchanged: boolean.optional(),
+      })),
+      present: (write) => (write.state === 'saved' ? write : { ...write, state: undefined }),
+      isPending,
+    }),
 ] as const

@@ -16,7 +16,7 @@ import { queryLengthMax } from '../../../../src-shared/notes/query.ts'
 import { notebookLengthMax, tagLengthMax } from '../../../../src-shared/notes/replicated/limits.ts'
 import { waitMsMax } from '../../../core/requests/wait.ts'
 import { matchNotes, similarNotes } from '../note-lookup.ts'
-import { call, route } from '../operation.ts'
+import { guest, route } from '../operation.ts'
 import { flag, integer, invalid, parameter, required } from '../parameters.ts'
 import { ProblemError } from '../problem.ts'
 
@@ -57,13 +57,13 @@ const fileHits = z.array(named('FileHit', () => ({ path: string, page: int, exce
 const filesWaitMsDefault = 30_000
 
 export const searchOperations = [
-  call('notes/search', search, async ({ files, ...request }, device) =>
+  guest.call('notes/search', search, async ({ files, ...request }, device) =>
     device.notes.search({
       ...request,
       files: files ? await (await device.member()).pdfs.forSearch(0) : null,
     }),
   ),
-  call('notes/suggest', search.pick({ query: true, within: true }), (request, { notes }) =>
+  guest.call('notes/suggest', search.pick({ query: true, within: true }), (request, { notes }) =>
     notes.suggest(request),
   ),
   route('GET /v1/search', 'Search notes, title matches first', {

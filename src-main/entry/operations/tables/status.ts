@@ -5,21 +5,22 @@ import { keptNotesMessage } from '../../../../src-shared/ipc/kept-notes.ts'
 import type { Public } from '../../../../src-shared/ipc/public-schema.ts'
 import type { MemberStatus, Status } from '../../../../src-shared/ipc/status.ts'
 import { deviceStatus, type memberStatus } from '../../../../src-shared/ipc/status.ts'
-import { call, nothing, route } from '../operation.ts'
+import { guest, nothing, route } from '../operation.ts'
 
 const notice = z.enum(['caution', 'loss', 'upgrade', 'keptNotes'])
 
 export const statusOperations = [
-  call('status/get', nothing, (_, device) => device.status()).route(
-    'GET /v1/status',
-    'Read the status of this device and its group',
-    { output: deviceStatus, present: publicStatus },
-  ),
+  guest
+    .call('status/get', nothing, (_, device) => device.status())
+    .route('GET /v1/status', 'Read the status of this device and its group', {
+      output: deviceStatus,
+      present: publicStatus,
+    }),
   // Responds at once, so that a window can detect a stuck main process. `install` identifies this install and never changes, even
   // in another group. `window` identifies the caller; it is the author id of text steps made for it (an import, a review).
-  call('status/alive', nothing, (_, { install }, { window }) => ({ install, window })),
+  guest.call('status/alive', nothing, (_, { install }, { window }) => ({ install, window })),
   // The user has read this field of `Status`. It is null or empty from now on, in every window, until there is something new.
-  call('status/dismiss', notice, (name, device) => device.dismiss(name)),
+  guest.call('status/dismiss', notice, (name, device) => device.dismiss(name)),
   route('DELETE /v1/status/notice', 'Dismiss the notice about notes that were not deleted', {
     output: deviceStatus,
     run: async (_, device) => {

@@ -11,8 +11,8 @@ import {
 import { noteIdSchema } from '../../../../src-shared/ipc/schemas.ts'
 import { rowsPerRequestMax } from '../../../../src-shared/ipc/views.ts'
 import { queryLengthMax } from '../../../../src-shared/notes/query.ts'
-import type { Device } from '../../../app/device/open-device.ts'
-import { call, route } from '../operation.ts'
+import type { NotesDevice } from '../../../app/guest/notes-device.ts'
+import { guest, route } from '../operation.ts'
 
 const count = int.min(0)
 const request = z.strictObject({
@@ -51,19 +51,19 @@ const plainView = object(() => {
   }
 })
 
-const viewsOf = async (device: Device) => (await device.member()).views()
+const viewsOf = async (device: NotesDevice) => (await device.member()).views()
 
 export const viewOperations = [
-  call('views/query', page, async (request, device) =>
+  guest.call('views/query', page, async (request, device) =>
     (await viewsOf(device)).page(request, request.offset, request.limit, request.locate),
   ),
-  call('views/rows', rows, async (request, device) =>
+  guest.call('views/rows', rows, async (request, device) =>
     (await viewsOf(device)).rows(request, request.ids),
   ),
-  call('views/draft', draft, async (request, device) =>
+  guest.call('views/draft', draft, async (request, device) =>
     (await viewsOf(device)).draft(request, request.group),
   ),
-  call('views/properties', request.nullable(), async (request, device) =>
+  guest.call('views/properties', request.nullable(), async (request, device) =>
     (await viewsOf(device)).properties(request),
   ),
   route('POST /v1/views/query', 'Evaluate a view over the properties of the notes', {

@@ -1,0 +1,71 @@
+import type { PairedGuest } from '../../../src-shared/ipc/guest.ts'
+import { HostLink } from '../../features/guests/host-link.ts'
+import type { DialPorts } from '../../features/guests/host-socket.ts'
+import { writeJsonFile } from '../../storage/disk/json-file.ts'
+import type { Guest } from './guest.ts'
+import type { GuestPorts } from './guest-storage.ts'
+import { pairingFile, type StoredPairing } from './pairing-file.ts'
+
+/** While connected, the time of the last contact is stored and shown this often. */
+export const contactEveryMs = 60_000
+
+type Ports = DialPorts & Pick<GuestPorts, 'disk' | 'log'>
+
+/** Keeps a guest connected to its host, and the stored pairing up to date. */
+export class KeptPairing {
+  readonly link: HostLink
+  readonly #ports: Ports
+  readonly #changed: () => void
+  readonly #stopClock: () => void
+  #stored: StoredPairing
+  #writing: Promise<void> = Promise.resolve()
+
+  constructor(ports: Ports, stored: StoredPairing, guest: Guest, changed: () => void) {
+    const { origin, lastContact } = stored
+    this.#ports = ports
+    this.#stored = stored
+    this.#changed = changed
+    const follow = () => this.#followLink()
+    this.link = new HostLink({
+      ...ports,
+      pairing: stored,
+      origin,
+      lastContact,
+      guest,
+      changed: follow,
+    })
+    this.#stopClock = ports.clock.every(contactEveryMs, follow)
+  }
+
+  get status(): Pick<PairedGuest, 'hostName' | 'connection' | 'lastContact' | 'isFirstSync'> {
+    const { hostName, lastContact, isRevoked, hasSynced } = this.#stored
+    const connection = isRevoked ? 'revoked' : this.link.status.connection
+    return { hostName, connection, lastContact, isFirstSync: !hasSynced }
+  }
+
+  /** Resolves when that is durable, or has failed: the phone works without it, and the next change writes all. */
+  save(change: Partial<StoredPairing>): Promise<void> {
+    const { disk, log } = this.#ports
+    const next = { ...this.#stored, ...change }
+    if (JSON.stringify(next) === JSON.stringify(this.#stored)) return this.#writing
+    this.#stored = next
+    this.#writing = this.#writing
+      .then(() => writeJsonFile(disk, pairingFile, next))
+      .catch((error: unknown) => log.warn(`app: cannot store the pairing: ${error}`))
+    this.#changed()
+    return this.#writing
+  }
+
+  close(): Promise<void> {
+    this.#stopClock()
+    this.link.close()
+    return this.#writing
+  }
+
+  #followLink(): void {
+    const { connection, ...known } = this.link.status
+    const isRevoked = connection === 'offline' ? this.#stored.isRevoked : connection === 'revoked'
+    void this.save({ ...known, isRevoked })
+    this.#changed()
+  }
+}

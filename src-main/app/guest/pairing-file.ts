@@ -1,0 +1,36 @@
+import { z } from 'zod'
+import { fail, type Outcome } from '../../../src-shared/base/outcome.ts'
+import { newerFile, type RecoverError } from '../../core/data-dir/recover.ts'
+import { pairingSchema } from '../../features/guests/link-protocol.ts'
+import type { Disk } from '../../storage/disk/disk.ts'
+import { type JsonFile, readJsonFile } from '../../storage/disk/json-file.ts'
+import { damaged } from './guest-file.ts'
+
+const recordSchema = pairingSchema.pick({ id: true, token: true, hostName: true }).extend({
+  /** "https://HOST:PORT" of the socket. */
+  origin: z.string(),
+  /** In ms since 1970. */
+  lastContact: z.number().nullable(),
+  isRevoked: z.boolean(),
+  /** The host's notes have all arrived once. */
+  hasSynced: z.boolean(),
+  /** Of the latest run's documents. The next run starts far above it [D3]. */
+  versionFloor: z.int().min(0),
+})
+
+/** What a phone knows of its host. Without `guest.json` it is the rest of a pairing that was cut off, and counts for nothing [V16]. */
+export type StoredPairing = Readonly<z.infer<typeof recordSchema>>
+
+export const pairingFile: JsonFile<StoredPairing> = {
+  path: 'pairing.json',
+  version: 1,
+  schema: recordSchema,
+}
+
+export async function readPairing(
+  disk: Disk,
+): Promise<Outcome<StoredPairing | null, RecoverError>> {
+  const read = await readJsonFile(disk, pairingFile)
+  if (read.ok) return read
+  return fail(read.error.kind === 'newer' ? newerFile(pairingFile.path) : damaged(pairingFile.path))
+}

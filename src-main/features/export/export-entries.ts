@@ -1,0 +1,93 @@
+import { runStepsInSlices, type Slice } from '../../../src-shared/base/time-slices.ts'
+import { fieldsIn } from '../../../src-shared/notes/fields.ts'
+import { manifestName } from '../../../src-shared/notes/file-names.ts'
+import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
+import type { FilesOut } from '../../core/attachments/exported-files.ts'
+import { exportFilesInSteps } from '../../core/note-files/export-files.ts'
+import { ExportLinks } from '../../core/note-files/export-links.ts'
+import { type ExportedNote, exportPathsInSteps } from '../../core/note-files/export-paths.ts'
+import {
+  type ManifestEntry,
+  type ManifestFile,
+  manifestOf,
+} from '../../core/note-files/manifest.ts'
+import { encodedMarkdown } from '../../core/note-files/markdown-file.ts'
+
+/** The earliest time that the zip format can store. */
+const earliestTime = '1980-01-01T00:00:00.000Z'
+
+export interface ExportSource {
+  readonly notes: Iterable<ExportedNote>
+  readonly files: FilesOut
+  /** Loads the note that an outline stands for. */
+  whole(note: ExportedNote): Promise<ExportedNote>
+  readonly slice: Slice
+}
+
+export interface ExportEntry {
+  readonly path: string
+  readonly mtime: Date
+  readonly compress: boolean
+  /** Call once for each entry, in their order. */
+  content(): Promise<Iterable<Uint8Array> | AsyncIterable<Uint8Array>>
+}
+
+/** The files of an export: notes, attachments and the manifest. */
+export async function* exportEntries({
+  notes,
+  files,
+  whole,
+  slice,
+}: ExportSource): AsyncGenerator<ExportEntry> {
+  const entries: ManifestEntry[] = []
+  const paths = await runStepsInSlices(exportPathsInSteps(notes), slice)
+  const placed = await runStepsInSlices(exportFilesInSteps(paths, files.records), slice)
+  const linking = new ExportLinks(paths, placed)
+  for (const { path, note: outline } of paths) {
+    await slice()
+    const content = async (): Promise<Uint8Array[]> => {
+      const note = await whole(outline)
+      await runStepsInSlices(linking.prepareFor(note), slice)
+      const { text, links } = linking.textOf({ path, note })
+      entries.push({ ...entryOf(path, note), ...(links.length === 0 ? {} : { links }) })
+      return [encodedMarkdown(text, note.origin?.bom ?? false)]
+    }
+    yield { path, mtime: timeOf(outline.updatedAt), compress: true, content }
+  }
+  const manifestFiles: ManifestFile[] = []
+  for (const { path, file } of placed) {
+    await slice()
+    const { source, path: name } = file
+    const isHere = await files.isHere(file)
+    manifestFiles.push({ path, source, name, ...(isHere ? {} : { isMissing: true }) })
+    if (!isHere) continue
+    // Pictures and videos are already compressed.
+    yield { path, mtime: timeOf(file.at), compress: false, content: async () => files.stream(file) }
+  }
+  // The manifest comes last, because `entries` is filled while the texts are written.
+  const times = paths.map(({ note }) => timeOf(note.updatedAt))
+  const mtime = times.reduce((a, b) => (b > a ? b : a), new Date(earliestTime))
+  const content = async () => [manifestOf(entries, manifestFiles)]
+  yield { path: manifestName, mtime, compress: true, content }
+}
+
+function entryOf(path: string, note: ExportedNote): ManifestEntry {
+  const { id, rev, body, title, tags, createdAt, updatedAt } = note
+  const metadata = { title, tags: [...tags], ...fieldsIn(note), createdAt, updatedAt }
+  const origin =
+    note.origin === null ? null : { source: note.origin.imported.source, path: note.origin.path }
+  return {
+    path,
+    id,
+    rev,
+    text: textHash(body),
+    ...metadata,
+    origin,
+    ...(note.names && { names: note.names }),
+  }
+}
+
+function timeOf(at: string): Date {
+  const time = Date.parse(at)
+  return new Date(Number.isNaN(time) ? earliestTime : time)
+}
