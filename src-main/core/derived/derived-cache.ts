@@ -22,6 +22,8 @@ export const eraseMs = 1_000
 export const retryMs = 30_000
 /** Short, because a search that arrives meanwhile waits for the slice. */
 const sliceMs = 4
+/** A parse takes about 0.5 ms for 1,000 units, far more than other work on a text, so it goes to a thread that much sooner. */
+const parseWeight = 8
 /** Steps of building a segment are short: reading the clock costs as much as one. */
 const stepsPerClockCheck = 16
 
@@ -200,7 +202,7 @@ export class DerivedCache {
     const { offload } = this.#ports
     const earlier = this.#fresh.ofPending(id, text)
     if (earlier !== null) return this.#keep(source, earlier)
-    if (text.length < offload.lengthMin) return this.#keep(source, deriveText(text))
+    if (text.length * parseWeight < offload.lengthMin) return this.#keep(source, deriveText(text))
     const job = `${id} ${key}`
     const running =
       this.#running.get(job) ??
