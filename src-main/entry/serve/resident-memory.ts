@@ -19,8 +19,8 @@ export const restingPausesMin = 4
 export const restingActiveMsMax = 500
 
 /** V8 lets its heap grow fourfold between collections. Until the process is idle, a heap above this size grows by `busyGrowthPercent`. */
-export const largeHeapBytes = 200 * 1024 * 1024
-export const busyGrowthPercent = 75
+export const largeHeapBytes = 80 * 1024 * 1024
+export const busyGrowthPercent = 30
 
 /** Schedules garbage collections. Returns the function to call whenever a note changes. */
 export function keepMemorySmall(
