@@ -19,7 +19,7 @@ import { backupsMeantBy, type RestoreOptions, restoreInto } from '../../features
 import type { GuestTable } from '../../features/guests/guest-table.ts'
 import type { StartListener } from '../../features/guests/phones/listener-port.ts'
 import { StoredPhones } from '../../features/guests/phones/phones-file.ts'
-import type { ImportOptions } from '../../features/import/apply/import.ts'
+import type { ReaderOptions } from '../../features/import/reader/reader-process.ts'
 import { convertDirectory } from '../../features/upgrade/convert.ts'
 import { noOffload, type Offload } from '../../logic/scheduling/offload.ts'
 import {
@@ -99,7 +99,7 @@ export interface DeviceOptions {
   readonly offload?: Offload
   readonly channel?: ChannelOf
   /** How the process that reads imports is started, and its limits. */
-  readonly importing?: ImportOptions
+  readonly importing?: ReaderOptions
   /** A lower cost for the passphrase of backups. */
   readonly workFactor?: number
   /** A shorter Raft tick. */

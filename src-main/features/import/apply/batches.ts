@@ -1,25 +1,27 @@
 /** Stores a large import as it goes, so that its texts leave memory, and hands what the reader has derived to the search. */
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import { snapshotBytes } from '../../../consensus/replica/snapshots.ts'
 import type { ParsedText } from '../../../core/derived/derive-text.ts'
 import { DiskFailed } from '../../../storage/disk/disk.ts'
 import type { ImportParts } from './existing-notes.ts'
 
-/** In UTF-16 units: about 12,000 notes. A smaller import leaves the storing to the background, and so answers sooner. */
-export const batchLengthMax = 24 * 1024 * 1024
+/**
+ * In UTF-16 units: about 8,000 notes. Only texts that a snapshot holds leave memory, so a smaller batch would free none. A smaller
+ * import leaves the storing to the background, and so answers sooner.
+ */
+export const batchLengthMax = snapshotBytes
 
 export class Batches {
   readonly #member: ImportParts
-  readonly #lengthMax: number
   #length = 0
   #hasDerived = false
 
-  constructor(member: ImportParts, lengthMax = batchLengthMax) {
+  constructor(member: ImportParts) {
     this.#member = member
-    this.#lengthMax = lengthMax
   }
 
   get isFull(): boolean {
-    return this.#length >= this.#lengthMax
+    return this.#length >= batchLengthMax
   }
 
   created(id: NoteId, text: string, derived: ParsedText | undefined): void {

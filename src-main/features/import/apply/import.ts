@@ -46,11 +46,6 @@ export interface UploadFrom {
   readonly notebook?: string | null
 }
 
-export interface ImportOptions extends ReaderOptions {
-  /** Only tests lower it. */
-  readonly batchLengthMax?: number
-}
-
 type Ports = Omit<ImporterPorts, 'known'>
 
 /** How many of the latest imports can be undone. They are remembered until the device stops. */
@@ -62,7 +57,7 @@ export class Importing {
   readonly #parts: () => Promise<ImportParts>
   readonly #disk: Disk
   readonly #hasMirroredFile: (id: NoteId) => boolean
-  readonly #options: ImportOptions
+  readonly #options: ReaderOptions
   readonly #undoable = new Map<
     string,
     { readonly member: ImportParts; readonly undo: ImportUndo }
@@ -75,7 +70,7 @@ export class Importing {
     parts: () => Promise<ImportParts>,
     disk: Disk,
     hasMirroredFile: (id: NoteId) => boolean,
-    options: ImportOptions,
+    options: ReaderOptions,
   ) {
     this.#options = options
     this.#parts = parts
@@ -155,7 +150,7 @@ export class Importing {
     if (!found.ok) return found
     const member = found.value
     const writes = member.writes(by)
-    const batches = new Batches(member, this.#options.batchLengthMax)
+    const batches = new Batches(member)
     const ports = () => ({ ...this.#ports(member, language, writes), notebook, batches })
     const { report, changes, moved } = await writes.inBatch(() =>
       importAll(member, opened, ports, control, true),

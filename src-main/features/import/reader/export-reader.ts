@@ -33,8 +33,6 @@ interface Export {
   process: ReaderProcess | null
 }
 
-/** The device derives the notes of a smaller upload within moments, after the import has answered. */
-export const derivedBytesMin = 2 * 1024 * 1024
 const filesPerMessageMax = 2_000
 
 export class ExportReader {
@@ -134,14 +132,7 @@ export class ExportReader {
     const { id, reading } = one
     reading.setStep(null)
     const process = await this.#holding(one)
-    const derived = wanted.derived && this.#scratch.size >= derivedBytesMin
-    process.send({
-      kind: 'read',
-      id,
-      fromStep,
-      wanted: { ...wanted, derived },
-      refusals: reading.refusals,
-    })
+    process.send({ kind: 'read', id, fromStep, wanted, refusals: reading.refusals })
     const slice = turns()
     let response = await process.next()
     try {

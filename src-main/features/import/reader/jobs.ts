@@ -5,6 +5,7 @@ import { causeOf } from '../../../../src-shared/i18n/fields.ts'
 import { noOffload } from '../../../logic/scheduling/offload.ts'
 import { Scratch } from '../containers/scratch.ts'
 import { Unreadable } from '../importer.ts'
+import { derivedBytesMin } from '../limits.ts'
 import { type OpenedImport, openImport } from '../open-import.ts'
 import { watchSteps } from '../steps.ts'
 import type { StoredFile } from '../uploads.ts'
@@ -65,12 +66,13 @@ class Jobs {
   async #read({ id, fromStep, wanted, refusals }: JobOf<'read'>): Promise<void> {
     this.#countSteps(refusals)
     const { opened, language } = this.#export(id)
+    const isDeriving = wanted.derived && opened.textBytes >= derivedBytesMin
     for await (const item of readItems(opened.items(), language)) {
       if (this.#step < fromStep) continue
       if (item.kind === 'attachment') await this.#sendAttachment(item, wanted.attachments)
       else {
         const text = textOfItem(item)
-        const whole = wanted.derived ? { ...item, ...derivedOf(text) } : item
+        const whole = isDeriving ? { ...item, ...derivedOf(text) } : item
         await this.link.respond({ kind: 'item', item: whole }, text?.length)
       }
     }

@@ -13,6 +13,7 @@ export type Refusals = ReadonlyMap<number, Reason>
 export interface Wanted {
   /** Otherwise they come without their bytes. */
   readonly attachments: boolean
+  /** The words and links of each text, if the export is large. */
   readonly derived: boolean
 }
 

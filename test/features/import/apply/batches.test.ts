@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto'
-import { afterAll, expect, test } from 'vitest'
+import { afterAll, expect, test, vi } from 'vitest'
 import { snapshotBytes } from '../../../../src-main/consensus/replica/snapshots.ts'
 import { deriveText } from '../../../../src-main/core/derived/derive-text.ts'
 import { heldLengthMax } from '../../../../src-main/features/import/apply/held-items.ts'
-import { derivedBytesMin } from '../../../../src-main/features/import/reader/export-reader.ts'
+import { derivedBytesMin } from '../../../../src-main/features/import/limits.ts'
 import { isLoaded } from '../../../../src-shared/notes/evicted-text.ts'
 import { Household, value } from '../../../app/support/devices.ts'
 import { notesOn, upload, zipOf } from '../exports.ts'
@@ -35,6 +35,16 @@ test('the reader derives the words and links of a large upload, and they are sto
   ])
 })
 
+test('pictures do not make an import wait for its index', async () => {
+  const device = await household.start('Laptop')
+  const photo = createHash('shake256', { outputLength: derivedBytesMin }).digest()
+  const { derived } = await device.member()
+  const adopt = vi.spyOn(derived, 'adopt')
+  const zip = zipOf({ 'Gate.md': 'Oil the hinges ![](photo.jpg)', 'photo.jpg': photo })
+  expect(value(await upload(device, 'Garden.zip', zip, from)).files.created).toHaveLength(1)
+  expect(adopt).not.toHaveBeenCalled()
+})
+
 test('what was derived from another text than the note’s is not used', async () => {
   const device = await household.start('Laptop')
   value(await upload(device, 'Gate.md', 'See [[Beans]]'))
@@ -45,8 +55,7 @@ test('what was derived from another text than the note’s is not used', async (
 })
 
 test('the texts of a full batch leave memory, and the import can still be repeated and undone', async () => {
-  const importing = { batchLengthMax: snapshotBytes / 4 }
-  const device = await household.start('Laptop', undefined, { importing })
+  const device = await household.start('Laptop')
   const longNotes = 40
   const line = 'Water the tomatoes, then the beans, and close the gate of the garden behind you.\n'
   // More than `heldLengthMax` too, so that the second import reads some files again.
