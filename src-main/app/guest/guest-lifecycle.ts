@@ -34,10 +34,11 @@ export class GuestLifecycle {
   }
 
   #tick(isResting: boolean): void {
-    const { hostId, logFetcher, replica, proposer, carrier, attachments, debounced, confirmed } =
+    const { logFetcher, replica, proposer, carrier, attachments, debounced, confirmed } =
       this.#parts
     logFetcher.tick()
-    if (isResting) logFetcher.onReport(hostId, Number.POSITIVE_INFINITY)
+    // The host takes a note's edits only from a guest that has applied as much of it, so these must not depend on its news.
+    if (isResting && proposer.sizes.commands > 0) this.#poll()
     replica.tick()
     proposer.tick()
     if (!this.#isCurrent) return
@@ -49,7 +50,6 @@ export class GuestLifecycle {
 
   connected(): void {
     const { hostId, logFetcher, carrier, attachments, options } = this.#parts
-    this.ticker.wake()
     logFetcher.onConnected(hostId)
     this.catchUp()
     carrier.onConnectionChange(hostId)
@@ -58,6 +58,11 @@ export class GuestLifecycle {
   }
 
   catchUp(): void {
+    this.ticker.wake()
+    this.#poll()
+  }
+
+  #poll(): void {
     const { hostId, logFetcher } = this.#parts
     logFetcher.onReport(hostId, Number.POSITIVE_INFINITY)
   }

@@ -1,9 +1,9 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 
-/** A guest at rest ticks, and polls its host's log, once in this many normal ticks. */
-export const restTicks = 10
+/** At rest a tick is this many times longer. */
+const restSlowdown = 10
 /** Ticks without a change after which it rests. */
-export const quietTicks = 30
+const quietTicks = 30
 
 /** Ticks a guest quickly only after a change. At rest everything still happens, so a change that wakes nobody is merely slower. */
 export class GuestTicker {
@@ -22,7 +22,7 @@ export class GuestTicker {
   start(): void {
     const isResting = this.#quiet >= quietTicks
     this.#stopClock?.()
-    this.#stopClock = this.#clock.every(this.#tickMs * (isResting ? restTicks : 1), () => {
+    this.#stopClock = this.#clock.every(this.#tickMs * (isResting ? restSlowdown : 1), () => {
       if (!isResting && ++this.#quiet >= quietTicks) this.start()
       this.#tick(isResting)
     })

@@ -2,7 +2,11 @@ import { DiskFailed } from '../../storage/disk/disk.ts'
 import { NewerFile } from '../../storage/disk/json-file.ts'
 
 /** Of the layout in docs/formats.md. */
-export const databaseVersion = 1
+const databaseVersion = 1
+
+/** A database that finishes nothing for so long counts as lost. Time in which the phone sleeps counts for little. */
+const stalledMsMax = 30_000
+const stallChecks = 6
 
 export interface Stores {
   /** `[directory, name]` to an `Entry`. A directory's name ends in `/`. */
@@ -15,10 +19,14 @@ export interface Stores {
 export class Database {
   readonly #name: string
   readonly #lost: (reason: string) => void
+  readonly #stalledMs: number
   #opening: Promise<IDBDatabase> | null = null
+  #unfinished = 0
+  #watch: ReturnType<typeof setInterval> | undefined
 
   /** `lost`: the connection has failed for good, and only another worker can go on. */
-  constructor(name: string, lost: (reason: string) => void) {
+  constructor(name: string, lost: (reason: string) => void, stalledMs = stalledMsMax) {
+    this.#stalledMs = stalledMs
     this.#name = name
     this.#lost = lost
   }
@@ -28,6 +36,30 @@ export class Database {
    * `DiskFailed`, and has then changed nothing.
    */
   async transact<T>(
+    file: string,
+    mode: IDBTransactionMode,
+    work: (stores: Stores) => Promise<T>,
+  ): Promise<T> {
+    if (this.#unfinished++ === 0) this.#watchAnew()
+    try {
+      return await this.#transact(file, mode, work)
+    } finally {
+      this.#unfinished--
+      this.#watchAnew()
+    }
+  }
+
+  /** After a suspension, Safari may neither finish nor fail a transaction. */
+  #watchAnew(): void {
+    clearInterval(this.#watch)
+    if (this.#unfinished === 0) return
+    let checks = 0
+    this.#watch = setInterval(() => {
+      if (++checks === stallChecks) this.#lost(`${this.#name}: it does not respond`)
+    }, this.#stalledMs / stallChecks)
+  }
+
+  async #transact<T>(
     file: string,
     mode: IDBTransactionMode,
     work: (stores: Stores) => Promise<T>,

@@ -48,6 +48,11 @@ export class Cable {
     }
   }
 
+  /** A text message of the host's, which keeps its place among the others. */
+  tellPhone(deliver: () => void): void {
+    if (this.isUp) this.#carry(this.phone, () => this.isSilent || deliver())
+  }
+
   /** What is under way still arrives. */
   close(): void {
     if (this.isClosed) return

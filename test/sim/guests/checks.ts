@@ -36,7 +36,7 @@ export async function checkPhone(world: GuestsWorld, phone: Phone): Promise<void
   for (const word of writing.words) {
     const { writer, noteId, text, file } = word
     if (writer !== phone || word.written === 'maybe' || writing.purged.has(noteId)) continue
-    const badge = guest.badge(noteId)
+    const badge = phone.badge(noteId)
     const isShown =
       timesIn(member.documents.get(noteId)?.text ?? screens.get(noteId) ?? '', word) > 0
     if (!isShown && word.deleted === null) world.accuse('a phone keeps its edits', text)
@@ -98,14 +98,15 @@ export async function checkRefusal(world: GuestsWorld, phone: Phone): Promise<vo
 }
 
 /** Whether every note of the phone has one of these badges. */
-export function hasBadges({ guest }: Phone, badges: readonly string[]): boolean {
+export function hasBadges(phone: Phone, badges: readonly string[]): boolean {
+  const { guest } = phone
   if (guest === null) return false
   const { machine, documents } = guest.current
   const ids = [
     ...machine.state.notes.keys(),
     ...Array.from(documents.withPending(), ({ noteId }) => noteId),
   ]
-  return ids.every((id) => badges.includes(guest.badge(id)))
+  return ids.every((id) => badges.includes(guest.badge(id)) && badges.includes(phone.badge(id)))
 }
 
 /** Null: all devices have the same state, and nothing is pending. Otherwise the first that is behind. */

@@ -1,3 +1,4 @@
+import { Badges } from '../../../src-main/app/guest/badges.ts'
 import { Guest } from '../../../src-main/app/guest/guest.ts'
 import type { GuestPorts } from '../../../src-main/app/guest/guest-storage.ts'
 import type { MemberLimits } from '../../../src-main/app/membership/membership-options.ts'
@@ -22,6 +23,9 @@ export const limits: MemberLimits = {
   texts: null,
 }
 
+/** A few of the simulated photos fit. */
+const fileBudget = { prefetchedBytesMax: 64, openedBytesMax: 32 }
+
 /** A guest's storage, through all lives of its app. */
 export class Phone {
   readonly #world: JoiningWorld
@@ -40,6 +44,7 @@ export class Phone {
   isEvicted = false
   crashes = 0
   moves = 0
+  #badges = new Badges()
 
   constructor(world: JoiningWorld, host: Machine, name: string) {
     this.#world = world
@@ -55,7 +60,7 @@ export class Phone {
     const created = await Guest.create(this.ports(), { hostId, clusterId: identity.clusterId })
     if (!created.ok) throw new Error(created.error.message)
     this.id = created.value.id
-    this.guest = created.value
+    this.#follow(created.value)
     return (await device.guests?.admit(this.id, this.name)) === true
   }
 
@@ -67,9 +72,19 @@ export class Phone {
     const refuse = (why: unknown) => this.#world.accuse('a guest starts', `${this.name}: ${why}`)
     Guest.open(this.ports()).then((opened) => {
       if (!life.isAlive) return
-      if (opened.ok && opened.value !== null) this.guest = opened.value
+      if (opened.ok && opened.value !== null) this.#follow(opened.value)
       else refuse(opened.ok ? 'it is gone' : opened.error.message)
     }, refuse)
+  }
+
+  #follow(guest: Guest): void {
+    this.guest = guest
+    this.#badges.reset(guest.current)
+  }
+
+  /** As the app shows it: it is worked out again only after an event. */
+  badge(id: string): string {
+    return this.#badges.of(this.guest)[id] ?? 'synced'
   }
 
   /** The app is ended, or the power goes. */
@@ -107,6 +122,10 @@ export class Phone {
     }
     cable.host.listener = device.guests.connect(this.id, cable.socketOf('host'))
     cable.phone.listener = guest.connect(cable.socketOf('phone'))
+    const stopNews = device.subscribe(() => {
+      if (!cable.isUp) stopNews()
+      else if (!this.isRevoked) cable.tellPhone(() => guest.catchUp())
+    }, ['applied', 'files'])
   }
 
   ports(): GuestPorts {
@@ -115,7 +134,10 @@ export class Phone {
     disk.fault = (call) => this.#slowly(incarnation, call)
     const print = (line: string): void => world.trace(`  ${name}: ${line}`)
     const nothing = (): void => undefined
-    const replaced = (): void => {
+    const badges = new Badges()
+    this.#badges = badges
+    const replaced: GuestPorts['events']['replaced'] = (_, now) => {
+      badges.reset(now)
       this.moves++
       world.log(`${name} has followed its host`)
     }
@@ -128,8 +150,9 @@ export class Phone {
       offload: noOffload,
       versionFloor: 0,
       limits,
+      fileBudget,
       events: {
-        notes: nothing,
+        notes: (ids) => badges.changed(ids),
         status: nothing,
         stepped: nothing,
         applied: nothing,

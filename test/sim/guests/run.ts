@@ -117,6 +117,10 @@ async function accident(world: GuestsWorld, phone: Phone): Promise<void> {
   if (kind === 3 && phone.cable) phone.cable.isSilent = true
   if (kind === 4) await phone.close()
   if (kind === 5) await checkRefusal(world, phone)
+  if (kind === 7 && phone.guest !== null) {
+    const { attachments } = phone.guest.current
+    for (const { hash } of attachments.records()) void attachments.fetchNow(hash)
+  }
   if (kind === 6 && phone.guest !== null) {
     world.count('fullDisks')
     world.log(`the disk of ${phone.name} is full`)

@@ -100,6 +100,8 @@ export class GuestsWorld extends JoiningWorld {
       this.forgive(machine)
     }
     await this.run(5_000)
+    // The leader of an idle group takes longer to miss the others.
+    await this.until(async () => !(await this.isLed()), 30_000)
     if (this.dice.chance(30)) this.host.changesLeft = this.dice.below(120)
     for (let tries = 0; tries < 5 && !(await this.until(() => this.isLed(), 2_000)); tries++) {
       this.start(this.host)

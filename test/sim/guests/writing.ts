@@ -191,7 +191,9 @@ export class Writing {
   }
 
   async #attach(seat: Seat, noteId: string): Promise<void> {
-    const bytes = new TextEncoder().encode(`photo ${++this.#count}`)
+    const bytes = new TextEncoder().encode(
+      `${++this.#count % 3 ? 'GIF89a' : 'scan'} photo ${this.#count}`,
+    )
     const put = await seat.member.attachments
       .put({ source: '', path: 'photo.png' }, [bytes])
       .catch(() => null)
