@@ -1,4 +1,5 @@
 import { replaceEqualDeep } from '@tanstack/react-query'
+import { isPhoneId } from '../../src-shared/base/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { MemberStatus, Status } from '../../src-shared/ipc/status.ts'
 import { createService } from '../ui/service.ts'
@@ -38,9 +39,14 @@ export function createStatus(bridge: WindowBridge): StatusStore {
   whenConnected(bridge, () => bridge.call('status/get', null).then(updates.push))
   const deviceNames = createMapOf(
     status,
-    (now) => new Map(now?.members.map(({ id, name }) => [id, name])),
+    (now) => new Map(namedIn(now).map(({ id, name }) => [id, name])),
   )
   return { get: status.get, subscribe: status.subscribe, deviceNames }
+}
+
+/** The members, and this device's phones. */
+export function namedIn(status: Status | null): NonNullable<Status['phoneNames']> {
+  return [...(status?.phoneNames ?? []), ...(status?.members ?? [])]
 }
 
 export const [useStatusStore, provideStatus] = createService<StatusStore>()
@@ -66,10 +72,10 @@ export function useReadOnlyReason(): string | null {
   return isRemoved ? t('This device was removed from the group.') : null
 }
 
-/** The name of a device, or of the author of a step; null if it is not a member. */
+/** The name of a device, or of the author of a step; null if it is neither a member nor a phone. */
 export type NameOf = (device: string) => string | null
 
 export function useNameOf(): NameOf {
   const names = useStore(useStatusStore().deviceNames)
-  return (device) => names.get(device) ?? null
+  return (device) => names.get(device) ?? (isPhoneId(device) ? t('Phone') : null)
 }

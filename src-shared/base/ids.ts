@@ -16,6 +16,21 @@ export function newDeviceId(random: Random): DeviceId {
   return String(id === 0 ? 1 : id)
 }
 
+/**
+ * A phone is in no member table, so the others know it only by the form of its id. That is only for display: one in a million of the
+ * other ids has this form too.
+ */
+const phonePrefix = '900001'
+const phoneDigits = 10
+
+export function newPhoneId(random: Random): DeviceId {
+  return phonePrefix + String(random.below(10 ** phoneDigits)).padStart(phoneDigits, '0')
+}
+
+export function isPhoneId(id: DeviceId): boolean {
+  return id.length === phonePrefix.length + phoneDigits && id.startsWith(phonePrefix)
+}
+
 export function newNoteId(random: Random): NoteId {
   return toHex(random.bytes(16))
 }

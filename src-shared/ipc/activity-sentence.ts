@@ -1,12 +1,12 @@
 /** Formats an event of the activity log as a sentence. Names and titles are looked up now, because the log holds only ids. */
 
-import type { DeviceId, NoteId } from '../base/ids.ts'
+import { type DeviceId, isPhoneId, type NoteId } from '../base/ids.ts'
 import { quoted, type Text } from '../i18n/fields.ts'
 import { type Message, message } from '../i18n/message.ts'
 import { type ActivityEvent, type ActivityReason, isNoteKind } from './activity.ts'
 
 export interface ActivityNames {
-  /** Null: it belonged to an earlier group. */
+  /** Null: it belonged to an earlier group, or is another device's phone. */
   device(id: DeviceId): string | null
   /** Null: the note was deleted permanently. */
   title(id: NoteId): string | null
@@ -15,10 +15,18 @@ export interface ActivityNames {
 export function activitySentence(event: ActivityEvent, names: ActivityNames): Message {
   const { kind, count } = event
   const name = event.device === null ? null : names.device(event.device)
-  const device = name ?? message('activity.former-device', 'Unknown device')
+  const device =
+    name ??
+    (isOfPhone(event)
+      ? message('activity.phone', 'Phone')
+      : message('activity.former-device', 'Unknown device'))
   const what = sentenceOf(event, device, notesOf(event, names))
   if (count === 1 || isNoteKind(kind) || kind === 'attachments') return what
   return message('activity.repeated', '{what} ({count, number} times)', { what, count })
+}
+
+function isOfPhone({ device }: ActivityEvent): boolean {
+  return device !== null && isPhoneId(device)
 }
 
 function notesOf({ count, notes: [first] }: ActivityEvent, names: ActivityNames): Message {
@@ -28,7 +36,8 @@ function notesOf({ count, notes: [first] }: ActivityEvent, names: ActivityNames)
     : message('activity.notes', '{count, plural, one {# note} other {# notes}}', { count })
 }
 
-function sentenceOf({ kind, count, reason }: ActivityEvent, device: Text, notes: Text): Message {
+function sentenceOf(event: ActivityEvent, device: Text, notes: Text): Message {
+  const { kind, count, reason } = event
   switch (kind) {
     case 'arrived':
       return message('activity.arrived', '{notes} arrived from {device}', { notes, device })
@@ -68,9 +77,15 @@ function sentenceOf({ kind, count, reason }: ActivityEvent, device: Text, notes:
     case 'offline':
       return message('activity.offline', '{device} went offline', { device })
     case 'added':
-      return message('activity.added', '{device} was added to the group', { device })
+      return isOfPhone(event)
+        ? message('activity.phone-added', '{device} was paired with this device', { device })
+        : message('activity.added', '{device} was added to the group', { device })
     case 'removed':
-      return message('activity.removed', '{device} was removed from the group', { device })
+      return isOfPhone(event)
+        ? message('activity.phone-revoked', '{device} can no longer connect to this device', {
+            device,
+          })
+        : message('activity.removed', '{device} was removed from the group', { device })
     case 'voter':
       return message('activity.voter', '{device} became a voting device', { device })
     case 'non-voter':

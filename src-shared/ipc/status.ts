@@ -143,6 +143,8 @@ export interface Status
   extends Omit<Public<typeof deviceStatus>, 'members' | 'notice' | 'keptNotes'>,
     Translatable<'trouble' | 'caution' | 'loss' | 'upgrade' | 'sentence'> {
   readonly members: readonly MemberStatus[]
+  /** The phones that this device serves or has served. Absent: none. */
+  readonly phoneNames?: readonly { readonly id: DeviceId; readonly name: string }[]
   /** A warning about this machine, shown until the user dismisses it. */
   readonly caution: string | null
   /** Notes that stayed although this device deleted them permanently, until the user dismisses them. Absent: none. */

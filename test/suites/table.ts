@@ -103,6 +103,8 @@ export const slow = [
   'features/backup/schedule.test.ts',
   'core/data-dir/recover.test.ts',
   'features/export/zip-round-trip.test.ts',
+  'features/guests/rights.test.ts',
+  'features/guests/syncing.test.ts',
   'features/history/forgetting.test.ts',
   'features/history/history.test.ts',
   'storage/history-files/history.test.ts',

@@ -217,6 +217,10 @@ export class Device {
       member,
       name,
       changed: () => this.#events.emit({ name: 'phones', event: null }),
+      record: (event) => {
+        this.activity.record(event)
+        this.#events.status()
+      },
     })
   }
 
@@ -394,8 +398,10 @@ export class Device {
       isJoining: this.pairing.isJoining,
     })
     const renaming = this.#memberships.current.allRenames.progress
+    const phoneNames = this.phones.names()
     return {
       ...status,
+      ...(phoneNames.length > 0 && { phoneNames }),
       ...(renaming && { renaming }),
       backup: this.backup.backups.status,
       mirror: this.mirror.status,
@@ -418,9 +424,10 @@ export class Device {
   }
 
   #replaced(before: Membership, now: Membership, isErased: boolean): void {
-    if (isErased) this.phones.erase()
-    if (isErased) this.activity.erase()
-    else this.activity.record({ kind: now.isAlone() ? 'recovered' : 'joined' })
+    if (isErased) {
+      this.activity.erase()
+      this.phones.erase()
+    } else this.activity.record({ kind: now.isAlone() ? 'recovered' : 'joined' })
     this.activity.follow(now)
     this.#startLinks(now)
     this.#ports.log.info(`app: this device is ${now.selfId} now`)

@@ -1,6 +1,6 @@
 /** The attachments of one membership: their names in the log, which devices hold their bytes, and which links refer to them. */
 import { folded } from '../../../src-shared/base/fold.ts'
-import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
+import { type DeviceId, isPhoneId, type NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import type { FileResult } from '../../../src-shared/files/command.ts'
 import {
@@ -282,7 +282,10 @@ export class Attachments {
       holders: holders.length,
       members: members.length,
       on: holders.map(deviceName),
-      ...(holders.length === 0 ? { addedOn: deviceName(this.#authorOf(record)) } : {}),
+      // Only its host knows a phone's name.
+      ...(holders.length === 0 && !isPhoneId(record.client)
+        ? { addedOn: deviceName(this.#authorOf(record)) }
+        : {}),
     }
   }
 

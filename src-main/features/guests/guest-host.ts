@@ -118,12 +118,13 @@ export class GuestHost implements GuestPeers {
    */
   async leave(member: HostingMember, isErasing: boolean): Promise<void> {
     const { table } = this.#ports
+    // Erasing removes the table, so a full disk need not stop it.
+    if (isErasing) await Promise.allSettled(this.#admitted().map((id) => this.revoke(id)))
     this.disconnectAll()
-    if (!isErasing && this.hasAny()) await member.documents.flush()
+    if (this.hasAny()) await member.documents.flush()
     for (const id of this.#admitted()) {
       const record = table.get(id)
-      if (isErasing) await this.revoke(id)
-      else if (record?.isRevoked === false) {
+      if (record?.isRevoked === false) {
         const brought = { ...record.brought, [member.selfId]: broughtOf(member, id) }
         await table.put({ ...record, brought })
       }

@@ -22,7 +22,7 @@ import {
   isProblem,
 } from '../../../src-shared/ipc/activity.ts'
 import { activitySentence } from '../../../src-shared/ipc/activity-sentence.ts'
-import { useStatus } from '../../bridge/status.ts'
+import { namedIn, useStatus } from '../../bridge/status.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
 import { classes } from '../../ui/button.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
@@ -63,11 +63,11 @@ const icons: Readonly<Record<ActivityKind, LucideIcon>> = {
 export function ActivityRow({ event }: { readonly event: ActivityEvent }) {
   const { kind, notes, count, since, at } = event
   const [isOpen, setOpen] = useState(false)
-  const members = useStatus()?.members ?? []
+  const devices = namedIn(useStatus())
   const only = count === 1 ? notes[0] : undefined
   const title = useTitle(only)
   const names = {
-    device: (id: string) => members.find((member) => member.id === id)?.name ?? null,
+    device: (id: string) => devices.find((device) => device.id === id)?.name ?? null,
     title: () => title,
   }
   const sentence = escapeBidi(translate(activitySentence(event, names)))

@@ -1,9 +1,13 @@
 /** A real guest, over the real listener. */
+import { once } from 'node:events'
+import { readdirSync } from 'node:fs'
+import { createServer } from 'node:net'
+import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import type { Device } from '../../../src-main/app/device/open-device.ts'
 import { applied, Household, textOf, until, value, wait } from '../../app/support/devices.ts'
-import { run } from '../../app/support/operations.ts'
-import { pairPhone, servingPhones, type TestPhone } from '../../support/phones.ts'
+import { membersOn, run, versionsOf } from '../../app/support/operations.ts'
+import { invitePhone, pairPhone, servingPhones, type TestPhone } from '../../support/phones.ts'
 
 async function household() {
   const house = new Household()
@@ -33,6 +37,11 @@ async function write({ guest }: TestPhone, id: string, body: string): Promise<vo
 const reaches = (device: Device, id: string, body: string) =>
   until(`the device has ${body}`, async () => (await textOf(device, id)) === body)
 
+async function sentencesOn(device: Device): Promise<string[]> {
+  const { events } = await run(device, 'GET /v1/activity', { limit: 100 })
+  return events.map(({ sentence }) => sentence)
+}
+
 test('edits travel both ways, also after a restart of the host', async () => {
   const { house, start, host } = await household()
   const { id } = applied(await host.notes.create({ body: '- tent\n' }, wait))
@@ -56,4 +65,90 @@ test('edits travel both ways, also after a restart of the host', async () => {
   await reaches(again, id, '- tent\n- stove\n- map\n')
   applied(await run(again, 'PUT /v1/notes/{id}', { id, body: '- map\n' }, wait))
   await shows(phone, id, '- map\n')
+})
+
+test('a host without a majority takes a phone’s edits, shows its own, and revokes', async () => {
+  const { house, host } = await household()
+  const desktopDir = await house.newDir()
+  const desktop = await house.start('Desktop', desktopDir)
+  await house.pair(host, desktop)
+  await house.settled([host, desktop])
+  const { id } = applied(await host.notes.create({ body: '- tent\n' }, wait))
+  await house.stop(desktop)
+  await until('it has no leader', async () => (await host.status()).cluster.leaderId === null)
+
+  const phone = await phoneOf(host, 'Ada’s phone')
+  await shows(phone, id, '- tent\n')
+  await write(phone, id, '- tent\n- stove\n')
+  await until('the host holds it', () => phone.guest.badge(id) === 'on-host')
+  value(await run(host, 'PUT /v1/notes/{id}', { id, body: '- map\n- tent\n- stove\n' }))
+  await shows(phone, id, '- map\n- tent\n- stove\n')
+  value(await host.phones.revoke(phone.guest.id))
+  await until('the phone knows', () => phone.link.status.connection === 'revoked')
+  await write(phone, id, '- map\n- tent\n- stove\n- too late\n')
+
+  const back = await house.start('Desktop', desktopDir)
+  for (const device of [host, back]) await reaches(device, id, '- map\n- tent\n- stove\n')
+  expect(phone.guest.badge(id)).toBe('only-here')
+  expect(await sentencesOn(host)).toEqual(
+    expect.arrayContaining([
+      'Ada’s phone was paired with this device',
+      'Ada’s phone can no longer connect to this device',
+      expect.stringMatching(/arrived from Ada’s phone$/),
+    ]),
+  )
+  expect(await sentencesOn(back)).toContainEqual(expect.stringMatching(/arrived from Phone$/))
+  expect((await host.status()).phoneNames).toEqual([{ id: phone.guest.id, name: 'Ada’s phone' }])
+  expect(await back.status()).not.toHaveProperty('phoneNames')
+})
+
+test('a phone follows a host that has joined another group and restarted; erasing revokes it', async () => {
+  const { house, dir, start, host } = await household()
+  const { id } = applied(await host.notes.create({ body: '- tent\n' }, wait))
+  const phone = await phoneOf(host)
+  await shows(phone, id, '- tent\n')
+  await write(phone, id, '- tent\n- stove\n')
+  await reaches(host, id, '- tent\n- stove\n')
+  value(await host.phones.turnOff())
+  await write(phone, id, '- tent\n- stove\n- map\n')
+
+  const desktop = await house.start('Desktop')
+  const { id: other } = applied(await desktop.notes.create({ body: 'Rent' }, wait))
+  await house.pair(desktop, host, true)
+  await house.settled([desktop, host])
+  await reaches(desktop, id, '- tent\n- stove\n')
+  await house.stop(host)
+  const again = await start()
+  value(await again.phones.invite())
+  await shows(phone, other, 'Rent')
+  await reaches(desktop, id, '- tent\n- stove\n- map\n')
+  await until('it is synced', () => phone.guest.badge(id) === 'synced')
+  const { versions } = value(await versionsOf(desktop).list(id, { limit: 10, cursor: null }))
+  expect(versions.filter(({ deviceId }) => deviceId === phone.guest.id)).toHaveLength(2)
+
+  await house.settled([desktop, again])
+  value(await membersOn(desktop).remove(again.id))
+  await until('it knows', async () => (await again.status()).device.role === 'removed')
+  await until('the phone is connected', () => phone.link.status.connection === 'connected')
+  value(await again.group.erase('Laptop'))
+  await until('the phone knows', () => phone.link.status.connection === 'revoked')
+  expect(await again.phones.state()).toMatchObject({ listener: null, problem: null, phones: [] })
+  await house.stop(again)
+  expect(readdirSync(join(dir, 'phones'))).toEqual([])
+})
+
+test('a busy port is reported, and the device starts all the same', async () => {
+  const { house, start, host } = await household()
+  const { port } = await invitePhone(host)
+  await house.stop(host)
+  const other = createServer().listen(port, '127.0.0.1')
+  onTestFinished(() => void other.close())
+  await once(other, 'listening')
+  const again = await start()
+  applied(await again.notes.create({ body: 'Milk' }, wait))
+  expect(await again.phones.state()).toMatchObject({
+    listener: null,
+    problem: expect.stringContaining(`another program is using port ${port}`),
+  })
+  expect(value(await again.phones.invite({ port: 0 })).problem).toBeNull()
 })

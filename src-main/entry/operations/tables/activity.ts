@@ -51,8 +51,10 @@ export const activityOperations = [
     run: async ({ limit }, device) => {
       const { machine, view } = await device.member()
       const { events, total } = await device.activity.list(limit)
+      const phones = new Map(device.phones.names().map(({ id, name }) => [id, name]))
       const names: ActivityNames = {
-        device: (id) => cleanName(machine.state.members.get(id)?.name ?? '') || null,
+        device: (id) =>
+          cleanName(machine.state.members.get(id)?.name ?? phones.get(id) ?? '') || null,
         title: (id) => view.summary(id)?.title ?? null,
       }
       return {

@@ -1,4 +1,4 @@
-import { type DeviceId, newDeviceId } from '../../../../src-shared/base/ids.ts'
+import { type DeviceId, newPhoneId } from '../../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import { causeOf, englishOf, type Text, textField } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
@@ -30,6 +30,7 @@ export interface PhonesPorts extends ListenerPorts {
   member(): Promise<HostingMember>
   name(): string
   changed(): void
+  record(event: { readonly kind: 'added' | 'removed'; readonly device: DeviceId }): void
 }
 
 /** Adds, lists and revokes a device's phones, and runs their listener while it is turned on. */
@@ -61,9 +62,9 @@ export class Phones {
     return this.#inTurn(async () => this.#state())
   }
 
-  /** Also of a revoked phone. Null: this device has never served it. */
-  nameOf(id: DeviceId): string | null {
-    return this.#ports.stored.get(id)?.name ?? null
+  /** Of all phones that were ever added, revoked ones too. */
+  names(): readonly { readonly id: DeviceId; readonly name: string }[] {
+    return this.#ports.stored.all().map(({ id, name }) => ({ id, name }))
   }
 
   /** Turns the listener on, and shows a new code. */
@@ -96,6 +97,7 @@ export class Phones {
     if (stored.get(id) === undefined) {
       return failWith('unknown-device', message('phones.unknown', 'There is no such phone.'))
     }
+    if (guests.isAdmitted(id)) this.#ports.record({ kind: 'removed', device: id })
     const failure = await guests.revoke(id).then(() => null, causeOf)
     changed()
     return failure === null ? ok(await this.state()) : failWith('stopped', unsaved(failure))
@@ -260,13 +262,14 @@ export class Phones {
   /** The phone is durable here before it gets its token. If that answer is lost, the next pairing drops it. */
   async #admit(name: string): Promise<Outcome<Pairing, Text>> {
     const { guests, random } = this.#ports
-    const id = newDeviceId(random)
+    const id = newPhoneId(random)
     const token = newToken(random)
     try {
       const unused = this.#admitted().filter(({ lastContact }) => lastContact === null)
       await Promise.all(unused.map((record) => guests.revoke(record.id)))
       const { selfId: hostId, identity } = await this.#ports.member()
       if (await guests.admit(id, name, hashOfToken(token))) {
+        this.#ports.record({ kind: 'added', device: id })
         return ok({
           id,
           token,

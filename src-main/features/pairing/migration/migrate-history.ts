@@ -1,5 +1,5 @@
 /** Migrates single notes to another group with their versions. migrate-notes.ts decides which notes are brought. */
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import { type DeviceId, isPhoneId, type NoteId } from '../../../../src-shared/base/ids.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import { sha256Hex } from '../../../../src-shared/notes/replicated/sha256.ts'
 import type { NoteDraft } from '../../../logic/edits/draft.ts'
@@ -115,7 +115,10 @@ function withoutSender(command: NoteCommand): string {
 async function readLocal(from: LastState, draft: MigratedNote): Promise<LocalNote> {
   const { state, selfId } = from
   const localName = state.members.get(selfId)?.name
-  const named = ({ deviceId, deviceName = state.members.get(deviceId)?.name }: Author) =>
+  // A window names a phone by its id.
+  const nameOf = (id: DeviceId) =>
+    state.members.get(id)?.name ?? (isPhoneId(id) ? 'Phone' : undefined)
+  const named = ({ deviceId, deviceName = nameOf(deviceId) }: Author) =>
     deviceName === undefined || deviceName === localName ? null : { deviceId, deviceName }
   const note = loadedNote(state, draft.id) ?? null
   const frames = note === null ? [] : await from.frames(draft.id)
