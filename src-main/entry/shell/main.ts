@@ -1,6 +1,7 @@
 /** The desktop app's process: takes the single-instance lock, opens the windows and then the device, and handles Electron's app events. */
 
 import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { app, dialog, Menu } from 'electron'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Device } from '../../app/device/open-device.ts'

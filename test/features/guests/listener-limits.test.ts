@@ -149,7 +149,8 @@ test('a socket may send only a little before it is proven, and then frames up to
 
 test('a socket that is not proven in time is closed', async () => {
   const { clock, open } = await listening()
-  const [stranger, phone] = [await open(), await open()]
+  const stranger = await open()
+  const phone = await open()
   clock.advance(strangerMsMax - 1)
   phone.seen.socket.proven()
   clock.advance(1)
@@ -196,7 +197,8 @@ function counted() {
 
 test('above the limit, the address with the most connections loses its oldest, and no phone is evicted', () => {
   const { open } = counted()
-  const [phone, newcomer] = [open('10.0.0.9'), open('10.0.0.2')]
+  const phone = open('10.0.0.9')
+  const newcomer = open('10.0.0.2')
   phone.stranger.proven()
   const many = Array.from({ length: connectionsMax - 2 }, () => open('10.0.0.9'))
   const closed = () => [phone, newcomer, ...many].filter(({ socket }) => socket.destroyed)
@@ -207,7 +209,8 @@ test('above the limit, the address with the most connections loses its oldest, a
 
 test('a response has longer than a request, and then the next request is awaited', () => {
   const { clock, open } = counted()
-  const [slow, idle] = [open('10.0.0.2'), open('10.0.0.2')]
+  const slow = open('10.0.0.2')
+  const idle = open('10.0.0.2')
   for (const { stranger } of [slow, idle]) stranger.beginRequest()
   clock.advance(responseMsMax - 1)
   idle.stranger.endRequest()

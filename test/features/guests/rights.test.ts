@@ -257,7 +257,8 @@ test('a cached app connects from its former origin, but another site cannot spen
 })
 
 test('tokens are stored nowhere, and hashes and keys stay out of logs, backups, exports and the mirror', async () => {
-  const [backups, mirror] = [await house.newDir(), await house.newDir()]
+  const backups = await house.newDir()
+  const mirror = await house.newDir()
   value(await backupsOn(host).create(backups))
   value(await host.mirror.choose(mirror))
   await until('the note is mirrored', () => readdirSync(mirror).includes('Milk.md'))
@@ -269,9 +270,8 @@ test('tokens are stored nowhere, and hashes and keys stay out of logs, backups, 
       .map(({ parentPath, name }) => join(parentPath, name))
   const files = [dir, backups, mirror].flatMap(filesIn)
   const holders = (secret: string) => files.filter((file) => readFileSync(file).includes(secret))
-  const [table, certificates] = ['phones', 'certificates'].map((name) =>
-    join(dir, 'phones', `${name}.json`),
-  )
+  const table = join(dir, 'phones/phones.json')
+  const certificates = join(dir, 'phones/certificates.json')
   const { tokenHash } = JSON.parse(readFileSync(table, 'utf8')).guests[0]
   expect(holders(phone.pairing.token)).toEqual([])
   expect(holders(tokenHash)).toEqual([table])
