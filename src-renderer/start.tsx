@@ -16,18 +16,23 @@ import { createServices } from './app/create-services.ts'
 import { createFeatures } from './app/features.ts'
 import { closeQuickNoteOnEscape } from './app/quick-note.ts'
 import { resumeWriting } from './app/resume-writing.ts'
+import { followSystemBack } from './app/system-back.ts'
 import { takesKeys } from './app/takes-keys.ts'
 import { guardUndelivered } from './app/undelivered-keys.tsx'
 import { openBridge, type WindowBridge } from './bridge/bridge.ts'
 import { createCommands } from './commands/commands.ts'
+import { notOnPhone } from './commands/phone-commands.ts'
 import { editorExtensions } from './editor/editor-setup.ts'
 import { applyAppearance } from './features/settings/appearance.ts'
 import type { PhoneStart } from './phone/boot.tsx'
 import { shortenParseSlices } from './session/parse-slices.ts'
 import { loadDeferred } from './ui/deferred.tsx'
 import { keysWaitFor } from './ui/held-keys/held-keys.ts'
+import { listenForLongPress } from './ui/long-press.ts'
 import { nonceOfPage } from './ui/nonce.ts'
 import { watchPointer } from './ui/pointer.ts'
+import { isTouch } from './ui/touch.ts'
+import { followVisibleArea } from './ui/visible-area.ts'
 import { followAddress } from './workspace/address.ts'
 import { isNoteComing, missingReason } from './workspace/command-needs.ts'
 import type { Feature } from './workspace/feature.tsx'
@@ -64,6 +69,7 @@ export async function startWindow(
     features.flatMap((feature) => feature.commands ?? []),
     {
       notices,
+      leftOut: bridge.shell === 'phone' ? notOnPhone : undefined,
       missing: (needs) => missingReason(needs, services),
       isNoteComing: () => isNoteComing(services),
     },
@@ -75,6 +81,11 @@ export async function startWindow(
   closeQuickNoteOnEscape(services)
   keepFocus(document.body, '[data-pane]')
   watchPointer()
+  if (isTouch() && bridge.shell !== 'desktop') {
+    followSystemBack(services)
+    followVisibleArea()
+    listenForLongPress()
+  }
   guardUndelivered(unconfirmed)
   resumeWriting(services)
   for (const feature of features) feature.start?.()

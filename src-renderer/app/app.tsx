@@ -1,4 +1,4 @@
-import { ChevronLeft, List, PanelLeftOpen } from 'lucide-react'
+import { ChevronLeft, List, Menu, PanelLeftOpen } from 'lucide-react'
 import { type ReactNode, useEffect, useLayoutEffect } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { type Commands, provideCommands, useCommands, withKeys } from '../commands/commands.ts'
@@ -17,9 +17,11 @@ import { changedShortcuts } from '../ui/changed-shortcuts.ts'
 import { OpenDialog } from '../ui/dialogs.tsx'
 import { NoticeBar } from '../ui/notice.tsx'
 import { useStore } from '../ui/store.ts'
+import { isTouch } from '../ui/touch.ts'
 import { type Feature, provideFeatures, Slot } from '../workspace/feature.tsx'
 import { useLayout, visiblePanes } from '../workspace/layout-store.ts'
 import type { Services } from '../workspace/services.ts'
+import { useTrail } from '../workspace/trail.ts'
 import { usePane } from '../workspace/workspace.ts'
 import { WorkspaceView } from '../workspace/workspace-view.tsx'
 import { providersOf } from './create-services.ts'
@@ -121,7 +123,7 @@ function useMeasuredFace(): void {
 /** Buttons before a pane's title that reveal the hidden panes to its left. */
 function BeforeList() {
   const state = useStore(useLayout())
-  if (state.mode === 'narrow') return <Back />
+  if (state.mode === 'narrow') return state.hasDrawer ? <ShowSidebar /> : <Back />
   return visiblePanes(state).includes('sidebar') ? null : <ShowSidebar />
 }
 
@@ -158,16 +160,21 @@ function ShowSidebar() {
       keys={keysOf('view.sidebar')}
       onClick={() => layout.reveal('sidebar')}
     >
-      <PanelLeftOpen size={17} aria-hidden />
+      {isTouch() ? <Menu size={20} aria-hidden /> : <PanelLeftOpen size={17} aria-hidden />}
     </IconButton>
   )
 }
 
 function Back({ toNotes }: { readonly toNotes?: boolean }) {
   const { back } = useLayout()
+  const trail = useTrail()
+  const hasTrail = useStore(trail) > 0
   const label = toNotes ? t('Back to notes') : t('Back to the sidebar')
   return (
-    <IconButton label={label} onClick={back}>
+    <IconButton
+      label={hasTrail ? t('Back to the previous page') : label}
+      onClick={hasTrail ? trail.back : back}
+    >
       <ChevronLeft size={20} aria-hidden />
     </IconButton>
   )

@@ -15,6 +15,7 @@ import type { Provider } from '../ui/service.ts'
 import { createLayout, provideLayout } from '../workspace/layout-store.ts'
 import { createRouter, provideRouter } from '../workspace/router.ts'
 import type { Services } from '../workspace/services.ts'
+import { createTrail, provideTrail } from '../workspace/trail.ts'
 import { createTrash, provideTrash } from '../workspace/trash.ts'
 import { createWorkspace, providePane, provideWorkspace } from '../workspace/workspace.ts'
 
@@ -29,6 +30,7 @@ export function createServices(bridge: WindowBridge): Services {
   const workspace = createWorkspace({
     sessions,
     notices,
+    hasTabs: bridge.shell !== 'phone',
     exists: (id) => store.get().phase === 'loading' || store.get().byId.has(id),
     file: (id, filing) => void store.edit({ id, ...filing }).then(notices.report),
   })
@@ -47,6 +49,7 @@ export function createServices(bridge: WindowBridge): Services {
     presence: createPresence(bridge),
     organize: createOrganize(store, browse, notices),
     layout,
+    trail: createTrail(workspace, layout),
     trash: createTrash({ ...base, workspace, router, layout }),
   }
 }
@@ -66,6 +69,7 @@ export function providersOf(services: Services): readonly Provider[] {
     provideSelection(services.selection),
     provideOrganize(services.organize),
     provideLayout(services.layout),
+    provideTrail(services.trail),
     provideWorkspace(workspace),
     providePane({ ...workspace.editors, request: workspace.request }),
     provideRouter(services.router),

@@ -19,6 +19,8 @@ import { pdfViewer } from '../features/pdf/viewer.tsx'
 import { settingsFeature } from '../features/settings/feature.tsx'
 import { tasksFeature } from '../features/tasks/feature.ts'
 import { baseViewer, viewsFeature } from '../features/views/feature.tsx'
+import { keyboardBarFeature } from '../features/writing/feature.tsx'
+import { isTouch } from '../ui/touch.ts'
 import type { Feature } from '../workspace/feature.tsx'
 import type { FileViewer } from '../workspace/file-viewer.ts'
 import type { Services } from '../workspace/services.ts'
@@ -38,6 +40,8 @@ export function createFeatures(services: Services): readonly Feature[] {
   ]
   const attachments = attachmentsFeature(services, viewers)
   const { attach } = attachments
+  const unlessPhone = (create: () => readonly Feature[]) =>
+    services.bridge.shell === 'phone' ? [] : create()
   const features: readonly Feature[] = [
     noteFeature(services),
     listFeature(services),
@@ -50,17 +54,20 @@ export function createFeatures(services: Services): readonly Feature[] {
       }),
     },
     historyFeature,
-    { editor: originsButton(services) },
+    ...unlessPhone(() => [{ editor: originsButton(services) }]),
     linksFeature(services),
     viewsFeature(services),
     outlineFeature,
     graphFeature,
     tasksFeature,
     dailyFeature(services),
-    importFeature(services, attach),
-    devicesFeature(services),
-    activityFeature,
-    backupFeature,
+    ...unlessPhone(() => [
+      importFeature(services, attach),
+      devicesFeature(services),
+      activityFeature,
+      backupFeature,
+    ]),
+    ...(isTouch() ? [keyboardBarFeature(attach)] : []),
     ...Object.values(commandFiles).map((commands) => ({ commands: commands(services) })),
   ]
   const pages = features.flatMap(({ settings = [] }) => settings)

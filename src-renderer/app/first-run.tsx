@@ -9,11 +9,11 @@ import './first-run.css'
 
 /** Offers two ways to get existing notes into the app, until there is a first note. */
 export function FirstRun() {
-  const { run } = useCommands()
+  const { has, run } = useCommands()
   const store = useNoteStore()
   const isEmpty = useSelected(store, ({ phase, byId }) => phase !== 'loading' && byId.size === 0)
   const isAlone = useSelected(useStatusStore(), (status) => listedMembers(status).length <= 1)
-  if (!isEmpty) return null
+  if (!isEmpty || !has('files.import')) return null
   return (
     <div className="first-run">
       <p>{t('Already have notes somewhere else?')}</p>

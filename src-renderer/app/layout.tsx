@@ -21,7 +21,7 @@ export function Panes({ sidebar, list, main, children }: PanesProps) {
   const frame = useRef<HTMLElement>(null)
   const visible = visiblePanes(state)
   const { mode, sidebarWidth, listWidth } = state
-  const isOver = mode === 'middle' && visible.includes('sidebar')
+  const isOver = mode !== 'wide' && visible.includes('sidebar') && visible.length > 1
   useEffect(() => {
     frame.current?.style.setProperty('--sidebar-width', `${sidebarWidth}px`)
     frame.current?.style.setProperty('--list-width', `${listWidth}px`)

@@ -1,3 +1,4 @@
+import { isTouch } from '../ui/touch.ts'
 import { visiblePanes } from '../workspace/layout-store.ts'
 import type { Services } from '../workspace/services.ts'
 import { activePage } from '../workspace/tabs.ts'
@@ -6,5 +7,5 @@ import { activePage } from '../workspace/tabs.ts'
 export function resumeWriting({ workspace, layout }: Services): void {
   const isNoteShown =
     activePage(workspace.get()).kind === 'note' && visiblePanes(layout.get()).includes('main')
-  if (isNoteShown && !matchMedia('(pointer: coarse)').matches) workspace.focus()
+  if (isNoteShown && !isTouch()) workspace.focus()
 }

@@ -21,20 +21,22 @@ import { useLayout } from '../workspace/layout-store.ts'
 import './sidebar.css'
 
 export function Sidebar() {
-  const { run, keysOf, menuItem, button } = useCommands()
+  const { has, run, keysOf, menuItem, button } = useCommands()
   const { shell } = useBridge()
   const { mode, screen } = useStore(useLayout())
   return (
     <>
       <header className="pane-bar sidebar-bar">
         <p className="brand">Quire</p>
-        <IconButton
-          label={t('Manage devices')}
-          pressed={screen === 'devices'}
-          onClick={() => run('devices.open')}
-        >
-          <MonitorSmartphone size={17} aria-hidden />
-        </IconButton>
+        {has('devices.open') ? (
+          <IconButton
+            label={t('Manage devices')}
+            pressed={screen === 'devices'}
+            onClick={() => run('devices.open')}
+          >
+            <MonitorSmartphone size={17} aria-hidden />
+          </IconButton>
+        ) : null}
         {mode === 'narrow' ? null : (
           <IconButton label={t('Hide the sidebar')} {...button('view.sidebar')}>
             <PanelLeftClose size={17} aria-hidden />
@@ -43,18 +45,24 @@ export function Sidebar() {
       </header>
       {shell === 'phone' ? null : <GroupPanel />}
       <SidebarNav />
-      <MirrorLine />
-      <BackupLine />
+      {has('mirror.open') ? <MirrorLine /> : null}
+      {has('backups.open') ? <BackupLine /> : null}
       <footer className="sidebar-foot">
-        <MenuButton label={t('Import')} items={importCommands.map(menuItem)}>
-          <Upload size={17} aria-hidden />
-        </MenuButton>
-        <IconButton label={t('Export all notes')} onClick={() => run('files.export')}>
-          <Download size={17} aria-hidden />
-        </IconButton>
-        <IconButton label={t('Backups')} onClick={() => run('backups.open')}>
-          <DatabaseBackup size={17} aria-hidden />
-        </IconButton>
+        {has('files.import') ? (
+          <MenuButton label={t('Import')} items={importCommands.map(menuItem)}>
+            <Upload size={17} aria-hidden />
+          </MenuButton>
+        ) : null}
+        {has('files.export') ? (
+          <IconButton label={t('Export all notes')} onClick={() => run('files.export')}>
+            <Download size={17} aria-hidden />
+          </IconButton>
+        ) : null}
+        {has('backups.open') ? (
+          <IconButton label={t('Backups')} onClick={() => run('backups.open')}>
+            <DatabaseBackup size={17} aria-hidden />
+          </IconButton>
+        ) : null}
         <IconButton label={t('Settings')} {...button('settings.open')}>
           <Settings size={17} aria-hidden />
         </IconButton>

@@ -27,6 +27,8 @@ export interface Command {
 export type CommandTable = { readonly [Id in CommandId]?: Command | (() => void) }
 
 export interface Commands {
+  /** False if this kind of window leaves the command out. Nothing may offer it then. */
+  has(command: CommandId): boolean
   /** If the command cannot run, a notice says why. */
   run(command: CommandId): void
   labelOf(command: CommandId): string
@@ -37,6 +39,8 @@ export interface Commands {
 
 interface CommandPorts {
   readonly notices: Pick<Notices, 'report'>
+  /** These need no implementation, and never run. */
+  readonly leftOut?: ReadonlySet<CommandId> | undefined
   /** Why what a row needs is not there; null if it is. */
   missing(needs: NonNullable<CommandEntry['needs']>): string | null
   /** The open note is about to be there for the commands that need it. */
@@ -46,9 +50,10 @@ interface CommandPorts {
 /** Throws unless the tables implement every command exactly once. */
 export function createCommands(
   tables: readonly CommandTable[],
-  { notices, missing, isNoteComing }: CommandPorts,
+  { notices, leftOut = new Set(), missing, isNoteComing }: CommandPorts,
 ): Commands {
   const find = (id: CommandId): Command => {
+    if (leftOut.has(id)) return { run: () => undefined }
     const [found, ...others] = tables.flatMap((table) => table[id] ?? [])
     assert(found !== undefined && others.length === 0, `${id} is implemented exactly once`)
     return typeof found === 'function' ? { run: found } : found
@@ -66,6 +71,7 @@ export function createCommands(
     disabledReason(id) !== null &&
     isNoteComing()
   return {
+    has: (id) => !leftOut.has(id),
     run: (id) =>
       runWhen(
         () => !isEarly(id),

@@ -257,6 +257,9 @@ const insertTab: StateCommand = ({ state, dispatch }) => {
   return !state.readOnly
 }
 
+export const indent = onParsedText((at) => (!isInCode(at.state) && nest(at)) || indentMore(at))
+export const outdent = onParsedText((at) => (!isInCode(at.state) && unnest(at)) || indentLess(at))
+
 export const markdownKeys: readonly KeyBinding[] = [
   { key: 'Enter', run: onParsedText(enter), shift: onParsedText(lineWithin) },
   { key: 'Mod-b', run: toggleMark('**'), preventDefault: true },
@@ -265,6 +268,6 @@ export const markdownKeys: readonly KeyBinding[] = [
   {
     key: 'Tab',
     run: onParsedText((at) => (isInCode(at.state) ? indentMore(at) : nest(at) || insertTab(at))),
-    shift: onParsedText((at) => (!isInCode(at.state) && unnest(at)) || indentLess(at)),
+    shift: outdent,
   },
 ]

@@ -1,5 +1,6 @@
 import type { Extension } from '@codemirror/state'
 import type { Readable } from '../ui/store.ts'
+import { isTouch } from '../ui/touch.ts'
 import { copying } from './clipboard/copy.ts'
 import { type PastePorts, pasting } from './clipboard/paste.ts'
 import { completion } from './completion.tsx'
@@ -43,7 +44,8 @@ export function writingTools({ usesVimKeys, attach, notify }: WritingPorts): Ext
     copying,
     folding,
     slashMenu({ chooseFiles, notify }),
-    selectionToolbar,
+    // A touch screen has the system's menu there, and the bar above the keyboard.
+    isTouch() ? [] : selectionToolbar,
     viewUpdates,
   ]
 }

@@ -1,5 +1,6 @@
 import type { ButtonHTMLAttributes, ReactNode, Ref } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
+import { isTouch } from './touch.ts'
 import './button.css'
 
 interface ButtonProps extends ButtonHTMLAttributes<HTMLButtonElement> {
@@ -31,7 +32,7 @@ export function IconButton(props: IconButtonProps) {
       {...pressable(blocked, rest)}
       aria-label={label}
       aria-pressed={pressed}
-      title={blocked ?? (keys === null ? label : `${label}  ${keys}`)}
+      title={blocked ?? (keys === null || isTouch() ? label : `${label}  ${keys}`)}
       className={classes('icon-button', undefined, className)}
     />
   )

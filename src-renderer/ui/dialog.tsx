@@ -4,6 +4,7 @@ import { t } from '../../src-shared/i18n/translate.ts'
 import { classes, IconButton } from './button.tsx'
 import { focusedElement } from './held-keys/holding-field.ts'
 import { formatShortcut } from './keys.ts'
+import { useClosedByBack } from './overlays.ts'
 import { returnFocus } from './return-focus.ts'
 import { createStore } from './store.ts'
 import './dialog.css'
@@ -34,6 +35,7 @@ interface FrameProps extends DialogProps {
 export function Dialog({ title, placement = 'middle', onClose, children, bare }: FrameProps) {
   const box = useRef<HTMLDialogElement>(null)
   const heading = useId()
+  useClosedByBack(onClose)
   useEffect(() => {
     const dialog = box.current
     if (dialog === null || dialog.open) return

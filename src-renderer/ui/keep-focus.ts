@@ -1,4 +1,5 @@
 import { isWaiting } from './held-keys/held-keys.ts'
+import { isTouch } from './touch.ts'
 
 const focusable =
   'button:not([disabled]), input:not([disabled]), a[href], [tabindex="0"], [contenteditable="true"]'
@@ -34,6 +35,8 @@ export function keepFocus(root: HTMLElement, within: string): void {
     for (const position of trail) {
       const next = isVisible(position.element) ? position.element : successor(position)
       if (next === undefined) continue
+      // The user has not asked for the keyboard.
+      if (isTouch() && next.matches(':read-write')) return
       return next.focus()
     }
   }

@@ -4,6 +4,7 @@ import { Fragment, useLayoutEffect, useMemo, useState } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { focusedElement } from './held-keys/holding-field.ts'
 import type { MenuProps } from './menu-items.ts'
+import { useClosedByBack } from './overlays.ts'
 import { returnFocus } from './return-focus.ts'
 
 function focusFirstItem(popup: HTMLElement | null): void {
@@ -13,6 +14,7 @@ function focusFirstItem(popup: HTMLElement | null): void {
 export function MenuPopup({ label, at, items, onClose }: MenuProps) {
   const [container, setContainer] = useState<HTMLElement | null>(null)
   const anchor = useMemo(() => ({ getBoundingClientRect: () => DOMRect.fromRect(at) }), [at])
+  useClosedByBack(onClose)
   // The focus moves in and out at once, not a frame later, so that the next key is never lost.
   useLayoutEffect(() => {
     const before = focusedElement()

@@ -1,4 +1,6 @@
 import { freshPage, noteHash, noteInHash } from '../../src-shared/ipc/note-address.ts'
+import { isOwnEntry } from '../ui/history-depth.ts'
+import { isTouch } from '../ui/touch.ts'
 import type { Services } from './services.ts'
 
 /**
@@ -14,12 +16,17 @@ export function followAddress({ router, workspace, browse, layout }: Services): 
     if (id === null) router.newNote()
     else router.open(id, focus)
   }
-  addEventListener('hashchange', () => go('text'))
+  const write = (): void => {
+    const { mode, pane } = layout.get()
+    const isInList = isTouch() && mode === 'narrow' && pane !== 'main'
+    const hash = noteHash(isInList ? null : browse.get().current)
+    if (hash === location.hash) return // even an unchanged URL costs a message to the browser process
+    history.replaceState(history.state, '', `${location.pathname}${location.search}${hash}`)
+  }
+  // The system's Back arrives at an entry with an outdated address.
+  addEventListener('hashchange', () => (isOwnEntry() ? write() : go('text')))
   const { avoided } = workspace
   if (avoided === null || noteInHash(location.hash) !== avoided) go()
-  browse.subscribe(() => {
-    const hash = noteHash(browse.get().current)
-    if (hash === location.hash) return // even an unchanged URL costs a message to the browser process
-    history.replaceState(null, '', `${location.pathname}${location.search}${hash}`)
-  })
+  browse.subscribe(write)
+  if (isTouch()) layout.subscribe(write)
 }

@@ -46,6 +46,7 @@ interface Slots {
   readonly belowText: { readonly note: NoteSummary }
   readonly footerStart: { readonly note: NoteSummary }
   readonly footerEnd: object
+  readonly belowFooter: object
   /** The end of the Editor page in Settings. `onLeave` closes Settings, to show a note. */
   readonly editorSettings: { readonly onLeave: () => void }
 }

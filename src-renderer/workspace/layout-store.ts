@@ -1,6 +1,7 @@
 import { createService } from '../ui/service.ts'
 import { fieldsOf, parseJson, tryToStore } from '../ui/storage.ts'
 import { createStore, type Readable } from '../ui/store.ts'
+import { isTouch } from '../ui/touch.ts'
 
 /** `wide`: three panes side by side. `middle`: the sidebar slides over. `narrow`: one pane at a time. */
 type LayoutMode = 'wide' | 'middle' | 'narrow'
@@ -8,6 +9,8 @@ export type Pane = 'sidebar' | 'list' | 'main'
 
 export interface LayoutState {
   readonly mode: LayoutMode
+  /** In the `narrow` layout: the sidebar is a drawer over the list, as in phones' apps. */
+  readonly hasDrawer: boolean
   readonly sidebar: boolean
   readonly list: boolean
   /** In the `middle` layout: the sidebar is open as an overlay. */
@@ -50,6 +53,7 @@ export function createLayout(): Layout {
   const stored = fieldsOf(parseJson(localStorage.getItem(key)))
   const store = createStore<LayoutState>({
     mode: modeOf(innerWidth),
+    hasDrawer: isTouch(),
     sidebar: stored.sidebar !== false,
     list: stored.list !== false,
     isSidebarOver: false,
@@ -99,7 +103,10 @@ export function createLayout(): Layout {
       store.merge({
         pane: store.get().pane === 'main' && store.get().screen === 'notes' ? 'list' : 'sidebar',
       }),
-    closeOver: () => store.merge({ isSidebarOver: false }),
+    closeOver: () => {
+      if (store.get().mode === 'narrow') store.merge({ pane: 'list', screen: 'notes' })
+      else store.merge({ isSidebarOver: false })
+    },
     showNotes: (pane) => {
       store.merge({ screen: 'notes' })
       reveal(pane)
@@ -119,7 +126,7 @@ export function createLayout(): Layout {
 /** The visible panes, in the order in which F6 visits them. */
 export function visiblePanes(state: LayoutState): readonly Pane[] {
   const { mode, sidebar, list, isSidebarOver, pane, screen } = state
-  if (mode === 'narrow') return [pane]
+  if (mode === 'narrow') return pane === 'sidebar' && state.hasDrawer ? [pane, 'list'] : [pane]
   const visible: Pane[] = ['main']
   if (list && screen === 'notes') visible.unshift('list')
   if (mode === 'wide' ? sidebar : isSidebarOver) visible.unshift('sidebar')

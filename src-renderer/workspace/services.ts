@@ -13,6 +13,7 @@ import type { Notices } from '../ui/announce.ts'
 import type { Dialogs } from '../ui/dialogs.tsx'
 import type { Layout } from './layout-store.ts'
 import type { Router } from './router.ts'
+import type { Trail } from './trail.ts'
 import type { Trash } from './trash.ts'
 import type { Workspace } from './workspace.ts'
 
@@ -36,6 +37,7 @@ export interface Services {
   readonly selection: NoteSelection
   readonly organize: Organize
   readonly layout: Layout
+  readonly trail: Trail
   readonly workspace: Workspace
   readonly router: Router
   readonly trash: Trash

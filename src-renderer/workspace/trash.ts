@@ -5,7 +5,7 @@ import { t } from '../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
 import { hasQuery } from '../../src-shared/notes/query.ts'
 import { listsArchived } from '../../src-shared/notes/scope.ts'
-import type { ErrorMessage } from '../bridge/bridge.ts'
+import type { ErrorMessage, WindowBridge } from '../bridge/bridge.ts'
 import { rowsOf } from '../notes/browse.ts'
 import type { BrowseState } from '../notes/browse-store.ts'
 import type { NotesStore } from '../notes/notes-store.ts'
@@ -32,6 +32,7 @@ export interface Trash {
 }
 
 interface TrashPorts {
+  readonly bridge: Pick<WindowBridge, 'shell'>
   readonly store: NotesStore
   readonly browse: Readable<BrowseState>
   readonly selection: Pick<NoteSelection, 'picked' | 'inList'>
@@ -42,7 +43,7 @@ interface TrashPorts {
 }
 
 export function createTrash(ports: TrashPorts): Trash {
-  const { store, browse, selection, workspace, router, layout, notices } = ports
+  const { bridge, store, browse, selection, workspace, router, layout, notices } = ports
   /** Summaries of notes that are being removed but are still in the list. */
   const leaving = new WeakSet<NoteSummary>()
 
@@ -89,7 +90,8 @@ export function createTrash(ports: TrashPorts): Trash {
     if (phase === 'loading') return
     workspace.closeMissing(isFirst)
     isFirst = false
-    if (activePage(workspace.get()).kind !== 'empty') return
+    // A phone starts with its list, which is empty until the first sync.
+    if (bridge.shell === 'phone' || activePage(workspace.get()).kind !== 'empty') return
     const { sort, isReversed } = browse.get()
     const rows = rowsOf(byId, { kind: 'all' }, '', [], sort, isReversed)
     const first = rows.find(({ note }) => note.id !== workspace.avoided && !leaving.has(note))

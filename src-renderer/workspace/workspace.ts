@@ -11,6 +11,7 @@ import type { Sessions } from '../session/sessions.ts'
 import type { Notices } from '../ui/announce.ts'
 import { createService } from '../ui/service.ts'
 import { createStore, type Readable, type Store } from '../ui/store.ts'
+import { isTouch } from '../ui/touch.ts'
 import { afterCursorMoves } from './cursor-moves.ts'
 import type { OpenOptions, Target, Where } from './open-options.ts'
 import { createPaneEditors, type PaneEditor, type PaneEditors } from './pane-editors.ts'
@@ -61,6 +62,10 @@ export interface Workspace extends Readable<Tabs> {
   /** Back (-1) or Forward (1) in the active tab. */
   go(step: -1 | 1): void
   canGo(tab: Tab, step: -1 | 1): boolean
+  /** How many times the tab can go back. */
+  pagesBefore(tab: Tab): number
+  /** Leaves the active tab nothing to go back or forward to. */
+  forgetHistory(): void
   /** Shows a tab, and makes its pane the active one. */
   select(tab: number): void
   close(tab: number): void
@@ -88,6 +93,8 @@ export const [usePane, providePane] = createService<PaneEditor & Pick<Workspace,
 interface WorkspacePorts {
   readonly sessions: Sessions
   readonly notices: Notices
+  /** Without tabs, every page opens in place of the one before. */
+  readonly hasTabs: boolean
   exists(id: NoteId): boolean
   file(id: NoteId, filing: Filing): void
 }
@@ -95,7 +102,8 @@ interface WorkspacePorts {
 /** How many closed tabs can be reopened. */
 const closedMax = 20
 
-export function createWorkspace({ sessions, notices, exists, file }: WorkspacePorts): Workspace {
+export function createWorkspace(ports: WorkspacePorts): Workspace {
+  const { sessions, notices, hasTabs, exists, file } = ports
   const avoided = hungOn()
   const store = createStore(
     mapTabs(loadTabs(), (tab) =>
@@ -178,8 +186,12 @@ export function createWorkspace({ sessions, notices, exists, file }: WorkspacePo
           about,
         )
     })
-  const open: Workspace['open'] = (page, { at, where = 'here', focus: isFocused = true } = {}) => {
-    change((state) => opened(state, page, where, at !== undefined || hasLocation(page)))
+  const open: Workspace['open'] = (page, { at, where = 'here', focus: wantsFocus } = {}) => {
+    // On a touch screen a note opens to be read, without the keyboard.
+    const isFocused = wantsFocus ?? !(isTouch() && page.kind === 'note')
+    change((state) =>
+      opened(state, page, hasTabs ? where : 'here', at !== undefined || hasLocation(page)),
+    )
     if (at !== undefined) reveal(at)
     if (isFocused) focus()
   }
@@ -224,6 +236,11 @@ export function createWorkspace({ sessions, notices, exists, file }: WorkspacePo
         changeTab(state, activePane(state).active, (tab) => travel(tab, step, isThere) ?? tab),
       ),
     canGo: (tab, step) => (step < 0 ? tab.back : tab.forward).some(isThere),
+    pagesBefore: (tab) => tab.back.filter(isThere).length,
+    forgetHistory: () => {
+      const { active } = activePane(store.get())
+      commit(changeTab(store.get(), active, (tab) => ({ ...tab, back: [], forward: [] })))
+    },
     select: (key) => {
       const state = store.get()
       if (activePane(state).active === key) return

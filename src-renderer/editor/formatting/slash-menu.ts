@@ -63,7 +63,11 @@ function insertText(view: EditorView, text: string, back = 0): boolean {
   return true
 }
 
-const linkToNote: Command = (view) => insertText(view, '[[]]', 2) && startCompletion(view)
+/** Selected words become the start of the name. */
+export const linkToNote: Command = (view) => {
+  const { from, to } = view.state.selection.main
+  return insertText(view, `[[${view.state.sliceDoc(from, to)}]]`, 2) && startCompletion(view)
+}
 
 interface SlashPorts {
   chooseFiles(): void

@@ -16,6 +16,8 @@ export interface FilesView extends Readable<number> {
   url(file: FileInfo): string | null
   /** Records that the file failed to load. The next `files` event or connection retries it. */
   failed(file: FileInfo): void
+  /** False on a phone, which has no device to fetch web pictures for it. */
+  readonly reachesWeb: boolean
   /** The URL at which this device proxies a web picture. Use it only after the user has asked for the picture. */
   webUrl(address: string): Promise<string>
   /** URLs of the web pictures that the user asked to see in this window. */
@@ -55,6 +57,7 @@ export function createFileStore(bridge: WindowBridge): FilesView {
       lookup.emit()
     },
     requested: new Set(),
+    reachesWeb: bridge.shell !== 'phone',
     webUrl: (address) => webUrl(bridge, address),
     saveFromWeb: (note, address) => attempt(bridge.call('files/keep', { note, address })),
     add: (note, file) => upload(bridge, note, file),

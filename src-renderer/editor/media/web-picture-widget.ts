@@ -9,7 +9,7 @@ import { button, card } from './file-widget.ts'
 import { limitHeight } from './picture-sizes.ts'
 
 interface WebPicturePorts {
-  readonly store: Pick<FilesView, 'webUrl' | 'requested'>
+  readonly store: Pick<FilesView, 'reachesWeb' | 'webUrl' | 'requested'>
   saveFromWeb(address: string): void
 }
 
@@ -23,7 +23,9 @@ export class WebPictureWidget extends PropsWidget<Props> {
   override toDOM(view: EditorView): HTMLElement {
     const box = element('span', 'web-frame')
     enterOnClick(view, box, () => 2)
-    if (this.props.ports.store.requested.has(this.props.link)) this.#show(box, view)
+    const { link, alt, ports } = this.props
+    if (!ports.store.reachesWeb) box.append(card(alt === '' ? t('Web image') : alt, this.#host))
+    else if (ports.store.requested.has(link)) this.#show(box, view)
     else this.#offer(box, view, t('Loading this image connects to {host}.', { host: this.#host }))
     return box
   }

@@ -1,9 +1,11 @@
 /** Follows links, tags and footnotes: by a click while they are drawn, with Mod while they show their source, and by keyboard. */
+
 import { syntaxTree } from '@codemirror/language'
 import type { Extension } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
 import { offerItems } from '../../bridge/context-items.ts'
+import { isTouch } from '../../ui/touch.ts'
 import { type Construct, construct } from './construct.ts'
 
 type Gesture = MouseEvent | KeyboardEvent
@@ -64,7 +66,7 @@ function click(event: MouseEvent, view: EditorView): boolean {
   if (!isFollowing(event)) return false
   const drawn = clickableAt(event)
   if (drawn === null && !isOnSource(event)) return false
-  view.focus()
+  if (!isTouch()) view.focus()
   if (drawn !== null) return followElement(view, drawn, event)
   const { pos, assoc } = view.posAndSideAtCoords({ x: event.clientX, y: event.clientY }, false)
   return followAt(view, pos, assoc, event)

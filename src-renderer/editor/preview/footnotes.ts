@@ -14,6 +14,7 @@ import type { Read } from '../../../src-shared/markdown/span.ts'
 import { closestNode } from '../../../src-shared/markdown/syntax-nodes.ts'
 import { renderBlocks, renderInlines } from '../../markdown/content.ts'
 import type { Rendering } from '../../markdown/rendering.ts'
+import { isTouch } from '../../ui/touch.ts'
 import type { Construct } from './construct.ts'
 import { element, PropsWidget } from './widgets.ts'
 
@@ -68,7 +69,7 @@ export const footnotes: Construct = {
         ? uses.get(key)?.at
         : (definitions.get(String(key))?.to ?? node.from + 2)
     if (anchor === undefined) return false
-    view.focus()
+    if (!isTouch()) view.focus()
     view.dispatch({
       selection: { anchor },
       effects: EditorView.scrollIntoView(anchor, { y: 'nearest', yMargin: 120 }),

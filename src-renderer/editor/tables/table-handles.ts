@@ -5,6 +5,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import { currentShortcutLabel } from '../../ui/changed-shortcuts.ts'
 import { isApple } from '../../ui/keys.ts'
 import { showMenu } from '../../ui/show-menu.tsx'
+import { isTouch } from '../../ui/touch.ts'
 import { editorButton, element } from '../preview/widgets.ts'
 import { scopedPlugin } from '../scoped-plugin.ts'
 import { cellElement } from './cell-geometry.ts'
@@ -133,7 +134,8 @@ export const tableHandles = [
   EditorView.domEventHandlers({
     // Selected words keep the system's menu, which copies and corrects spelling.
     contextmenu: (event, view) => {
-      if (view.state.readOnly) return false
+      // So does a long press, which pastes. The handles have the table's menu.
+      if (view.state.readOnly || isTouch()) return false
       const isByKey = event.button !== 2 && !event.ctrlKey
       if (!isByKey && (!view.state.selection.main.empty || !pointAtCell(view, event))) return false
       if (activeCell(view.state) === null) return false

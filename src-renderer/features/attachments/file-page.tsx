@@ -2,6 +2,7 @@ import { Download, ExternalLink } from 'lucide-react'
 import { type ReactNode, useEffect } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
+import { useBridge } from '../../bridge/bridge.ts'
 import { useCall } from '../../bridge/use-call.ts'
 import { nameOf } from '../../editor/media/file-store.ts'
 import { locationLabel } from '../../editor/media/file-widget.ts'
@@ -99,9 +100,11 @@ function UsedIn({ path }: Pick<FileInfo, 'path'>) {
 
 function Deleted({ file }: { readonly file: FileInfo }) {
   const files = useFiles()
+  const text = <p>{t('This file was deleted.')}</p>
+  if (useBridge().shell === 'phone') return text
   return (
     <>
-      <p>{t('This file was deleted.')}</p>
+      {text}
       <Button onClick={() => void files.mark({ ...file, notes: [] }, 'kept')}>
         {t('Restore')}
       </Button>

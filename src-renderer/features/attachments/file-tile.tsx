@@ -3,6 +3,7 @@ import { type MouseEvent, useState } from 'react'
 import { mediaKindOf } from '../../../src-shared/files/media.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { ListedFile } from '../../../src-shared/ipc/files.ts'
+import { useBridge } from '../../bridge/bridge.ts'
 import { nameOf } from '../../editor/media/file-store.ts'
 import { formatSize } from '../../editor/media/file-widget.ts'
 import { classes, IconButton } from '../../ui/button.tsx'
@@ -26,6 +27,7 @@ interface FileTileProps {
 export function FileTile({ file, versions }: FileTileProps) {
   const attachments = useFiles()
   const router = useRouter()
+  const canDelete = useBridge().shell !== 'phone'
   const [isConfirming, setConfirming] = useState(false)
   const mark = (as: 'kept' | 'trashed' | 'purged') => void attachments.mark(file, as)
   const info = infoOf(file)
@@ -46,7 +48,11 @@ export function FileTile({ file, versions }: FileTileProps) {
           { label: t('Delete permanently…'), run: () => setConfirming(true) },
         ]
       : [{ label: t('Delete'), startsGroup: true, run: () => mark('trashed') }]
-    showMenu(event.currentTarget, { x: event.clientX, y: event.clientY }, [...opening, ...deleting])
+    showMenu(
+      event.currentTarget,
+      { x: event.clientX, y: event.clientY },
+      canDelete ? [...opening, ...deleting] : opening,
+    )
   }
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: the menu repeats the buttons inside.
@@ -64,11 +70,12 @@ export function FileTile({ file, versions }: FileTileProps) {
             <Download size={15} aria-hidden />
           </IconButton>
         ) : null}
-        {file.isTrashed ? (
+        {!canDelete ? null : file.isTrashed ? (
           <>
             <IconButton label={t('Restore')} onClick={() => mark('kept')}>
               <Undo2 size={15} aria-hidden />
             </IconButton>
+
             <IconButton label={t('Delete permanently…')} onClick={() => setConfirming(true)}>
               <X size={15} aria-hidden />
             </IconButton>

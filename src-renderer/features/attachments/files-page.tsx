@@ -3,6 +3,7 @@ import { type ReactNode, useEffect, useMemo } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { ListedFile } from '../../../src-shared/ipc/files.ts'
 import { useCall } from '../../bridge/use-call.ts'
+import { useCommands } from '../../commands/commands.ts'
 import { formatSize } from '../../editor/media/file-widget.ts'
 import { attachmentFilter, type FileFilter } from '../../notes/attachment-filter.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
@@ -10,6 +11,7 @@ import { MenuButton } from '../../ui/menu-button.tsx'
 import { Segments } from '../../ui/segments.tsx'
 import { useStore } from '../../ui/store.ts'
 import { createStoredChoice } from '../../ui/stored.ts'
+import { isTouch } from '../../ui/touch.ts'
 import { useWorkspace } from '../../workspace/workspace.ts'
 import { filterFiles, isUnsearchable, sortFiles } from './file-filter.ts'
 import { FileGrid } from './file-grid.tsx'
@@ -20,6 +22,7 @@ const order = createStoredChoice('quire.files-by', ['size', 'name'])
 
 /** All pictures and other files, with the notes that use them. */
 export function FilesPage({ before }: { readonly before: ReactNode }) {
+  const { has } = useCommands()
   const workspace = useWorkspace()
   const { byId } = useStore(useNoteStore())
   const filter = useStore(attachmentFilter)
@@ -66,7 +69,8 @@ export function FilesPage({ before }: { readonly before: ReactNode }) {
             pdfs: t('PDFs'),
             others: t('Other files'),
             ...(hasUnsearchable && { unsearchable: t('Not searchable') }),
-            unused: t('Unused'),
+            // It needs the notes' history.
+            ...(has('note.history') && { unused: t('Unused') }),
             trash: t('Deleted'),
           }}
           value={filter.choice}
@@ -106,7 +110,11 @@ function NoFiles({ hasAny, filter }: { readonly hasAny: boolean; readonly filter
     <div className="page-empty">
       <p>{isTyped ? t('No matching files') : nothingChosen[filter.choice]()}</p>
       {hasAny || filter.choice === 'trash' ? null : (
-        <p>{t('Paste or drop a file into a note to attach it.')}</p>
+        <p>
+          {isTouch()
+            ? t('Tap the paper clip in a note to attach a file.')
+            : t('Paste or drop a file into a note to attach it.')}
+        </p>
       )}
     </div>
   )

@@ -8,6 +8,7 @@ import { isDate, localTimeOf } from '../../../src-shared/time/local-time.ts'
 import { type ErrorMessage, errorMessage, type WindowBridge } from '../../bridge/bridge.ts'
 import type { Notices } from '../../ui/announce.ts'
 import { keysWaitFor } from '../../ui/held-keys/held-keys.ts'
+import { isTouch } from '../../ui/touch.ts'
 import type { Services } from '../../workspace/services.ts'
 import { neighborDay } from './neighbor-day.ts'
 import { templateInsertion } from './template-insertion.ts'
@@ -23,7 +24,8 @@ export function openToday({ bridge, notices, router, workspace }: DailyPorts): v
     const opened = await bridge.call('daily/open', localTimeOf(new Date()))
     if (!opened.ok) return errorText(opened.error)
     const { id, state } = opened.value
-    router.openAt(id, { at: id === current ? undefined : atEnd })
+    const focus = state === 'created' || !isTouch()
+    router.openAt(id, { at: id === current ? undefined : atEnd, focus })
     if (state === 'restored') notices.notify(t('Restored today’s note from Trash.'))
     return null
   })
@@ -81,7 +83,7 @@ export function createFromTemplate(
     const tags = store.get().byId.get(template)?.tags ?? []
     const created = await bridge.call('notes/create', { ...location, body, tags })
     if (!created.ok) return errorText(created.error)
-    router.openAt(created.value.id, { at: atEnd })
+    router.openAt(created.value.id, { at: atEnd, focus: true })
     return null
   })
 }

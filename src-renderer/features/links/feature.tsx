@@ -2,6 +2,7 @@ import { flushSync } from 'react-dom'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { backlinksPanel } from '../../editor/view-settings.ts'
 import { useStore } from '../../ui/store.ts'
+import { isTouch } from '../../ui/touch.ts'
 import type { Feature } from '../../workspace/feature.tsx'
 import { provideLinkActions } from '../../workspace/link-actions.ts'
 import type { Services } from '../../workspace/services.ts'
@@ -15,8 +16,8 @@ export function linksFeature(services: Services): Feature {
     layout.showNotes('main')
     flushSync(() => backlinksPanel.set(backlinksPanel.get() === 'closed' ? 'open' : 'closed'))
     const panel = document.querySelector<HTMLElement>('.is-active .backlinks')
-    if (panel === null) workspace.focus()
-    else panel.focus()
+    if (panel !== null) panel.focus()
+    else if (!isTouch()) workspace.focus()
   }
   const { editor, actions } = noteLinks(bridge, {
     notices,
@@ -27,6 +28,7 @@ export function linksFeature(services: Services): Feature {
     showTag: (tag) => {
       browse.search('')
       browse.show({ kind: 'tag', tag })
+      if (isTouch()) layout.reveal('list')
     },
   })
   return {

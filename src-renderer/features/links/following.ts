@@ -67,7 +67,7 @@ export function createFollowing(
     if (id || link.name === '') return true
     const created = await create(from, link.name)
     if (!isNoteId(created)) return notices.report(created)
-    openAt(created, { where: whereForLink(event) })
+    openAt(created, { where: whereForLink(event), focus: true })
     return true
   }
   /** One after the other, so that a double click creates one note. */

@@ -62,10 +62,11 @@ const shownDisabled: ReadonlySet<CommandId> = new Set(['trash.empty', 'tag.remov
 
 /** Returns a function that lists the items for a kind of target. */
 export function useMenuItems(): (target: MenuRequest['about']) => readonly MenuItem[] {
-  const { menuItem, disabledReason } = useCommands()
+  const { has, menuItem, disabledReason } = useCommands()
   const picked = useStore(useSelection().picked)
   const isInTrash = useSelected(useBrowse(), ({ filter }) => filter.kind === 'trash')
   const isOffered = (id: CommandId) =>
+    has(id) &&
     !(picked.size > 1 && ofOneNote.has(id)) &&
     !(isInTrash && changesNote.has(id)) &&
     (shownDisabled.has(id) || disabledReason(id) === null)

@@ -1,4 +1,5 @@
 /** The empty states of the list. */
+
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { SearchResult } from '../../../src-shared/ipc/contract.ts'
 import { hasQuery, unknownOperator } from '../../../src-shared/notes/query.ts'
@@ -6,6 +7,7 @@ import { type Filter, titleOf } from '../../notes/browse.ts'
 import { useBrowse } from '../../notes/browse-store.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
+import { isTouch } from '../../ui/touch.ts'
 import { FindDeletedButton } from './find-deleted-button.tsx'
 import { SearchSuggestion } from './search-suggestion.tsx'
 import { UnsearchablePdfs } from './unsearchable-pdfs.tsx'
@@ -65,9 +67,13 @@ function foundNothing(
 }
 
 function emptyMessage(filter: Filter): readonly [string, string] {
+  const byTouch = (): string => t('Tap the pen to write one.')
   switch (filter.kind) {
     case 'all':
-      return [t('No notes yet'), t('Create a note, or drop files here to import them.')]
+      return [
+        t('No notes yet'),
+        isTouch() ? byTouch() : t('Create a note, or drop files here to import them.'),
+      ]
     case 'pinned':
       return [t('No pinned notes'), t('Pin a note to keep it at the top of the list.')]
     case 'archive':
@@ -82,7 +88,7 @@ function emptyMessage(filter: Filter): readonly [string, string] {
     case 'notebook':
       return [
         t('No notes in “{notebook}”', { notebook: escapeBidi(filter.notebook) }),
-        t('Create a note, or drag notes to this notebook.'),
+        isTouch() ? byTouch() : t('Create a note, or drag notes to this notebook.'),
       ]
     case 'tag':
       return [

@@ -11,7 +11,9 @@ import { Button, IconButton } from '../../ui/button.tsx'
 import { keysWaitFor } from '../../ui/held-keys/held-keys.ts'
 import { createService } from '../../ui/service.ts'
 import { useSelected, useStore } from '../../ui/store.ts'
+import { isTouch } from '../../ui/touch.ts'
 import type { PageProps } from '../../workspace/feature.tsx'
+import { useLayout } from '../../workspace/layout-store.ts'
 import { OtherFiles, useOpenPage } from './file-hits.tsx'
 import { ListMenu } from './list-menu.tsx'
 import { NoteList } from './note-list.tsx'
@@ -23,9 +25,15 @@ import './list-pane.css'
 
 /** The middle pane: title, search field and list of notes. */
 export function ListPane({ before }: Pick<PageProps, 'before'>) {
-  const { run, button } = useCommands()
+  const { has, run, button } = useCommands()
   const { filter } = useStore(useBrowse())
   const hasTrash = useSelected(useNoteStore(), ({ byId }) => sidebarCountsOf(byId).trash > 0)
+  const isFloating = useSelected(useLayout(), ({ mode }) => mode === 'narrow' && isTouch())
+  const newNote = (
+    <IconButton className="new-note" label={t('New note')} {...button('note.new')}>
+      <SquarePen size={17} aria-hidden />
+    </IconButton>
+  )
   return (
     <>
       <header className="pane-bar list-bar">
@@ -33,13 +41,11 @@ export function ListPane({ before }: Pick<PageProps, 'before'>) {
         <h2 className="list-title">{titleOf(filter)}</h2>
         <ListMenu />
         <SortButton />
-        <IconButton label={t('New note')} {...button('note.new')}>
-          <SquarePen size={17} aria-hidden />
-        </IconButton>
+        {isFloating ? null : newNote}
       </header>
       <SearchField />
       <FoundWhere />
-      {filter.kind === 'trash' && hasTrash ? (
+      {filter.kind === 'trash' && hasTrash && has('trash.empty') ? (
         <div className="list-trash">
           <Button variant="quiet" onClick={() => run('trash.empty')}>
             <Trash2 size={14} aria-hidden /> {t('Empty Trash…')}
@@ -47,6 +53,7 @@ export function ListPane({ before }: Pick<PageProps, 'before'>) {
         </div>
       ) : null}
       <NoteList />
+      {isFloating ? <div className="list-corner">{newNote}</div> : null}
       <OtherFiles />
       <SelectionBar />
     </>
@@ -90,6 +97,9 @@ function SearchField() {
     if (event.key === 'Escape' && query !== '') {
       event.preventDefault()
       browse.search('')
+    } else if (event.key === 'Enter' && isTouch()) {
+      // The keyboard's Search key puts the keyboard away, to show the results.
+      box.current?.querySelector('input')?.blur()
     } else if (event.key === 'ArrowDown' || event.key === 'Enter') {
       event.preventDefault()
       keysWaitFor(openFirstResult(event.key === 'ArrowDown'))

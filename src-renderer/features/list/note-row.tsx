@@ -10,6 +10,7 @@ import { useSelection } from '../../notes/selection.ts'
 import { classes } from '../../ui/button.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { exactTime, relativeTime } from '../../ui/time.ts'
+import { isTouch } from '../../ui/touch.ts'
 import { displayTitle } from '../../workspace/open-button.tsx'
 import { middleButton } from '../../workspace/open-options.ts'
 import { useRouter } from '../../workspace/router.ts'
@@ -69,7 +70,8 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
       aria-setsize={size}
       className={classes('note-row', isCurrent && 'is-current', isPicked && 'is-picked')}
       data-entry={note.id}
-      draggable
+      // A long press opens the menu, and must not lift the row.
+      draggable={!isTouch()}
       onDragStart={drag}
       onClick={(event) => onClick(event, note.id, pageInstead(hit))}
       onAuxClick={({ button }) =>

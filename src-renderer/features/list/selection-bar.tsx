@@ -25,7 +25,7 @@ const inTrash: Actions = [
 
 /** Says how many notes are selected, and offers what can be done with them. It is below the list, so that no row moves. */
 export function SelectionBar() {
-  const { run, labelOf, keysOf, disabledReason } = useCommands()
+  const { has, run, labelOf, keysOf, disabledReason } = useCommands()
   const { picked, isSelecting } = useSelection()
   const { filter, current } = useStore(useBrowse())
   const ids = useStore(picked)
@@ -39,17 +39,19 @@ export function SelectionBar() {
         {t('{count, plural, one {# note} other {# notes}} selected', { count })}
       </span>
       <span className="selection-actions">
-        {(filter.kind === 'trash' ? inTrash : usual).map(([id, Icon]) => (
-          <IconButton
-            key={id}
-            label={labelOf(id)}
-            keys={keysOf(id)}
-            blocked={count === 0 ? t('Select a note first.') : disabledReason(id)}
-            onClick={() => run(id)}
-          >
-            <Icon size={16} aria-hidden />
-          </IconButton>
-        ))}
+        {(filter.kind === 'trash' ? inTrash : usual)
+          .filter(([id]) => has(id))
+          .map(([id, Icon]) => (
+            <IconButton
+              key={id}
+              label={labelOf(id)}
+              keys={keysOf(id)}
+              blocked={count === 0 ? t('Select a note first.') : disabledReason(id)}
+              onClick={() => run(id)}
+            >
+              <Icon size={16} aria-hidden />
+            </IconButton>
+          ))}
         <IconButton
           label={t('Clear selection')}
           keys={formatShortcut('Escape')}

@@ -1,6 +1,5 @@
 import { Archive, Book, GitMerge, Hash, NotebookText, Pin, Search, Trash2 } from 'lucide-react'
 import { useRef } from 'react'
-
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { validateNotebook } from '../../../src-shared/notes/fields.ts'
@@ -23,6 +22,7 @@ import { classes } from '../../ui/button.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { useSelected, useStore } from '../../ui/store.ts'
 import { createStoredList } from '../../ui/stored.ts'
+import { isTouch } from '../../ui/touch.ts'
 import { useLayout } from '../../workspace/layout-store.ts'
 import { useTrash } from '../../workspace/trash.ts'
 import { useMenu } from './context-menu.tsx'
@@ -35,6 +35,8 @@ import './sidebar-nav.css'
 const notebookType = 'application/x-quire-notebook'
 /** With more saved searches, notebooks and tags than this, a low window draws the rows closer together. */
 const roomyRowsMax = 12
+/** A row has no menu where this command is left out. */
+const firstInMenu = { notebook: 'note.new', tag: 'tag.rename', trash: 'trash.empty' } as const
 
 /**
  * The sidebar's filters: all notes, pinned, trash, saved searches, notebooks and tags. Most are drop targets for notes.
@@ -50,7 +52,7 @@ export function SidebarNav() {
   const menu = useMenu()
   const organize = useOrganize()
   const searches = useSearches()
-  const { run } = useCommands()
+  const { has, run } = useCommands()
   const { filter } = useStore(browse)
   const store = useNoteStore()
   const phase = useSelected(store, (state) => state.phase)
@@ -76,6 +78,7 @@ export function SidebarNav() {
       }}
       onMenu={(x, y) => {
         if (to.kind !== 'notebook' && to.kind !== 'tag' && to.kind !== 'trash') return
+        if (!has(firstInMenu[to.kind])) return
         show(to)
         menu.set({ about: to.kind, x, y })
       }}
@@ -165,7 +168,7 @@ export function SidebarNav() {
       >
         {branches('notebook', notebooks).map(({ path, ...row }) => {
           const target = either(into(path), bringTo({ kind: 'notebook', notebook: path }))
-          const more = { ...row, icon: Book, target, onDrag: onDrag(path) }
+          const more = { ...row, icon: Book, target, onDrag: isTouch() ? undefined : onDrag(path) }
           return item({ kind: 'notebook', notebook: path }, more)
         })}
       </SidebarSection>

@@ -24,7 +24,7 @@ export interface SidebarRowProps {
   readonly onShow: () => void
   readonly onMenu?: (x: number, y: number) => void
   readonly onRename?: (() => void) | undefined
-  readonly onDrag?: (data: DataTransfer) => void
+  readonly onDrag?: ((data: DataTransfer) => void) | undefined
   readonly target?: DropTarget
 }
 

@@ -1,16 +1,19 @@
 /** Which rows of the list are drawn, where, and under which heading. */
+
 import { useVirtualizer, type VirtualItem } from '@tanstack/react-virtual'
 import { type RefObject, useCallback, useMemo } from 'react'
 import type { Row } from '../../notes/browse.ts'
 import { useStore } from '../../ui/store.ts'
 import { createStoredFlag } from '../../ui/stored.ts'
+import { isTouch } from '../../ui/touch.ts'
 import type { RowGroup } from './date-groups.ts'
 
 /** One line for each note. */
 export const compactRows = createStoredFlag('quire.compact-rows')
 
 /** In CSS pixels; the style sheet gets them as variables. */
-const heights = { usual: 80, compact: 32, compactForTouch: 44, heading: 30 }
+const heights = { usual: 80, compact: 32, heading: 30 }
+const heightsForTouch = { usual: 86, compact: 44 }
 
 export interface Section {
   /** Null: the list has no groups. */
@@ -24,8 +27,8 @@ export function useVirtualRows(
   groups: readonly RowGroup[],
 ) {
   const isCompact = useStore(compactRows)
-  const isTouch = useMemo(() => matchMedia('(pointer: coarse)').matches, [])
-  const rowHeight = heights[isCompact ? (isTouch ? 'compactForTouch' : 'compact') : 'usual']
+  const rowHeights = useMemo(isTouch, []) ? heightsForTouch : heights
+  const rowHeight = rowHeights[isCompact ? 'compact' : 'usual']
   const starts = new Set(groups.map(({ start }) => start))
   // biome-ignore lint/correctness/useExhaustiveDependencies: the virtualizer places all rows anew when this function or their number changes, and only then.
   const getItemKey = useCallback((index: number) => index, [[...starts].join(), rowHeight])

@@ -47,18 +47,21 @@ const leaveFocus = (event: MouseEvent): void => event.preventDefault()
 
 /** The toolbar of a note. In a narrow pane the buttons with `is-spare` are hidden, and the menu offers their actions. */
 export function NoteActions({ note }: { readonly note: NoteSummary }) {
-  const { button, keysOf, menuItem } = useCommands()
+  const { has, button, keysOf, menuItem } = useCommands()
   const blocked = useReadOnlyReason()
   const organize = useOrganize()
   const cannotWrite = useIsReading() ? t('Leave the reading view to edit this note.') : blocked
   const itemsOf = (groups: Groups): readonly MenuItem[] =>
     groups.flatMap((group, at) =>
-      group.map(menuItem).map((item, row) => ({
-        ...item,
-        startsGroup: at > 0 && row === 0,
-        // After the closing menu has returned the focus to its button, so that the command can take it.
-        run: () => queueMicrotask(item.run),
-      })),
+      group
+        .filter(has)
+        .map(menuItem)
+        .map((item, row) => ({
+          ...item,
+          startsGroup: at > 0 && row === 0,
+          // After the closing menu has returned the focus to its button, so that the command can take it.
+          run: () => queueMicrotask(item.run),
+        })),
     )
   return (
     <div className="note-actions">
@@ -79,9 +82,11 @@ export function NoteActions({ note }: { readonly note: NoteSummary }) {
         </>
       )}
       <ModeButton keys={keysOf('view.reading')} />
-      <IconButton className="is-spare" label={t('Version history')} {...button('note.history')}>
-        <History size={17} aria-hidden />
-      </IconButton>
+      {has('note.history') ? (
+        <IconButton className="is-spare" label={t('Version history')} {...button('note.history')}>
+          <History size={17} aria-hidden />
+        </IconButton>
+      ) : null}
       {note.trashed ? null : (
         <>
           <IconButton

@@ -62,6 +62,7 @@ function OpenNote({ before, session }: NotePaneProps & { readonly session: NoteS
           <Slot name="footerEnd" />
         </div>
       </div>
+      <Slot name="belowFooter" />
     </>
   )
 }
@@ -90,7 +91,7 @@ function NoteStrip({ session, note }: SessionProps) {
   const organize = useOrganize()
   const phase = useSelected(session.status, (status) => status.phase)
   const problem = useSelected(session.status, (status) => status.problem)
-  const { run } = useCommands()
+  const { has, run } = useCommands()
   const saveCopy = async (): Promise<boolean> => {
     const created = await attempt(bridge.call('notes/create', { body: session.text }))
     if (created.ok) router.open(created.value.id, 'text')
@@ -133,9 +134,11 @@ function NoteStrip({ session, note }: SessionProps) {
       <Button onClick={() => void trash.restore([note.id])}>
         <RotateCcw size={14} aria-hidden /> {t('Restore')}
       </Button>
-      <Button variant="quiet" onClick={() => run('note.purge')}>
-        {t('Delete permanently…')}
-      </Button>
+      {has('note.purge') ? (
+        <Button variant="quiet" onClick={() => run('note.purge')}>
+          {t('Delete permanently…')}
+        </Button>
+      ) : null}
     </div>
   )
 }

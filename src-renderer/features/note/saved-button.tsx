@@ -7,6 +7,7 @@ import { Badge, isWaitingLong, useBadgeRules, useNotSaved } from '../../notes/ba
 import { richText } from '../../ui/rich-text.tsx'
 import { useStore } from '../../ui/store.ts'
 import { exactTime, relativeTimePhrase, useNow } from '../../ui/time.ts'
+import { isTouch } from '../../ui/touch.ts'
 import { usePane } from '../../workspace/workspace.ts'
 import './saved-button.css'
 
@@ -45,7 +46,7 @@ export function SavedButton({ note: summary }: { readonly note: NoteSummary }) {
         onToggle={(event) => {
           if (event.newState === 'open') return
           request.set(null)
-          if (document.activeElement === document.body) editor.get()?.focus()
+          if (document.activeElement === document.body && !isTouch()) editor.get()?.focus()
         }}
       >
         <Badge note={note} now={now} />

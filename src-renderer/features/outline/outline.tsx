@@ -12,6 +12,7 @@ import { whenSettled } from '../../editor/view-updates.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
+import { isTouch } from '../../ui/touch.ts'
 import { usePane } from '../../workspace/workspace.ts'
 import './outline.css'
 
@@ -104,7 +105,7 @@ function Headings({ view }: { readonly view: EditorView }) {
     if (entry === undefined) return
     const effects = EditorView.scrollIntoView(entry.from, { y: 'start', yMargin: 24 })
     view.dispatch({ selection: { anchor: entry.to }, effects })
-    view.focus()
+    if (!isTouch()) view.focus()
     const panel = button.closest('.outline')
     if (panel !== null && getComputedStyle(panel).position === 'absolute') close()
   }

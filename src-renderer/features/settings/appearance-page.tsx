@@ -46,17 +46,19 @@ export function AppearancePage() {
         value={size}
         onChange={(next) => appearance.merge({ size: next })}
       />
-      <Choices
-        label={t('Line width')}
-        options={{
-          narrow: t('Narrow'),
-          usual: t('Medium'),
-          wide: t('Wide'),
-          full: t('Full width'),
-        }}
-        value={width}
-        onChange={(next) => appearance.merge({ width: next })}
-      />
+      <div className="line-widths">
+        <Choices
+          label={t('Line width')}
+          options={{
+            narrow: t('Narrow'),
+            usual: t('Medium'),
+            wide: t('Wide'),
+            full: t('Full width'),
+          }}
+          value={width}
+          onChange={(next) => appearance.merge({ width: next })}
+        />
+      </div>
       <p className="appearance-sample">{t('This is how the text of your notes will look.')}</p>
     </>
   )

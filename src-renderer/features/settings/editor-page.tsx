@@ -1,5 +1,6 @@
 import { useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { useBridge } from '../../bridge/bridge.ts'
 import { defaultMode, setDefaultMode } from '../../editor/preview/mode-switch.ts'
 import {
   backlinksPanel,
@@ -11,6 +12,7 @@ import {
 import { usePresence } from '../../session/presence-store.ts'
 import { Choices, Toggle } from '../../ui/setting-controls.tsx'
 import { useStore } from '../../ui/store.ts'
+import { isTouch } from '../../ui/touch.ts'
 import { Slot } from '../../workspace/feature.tsx'
 import { useWorkspace } from '../../workspace/workspace.ts'
 
@@ -19,6 +21,10 @@ export function EditorPage({ onLeave }: { readonly onLeave: () => void }) {
   const presence = usePresence()
   const workspace = useWorkspace()
   const [mode, setMode] = useState(defaultMode)
+  const isPhone = useBridge().shell === 'phone'
+  const hasToolbar = !useStore(hidesToolbar)
+  const usesVim = useStore(usesVimKeys)
+  const isSharing = useStore(presence).on
   return (
     <>
       <Choices
@@ -33,12 +39,14 @@ export function EditorPage({ onLeave }: { readonly onLeave: () => void }) {
           setMode(next)
         }}
       />
-      <Toggle
-        label={t('Formatting toolbar')}
-        hint={t('Show a toolbar when you select text.')}
-        isOn={!useStore(hidesToolbar)}
-        onChange={(isOn) => hidesToolbar.set(!isOn)}
-      />
+      {isTouch() ? null : (
+        <Toggle
+          label={t('Formatting toolbar')}
+          hint={t('Show a toolbar when you select text.')}
+          isOn={hasToolbar}
+          onChange={(isOn) => hidesToolbar.set(!isOn)}
+        />
+      )}
       <Toggle
         label={t('Close brackets')}
         hint={t('Add the closing bracket or code fence when you type the opening one.')}
@@ -57,17 +65,17 @@ export function EditorPage({ onLeave }: { readonly onLeave: () => void }) {
         isOn={useStore(backlinksPanel) === 'open'}
         onChange={(isOn) => backlinksPanel.set(isOn ? 'open' : 'closed')}
       />
-      <Toggle
-        label={t('Vim key bindings')}
-        isOn={useStore(usesVimKeys)}
-        onChange={usesVimKeys.set}
-      />
-      <Toggle
-        label={t('Share open notes and cursors')}
-        hint={t('Show which note is open on each of your devices, and where the cursor is.')}
-        isOn={useStore(presence).on}
-        onChange={presence.setSharing}
-      />
+      {isPhone ? null : (
+        <Toggle label={t('Vim key bindings')} isOn={usesVim} onChange={usesVimKeys.set} />
+      )}
+      {isPhone ? null : (
+        <Toggle
+          label={t('Share open notes and cursors')}
+          hint={t('Show which note is open on each of your devices, and where the cursor is.')}
+          isOn={isSharing}
+          onChange={presence.setSharing}
+        />
+      )}
       <Slot name="editorSettings" onLeave={onLeave} />
     </>
   )

@@ -3,6 +3,7 @@ import { AppWindow, Keyboard, Languages, type LucideIcon, Palette, PenLine } fro
 import { type ReactNode, useSyncExternalStore } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { useBridge } from '../../bridge/bridge.ts'
+import { useCommands } from '../../commands/commands.ts'
 import { Dialog, type DialogProps } from '../../ui/dialog.tsx'
 import { type Store, useStore } from '../../ui/store.ts'
 import type { SettingsPage } from '../../workspace/feature.tsx'
@@ -33,6 +34,7 @@ function subscribeToWidth(listener: () => void): () => void {
 
 export function SettingsDialog({ shown, others, onClose }: SettingsDialogProps) {
   const bridge = useBridge()
+  const { has } = useCommands()
   const layout = useLayout()
   const page = useStore(shown)
   const leave = (): void => {
@@ -40,11 +42,17 @@ export function SettingsDialog({ shown, others, onClose }: SettingsDialogProps) 
     layout.showNotes('main')
   }
   const isNarrow = useSyncExternalStore(subscribeToWidth, () => narrow.matches)
+  const shortcuts: Page = [
+    'shortcuts',
+    t('Keyboard shortcuts'),
+    Keyboard,
+    <ShortcutsPage key="page" bridge={bridge} />,
+  ]
   const pages: Page[] = [
     ['appearance', t('Appearance'), Palette, <AppearancePage key="page" />],
     ['editor', t('Editor'), PenLine, <EditorPage key="page" onLeave={leave} />],
     ['language', t('Language'), Languages, <LanguagePage key="page" bridge={bridge} />],
-    ['shortcuts', t('Keyboard shortcuts'), Keyboard, <ShortcutsPage key="page" bridge={bridge} />],
+    ...(has('settings.shortcuts') ? [shortcuts] : []),
     ...others.map(
       ({ command, title, icon, Content }): Page => [command, title, icon, <Content key="page" />],
     ),

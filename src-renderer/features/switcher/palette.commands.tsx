@@ -28,14 +28,14 @@ export function commands({ dialogs }: Services): CommandTable {
 
 /** Lists all commands and, once the user types, matching notebooks, tags and notes too: users look for them all here. */
 function Palette({ onClose }: DialogProps) {
-  const { run, labelOf, keysOf, disabledReason } = useCommands()
+  const { has, run, labelOf, keysOf, disabledReason } = useCommands()
   const named = useNoteChoices(notesMax)
   const lists = useListChoices()
   const isLoading = useIsLoading()
   const choices = (typed: string): readonly PickerItem[] => {
     const terms = typed.toLowerCase().split(/\s+/)
     const found = entries
-      .filter(({ id }) => id !== 'app.commands')
+      .filter(({ id }) => id !== 'app.commands' && has(id))
       .map(({ id, label }) => ({
         id,
         label: labelOf(id),

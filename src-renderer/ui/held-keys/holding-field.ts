@@ -1,6 +1,8 @@
 /** The field that has the focus while keys wait. Dead keys and input methods need one, and it shows what has been typed. */
+
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { returnFocus } from '../return-focus.ts'
+import { isTouch } from '../touch.ts'
 import './holding-field.css'
 
 let field: HTMLTextAreaElement | null = null
@@ -38,7 +40,7 @@ export function showField(text: string): void {
   hasComposition = false
   lender = document.activeElement
   // A touch screen must not raise its keyboard for a page that takes no text.
-  const isQuiet = matchMedia('(pointer: coarse)').matches && !lender?.matches(':read-write')
+  const isQuiet = isTouch() && !lender?.matches(':read-write')
   field.inputMode = isQuiet ? 'none' : 'text'
   // Outside an open dialog nothing can have the focus.
   const parent = [...document.querySelectorAll('dialog[open]')].at(-1) ?? document.body

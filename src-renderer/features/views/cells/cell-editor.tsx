@@ -18,6 +18,7 @@ import { t } from '../../../../src-shared/i18n/translate.ts'
 import { useBridge } from '../../../bridge/bridge.ts'
 import { propertySuggester } from '../../../editor/properties/property-suggester.ts'
 import { SuggestingBox } from '../../../editor/properties/suggestions.tsx'
+import { useClosedByBack } from '../../../ui/overlays.ts'
 import { useWorkspace } from '../../../workspace/workspace.ts'
 import { type Block, blockIn, isSingle } from './cell-block.ts'
 import { type Draft, itemsOf } from './cell-draft.ts'
@@ -103,6 +104,7 @@ export function CellEditor({ editing }: { readonly editing: Editing }) {
   }
   const latest = useRef(save)
   latest.current = save
+  useClosedByBack(() => save(true) && editing.close(0))
 
   useLayoutEffect(() => {
     if (box.current === null) return

@@ -54,6 +54,13 @@ function WebPicture({ address }: { readonly address: string }) {
     if (isAllowed) void webUrl(bridge, address).then(setUrl)
   }, [bridge, address, isAllowed])
   if (url !== null) return <Picture url={url} name={address} />
+  if (bridge.shell === 'phone') {
+    return (
+      <span className="cell-image is-absent">
+        <Globe size={14} aria-label={t('Web image')} />
+      </span>
+    )
+  }
   const label = t('Show images from {host}', { host })
   return (
     <span className="cell-image is-absent">

@@ -3,6 +3,7 @@ import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { Target } from '../../../../src-shared/ipc/views.ts'
 import type { MarkdownLink } from '../../../../src-shared/markdown/links.ts'
+import { useCommands } from '../../../commands/commands.ts'
 import { hasFileEnding } from '../../../editor/media/embedded-files.ts'
 import { asNoteLink } from '../../../editor/preview/link-targets.ts'
 import { useNotices } from '../../../ui/announce.ts'
@@ -14,6 +15,7 @@ import { useRouter } from '../../../workspace/router.ts'
 /** What the cells of one view need from the window. */
 export interface CellPorts extends Pick<LinkActions, 'openAddress' | 'showTag'> {
   open(target: Target, where: Where): void
+  readonly hasTabs: boolean
   /** `from` is the row's note. Without a target, the link's note is sought, and created if there is none. */
   follow(
     from: NoteId | null,
@@ -32,6 +34,7 @@ export function useNewCellPorts(): CellPorts {
   const router = useRouter()
   const notices = useNotices()
   const links = useLinkActions()
+  const hasTabs = useCommands().has('tab.new')
   const [hosts, setHosts] = useState<ReadonlySet<string>>(new Set())
   return useMemo(() => {
     const open: CellPorts['open'] = (target, where) =>
@@ -52,9 +55,10 @@ export function useNewCellPorts(): CellPorts {
       openAddress: links.openAddress,
       showTag: links.showTag,
       open,
+      hasTabs,
       follow,
       hosts,
       allowHost,
     }
-  }, [router, notices, links, hosts])
+  }, [router, notices, links, hosts, hasTabs])
 }

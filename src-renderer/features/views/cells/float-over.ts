@@ -1,3 +1,5 @@
+import { visibleBottom } from '../../../ui/visible-area.ts'
+
 /** In CSS pixels. */
 const widthMin = 220
 const windowGap = 8
@@ -20,6 +22,7 @@ export function floatOver(
   let area = within.getBoundingClientRect()
   const place = (): void => {
     const drawn = anchor()
+    const bottom = visibleBottom()
     last = drawn?.getBoundingClientRect() ?? last
     if (within.isConnected) area = within.getBoundingClientRect()
     const width = Math.min(Math.max(last.width, widthMin), innerWidth - 2 * windowGap)
@@ -28,10 +31,10 @@ export function floatOver(
     const top = clamp(last.top, Math.max(area.top, windowGap), area.bottom - last.height)
     const left = clamp(last.left, area.left, area.right - Math.min(width, last.width))
     const isDetached =
-      drawn === null || Math.abs(top - last.top) > 16 || top > innerHeight || last.right < area.left
+      drawn === null || Math.abs(top - last.top) > 16 || top > bottom || last.right < area.left
     box.classList.toggle('is-detached', isDetached)
-    box.classList.toggle('is-low', top + box.offsetHeight + suggestionsHeight > innerHeight)
-    box.style.top = `${clamp(top, windowGap, innerHeight - box.offsetHeight - windowGap)}px`
+    box.classList.toggle('is-low', top + box.offsetHeight + suggestionsHeight > bottom)
+    box.style.top = `${clamp(top, windowGap, bottom - box.offsetHeight - windowGap)}px`
     box.style.left = `${clamp(left, windowGap, innerWidth - box.offsetWidth - windowGap)}px`
   }
   // The anchor also moves when text above it grows, which no event tells.

@@ -2,6 +2,7 @@ import { Undo2 } from 'lucide-react'
 import { useEffect } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { FileText } from '../../../../src-shared/ipc/files.ts'
+import { useBridge } from '../../../bridge/bridge.ts'
 import { nameOf } from '../../../editor/media/file-store.ts'
 import { Button, IconButton } from '../../../ui/button.tsx'
 import { openSource } from '../overlays.tsx'
@@ -23,6 +24,8 @@ const absences: Readonly<Record<Exclude<FileText['kind'], 'text'>, string>> = {
 /** The views of a `.base` file, or why they cannot be shown. */
 export function FileView({ path, children, ...frame }: FileViewProps) {
   const { file, isUnsaved, isBehind, error, canUndo, draft, writer } = useBaseFile(path)
+  // A phone cannot replace an attachment.
+  const canWrite = useBridge().shell !== 'phone'
   const isAbsent = file !== null && file.kind !== 'text'
   const { onSettled } = frame
   useEffect(() => void (isAbsent && onSettled?.()), [isAbsent, onSettled])
@@ -54,17 +57,17 @@ export function FileView({ path, children, ...frame }: FileViewProps) {
     <ViewFrame
       {...frame}
       source={file.text}
-      writer={writer}
+      writer={canWrite ? writer : null}
       isFile
       notice={
         <>
           {failure}
-          <ConflictNotices path={path} draft={draft} />
+          {canWrite ? <ConflictNotices path={path} draft={draft} /> : null}
         </>
       }
       status={isUnsaved ? t('Not saved yet') : isBehind ? absences['not-here'] : null}
       onPanelOpen={draft.hold}
-      onShowSource={showSource}
+      onShowSource={canWrite ? showSource : undefined}
     >
       {canUndo ? (
         <IconButton label={t('Undo')} onClick={draft.undo}>

@@ -27,9 +27,11 @@ export function showSections(
     showMenu(near, { x: point?.clientX ?? left, y: point?.clientY ?? bottom }, items)
 }
 
-export function openingItems({ open }: CellPorts, { target }: ViewRow): MenuItem[] {
+export function openingItems({ open, hasTabs }: CellPorts, { target }: ViewRow): MenuItem[] {
+  const here = { label: t('Open'), run: () => open(target, 'here') }
+  if (!hasTabs) return [here]
   return [
-    { label: t('Open'), run: () => open(target, 'here') },
+    here,
     { label: t('Open in a new tab'), run: () => open(target, 'tab') },
     { label: t('Open to the side'), run: () => open(target, 'beside') },
   ]

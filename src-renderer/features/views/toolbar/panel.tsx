@@ -2,6 +2,8 @@ import type { LucideIcon } from 'lucide-react'
 import { type ReactNode, type RefObject, useEffect, useLayoutEffect, useRef } from 'react'
 import { classes } from '../../../ui/button.tsx'
 import { formatNumber } from '../../../ui/number-format.ts'
+import { useClosedByBack } from '../../../ui/overlays.ts'
+import { visibleBottom } from '../../../ui/visible-area.ts'
 import './panel.css'
 
 interface PanelButtonProps {
@@ -65,7 +67,7 @@ function place(panel: HTMLElement, button: HTMLElement): void {
   const { left, top, bottom } = button.getBoundingClientRect()
   const frame = (button.closest('.base') ?? button).getBoundingClientRect()
   const above = top - 2 * gap
-  const below = innerHeight - bottom - 2 * gap
+  const below = visibleBottom() - bottom - 2 * gap
   const isBelow = below >= Math.min(above, roomMin)
   const { style, offsetWidth } = panel
   style.left = `${Math.max(gap, Math.min(left, frame.right - offsetWidth, innerWidth - offsetWidth - gap))}px`
@@ -78,6 +80,7 @@ function Panel({ label, className, button, onClose, children }: PanelProps) {
   const box = useRef<HTMLDivElement>(null)
   const close = useRef(onClose)
   close.current = onClose
+  useClosedByBack(onClose)
   useEffect(() => {
     const panel = box.current
     const anchor = button.current
