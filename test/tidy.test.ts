@@ -127,6 +127,7 @@ const windowRules = Object.fromEntries([
   windowRule('editor/preview', ['@codemirror/*', '@lezer/*', 'lucide-react', 'katex', 'mermaid']),
   windowRule('editor/vim', ['@codemirror/*', '@replit/codemirror-vim']),
   windowRule('features/views/cells', [...editorPackages, 'virtual:icon-shapes']),
+  windowRule('features/devices/phones', [...windowPackages, 'uqr']),
   windowRule('features/pdf', [...editorPackages, 'pdfjs-dist']),
   windowRule('features/graph', [...windowPackages, 'd3-force']),
 ])
@@ -502,7 +503,7 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-main/entry/operations/note-lookup.ts',
       'src-main/entry/serve/options.ts',
     ],
-    packages: ['commander', 'tar-stream', 'yauzl', 'node:*'],
+    packages: ['commander', 'tar-stream', 'uqr', 'yauzl', 'node:*'],
   },
   'src-main/entry/cli/engine': {
     modules: [

@@ -12,7 +12,7 @@ import { LostConnection, type WindowBridge, whenConnected } from './bridge.ts'
 
 /** The event that invalidates a response. The response is also requested again after each reconnect. */
 export interface Following {
-  readonly event: 'links' | 'files' | 'activity'
+  readonly event: 'links' | 'files' | 'activity' | 'phones'
   /** Edits of this note cannot change the response. */
   readonly ignoring?: NoteId
   /** Only edits of this note can. */
@@ -85,6 +85,7 @@ function createQueries(bridge: Device) {
   }
   bridge.subscribe('files', () => outdate(({ event }) => event === 'files'))
   bridge.subscribe('activity', () => outdate(({ event }) => event === 'activity'))
+  bridge.subscribe('phones', () => outdate(({ event }) => event === 'phones'))
   bridge.subscribe('links', ({ names, notes }) =>
     outdate(({ event, only, ignoring }) => {
       if (event !== 'links') return false

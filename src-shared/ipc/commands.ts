@@ -198,6 +198,7 @@ export const commands = [
 
   entry('devices', 'devices.open', msg('Devices')),
   entry('devices', 'devices.add', msg('Add a device…')),
+  entry('devices', 'devices.add-phone', msg('Add a phone…')),
   entry('devices', 'go.activity', msg('Show activity')),
   entry('devices', 'status.details', msg('Sync details…')),
 ] as const satisfies readonly CommandEntry[]

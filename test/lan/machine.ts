@@ -26,7 +26,11 @@ export class Machine {
   }
 
   /** The device is not started. */
-  static async make(lan: Lan, at: number, of: { folder: string; name: string }): Promise<Machine> {
+  static async make(
+    lan: Lan,
+    at: number,
+    of: { folder: string; name: string; args?: readonly string[] },
+  ): Promise<Machine> {
     const socket = join(of.folder, `${at}.sock`)
     const doorway = lan.run(at, 'test/lan/port-forward.ts', [socket, String(apiPort)])
     if (doorway.stdout !== null) await once(doorway.stdout, 'data')
@@ -35,7 +39,7 @@ export class Machine {
       spawn: (program, args) => lan.node(at, [program, ...args]),
       reach: (url, init) => reach(socket, url, init),
     }
-    const device = new HeadlessDevice(of.name, join(of.folder, of.name), [], host)
+    const device = new HeadlessDevice(of.name, join(of.folder, of.name), of.args, host)
     return new Machine(lan, at, device, doorway)
   }
 

@@ -20,6 +20,10 @@ export interface Options extends ImportOptions {
   readonly bring?: boolean
   readonly by?: string
   readonly confirm?: string
+  readonly compared?: boolean
+  readonly proxy?: string
+  readonly port?: string
+  readonly host?: string
 }
 
 export interface Request {
@@ -29,7 +33,7 @@ export interface Request {
   readonly options: Options
 }
 
-const pollMs = 250
+export const pollMs = 250
 
 export async function showStatus({ api, context }: Request): Promise<void> {
   const status = await api.call('GET /v1/status')

@@ -1,10 +1,15 @@
 /** The steps of the setup page that differ between phones. */
 import { msg } from '../../../src-shared/i18n/translate.ts'
 
+export const rootPath = '/setup/quire-root.crt'
+export const profilePath = '/setup/quire-root.mobileconfig'
+
 interface Guide {
   readonly title: string
   /** The guide is unfolded for these user agents. */
   readonly agents: RegExp
+  /** The root, in the form that this system installs. */
+  readonly path: string
   readonly download: string
   /** Android shows a fingerprint only after installing. */
   readonly install: string | null
@@ -18,6 +23,7 @@ export const guides: readonly Guide[] = [
     title: msg('iPhone or iPad'),
     // An iPad calls itself a Mac.
     agents: /iPhone|iPad|Macintosh/,
+    path: profilePath,
     download: msg('Use Safari, and tap Allow.'),
     install: null,
     compare: msg(
@@ -33,6 +39,7 @@ export const guides: readonly Guide[] = [
   {
     title: msg('Android'),
     agents: /Android/,
+    path: rootPath,
     download: msg('Use Chrome, and keep the file if it asks. Opening the file doesn’t install it.'),
     install: msg(
       'In Settings, search for “CA certificate”. Tap Install anyway, and choose the downloaded file.',

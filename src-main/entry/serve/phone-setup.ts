@@ -6,7 +6,8 @@ import { createHash } from 'node:crypto'
 import { html, raw } from 'hono/html'
 import { chooseLanguage, type Language, loadCatalog } from '../../../src-shared/i18n/languages.ts'
 import { msg } from '../../../src-shared/i18n/translate.ts'
-import { guides } from './phone-setup-guides.ts'
+import { appleProfile } from './apple-profile.ts'
+import { guides, profilePath, rootPath } from './phone-setup-guides.ts'
 
 export interface Setup {
   readonly rootDer: Uint8Array
@@ -14,9 +15,6 @@ export interface Setup {
   readonly appUrl: string
   readonly addressUrls: readonly string[]
 }
-
-const rootFile = 'quire-root.crt'
-const rootPath = `/setup/${rootFile}`
 
 const style = `
 :root { color-scheme: light dark; --paper: #fffefb; --card: #faf8f4; --line: #e6e1d7; --ink: #23211d; --soft: #56524a; --accent: #276a58; --on-accent: #fff; --wash: #fdf3dc }
@@ -45,16 +43,20 @@ const commonHeaders = {
   'content-security-policy': `default-src 'none'; style-src 'sha256-${styleHash}'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'`,
 }
 
-/** Null: the request is for neither. */
+/** Null: the request is for none of them. */
 export async function setupResponse(request: Request, setup: Setup): Promise<Response | null> {
   if (request.method !== 'GET' && request.method !== 'HEAD') return null
   const { pathname } = new URL(request.url)
+  const headersOf = (type: string) => ({ ...commonHeaders, 'content-type': type })
+  if (pathname === profilePath) {
+    const headers = headersOf('application/x-apple-aspen-config')
+    return new Response(appleProfile(setup.rootDer, setup.name), { headers })
+  }
   if (pathname === rootPath) {
+    // Android installs only a file that was saved.
     const headers = {
-      ...commonHeaders,
-      // iOS offers to install a file of this type. Android installs only a file that was saved.
-      'content-type': 'application/x-x509-ca-cert',
-      'content-disposition': `attachment; filename="${rootFile}"`,
+      ...headersOf('application/x-x509-ca-cert'),
+      'content-disposition': 'attachment',
     }
     return new Response(Uint8Array.from(setup.rootDer), { headers })
   }
@@ -62,7 +64,7 @@ export async function setupResponse(request: Request, setup: Setup): Promise<Res
   const preferred = request.headers.get('accept-language')?.split(',') ?? []
   const tags = preferred.map((each) => each.replace(/;.*/, '').trim())
   const agent = request.headers.get('user-agent') ?? ''
-  const headers = { ...commonHeaders, 'content-type': 'text/html; charset=utf-8' }
+  const headers = headersOf('text/html; charset=utf-8')
   return new Response(await pageOf(setup, chooseLanguage(null, tags), agent), { headers })
 }
 
@@ -84,7 +86,7 @@ async function pageOf(setup: Setup, language: Language, agent: string): Promise<
     (guide) => html`<details name="guide" ${guide.agents.test(agent) ? 'open' : ''}>
       <summary>${text(guide.title)}</summary>
       <ol>
-        ${step(msg('Download the certificate'), guide.download, button(rootPath, msg('Download')))}
+        ${step(msg('Download the certificate'), guide.download, button(guide.path, msg('Download')))}
         ${guide.install === null ? '' : step(msg('Install it'), guide.install)}
         ${step(msg('Compare its fingerprint'), guide.compare, html`<p class="caution">${text(caution)}</p>`)}
         ${guide.trust === null ? '' : step(msg('Install and trust it'), guide.trust)}

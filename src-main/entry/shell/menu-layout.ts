@@ -30,7 +30,7 @@ export function menuBar(isMac: boolean): readonly Submenu[] {
     menu(
       'devices',
       t('Devices'),
-      ['devices.open', 'devices.add'],
+      ['devices.open', 'devices.add', 'devices.add-phone'],
       ['go.activity', 'status.details'],
     ),
     windowMenu(isMac),

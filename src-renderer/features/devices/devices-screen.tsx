@@ -13,6 +13,7 @@ import { changesDisabledReason, useNearby } from './devices-store.ts'
 import { introText } from './intro-text.ts'
 import { JoinerCode } from './joiner-code.tsx'
 import { MemberCard } from './member-card.tsx'
+import { PhonesPart } from './phones/phones-part.tsx'
 import { RemovedPart } from './removed-part.tsx'
 import { VotingPart } from './voting-part.tsx'
 import './adding.css'
@@ -76,6 +77,7 @@ export function DevicesScreen({ before }: Pick<PageProps, 'before'>) {
               ) : null}
               <AddDevice blocked={blocked} isNew={isNew} />
               {leadsWithJoin || isStranded ? null : join}
+              <PhonesPart />
               <RemovedDevices status={status} />
               <Checkup />
               <Advanced />

@@ -22,18 +22,10 @@ const otherAddressesMax = 2
 export function PairingCode({ pairing, children }: PairingCodeProps) {
   const store = usePairing()
   const box = useScrollIntoView<HTMLDivElement>(pairing.detail)
-  const now = useSeconds()
-  const code = pairing.code ?? ''
-  const left = Math.max(0, Math.floor((Date.parse(pairing.expiresAt ?? '') - now) / 1000))
   const others = pairing.otherAddresses?.slice(0, otherAddressesMax) ?? []
   return (
     <div className="pairing-code" ref={box}>
-      <p className="pairing-code-digits">
-        <span aria-hidden="true">{grouped(code)}</span>
-        <span className="visually-hidden">
-          {t('Code: {digits}', { digits: [...code].join(' ') })}
-        </span>
-      </p>
+      <CodeDigits code={pairing.code ?? ''} />
       <p role="status">{children}</p>
       {pairing.detail === null ? null : (
         <p className="pairing-code-detail" role="status">
@@ -41,7 +33,11 @@ export function PairingCode({ pairing, children }: PairingCodeProps) {
         </p>
       )}
       <p className="pairing-code-meta">
-        {Number.isNaN(left) ? null : <span>{t('{time} left', { time: minutes(left) })} · </span>}
+        {pairing.expiresAt === null ? null : (
+          <span>
+            <TimeLeft expiresAt={pairing.expiresAt} /> ·{' '}
+          </span>
+        )}
         {pairing.address === null ? null : (
           <span>{t('Address: {address}', { address: pairing.address })}</span>
         )}
@@ -66,6 +62,22 @@ export function PairingCode({ pairing, children }: PairingCodeProps) {
       </Button>
     </div>
   )
+}
+
+export function CodeDigits({ code }: { readonly code: string }) {
+  return (
+    <p className="pairing-code-digits">
+      <span aria-hidden="true">{grouped(code)}</span>
+      <span className="visually-hidden">
+        {t('Code: {digits}', { digits: [...code].join(' ') })}
+      </span>
+    </p>
+  )
+}
+
+export function TimeLeft({ expiresAt }: { readonly expiresAt: string }) {
+  const left = Math.max(0, Math.floor((Date.parse(expiresAt) - useSeconds()) / 1000))
+  return t('{time} left', { time: minutes(left) })
 }
 
 const endings: Partial<Record<PairingState['state'], string>> = {

@@ -25,7 +25,7 @@ export async function quire(args: readonly string[], options: RunOptions = {}) {
       printed[name] += text
       printed.text += text
       if (name === 'stdout') onOutput?.(text)
-      else if (text.endsWith(': ')) keyboard?.write(typed.shift() ?? '\n')
+      else if (/[:\]] $/.test(text)) keyboard?.write(typed.shift() ?? '\n')
     },
   })
   const host = {

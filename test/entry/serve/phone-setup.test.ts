@@ -9,8 +9,8 @@ const setup = {
   addressUrls: ['https://192.168.1.7:4712', 'https://[fd00::7]:4712'],
 }
 
-const request = (path: string, init: RequestInit = {}, given = setup) =>
-  setupResponse(new Request(`http://192.168.1.7:4712${path}`, init), given)
+const request = (path: string, init: RequestInit = {}) =>
+  setupResponse(new Request(`http://192.168.1.7:4712${path}`, init), setup)
 const pageWith = async (headers: Record<string, string>) =>
   (await request('/setup', { headers })).text()
 
@@ -18,7 +18,12 @@ test('the page links to the root, the app and its addresses, and its policy allo
   const response = await request('/setup')
   const page = await response.text()
   const links = new Set([...page.matchAll(/href="(.*?)"/g)].map(([, href]) => href))
-  expect([...links]).toEqual(['/setup/quire-root.crt', setup.appUrl, ...setup.addressUrls])
+  expect([...links]).toEqual([
+    '/setup/quire-root.mobileconfig',
+    setup.appUrl,
+    '/setup/quire-root.crt',
+    ...setup.addressUrls,
+  ])
   const hash = createHash('sha256').update(/<style>(.*)<\/style>/s.exec(page)[1])
   expect(response.headers.get('content-security-policy')).toContain(
     `default-src 'none'; style-src 'sha256-${hash.digest('base64')}';`,
@@ -29,6 +34,17 @@ test('the root is served as it is', async () => {
   const response = await request('/setup/quire-root.crt')
   expect(response.headers.get('content-type')).toBe('application/x-x509-ca-cert')
   expect(new Uint8Array(await response.arrayBuffer())).toEqual(setup.rootDer)
+})
+
+test('the profile for iOS holds the root and nothing else', async () => {
+  const response = await request('/setup/quire-root.mobileconfig')
+  expect(response.headers.get('content-type')).toBe('application/x-apple-aspen-config')
+  const profile = await response.text()
+  const valuesOf = (key: string) =>
+    [...profile.matchAll(new RegExp(`${key}</key><\\w+>([^<]+)`, 'g'))].map(([, text]) => text)
+  expect(valuesOf('PayloadType')).toEqual(['Configuration', 'com.apple.security.root'])
+  expect(valuesOf('PayloadContent')).toEqual([Buffer.from(setup.rootDer).toString('base64')])
+  expect(new Set(valuesOf('PayloadUUID')).size).toBe(2)
 })
 
 test('other requests are left to the caller', async () => {

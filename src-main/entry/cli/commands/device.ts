@@ -23,6 +23,7 @@ import {
   outboxLines,
   recoveredLines,
 } from '../device-lines.ts'
+import { addPhone, answerPhone, listPhones, revokePhone } from '../phone-actions.ts'
 import { importOptions } from './import.ts'
 
 const confirmOption = {
@@ -171,6 +172,25 @@ export const device: Command = {
       'outbox',
       'list the notes with edits that haven’t synced',
       report('GET /v1/outbox', outboxLines),
+    ),
+    verb('phone', 'add a phone: show a QR code, then a pairing code', addPhone, {
+      options: {
+        '--compared': 'the phone’s settings show the same fingerprint; do not ask',
+        '--proxy <url>': 'the address of your own HTTPS proxy, or "none"',
+        '--port <port>': 'the port for phones; it is kept',
+        '--host <address>': 'the IP address to listen on; it is kept',
+      },
+    }),
+    verb('phone-welcome', 'accept the phone that entered the code', answerPhone(true)),
+    verb('phone-turn-away', 'decline the phone that entered the code', answerPhone(false)),
+    verb('phones', 'list this device’s phones with their last contact', listPhones),
+    verb('phone-revoke <phone>', 'stop syncing with a phone; it keeps its notes', revokePhone, {
+      example: '"Old phone"',
+    }),
+    verb(
+      'phone-off',
+      'stop listening for phones; "phone" turns it on again',
+      change(({ api }) => api.call('DELETE /v1/phones')),
     ),
     verb('import <file>', 'import a file into the running device', importFile, {
       example: 'Travel.enex',

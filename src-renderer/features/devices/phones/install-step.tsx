@@ -1,0 +1,80 @@
+import { useState } from 'react'
+import { t } from '../../../../src-shared/i18n/translate.ts'
+import { fingerprintRows } from '../../../../src-shared/ipc/fingerprint.ts'
+import type { PhoneListenerState } from '../../../../src-shared/ipc/phones.ts'
+import { errorMessageOf, useBridge } from '../../../bridge/bridge.ts'
+import { Button } from '../../../ui/button.tsx'
+import { DialogActions, type DialogProps } from '../../../ui/dialog.tsx'
+import { Problem } from '../parts.tsx'
+import { QrCode } from './qr-code.tsx'
+import { StepBody, useStepAction } from './step.tsx'
+
+interface InstallStepProps extends DialogProps {
+  readonly listener: PhoneListenerState
+  readonly onDone: () => void
+}
+
+/** The phone's guide comes over plain HTTP and may be forged, so this says by itself where to find the fingerprint. */
+export function InstallStep({ listener, onDone, onClose }: InstallStepProps) {
+  const { call } = useBridge()
+  const { setupUrl, fingerprint } = listener
+  const port = String(listener.port)
+  const [compared, setCompared] = useState<string | null>(null)
+  const { failure, run } = useStepAction(onDone)
+  const isTrusted = fingerprint === null || compared === fingerprint
+  return (
+    <>
+      <StepBody>
+        <div className="add-phone-scan">
+          <QrCode text={setupUrl} />
+          <div>
+            <h3>{t('Scan this with the phone')}</h3>
+            <p className="add-phone-address">{setupUrl}</p>
+            <p>
+              {fingerprint === null
+                ? t('Have your proxy forward to port {port} of this device, with WebSockets.', {
+                    port,
+                  })
+                : t(
+                    'Follow the guide that opens. If none does, check that the phone is on this network and that no firewall blocks port {port}.',
+                    { port },
+                  )}
+            </p>
+          </div>
+        </div>
+        {fingerprint === null ? (
+          <p>{t('Add Quire to the home screen first, and open it from there.')}</p>
+        ) : (
+          <>
+            <h3>{t('Compare the fingerprint')}</h3>
+            <p>
+              {t(
+                'Look in the phone’s own settings, never on a web page. iPhone: the profile’s More Details, which must hold just one certificate. Android: Trusted credentials → User. If the SHA-256 differs, remove the certificate.',
+              )}
+            </p>
+            <code className="fingerprint">{fingerprintRows(fingerprint).join('\n')}</code>
+            <label className="add-phone-check">
+              <input
+                type="checkbox"
+                checked={isTrusted}
+                onChange={() => setCompared(isTrusted ? null : fingerprint)}
+              />
+              {t('The phone’s settings show the same fingerprint')}
+            </label>
+          </>
+        )}
+        <Problem text={failure} />
+      </StepBody>
+      <DialogActions>
+        <Button onClick={onClose}>{t('Cancel')}</Button>
+        <Button
+          variant="main"
+          blocked={isTrusted ? null : t('Compare the fingerprint first.')}
+          onClick={() => run(() => errorMessageOf(call('phones/invite', {})))}
+        >
+          {t('Show code')}
+        </Button>
+      </DialogActions>
+    </>
+  )
+}

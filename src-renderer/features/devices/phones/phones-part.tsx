@@ -1,0 +1,97 @@
+import { useState } from 'react'
+import { fieldText } from '../../../../src-shared/i18n/fields.ts'
+import { t } from '../../../../src-shared/i18n/translate.ts'
+import type { Phone } from '../../../../src-shared/ipc/phones.ts'
+import { errorMessageOf, useBridge } from '../../../bridge/bridge.ts'
+import { useCommands } from '../../../commands/commands.ts'
+import { Button } from '../../../ui/button.tsx'
+import { Confirm } from '../../../ui/confirm.tsx'
+import { Dot } from '../../../ui/dot.tsx'
+import { exactTime, relativeTimePhrase, useNow } from '../../../ui/time.ts'
+import { Problem } from '../parts.tsx'
+import { turnPhonesOn, usePhones } from './use-phones.ts'
+import './phones.css'
+
+/** The phones that this device serves. */
+export function PhonesPart() {
+  const bridge = useBridge()
+  const { run } = useCommands()
+  const state = usePhones()
+  const [revoking, setRevoking] = useState<Phone | null>(null)
+  const [failure, setFailure] = useState<string | null>(null)
+  const phones = state?.phones ?? []
+  const problem = state && fieldText(state, 'problem')
+  const isOn = state !== null && (state.listener !== null || problem !== null)
+  const turnOff = async () => setFailure(await errorMessageOf(bridge.call('phones/off', null)))
+  const turnOn = async () => setFailure(await turnPhonesOn(bridge))
+  const revoke = async ({ id }: Phone) =>
+    setFailure(await errorMessageOf(bridge.call('phones/revoke', { id })))
+  const isPaused = !isOn && phones.length > 0
+  return (
+    <section className="devices-section phones">
+      <h3>{t('Phones')}</h3>
+      <p>
+        {isPaused
+          ? t('Phone access is off. Your phones keep their edits until you turn it on.')
+          : t('A phone keeps all notes for offline use, and syncs through this device.')}
+      </p>
+      {phones.length === 0 ? null : (
+        <ul className="phone-list">
+          {phones.map((phone) => (
+            <PhoneRow key={phone.id} phone={phone} onRevoke={() => setRevoking(phone)} />
+          ))}
+        </ul>
+      )}
+      <Problem text={failure ?? problem} />
+      <div className="phones-actions">
+        <Button onClick={() => run('devices.add-phone')}>{t('Add a phone…')}</Button>
+        {isOn || isPaused ? (
+          <Button variant="quiet" onClick={isOn ? turnOff : turnOn}>
+            {isOn ? t('Turn off phone access') : t('Turn on phone access')}
+          </Button>
+        ) : null}
+      </div>
+      {revoking === null ? null : (
+        <Confirm
+          title={t('Revoke {name}?', { name: revoking.name })}
+          confirmLabel={t('Revoke')}
+          destroys
+          onConfirm={() => void revoke(revoking)}
+          onClose={() => setRevoking(null)}
+        >
+          <p>{t('It stops syncing at once, and gets no further notes.')}</p>
+          <p>
+            {t(
+              'Nothing is erased: the notes that it has stay readable on it, and the certificate stays installed. Edits that it hasn’t sent can be saved there as files.',
+            )}
+          </p>
+        </Confirm>
+      )}
+    </section>
+  )
+}
+
+function PhoneRow({ phone, onRevoke }: { readonly phone: Phone; readonly onRevoke: () => void }) {
+  const { name, lastContact, isConnected } = phone
+  const now = useNow()
+  const contact =
+    lastContact === null
+      ? t('Never connected')
+      : t('Last contact {when}', { when: relativeTimePhrase(lastContact, now) })
+  return (
+    <li className="phone-row">
+      <Dot isCatchingUp={false} isSelf={false} online={isConnected} />
+      <div className="member-card-body">
+        <p className="member-card-name">
+          <bdi>{name}</bdi>
+        </p>
+        <p className="member-card-state" title={lastContact ? exactTime(lastContact) : undefined}>
+          {isConnected ? t('Connected') : contact}
+        </p>
+      </div>
+      <Button variant="quiet" aria-label={t('Revoke {name}…', { name })} onClick={onRevoke}>
+        {t('Revoke…')}
+      </Button>
+    </li>
+  )
+}

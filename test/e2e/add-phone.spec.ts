@@ -1,0 +1,87 @@
+import AxeBuilder from '@axe-core/playwright'
+import { expect, type Page } from '@playwright/test'
+import { pairWithHost } from '../../src-main/features/guests/pair-with-host.ts'
+import { dialPorts, rootPemOf } from '../support/phones.ts'
+import { test } from './support/device-fixture.ts'
+
+async function expectAccessible(page: Page): Promise<void> {
+  expect((await new AxeBuilder({ page }).setLegacyMode().analyze()).violations).toEqual([])
+}
+
+test('a phone is added after its fingerprint was compared, and revoked', async ({
+  page,
+  device,
+  context,
+  consoleErrors,
+}) => {
+  const state = () => device.api.phones.state()
+  const dialog = page.getByRole('dialog')
+  const press = (name: string) => page.getByRole('button', { name, exact: true }).click()
+  await device.add({ body: 'hello' })
+  await page.goto(device.open)
+  await press('Manage devices')
+  await press('Add a phone…')
+
+  await dialog.getByLabel('Use my own HTTPS proxy').check()
+  await dialog.getByLabel('Address of the proxy').fill('http://notes.test/quire')
+  await page.keyboard.press('Enter')
+  await expect(dialog.getByRole('alert')).toContainText('without a path')
+  expect((await state()).listener).toBe(null)
+  await dialog.getByLabel('Address of the proxy').fill('notes.test')
+  await page.keyboard.press('Enter')
+  await expect(dialog.getByRole('img', { name: 'QR code for https://notes.test/' })).toBeVisible()
+  await expect(dialog.getByRole('checkbox')).toHaveCount(0)
+  await page.keyboard.press('Escape')
+
+  await press('Add a phone…')
+  await dialog.getByLabel('Use my own HTTPS proxy').uncheck()
+  await press('Continue')
+  await expect(dialog.getByRole('button', { name: 'Show code' })).toBeDisabled()
+  const { listener, invitation } = await state()
+  expect(invitation).toBe(null)
+  await expect(dialog.getByRole('img', { name: `QR code for ${listener.setupUrl}` })).toBeVisible()
+  await expect(dialog.getByRole('code')).toHaveText(listener.fingerprint.replaceAll(':', ' '))
+  await expectAccessible(page)
+
+  const guide = await context.newPage()
+  await guide.setViewportSize({ width: 360, height: 740 })
+  await guide.goto(listener.setupUrl)
+  await guide.getByText('Android', { exact: true }).click()
+  await expect(guide.getByRole('link', { name: 'Download' })).toHaveCSS('text-align', 'center')
+  expect(await guide.evaluate(() => document.documentElement.scrollWidth)).toBe(360)
+  await expectAccessible(guide)
+  await guide.close()
+
+  await dialog.getByLabel('The phone’s settings show the same fingerprint').check()
+  await press('Show code')
+  await expect(dialog).toContainText(/\d:\d\d left/)
+  const code = (await dialog.getByText(/^\d{3} \d{3}$/).innerText()).replace(' ', '')
+  const ports = dialPorts(await rootPemOf(listener))
+  const origin = `https://127.0.0.1:${listener.port}`
+  const paired = pairWithHost(ports, { origin, code, name: '<b>Pixel</b>' })
+  await expect(dialog.getByRole('heading', { name: 'Let <b>Pixel</b> in?' })).toBeVisible()
+  await page.keyboard.press('Enter') // a stray key must not answer
+  await press('Let in')
+  await expect(dialog).toContainText('<b>Pixel</b> was added.')
+  expect((await paired).ok).toBe(true)
+  await press('Done')
+
+  await press('Turn off phone access')
+  await expect(page.getByText('Phone access is off.')).toBeVisible()
+  await press('Turn on phone access')
+  await expect.poll(state).toMatchObject({ listener, invitation: null })
+  await press('Revoke <b>Pixel</b>…')
+  await expect(dialog).toContainText('Nothing is erased')
+  await press('Revoke')
+  await expect(page.getByText('Never connected')).toBeHidden()
+  expect((await state()).phones).toEqual([])
+
+  await press('Add a phone…')
+  await press('Continue')
+  await dialog.getByLabel('The phone’s settings show the same fingerprint').check()
+  await press('Show code')
+  await expect(dialog).toContainText(/\d:\d\d left/)
+  await page.keyboard.press('Escape')
+  await expect.poll(state).toMatchObject({ invitation: null })
+  expect(consoleErrors).toEqual([])
+})

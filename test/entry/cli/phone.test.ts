@@ -1,0 +1,146 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { renderUnicodeCompact } from 'uqr'
+import { expect, onTestFinished, test } from 'vitest'
+import { exitCodes } from '../../../src-main/entry/cli/command.ts'
+import { writeApiFile } from '../../../src-main/entry/serve/api-file.ts'
+import { startServer } from '../../../src-main/entry/serve/server.ts'
+import { pairWithHost } from '../../../src-main/features/guests/pair-with-host.ts'
+import { Household, until, value } from '../../app/support/devices.ts'
+import { backupsOn } from '../../app/support/operations.ts'
+import { dialPorts, pairPhone, rootPemOf, servingPhones } from '../../support/phones.ts'
+import { quire, type RunOptions } from './support.ts'
+
+const token = 'ab'.repeat(32)
+const anyPort = ['--port', '0']
+
+async function served() {
+  const house = new Household()
+  const dir = await house.newDir()
+  const device = await house.start('Laptop', dir, servingPhones())
+  const server = await startServer({
+    device,
+    port: 0,
+    token,
+    assets: dir,
+    log: device.log,
+    beforeResponse: () => device.checkOwner(),
+  })
+  onTestFinished(() => server.close().then(() => house.close()))
+  const { id: deviceId, peerAddress: peer } = device
+  await writeApiFile(dir, { api: server.url, token, peer, deviceId, pid: process.pid })
+  const run = (args: readonly string[], options?: RunOptions) =>
+    quire(['device', '--data-dir', dir, ...args], options)
+  const state = () => device.phones.state()
+  const enter = async (code: string, name: string) => {
+    const { port } = (await state()).listener
+    const ports = dialPorts(await rootPemOf({ port }))
+    return pairWithHost(ports, { origin: `https://127.0.0.1:${port}`, code, name })
+  }
+  /** `quire device phone` on a terminal, while a phone sends these codes. */
+  const guided = async (typed: string[], codesOf: (shown: string) => string[], name = 'Pixel') => {
+    let printed = ''
+    const running = run(['phone', ...anyPort], { typed, onOutput: (text) => (printed += text) })
+    const [, shown] = await until('a code', () => /Code: (\d+)/.exec(printed))
+    const answers = []
+    for (const code of codesOf(shown)) answers.push((await enter(code, name)).ok)
+    return { ...(await running), answers }
+  }
+  return { house, device, dir, run, state, enter, guided }
+}
+
+test('a terminal is led from the QR code and the fingerprint to a paired phone', async () => {
+  const { guided, state } = await served()
+  const added = await guided(['y\n', 'yes\n'], (code) => [code], 'Ada’s \u001b[2Jphone\u202e')
+  const { listener, phones } = await state()
+  expect(added).toMatchObject({ code: exitCodes.done, answers: [true] })
+  expect(added.stdout).toContain(renderUnicodeCompact(listener.setupUrl, { border: 4 }))
+  expect(added.stdout.match(/\b[0-9A-F]{2}( [0-9A-F]{2}){7}$/gm).join(' ')).toBe(
+    listener.fingerprint.replaceAll(':', ' '),
+  )
+  expect(added.text).toMatch(/same fingerprint\? .*Code: .*Let “Ada’s .*phone.*” in\?.* was added/s)
+  expect(added.text.replaceAll('\n', '')).not.toMatch(/[\p{Cc}\p{Bidi_Control}]/u)
+  expect(phones).toHaveLength(1)
+})
+
+test('no code exists unless the fingerprint is confirmed', async () => {
+  const { run, state } = await served()
+  const unseen = await run(['phone', '--compared', ...anyPort])
+  const refused = await run(['phone'], { typed: ['\n'] })
+  expect(unseen.stderr).toContain('run quire device phone --compared')
+  expect(refused.code).toBe(exitCodes.failed)
+  expect(unseen.text + refused.text).not.toContain('Code:')
+  expect((await state()).invitation).toBe(null)
+})
+
+test('a phone that is declined, or sends wrong codes, is not added', async () => {
+  const { guided, state } = await served()
+  const declined = await guided(['y\n', '\n'], (code) => [code])
+  expect(declined).toMatchObject({ code: exitCodes.failed, answers: [false] })
+  const wrong = (code: string) => (code === '000000' ? '000001' : '000000')
+  const burnt = await guided(['y\n'], (code) => [wrong(code), wrong(code), wrong(code)])
+  expect(burnt.code).toBe(exitCodes.failed)
+  expect(burnt.stderr).toContain('A wrong code was entered 3 times')
+  expect((await state()).phones).toEqual([])
+})
+
+test('a script takes one step with each call', async () => {
+  const { run, enter, state } = await served()
+  const json = async (...args: string[]) => JSON.parse((await run([...args, '--json'])).stdout)
+  expect(await json('phone', ...anyPort)).toMatchObject({ invitation: null, listener: {} })
+  expect(await run(['phone-welcome'])).toMatchObject({ code: exitCodes.failed })
+  for (const verb of ['phone-turn-away', 'phone-welcome']) {
+    const entered = enter((await json('phone', '--compared')).invitation.code, 'Pixel')
+    await until('the phone asks', async () => (await state()).asking)
+    expect((await run(['phones'])).stderr).toContain('“Pixel” is waiting')
+    expect(await run([verb])).toMatchObject({ code: exitCodes.done })
+    expect((await entered).ok).toBe(verb === 'phone-welcome')
+  }
+  expect((await json('phones')).phones).toMatchObject([{ name: 'Pixel', lastContact: null }])
+})
+
+test('phones are listed, revoked by name or id, and turned off', async () => {
+  const { device, run, state } = await served()
+  const first = await pairPhone(device, 'Pixel')
+  const second = await pairPhone(device, 'Pixel')
+  onTestFinished(() => first.close().then(second.close))
+  const ids = [first.pairing.id, second.pairing.id]
+  expect((await run(['phones'])).lines).toEqual(ids.map((id) => `${id}\tconnected\tPixel`))
+  expect((await run(['phone-revoke', 'Nokia'])).stderr).toContain('There is no phone “Nokia”')
+  expect((await run(['phone-revoke', 'Pixel'])).stderr).toContain(`Use an id: ${ids.join(', ')}`)
+  expect((await run(['phone-revoke', ids[0]])).stdout).toContain('keeps the notes that it has')
+  await run(['phone-off'])
+  const off = await run(['phones'])
+  expect(off.stdout).toMatch(new RegExp(`^${ids[1]}\t\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d\tPixel\n$`))
+  expect(off.stderr).toBe('Phone access is off.\n')
+  await run(['phone-revoke', 'Pixel'])
+  expect((await state()).phones).toEqual([])
+})
+
+test('behind a proxy there is no fingerprint, and bad options change nothing', async () => {
+  const { run, state, dir } = await served()
+  for (const port of ['65536', 'x', '1.5'])
+    expect((await run(['phone', '--port', port])).code).toBe(exitCodes.usage)
+  expect((await run(['phone', '--proxy', 'http://notes.test'])).stderr).toContain('https://')
+  expect((await state()).listener).toBe(null)
+  const proxied = await run(['phone', '--proxy', 'https://notes.test', ...anyPort])
+  expect(proxied.stdout).toContain(`forward to port ${(await state()).listener.port}`)
+  expect(proxied.stdout).toMatch(/Code: \d+/)
+  expect(readdirSync(join(dir, 'phones'))).not.toContain('certificates.json')
+  expect((await run(['phone', '--proxy', 'none'])).stdout).toContain('SHA-256')
+})
+
+test('a backup holds neither the key for phones nor its file [V43]', async () => {
+  const { run, device, dir, house } = await served()
+  await run(['phone', ...anyPort])
+  const { key } = JSON.parse(readFileSync(join(dir, 'phones/certificates.json'), 'utf8'))
+  const folder = await house.newDir()
+  value(await backupsOn(device).create(folder))
+  const files = readdirSync(folder, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map(({ parentPath, name }) => join(parentPath, name))
+  const bytes = Buffer.concat(files.map((file) => readFileSync(file)))
+  expect(bytes.length).toBeGreaterThan(0)
+  expect(files.filter((file) => /phones|certificates/.test(file))).toEqual([])
+  expect(bytes.includes(key.sealed) || bytes.includes(key.sealed, 0, 'base64')).toBe(false)
+})
