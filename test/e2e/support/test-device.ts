@@ -10,7 +10,6 @@ import type { CallName } from '../../../src-shared/ipc/calls.ts'
 import type { NewNote, NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { applied, Household, until, value, wait } from '../../app/support/devices.ts'
 import { notesOn } from '../../app/support/operations.ts'
-import { servingPhones } from '../../support/phones.ts'
 import { windowUnderTest } from './build.ts'
 import { WindowProxy } from './window-proxy.ts'
 
@@ -70,10 +69,7 @@ export class TestDevice {
 
   /** Starts a device that is not in the group, and is closed with this one. */
   startStranger(name: string): Promise<Device> {
-    return this.#household.start(name, undefined, {
-      offload: noOffload,
-      ...servingPhones({ assets: windowUnderTest }),
-    })
+    return this.#household.start(name, undefined, { offload: noOffload })
   }
 
   /** Starts another device and pairs it with this one. Resolves when it votes. */
