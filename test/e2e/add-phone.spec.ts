@@ -35,7 +35,7 @@ test('a phone is added after its fingerprint was compared, and revoked', async (
 
   await press('Add a phone…')
   await dialog.getByLabel('Use my own HTTPS proxy').uncheck()
-  await press('Continue')
+  await dialog.getByRole('button', { name: 'Continue' }).click()
   await expect(dialog.getByRole('button', { name: 'Show code' })).toBeDisabled()
   const { listener, invitation } = await state()
   expect(invitation).toBe(null)
@@ -77,7 +77,7 @@ test('a phone is added after its fingerprint was compared, and revoked', async (
   expect((await state()).phones).toEqual([])
 
   await press('Add a phone…')
-  await press('Continue')
+  await dialog.getByRole('button', { name: 'Continue' }).click()
   await dialog.getByLabel('The phone’s settings show the same fingerprint').check()
   await press('Show code')
   await expect(dialog).toContainText(/\d:\d\d left/)

@@ -201,7 +201,11 @@ export class TestDevice {
   }
 
   async #start(): Promise<void> {
-    const options = { clock: this.#clock, offload: noOffload }
+    const startPhoneListener = async (request) => {
+      const listener = await import('../../../src-main/entry/serve/phones/phone-listener.ts')
+      return listener.startPhoneListener({ assets: windowUnderTest }, request)
+    }
+    const options = { clock: this.#clock, offload: noOffload, startPhoneListener }
     const device = await this.#household.start(this.name, this.#dataDir, options)
     this.api = device
     this.#isRunning = true
