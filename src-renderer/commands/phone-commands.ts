@@ -27,6 +27,7 @@ export const notOnPhone: ReadonlySet<CommandId> = new Set<CommandId>([
   'tag.remove',
   'devices.open',
   'devices.add',
+  'devices.add-phone',
   'go.activity',
   'status.details',
   // They need a large screen or a keyboard.
