@@ -3,7 +3,7 @@ import type { HostMessage, Pairing } from './link-protocol.ts'
 import type { MessageSocket, SocketListener } from './request-channel.ts'
 
 /** The wait before dialing again doubles from the first to the second. */
-export const redialMsMin = 250
+const redialMsMin = 250
 export const redialMsMax = 8_000
 /** Only a connection that lasted so long resets the wait. */
 const steadyMs = 5_000

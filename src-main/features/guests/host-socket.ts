@@ -14,7 +14,7 @@ export const dialMsMax = 10_000
 const watchEveryMs = 1_000
 
 /** The part of a browser's `WebSocket` that is used. */
-export interface WebSocketLike {
+interface WebSocketLike {
   binaryType: string
   send(data: string | Uint8Array<ArrayBuffer>): void
   close(): void

@@ -1,9 +1,12 @@
 /** The built app in Electron, on any system. Skipped without the runtime, unless QUIRE_REQUIRE_ELECTRON is set. */
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
+import { get } from 'node:https'
 import { join } from 'node:path'
+import { text } from 'node:stream/consumers'
 import { _electron, type ElectronApplication, type Page } from '@playwright/test'
-import { afterEach, beforeEach, expect } from 'vitest'
+import { afterEach, beforeEach, expect, onTestFinished } from 'vitest'
+import { pairPhone, rootPemOf } from '../../support/phones.ts'
 import { testIf } from '../../support/skipping.ts'
 import { createTestHost, prepareStart, type TestHost } from './support/any-system.ts'
 import { listed, type } from './support/page.ts'
@@ -88,4 +91,21 @@ test('two instances pair, and each shows what is typed in the other', async () =
   await desktop.locator('.cm-content', { hasText: 'Written on the laptop' }).waitFor()
   await type(desktop, ' and the desktop')
   await laptop.locator('.cm-content', { hasText: 'and the desktop' }).waitFor()
+})
+
+test('the app serves its page to a phone, and syncs with it', async () => {
+  const { page } = await start('Laptop')
+  const phones = {
+    state: () => call(page, 'phones/get'),
+    invite: (options) => call(page, 'phones/invite', options),
+    confirm: (accept) => call(page, 'phones/confirm', { accept }),
+  }
+  const phone = await pairPhone({ phones })
+  onTestFinished(phone.close)
+  const ca = await rootPemOf((await phones.state()).listener)
+  const [response] = await once(get(phone.origin, { ca }), 'response')
+  expect(await text(response)).toContain('manifest.webmanifest')
+  const note = { title: null, body: 'Written on the phone', tags: [], fields: {}, origin: null }
+  await phone.guest.current.writes().create(note, { ms: 0 })
+  await listed(page, 'Written on the phone')
 })

@@ -153,6 +153,26 @@ test('on a full disk no phone is added, and a revocation holds and is saved late
   expect(await rig.names()).toEqual([])
 })
 
+test('a phone is not served until its first contact is saved, however often it dials [V18]', async () => {
+  const rig = await new Rig().start()
+  const pairing = await rig.pair()
+  rig.disk.capacity = 0
+  const link = await rig.link(pairing)
+  await rig.pass(2_000)
+  expect(link.status.connection).toBe('offline')
+  rig.disk.capacity = Number.POSITIVE_INFINITY
+  await rig.pass(2_000)
+  expect(link.status.connection).toBe('connected')
+})
+
+test('an invitation before the start leaves one listener', async () => {
+  const rig = await new Rig().start()
+  await rig.invite()
+  rig.phones.start()
+  await settled()
+  expect(rig.starts).toBe(1)
+})
+
 test('contacts are saved once a minute and at the close, however often a phone connects', async () => {
   const rig = await new Rig().start()
   const pairing = await rig.pair()

@@ -128,9 +128,7 @@ export class PhoneSession {
     if (record.isRevoked) return this.#end({ kind: 'revoked' })
     const saving = { kind: 'saving' } as const
     this.#stage = saving
-    stored.touch(id)
-    // A phone without a contact is dropped at the next pairing, so the first one must survive a crash.
-    if (record.lastContact === null) await stored.flush()
+    await stored.connected(id)
     if (this.#stage !== saving) return
     const channel = guests.connect(id, {
       send: (message) => this.#socket.send(message),

@@ -61,6 +61,7 @@ interface Ports {
 export class StoredPhones implements GuestTable {
   readonly #ports: Ports
   readonly #records: Map<DeviceId, GuestRecord>
+  readonly #unsavedFirst = new Set<DeviceId>()
   #listener: ListenerSettings | null
   #error: JsonFileError | null
   #writing: Promise<unknown> = Promise.resolve()
@@ -116,10 +117,12 @@ export class StoredPhones implements GuestTable {
     this.#saveLater()
   }
 
-  /** Resolves when the changes so far are durable. */
-  async flush(): Promise<void> {
-    await this.#writing
-    if (this.#cancelLater !== null) await this.#save()
+  /** As `touch`, but a first contact is durable when it resolves: without one, the next pairing revokes the phone [V18]. */
+  async connected(id: DeviceId): Promise<void> {
+    if (this.get(id)?.lastContact === null) this.#unsavedFirst.add(id)
+    this.touch(id)
+    if (this.#unsavedFirst.has(id)) await this.#save()
+    this.#unsavedFirst.delete(id)
   }
 
   async erase(): Promise<void> {
@@ -133,7 +136,8 @@ export class StoredPhones implements GuestTable {
   }
 
   async close(): Promise<void> {
-    await this.flush().catch(this.#warn)
+    await this.#writing
+    if (this.#cancelLater !== null) await this.#save().catch(this.#warn)
     this.#stopLater()
   }
 

@@ -6,6 +6,7 @@ import type { PhoneListenerOptions, PhonesState } from '../../../../src-shared/i
 import { failWith, type Result } from '../../../core/requests/errors.ts'
 import { Coalesced } from '../../../logic/scheduling/coalesce.ts'
 import { type GuestHost, guestsMax, type HostingMember } from '../guest-host.ts'
+import type { GuestRecord } from '../guest-table.ts'
 import type { Pairing } from '../link-protocol.ts'
 import { Invitation } from './invitation.ts'
 import type { ListenerError, ListenerPorts, PhoneListener, StartListener } from './listener-port.ts'
@@ -145,7 +146,7 @@ export class Phones {
     }
   }
 
-  #admitted() {
+  #admitted(): readonly GuestRecord[] {
     return this.#ports.stored.all().filter(({ isRevoked }) => !isRevoked)
   }
 
@@ -193,6 +194,7 @@ export class Phones {
   async #resume(): Promise<void> {
     const { stored, startListener, log, changed } = this.#ports
     if (!stored.listener?.isOn || startListener === undefined || this.#isClosed) return
+    if (this.#listener !== null) return // a window has invited while the notes were opening
     const { proxy, host, port } = stored.listener
     const request = { proxy, host, ports: [port], isInviting: false }
     const started = await this.#listen(startListener, request)
