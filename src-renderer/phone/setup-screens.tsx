@@ -94,6 +94,9 @@ export function Setup({ bridge, guest, updates, onDone }: SetupProps) {
       return (
         <Screen title={t('Your notes couldn’t be opened')}>
           <p>{errorText(status.error)}</p>
+          <Button variant="main" onClick={() => location.reload()}>
+            {t('Try again')}
+          </Button>
           <SaveUnsent bridge={bridge} />
           {update}
         </Screen>
