@@ -33,6 +33,8 @@ export class TestDevice {
   open = ''
   /** What the device takes for the time of day; null: the real time. */
   wallTime: string | null = null
+  /** The build that it serves to phones, from its next start on. */
+  phoneAssets = windowUnderTest
   readonly #household: Household
   /** All devices of the group, the founder first. */
   readonly #group: TestDevice[]
@@ -109,7 +111,7 @@ export class TestDevice {
 
   /** A new run on the same data, at the same address and with the same token. */
   async restart(): Promise<void> {
-    await this.stop()
+    if (this.#isRunning) await this.stop()
     await this.#start()
   }
 
@@ -203,7 +205,7 @@ export class TestDevice {
   async #start(): Promise<void> {
     const startPhoneListener = async (request) => {
       const listener = await import('../../../src-main/entry/serve/phones/phone-listener.ts')
-      return listener.startPhoneListener({ assets: windowUnderTest }, request)
+      return listener.startPhoneListener({ assets: this.phoneAssets }, request)
     }
     const options = { clock: this.#clock, offload: noOffload, startPhoneListener }
     const device = await this.#household.start(this.name, this.#dataDir, options)

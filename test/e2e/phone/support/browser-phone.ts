@@ -10,6 +10,7 @@ import {
   expect,
   type Locator,
   type Page,
+  type Worker,
 } from '@playwright/test'
 import { confirmPhone, invitePhone, rootPemOf } from '../../../support/phones.ts'
 import { findTestBrowser } from '../../support/chromium.ts'
@@ -101,6 +102,26 @@ export class BrowserPhone {
     await this.row(title).tap()
     await expect(this.text).toContainText(title)
     await this.text.press('ControlOrMeta+End')
+  }
+
+  /** Adds a file at the cursor, as the picker would. */
+  attach(name: string, mimeType: string, buffer: Buffer): Promise<void> {
+    return this.page.getByLabel('Files to attach').setInputFiles({ name, mimeType, buffer })
+  }
+
+  /** The running engine. */
+  async worker(): Promise<Worker> {
+    const find = () => this.page.workers().findLast((each) => each.url().endsWith('/phone-worker.js'))
+    await expect.poll(find).toBeDefined()
+    return find() as Worker
+  }
+
+  /** Keeps the engine busy until it is ended, so that no key is confirmed. */
+  async freezeWorker(): Promise<void> {
+    const frozen = this.page.waitForEvent('console', (line) => line.text() === 'frozen')
+    const freeze = `setTimeout(() => { console.info('frozen'); for (;;); })`
+    await (await this.worker()).evaluate(freeze)
+    await frozen
   }
 
   async goOffline(): Promise<void> {

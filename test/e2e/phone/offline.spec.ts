@@ -1,0 +1,169 @@
+/** A day with the phone: offline, with the app closed in mid-sentence, while the same note changes at home. */
+import { expect, type Locator } from '@playwright/test'
+import { Resvg } from '@resvg/resvg-js'
+import { svgPicture } from '../support/editor-page.ts'
+import type { TestDevice } from '../support/test-device.ts'
+import type { BrowserPhone } from './support/browser-phone.ts'
+import { makeBuild } from './support/next-build.ts'
+import { test } from './support/phone-fixture.ts'
+
+const before = 'Weekend\n\nCall Anna about the keys.\n\nmilk\neggs\nmilk\n\nWe walk to the lake.'
+const atHome = ' Call Anna about the car, too.'
+const photo = new Resvg(svgPicture(120, 80)).render().asPng()
+
+/** The link's name depends on the photo's hash. */
+const withoutLink = (text: string): string => text.replace(/!\[.*lake.*/, 'PHOTO')
+const after = [
+  `Weekend\n\nCall Anna about the keys.${atHome}\n\nmilk\neggs\nmilk\n`,
+  'We walk to the lake. We walk and walk.\nmilk\nPHOTO',
+  'And then we walk to the the lake and ba',
+].join('\n')
+
+function expectPhoto(picture: Locator): Promise<void> {
+  return expect(picture).toHaveJSProperty('naturalWidth', 120)
+}
+
+/** Ends with the app open again, and still offline. */
+async function writeOffline(phone: BrowserPhone): Promise<void> {
+  await phone.goOffline()
+  await phone.page.reload()
+  await phone.showList()
+  await expect(phone.syncLine).toContainText('No unsent notes Last contact with Laptop')
+  await phone.openNote('Weekend')
+  await expect(phone.badge).toHaveText('Synced')
+
+  // From the first key on, not a single frame may say more.
+  await phone.page.keyboard.type(' ')
+  const labels = await phone.badge.evaluateHandle((badge) => {
+    const seen = new Set([badge.textContent])
+    const options = { subtree: true, childList: true, characterData: true }
+    new MutationObserver(() => seen.add(badge.textContent)).observe(badge, options)
+    return seen
+  })
+  await phone.page.keyboard.type('We walk and walk.\nmilk\n')
+  await phone.attach('lake.png', 'image/png', photo)
+  await expectPhoto(phone.text.locator('img[src^="/files/"]'))
+  await phone.text.press('ControlOrMeta+End')
+  await phone.page.keyboard.type('And then we walk to the')
+  const seen = await labels.evaluate((all) => [...all])
+  expect(seen.filter((label) => !label?.startsWith('Not saved yet'))).toEqual([
+    'Only on this phone',
+  ])
+
+  // The worker may or may not have these keys when the page goes,
+  await phone.page.keyboard.type(' the lake')
+  await phone.reopen()
+  await phone.openNote('Weekend')
+  await expect(phone.text).toContainText('to the the lake')
+  await phone.text.press('ControlOrMeta+End')
+  // and surely lacks these.
+  await phone.freezeWorker()
+  await phone.page.keyboard.type(' and ba')
+  await phone.reopen()
+  await phone.showList()
+  await expect(phone.syncLine).toContainText('1 note only on this phone')
+  await phone.openNote('Weekend')
+  await expect(phone.text).toContainText('the lake and ba')
+  await expect(phone.badge).toHaveText('Only on this phone')
+}
+
+function writeAtHome(device: TestDevice, id: string): Promise<void> {
+  const at = before.indexOf('\n\nmilk')
+  return device.changeElsewhere(id, at, at, atHome)
+}
+
+async function expectAllOn(device: TestDevice, id: string): Promise<void> {
+  await expect.poll(async () => withoutLink(await device.text(id))).toBe(after)
+  const link = /lake[^\])]*\.png(?=\)|\]\])/.exec(await device.text(id))?.[0]
+  await expect
+    .poll(() => device.call('files/look', { note: id, links: [link] }))
+    .toMatchObject([{ isHere: true, size: photo.length }])
+}
+
+async function expectAllOnPhone(phone: BrowserPhone): Promise<void> {
+  await expect(phone.text).toContainText(`Call Anna about the keys.${atHome}milkeggsmilk`)
+  await expect(phone.text).toContainText('We walk to the lake. We walk and walk.milk')
+  await expect(phone.text.locator('.cm-line').last()).toHaveText(
+    'And then we walk to the the lake and ba',
+  )
+  await expectPhoto(phone.text.locator('img[src^="/files/"]'))
+}
+
+test('what was written offline and at home stands once on every device', async ({ host, phone }) => {
+  const desktop = await host.addDevice('Desktop')
+  const id = await host.add({ body: before })
+  await phone.pair()
+  await writeOffline(phone)
+  await writeAtHome(desktop, id)
+  await phone.goOnline()
+  await expect(phone.badge).toHaveText('Synced')
+  await expectAllOn(host, id)
+  await expectAllOn(desktop, id)
+  await expectAllOnPhone(phone)
+
+  await desktop.changeElsewhere(id, 7, 7, ' plans')
+  await expect(phone.text).toContainText('Weekend plans')
+  await phone.showList()
+  await expect(phone.syncLine).toHaveText('No unsent notes Connected to Laptop')
+})
+
+test('a host without a majority takes the edits, and passes them on once it has one', async ({ host, phone }) => {
+  const others = [await host.addDevice('Desktop'), await host.addDevice('Server')]
+  const id = await host.add({ body: before })
+  await phone.pair()
+  for (const other of others) await other.stop()
+  await writeOffline(phone)
+  await writeAtHome(host, id)
+  await phone.goOnline()
+  await expect(phone.badge).toHaveText('Saved here and on Laptop')
+  await expectAllOn(host, id)
+  await expectAllOnPhone(phone)
+  await expect(phone.badge).toHaveText('Saved here and on Laptop')
+
+  await phone.goOffline()
+  for (const other of others) await other.restart()
+  for (const other of others) await expectAllOn(other, id)
+  await phone.goOnline()
+  await expect(phone.badge).toHaveText('Synced')
+  await expectAllOnPhone(phone)
+  await expectAllOn(host, id)
+})
+
+test('an update waits for the user, leaves the running page its build, and loses no edit', async ({ host, phone }, info) => {
+  const builds = async () => ({
+    ...(await phone.page.evaluate<object>('globalThis.builds')),
+    ...(await (await phone.worker()).evaluate<object>('globalThis.builds')),
+  })
+  const id = await host.add({ body: before })
+  await host.add({ body: 'Circle\n\nIts area is $\\pi r^2$.\n\nThat is all.', age: 60 })
+  await phone.pair()
+  await writeOffline(phone)
+  await writeAtHome(host, id)
+  host.phoneAssets = makeBuild(info.outputPath('next'), '99.0.0')
+  await host.restart()
+
+  await phone.goOnline()
+  await phone.showList()
+  const reload = phone.page.locator('.phone-status').getByRole('button', { name: 'Reload' })
+  await expect(reload).toBeVisible()
+  await phone.goOffline()
+  await phone.openNote('Circle')
+  await expect(phone.text.locator('.katex')).toBeVisible()
+  expect(await builds()).toEqual({})
+
+  await phone.page.keyboard.type(' That is all, that is all.')
+  await phone.showList()
+  await Promise.all([phone.page.waitForEvent('load'), reload.tap()])
+  await phone.openNote('Circle')
+  await expect(phone.text.locator('.katex')).toBeVisible()
+  expect(await builds()).toEqual({ page: '99.0.0', formulas: '99.0.0', worker: '99.0.0' })
+  await expect(phone.badge).toHaveText('Only on this phone')
+  await expect.poll(() => phone.page.evaluate(() => caches.keys())).toHaveLength(1)
+
+  await phone.goOnline()
+  await expect(phone.badge).toHaveText('Synced')
+  expect(await host.text(1)).toMatch(/\n\nThat is all\. That is all, that is all\.$/)
+  await expectAllOn(host, id)
+  await phone.openNote('Weekend')
+  await expectAllOnPhone(phone)
+})
