@@ -1,6 +1,7 @@
 /** The app around the notes. A phone takes seconds to set up, so each test has several steps. */
 import { readFileSync } from 'node:fs'
 import { expect } from '@playwright/test'
+import { strFromU8, unzipSync } from 'fflate'
 import { value } from '../../app/support/devices.ts'
 import { invitePhone, phonesOf } from '../../support/phones.ts'
 import type { PhoneNetwork } from './support/phone-network.ts'
@@ -54,8 +55,8 @@ test('a phone pairs after a wrong code, and once it is revoked saves its unsent 
     phone.page.waitForEvent('download'),
     phone.page.getByRole('button', { name: 'Save unsent notes as files' }).tap(),
   ])
-  const files = await unzip(readFileSync(await download.path()))
-  const texts = [...files.values()].map(String)
+  const files = unzipSync(readFileSync(await download.path()))
+  const texts = Object.values(files).map((bytes) => strFromU8(bytes))
   expect(texts).toContainEqual(expect.stringContaining(`${shopping}\neggs, more eggs\n`))
   expect(texts).toContain('milk and milk')
   expect(texts.join()).not.toContain('Untouched')

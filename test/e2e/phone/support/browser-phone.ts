@@ -190,6 +190,7 @@ export class BrowserPhone {
         `--host-resolver-rules=MAP ${new URL(this.appUrl).hostname} ${namedAddress}`,
       ],
     })
+    this.context.setDefaultTimeout(60_000)
     this.context.on('weberror', (thrown) => this.errors.push(String(thrown.error().stack)))
     this.context.on('console', (message) => {
       if (message.text().includes('Content Security Policy')) this.errors.push(message.text())
