@@ -41,4 +41,17 @@ Buffer.prototype.toString = function (
     .replaceAll('=', '')
 }
 
+// The library's own methods refuse a plain `Uint8Array`, which is what a disk reads.
+const { equals, copy } = Buffer.prototype
+const view = ({ buffer, byteOffset, length }: Uint8Array): Buffer =>
+  from(buffer, byteOffset, length)
+
+Buffer.prototype.equals = function (this: Buffer, other: Uint8Array): boolean {
+  return equals.call(this, view(other))
+}
+
+Buffer.prototype.copy = function (this: Buffer, target: Uint8Array, ...range: number[]): number {
+  return copy.call(this, view(target), ...range)
+}
+
 export { Buffer }
