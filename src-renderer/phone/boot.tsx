@@ -9,6 +9,7 @@ import { phoneFeature } from './feature.tsx'
 import { answerFileRequests } from './file-answers.ts'
 import { followGuest } from './guest-status.ts'
 import { lockPage } from './page-lock.ts'
+import { countRestarts } from './restarts.ts'
 import { Elsewhere, Installing, NotInstalled, Setup } from './setup-screens.tsx'
 import { keepShared } from './shared-text.ts'
 import { followUpdates, installApp } from './updates.ts'
@@ -41,15 +42,28 @@ export async function boot(
     await lockPage()
   }
   const started = worker === null ? [] : [worker]
-  const bridge = phoneBridge(() => started.pop() ?? startWorker())
+  const restarts = countRestarts(() => performance.now())
+  const bridge = phoneBridge(() => {
+    restarts.add()
+    return started.pop() ?? startWorker()
+  })
+  const { isFailing } = restarts
   const guest = followGuest(bridge)
   const updates = followUpdates(guest)
   answerFileRequests(bridge)
   await new Promise<void>((onDone) =>
-    screen.render(<Setup bridge={bridge} guest={guest} updates={updates} onDone={onDone} />),
+    screen.render(
+      <Setup
+        bridge={bridge}
+        guest={guest}
+        updates={updates}
+        isFailing={isFailing}
+        onDone={onDone}
+      />,
+    ),
   )
   screen.unmount()
-  await startWindow(bridge, (services) => [phoneFeature(services, guest, updates)])
+  await startWindow(bridge, (services) => [phoneFeature(services, { guest, updates, isFailing })])
 }
 
 async function install(screen: Root): Promise<void> {

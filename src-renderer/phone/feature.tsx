@@ -13,10 +13,18 @@ import { SyncDialog } from './sync-dialog.tsx'
 import { SyncLine } from './sync-line.tsx'
 import type { Updates } from './updates.ts'
 
+interface Engine {
+  readonly guest: GuestStore
+  readonly updates: Updates
+  /** One worker after another has stopped. */
+  readonly isFailing: Readable<boolean>
+}
+
 /** What the window has only on a paired phone. */
-export function phoneFeature(services: Services, status: GuestStore, updates: Updates): Feature {
+export function phoneFeature(services: Services, engine: Engine): Feature {
+  const { updates, isFailing } = engine
   const { sessions, notices, dialogs, editRecovery, unconfirmed, workspace } = services
-  const guest = whilePaired(status)
+  const guest = whilePaired(engine.guest)
   const badges = createNoteBadges({ guest, sessions })
   const mayBeEvicted = createStore(false)
   /** Keys that the worker has not confirmed when the page goes are stored for the next one. */
@@ -26,11 +34,17 @@ export function phoneFeature(services: Services, status: GuestStore, updates: Up
     else notices.notify(t('Your latest edits aren’t saved yet. Try again in a moment.'))
   }
   const start = (): void => {
+    let wasHidden = false
     // A phone ends an app in the background without `pagehide`.
     document.addEventListener('visibilitychange', () => {
       if (document.visibilityState === 'visible') return
+      wasHidden = true
       editRecovery.now()
       workspace.save()
+    })
+    // After the background, iOS may give the storage back only to a new page.
+    isFailing.subscribe(() => {
+      if (isFailing.get() && wasHidden && editRecovery.now()) location.reload()
     })
     void isStorageKept().then((isKept) => mayBeEvicted.set(!isKept))
     when(updates.isReady, updates.isReady.get, () =>

@@ -5,7 +5,7 @@ import { t } from '../../src-shared/i18n/translate.ts'
 import type { PairedGuest } from '../../src-shared/ipc/guest.ts'
 import { errorMessageOf, type WindowBridge } from '../bridge/bridge.ts'
 import { Button, classes } from '../ui/button.tsx'
-import { useStore } from '../ui/store.ts'
+import { type Readable, useStore } from '../ui/store.ts'
 import type { GuestStore } from './guest-status.ts'
 import { SaveUnsent } from './save-unsent.tsx'
 import { UpdateOffer } from './update-offer.tsx'
@@ -28,6 +28,14 @@ function Screen({ title, isBrief = false, children }: ScreenProps) {
   )
 }
 
+function TryAgain() {
+  return (
+    <Button variant="main" onClick={() => location.reload()}>
+      {t('Try again')}
+    </Button>
+  )
+}
+
 export function Installing() {
   return (
     <Screen title={t('Getting Quire ready…')}>
@@ -46,9 +54,7 @@ export function NotInstalled({ cause }: { readonly cause: Exclude<Installation, 
             )
           : t('Check that your computer is in reach, and that this phone has free storage.')}
       </p>
-      <Button variant="main" onClick={() => location.reload()}>
-        {t('Try again')}
-      </Button>
+      <TryAgain />
     </Screen>
   )
 }
@@ -65,13 +71,15 @@ interface SetupProps {
   readonly bridge: WindowBridge
   readonly guest: GuestStore
   readonly updates: Updates
+  /** One worker after another has stopped. */
+  readonly isFailing: Readable<boolean>
   /** The window can start. */
   readonly onDone: () => void
 }
 
-export function Setup({ bridge, guest, updates, onDone }: SetupProps) {
+export function Setup({ bridge, guest, updates, isFailing, onDone }: SetupProps) {
   const status = useStore(guest)
-  const connection = useStore(bridge.connection)
+  const hasFailed = useStore(isFailing)
   const isDone = status?.kind === 'paired' && !isAwaitingNotes(status)
   useEffect(() => {
     if (isDone) onDone()
@@ -80,10 +88,13 @@ export function Setup({ bridge, guest, updates, onDone }: SetupProps) {
   if (status === null || isDone) {
     return (
       <Screen title={t('Opening your notes…')} isBrief>
-        {connection.kind === 'lost' && connection.attempt > 1 ? (
-          <p role="alert">
-            {t('Quire can’t open this phone’s storage, and keeps trying. Nothing was deleted.')}
-          </p>
+        {hasFailed ? (
+          <>
+            <p role="alert">
+              {t('Quire can’t open this phone’s storage, and keeps trying. Nothing was deleted.')}
+            </p>
+            <TryAgain />
+          </>
         ) : null}
         {update}
       </Screen>
@@ -94,9 +105,7 @@ export function Setup({ bridge, guest, updates, onDone }: SetupProps) {
       return (
         <Screen title={t('Your notes couldn’t be opened')}>
           <p>{errorText(status.error)}</p>
-          <Button variant="main" onClick={() => location.reload()}>
-            {t('Try again')}
-          </Button>
+          <TryAgain />
           <SaveUnsent bridge={bridge} />
           {update}
         </Screen>

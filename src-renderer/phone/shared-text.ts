@@ -25,7 +25,7 @@ export function keepShared(): void {
   const body = sharedBody(new URLSearchParams(location.search))
   if (body === '') return
   tryToStore(sessionStorage, key, JSON.stringify({ id: randomHex(16), body } satisfies Shared))
-  history.replaceState(null, '', '/')
+  history.replaceState(history.state, '', '/')
 }
 
 /** The text that the user has neither saved nor discarded yet. */

@@ -26,7 +26,8 @@ const pollMs = 2_500
 export function createPairing(bridge: WindowBridge): Pairing {
   const store = createStore<PairingState | null>(null)
   bridge.subscribe('pairing', store.set)
-  whenConnected(bridge, () => bridge.call('pairing/get', null).then(store.set))
+  if (bridge.shell !== 'phone')
+    whenConnected(bridge, () => bridge.call('pairing/get', null).then(store.set))
   return {
     get: store.get,
     subscribe: store.subscribe,

@@ -144,7 +144,8 @@ test('whatever the host serves and however an update is cut off, the active buil
       let active = await world.install(release('0.9.0'))
       for (const { minor, nextMinor, after } of steps) {
         const offered = release(`0.${minor}.0`)
-        const later: Release["contents"] = nextMinor === 7 ? {} : release(`0.${nextMinor}.0`).contents
+        const later: Release['contents'] =
+          nextMinor === 7 ? {} : release(`0.${nextMinor}.0`).contents
         world.requests.length = 0
         world.host = (path) => (world.requests.length > after ? later : offered.contents)[path]
         const cache = new AppCache(offered.build, world)

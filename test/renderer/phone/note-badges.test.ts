@@ -38,14 +38,17 @@ test.each<[GuestBadge | null, string, string]>([
   ['on-host', 'Saved here and on Laptop', 'Only on this phone'],
   ['only-here', 'Only on this phone', 'Only on this phone'],
   ['unsaved', 'Not saved yet', 'Not saved yet'],
-])('[V37] a note reported as %s says “%s”, and with unconfirmed keys “%s”', (badge, idle, typed) => {
-  const phone = phoneWith(badge === null ? {} : { a: badge })
-  expect(phone.label('a')).toBe(idle)
-  phone.typeIn('a')
-  expect([phone.label('a'), phone.label('b')]).toEqual([typed, 'Synced'])
-  phone.typeIn()
-  expect(phone.label('a')).toBe(idle)
-})
+])(
+  '[V37] a note reported as %s says “%s”, and with unconfirmed keys “%s”',
+  (badge, idle, typed) => {
+    const phone = phoneWith(badge === null ? {} : { a: badge })
+    expect(phone.label('a')).toBe(idle)
+    phone.typeIn('a')
+    expect([phone.label('a'), phone.label('b')]).toEqual([typed, 'Synced'])
+    phone.typeIn()
+    expect(phone.label('a')).toBe(idle)
+  },
+)
 
 test('each note that the host may lack counts once, a draft too', () => {
   const phone = phoneWith({ a: 'only-here', b: 'on-host', c: 'unsaved' })
