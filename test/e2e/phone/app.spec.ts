@@ -4,12 +4,15 @@ import { expect } from '@playwright/test'
 import { strFromU8, unzipSync } from 'fflate'
 import { value } from '../../app/support/devices.ts'
 import { invitePhone, phonesOf } from '../../support/phones.ts'
-import type { PhoneNetwork } from './support/phone-network.ts'
 import { test } from './support/phone-fixture.ts'
+import type { PhoneNetwork } from './support/phone-network.ts'
 
 const shopping = 'Shopping\n\nmilk\neggs\nmilk'
 
-test('a phone pairs after a wrong code, and once it is revoked saves its unsent notes as files', async ({ host, phone }) => {
+test('a phone pairs after a wrong code, and once it is revoked saves its unsent notes as files', async ({
+  host,
+  phone,
+}) => {
   const id = await host.add({ body: shopping })
   await host.add({ body: 'Untouched\n\nNothing new.', age: 60 })
   const { page } = phone
@@ -19,7 +22,9 @@ test('a phone pairs after a wrong code, and once it is revoked saves its unsent 
     await expect(page.getByRole('heading')).toHaveText('Add Quire to the home screen')
     await page.getByRole('button', { name: 'Continue in the browser' }).tap()
     const { code } = await invitePhone(host.api)
-    await page.getByLabel('Pairing code').fill(code.replace(/\d/, (digit) => `${(+digit + 1) % 10}`))
+    await page
+      .getByLabel('Pairing code')
+      .fill(code.replace(/\d/, (digit) => `${(+digit + 1) % 10}`))
     await page.getByRole('button', { name: 'Pair', exact: true }).tap()
     await expect(page.getByRole('alert')).toContainText('code')
   })
@@ -34,7 +39,7 @@ test('a phone pairs after a wrong code, and once it is revoked saves its unsent 
 
   await phone.goOffline()
   await phone.openNote('Shopping')
-  await page.keyboard.type('\neggs, more eggs\n')
+  await phone.type('\neggs, more eggs\n')
   await phone.attach('list.txt', 'text/plain', Buffer.from('milk and milk'))
   await expect(phone.text).toContainText('list')
   const { phones } = await phonesOf(host.api)
@@ -71,7 +76,10 @@ test('a shared text becomes one note, offline too, and only by a tap', async ({ 
   const manifest = await page.evaluate(async () => (await fetch('/manifest.webmanifest')).json())
   const { action, params } = manifest.share_target
   const shareUrl = (title: string, text: string) =>
-    new URL(`${action}?${new URLSearchParams({ [params.title]: title, [params.text]: text })}`, phone.appUrl).href
+    new URL(
+      `${action}?${new URLSearchParams({ [params.title]: title, [params.text]: text })}`,
+      phone.appUrl,
+    ).href
   const dialog = page.getByRole('dialog', { name: 'Save as a new note?' })
   await phone.goOffline()
 
@@ -109,29 +117,34 @@ test('typing survives a dropped storage and a second tab', async ({ host, phone 
   // This is how a connection fails that iOS has dropped in the background.
   const worker = await phone.worker()
   const ended = new Promise((resolve) => worker.once('close', resolve))
-  await first.keyboard.type('\neggs and')
+  await phone.type('\neggs and')
   await worker.evaluate(() => {
     IDBDatabase.prototype.transaction = () => {
       throw new DOMException('The database connection is closing.', 'InvalidStateError')
     }
   })
-  await first.keyboard.type(' eggs and milk')
+  await phone.type(' eggs and milk')
   await ended
-  await first.keyboard.type('\nmilk')
+  await phone.type('\nmilk')
   await expect(phone.badge).toHaveText('Synced')
   expect(await host.text(id)).toBe(`${shopping}\neggs and eggs and milk\nmilk`)
   await expect(second.getByRole('heading', { name: 'Quire is open elsewhere' })).toBeVisible()
 
   await phone.freezeWorker()
-  await first.keyboard.type(', milk')
+  await phone.type(', milk')
   await first.close()
   phone.page = second
   await phone.showList()
   await expect.poll(() => host.text(id)).toBe(`${shopping}\neggs and eggs and milk\nmilk, milk`)
 })
 
-test('the whole app starts while the host hangs or its certificate has expired, and follows it to a new address', async ({ host, phone, network }) => {
-  const script = '<svg xmlns="http://www.w3.org/2000/svg" width="60" height="40"><script>localStorage.ran = 1</script></svg>'
+test('the whole app starts while the host hangs or its certificate has expired, and follows it to a new address', async ({
+  host,
+  phone,
+  network,
+}) => {
+  const script =
+    '<svg xmlns="http://www.w3.org/2000/svg" width="60" height="40"><script>localStorage.ran = 1</script></svg>'
   await host.attach('drawing.svg', script)
   const fence = '```'
   const id = await host.add({
@@ -148,7 +161,7 @@ test('the whole app starts while the host hangs or its certificate has expired, 
     await phone.openNote('Everything')
     await expect(phone.text.locator('.katex')).toBeVisible()
     await expect(picture()).toHaveJSProperty('naturalWidth', 60)
-    await expect(phone.text.locator('svg').getByText('Lake')).toBeVisible()
+    await expect(phone.page.getByRole('img', { name: /^Diagram/ })).toBeVisible()
     await expect(phone.text.locator('.cm-line span', { hasText: /^return$/ })).toBeVisible()
   })
 
@@ -167,7 +180,7 @@ test('the whole app starts while the host hangs or its certificate has expired, 
     await expect(phone.page.goto(`${phone.appUrl}setup`)).rejects.toThrow('ERR_CERT_DATE_INVALID')
     await phone.reopen()
     await phone.openNote('Everything')
-    await phone.page.keyboard.type(' of the end')
+    await phone.type(' of the end')
     await expect(phone.badge).toHaveText('Only on this phone')
   })
 

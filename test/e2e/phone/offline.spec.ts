@@ -33,32 +33,32 @@ async function writeOffline(phone: BrowserPhone): Promise<void> {
   await expect(phone.badge).toHaveText('Synced')
 
   // From the first key on, not a single frame may say more.
-  await phone.page.keyboard.type(' ')
+  await phone.type(' ')
   const labels = await phone.badge.evaluateHandle((badge) => {
     const seen = new Set([badge.textContent])
     const options = { subtree: true, childList: true, characterData: true }
     new MutationObserver(() => seen.add(badge.textContent)).observe(badge, options)
     return seen
   })
-  await phone.page.keyboard.type('We walk and walk.\nmilk\n')
+  await phone.type('We walk and walk.\nmilk\n')
   await phone.attach('lake.png', 'image/png', photo)
   await expectPhoto(phone.text.locator('img[src^="/files/"]'))
   await phone.text.press('ControlOrMeta+End')
-  await phone.page.keyboard.type('And then we walk to the')
+  await phone.type('And then we walk to the')
   const seen = await labels.evaluate((all) => [...all])
   expect(seen.filter((label) => !label?.startsWith('Not saved yet'))).toEqual([
     'Only on this phone',
   ])
 
   // The worker may or may not have these keys when the page goes,
-  await phone.page.keyboard.type(' the lake')
+  await phone.type(' the lake')
   await phone.reopen()
   await phone.openNote('Weekend')
   await expect(phone.text).toContainText('to the the lake')
   await phone.text.press('ControlOrMeta+End')
   // and surely lacks these.
   await phone.freezeWorker()
-  await phone.page.keyboard.type(' and ba')
+  await phone.type(' and ba')
   await phone.reopen()
   await phone.showList()
   await expect(phone.syncLine).toContainText('1 note only on this phone')
@@ -89,7 +89,10 @@ async function expectAllOnPhone(phone: BrowserPhone): Promise<void> {
   await expectPhoto(phone.text.locator('img[src^="/files/"]'))
 }
 
-test('what was written offline and at home stands once on every device', async ({ host, phone }) => {
+test('what was written offline and at home stands once on every device', async ({
+  host,
+  phone,
+}) => {
   const desktop = await host.addDevice('Desktop')
   const id = await host.add({ body: before })
   await phone.pair()
@@ -107,7 +110,10 @@ test('what was written offline and at home stands once on every device', async (
   await expect(phone.syncLine).toHaveText('No unsent notes Connected to Laptop')
 })
 
-test('a host without a majority takes the edits, and passes them on once it has one', async ({ host, phone }) => {
+test('a host without a majority takes the edits, and passes them on once it has one', async ({
+  host,
+  phone,
+}) => {
   const others = [await host.addDevice('Desktop'), await host.addDevice('Server')]
   const id = await host.add({ body: before })
   await phone.pair()
@@ -129,7 +135,10 @@ test('a host without a majority takes the edits, and passes them on once it has 
   await expectAllOn(host, id)
 })
 
-test('an update waits for the user, leaves the running page its build, and loses no edit', async ({ host, phone }, info) => {
+test('an update waits for the user, leaves the running page its build, and loses no edit', async ({
+  host,
+  phone,
+}, info) => {
   const builds = async () => ({
     ...(await phone.page.evaluate<object>('globalThis.builds')),
     ...(await (await phone.worker()).evaluate<object>('globalThis.builds')),
@@ -151,7 +160,7 @@ test('an update waits for the user, leaves the running page its build, and loses
   await expect(phone.text.locator('.katex')).toBeVisible()
   expect(await builds()).toEqual({})
 
-  await phone.page.keyboard.type(' That is all, that is all.')
+  await phone.type(' That is all, that is all.')
   await phone.showList()
   await Promise.all([phone.page.waitForEvent('load'), reload.tap()])
   await phone.openNote('Circle')

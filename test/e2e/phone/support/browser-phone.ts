@@ -25,7 +25,7 @@ const { defaultBrowserType: _, ...pixel } = devices['Pixel 7']
 /** Chromium as a phone, with a profile and a store of certificates of its own, and HTTPS to a real device. */
 export class BrowserPhone {
   readonly host: TestDevice
-  /** Uncaught errors, and what a content security policy has blocked. */
+  /** Uncaught errors, bugs that the worker has logged, and what a content security policy has blocked. */
   readonly errors: string[] = []
   context!: BrowserContext
   page!: Page
@@ -104,6 +104,14 @@ export class BrowserPhone {
     await this.text.press('ControlOrMeta+End')
   }
 
+  /** On Android the editor takes Enter with the next frame, and no finger presses another key before that. */
+  async type(text: string): Promise<void> {
+    for (const part of text.split(/(\n)/)) {
+      await this.page.keyboard.type(part)
+      if (part === '\n') await this.page.evaluate(() => new Promise(requestAnimationFrame))
+    }
+  }
+
   /** Adds a file at the cursor, as the picker would. */
   attach(name: string, mimeType: string, buffer: Buffer): Promise<void> {
     return this.page.getByLabel('Files to attach').setInputFiles({ name, mimeType, buffer })
@@ -111,7 +119,8 @@ export class BrowserPhone {
 
   /** The running engine. */
   async worker(): Promise<Worker> {
-    const find = () => this.page.workers().findLast((each) => each.url().endsWith('/phone-worker.js'))
+    const find = () =>
+      this.page.workers().findLast((each) => each.url().endsWith('/phone-worker.js'))
     await expect.poll(find).toBeDefined()
     return find() as Worker
   }
@@ -193,7 +202,8 @@ export class BrowserPhone {
     this.context.setDefaultTimeout(60_000)
     this.context.on('weberror', (thrown) => this.errors.push(String(thrown.error().stack)))
     this.context.on('console', (message) => {
-      if (message.text().includes('Content Security Policy')) this.errors.push(message.text())
+      if (/Content Security Policy|TypeError|ReferenceError|a call failed/.test(message.text()))
+        this.errors.push(message.text())
     })
     this.page = this.context.pages()[0] ?? (await this.context.newPage())
   }

@@ -1,5 +1,5 @@
-import { test as base, expect } from '@playwright/test'
 import { spawnSync } from 'node:child_process'
+import { test as base, expect } from '@playwright/test'
 import { namespacesSkipReason } from '../../../lan/namespaces.ts'
 import { TestDevice } from '../../support/test-device.ts'
 import { BrowserPhone } from './browser-phone.ts'
