@@ -168,7 +168,7 @@ test('the whole app starts while the host hangs or its certificate has expired, 
   await test.step('an attachment is no page', async () => {
     const tab = await phone.context.newPage()
     const address = await picture().evaluate((image: HTMLImageElement) => image.src)
-    await expect(tab.goto(address)).rejects.toThrow('ERR_HTTP_RESPONSE_CODE_FAILURE')
+    expect((await tab.goto(address))?.status()).toBe(404)
     await tab.close()
     expect(await phone.page.evaluate(() => localStorage.getItem('ran'))).toBeNull()
   })
