@@ -41,6 +41,7 @@ test('a phone is added after its fingerprint was compared, and revoked', async (
   expect(invitation).toBe(null)
   await expect(dialog.getByRole('img', { name: `QR code for ${listener.setupUrl}` })).toBeVisible()
   await expect(dialog.getByRole('code')).toHaveText(listener.fingerprint.replaceAll(':', ' '))
+  await expect(dialog).toContainText('No phone can reach this address.') // it is on loopback
   await expectAccessible(page)
 
   const guide = await context.newPage()

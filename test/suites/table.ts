@@ -91,6 +91,7 @@ export const slow = [
   'entry/cli/device.test.ts',
   'entry/cli/doctor.test.ts',
   'entry/cli/notes.test.ts',
+  'entry/cli/phone.test.ts',
   'entry/cli/view.test.ts',
   'entry/launch/package.test.ts',
   'entry/serve/api-file.test.ts',

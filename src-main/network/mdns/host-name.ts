@@ -8,7 +8,7 @@ import { isLinkLocal } from '../transport/address.ts'
 import { packetBudget, questionsMax } from './multicast-guard.ts'
 
 /** An address of this machine. */
-export interface Network {
+interface Network {
   readonly address: string
   /** How many bits of the address name the network. */
   readonly prefix: number

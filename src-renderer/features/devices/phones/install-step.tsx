@@ -21,10 +21,16 @@ export function InstallStep({ listener, onDone, onClose }: InstallStepProps) {
   const port = String(listener.port)
   const [compared, setCompared] = useState<string | null>(null)
   const { failure, run } = useStepAction(onDone)
+  const isLoopback = new URL(setupUrl).hostname === '127.0.0.1'
   const isTrusted = fingerprint === null || compared === fingerprint
   return (
     <>
       <StepBody>
+        {isLoopback ? (
+          <p className="add-phone-caution">
+            {t('No phone can reach this address. Connect this device to your network.')}
+          </p>
+        ) : null}
         <div className="add-phone-scan">
           <QrCode text={setupUrl} />
           <div>
