@@ -1,6 +1,7 @@
 /** The phone's first script. It starts the engine, and loads the language before the modules that translate as they load. */
 import { startWorker } from './bridge/engine-worker.ts'
 import { lockPage } from './phone/page-lock.ts'
+import { captureWaitingKeys } from './ui/held-keys/capture.ts'
 import { applyLanguage } from './ui/language.ts'
 
 async function start(): Promise<void> {
@@ -12,4 +13,5 @@ async function start(): Promise<void> {
   await startPhone({ isCached, worker })
 }
 
+captureWaitingKeys()
 void start()

@@ -4,10 +4,14 @@ import { errorMessageOf, useBridge } from '../bridge/bridge.ts'
 import { Button } from '../ui/button.tsx'
 import { Dialog, type DialogProps } from '../ui/dialog.tsx'
 import { useStore } from '../ui/store.ts'
+import { createStoredFlag } from '../ui/stored.ts'
 import { useNow } from '../ui/time.ts'
 import { usePhone } from './phone-state.ts'
 import { SaveUnsent } from './save-unsent.tsx'
 import { contactText, evictionText, unsentText } from './sync-texts.ts'
+
+/** The socket goes to another address than the app came from. */
+const hostHasMoved = createStoredFlag('quire.host-has-moved')
 
 /** How this phone stands with its host, and what the user can do about it. */
 export function SyncDialog({ onClose }: DialogProps) {
@@ -17,7 +21,7 @@ export function SyncDialog({ onClose }: DialogProps) {
   const unsent = useStore(phone.unsentCount)
   const mayBeEvicted = useStore(phone.mayBeEvicted)
   const now = useNow()
-  const [isMoved, setMoved] = useState(false)
+  const isMoved = useStore(hostHasMoved)
   const { connection, hostName: host } = guest
   return (
     <Dialog title={t('This phone')} onClose={onClose}>
@@ -34,7 +38,7 @@ export function SyncDialog({ onClose }: DialogProps) {
         ) : (
           <p>{t('Quire syncs while it is open and {host} is in reach.', { host })}</p>
         )}
-        {connection === 'offline' ? <AddressForm host={host} onMoved={setMoved} /> : null}
+        {connection === 'offline' ? <AddressForm host={host} /> : null}
         {connection === 'connected' && isMoved ? (
           <p>
             {t(
@@ -49,12 +53,7 @@ export function SyncDialog({ onClose }: DialogProps) {
   )
 }
 
-interface AddressFormProps {
-  readonly host: string
-  readonly onMoved: (isMoved: boolean) => void
-}
-
-function AddressForm({ host, onMoved }: AddressFormProps) {
+function AddressForm({ host }: { readonly host: string }) {
   const bridge = useBridge()
   const [typed, setTyped] = useState('')
   const [problem, setProblem] = useState<string | null>(null)
@@ -64,7 +63,7 @@ function AddressForm({ host, onMoved }: AddressFormProps) {
     const request = address === '' ? {} : { address }
     const error = await errorMessageOf(bridge.call('guest/reconnect', request))
     setProblem(error)
-    if (error === null && address !== '') onMoved(true)
+    if (error === null && address !== '') hostHasMoved.set(!address.includes(location.hostname))
   }
   return (
     <form className="phone-form" onSubmit={connect}>
