@@ -8,9 +8,10 @@ import type { Services } from '../workspace/services.ts'
 import { phoneFeature } from './feature.tsx'
 import { answerFileRequests } from './file-answers.ts'
 import { followGuest } from './guest-status.ts'
+import { isPlaced, standalone, stayInBrowser } from './home-screen.ts'
 import { lockPage } from './page-lock.ts'
 import { countRestarts } from './restarts.ts'
-import { Elsewhere, Installing, NotInstalled, Setup } from './setup-screens.tsx'
+import { Elsewhere, HomeScreenFirst, Installing, NotInstalled, Setup } from './setup-screens.tsx'
 import { keepShared } from './shared-text.ts'
 import { followUpdates, installApp } from './updates.ts'
 import './phone.css'
@@ -27,7 +28,7 @@ type StartWindow = (
   features: (services: Services) => Feature[],
 ) => Promise<void>
 
-/** Leads through what must come before the window: caching the app, being its only page, pairing and the first sync. */
+/** Leads through what must come before the window: caching the app, the home screen, being its only page, pairing and the first sync. */
 export async function boot(
   { isCached, worker }: PhoneStart,
   startWindow: StartWindow,
@@ -38,6 +39,7 @@ export async function boot(
   if (!isCached) return install(screen)
   navigator.serviceWorker.addEventListener('controllerchange', () => location.reload()) // [V33]
   if (worker === null) {
+    if (!isPlaced()) await askForHomeScreen(screen)
     screen.render(<Elsewhere />)
     await lockPage()
   }
@@ -71,4 +73,12 @@ async function install(screen: Root): Promise<void> {
   const outcome = await installApp()
   if (outcome === 'installed') location.reload()
   else screen.render(<NotInstalled cause={outcome} />)
+}
+
+function askForHomeScreen(screen: Root): Promise<unknown> {
+  return new Promise((resolve) => {
+    const skip = (): void => resolve(stayInBrowser())
+    standalone.addEventListener('change', resolve)
+    screen.render(<HomeScreenFirst onSkip={skip} />)
+  })
 }

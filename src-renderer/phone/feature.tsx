@@ -1,7 +1,7 @@
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { PairedGuest } from '../../src-shared/ipc/guest.ts'
 import { provideBadgeRules } from '../notes/badge.tsx'
-import { createStore, type Readable, when } from '../ui/store.ts'
+import { createStore, type Readable } from '../ui/store.ts'
 import type { Feature } from '../workspace/feature.tsx'
 import type { Services } from '../workspace/services.ts'
 import type { GuestStore } from './guest-status.ts'
@@ -9,7 +9,6 @@ import { createNoteBadges } from './note-badges.ts'
 import { providePhone } from './phone-state.ts'
 import { ShareDialog } from './share-dialog.tsx'
 import { waitingShared } from './shared-text.ts'
-import { SyncDialog } from './sync-dialog.tsx'
 import { SyncLine } from './sync-line.tsx'
 import type { Updates } from './updates.ts'
 
@@ -47,18 +46,6 @@ export function phoneFeature(services: Services, engine: Engine): Feature {
       if (isFailing.get() && wasHidden && editRecovery.now()) location.reload()
     })
     void isStorageKept().then((isKept) => mayBeEvicted.set(!isKept))
-    when(updates.isReady, updates.isReady.get, () =>
-      notices.notify(t('A new version of Quire is ready.'), { label: t('Reload'), run: update }),
-    )
-    when(
-      guest,
-      () => guest.get().connection === 'revoked',
-      () =>
-        notices.notify(t('This phone no longer syncs.'), {
-          label: t('Details'),
-          run: () => dialogs.open(SyncDialog),
-        }),
-    )
     const shared = waitingShared()
     if (shared !== null) dialogs.open((props) => <ShareDialog {...props} shared={shared} />)
   }

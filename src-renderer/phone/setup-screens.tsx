@@ -8,6 +8,7 @@ import { Button, classes } from '../ui/button.tsx'
 import { type Readable, useStore } from '../ui/store.ts'
 import type { GuestStore } from './guest-status.ts'
 import { SaveUnsent } from './save-unsent.tsx'
+import { contactText } from './sync-texts.ts'
 import { UpdateOffer } from './update-offer.tsx'
 import type { Installation, Updates } from './updates.ts'
 
@@ -114,6 +115,9 @@ export function Setup({ bridge, guest, updates, isFailing, onDone }: SetupProps)
       return (
         <Screen title={t('Getting your notes from {host}…', { host: status.hostName })}>
           <p>{t('Keep Quire open until they are all here.')}</p>
+          {status.connection === 'offline' && status.lastContact !== null ? (
+            <p>{contactText(status, Date.now())}</p>
+          ) : null}
           <progress aria-label={t('Syncing')} />
           <Button variant="quiet" onClick={onDone}>
             {t('Don’t wait')}
@@ -141,7 +145,6 @@ interface PairingProps {
 }
 
 function Pairing({ bridge, isConfirming, children }: PairingProps) {
-  const [isPlaced, setPlaced] = useState(() => matchMedia('(display-mode: standalone)').matches)
   const [code, setCode] = useState('')
   const [name, setName] = useState(defaultName)
   const [problem, setProblem] = useState<string | null>(null)
@@ -151,7 +154,6 @@ function Pairing({ bridge, isConfirming, children }: PairingProps) {
     const request = { code: code.trim(), name: name.trim() || defaultName() }
     setProblem(await errorMessageOf(bridge.call('guest/pair', request)))
   }
-  if (!isPlaced) return <HomeScreenFirst onSkip={() => setPlaced(true)} />
   if (isConfirming) {
     return (
       <Screen title={t('Confirm on your computer')}>
@@ -198,7 +200,7 @@ function defaultName(): string {
   return /iPhone|iPad/.exec(navigator.userAgent)?.[0] ?? t('Phone')
 }
 
-function HomeScreenFirst({ onSkip }: { readonly onSkip: () => void }) {
+export function HomeScreenFirst({ onSkip }: { readonly onSkip: () => void }) {
   return (
     <Screen title={t('Add Quire to the home screen')}>
       <p>

@@ -17,10 +17,18 @@ test('a phone pairs after a wrong code, and once it is revoked saves its unsent 
   await host.add({ body: 'Untouched\n\nNothing new.', age: 60 })
   const { page } = phone
 
-  await test.step('a wrong code', async () => {
+  await test.step('a tab that asks for the home screen locks no other page out', async () => {
+    const tab = await phone.context.newPage()
+    await tab.goto(phone.appUrl)
+    await expect(tab.getByRole('heading')).toHaveText('Add Quire to the home screen')
     await page.goto(phone.appUrl)
     await expect(page.getByRole('heading')).toHaveText('Add Quire to the home screen')
     await page.getByRole('button', { name: 'Continue in the browser' }).tap()
+    await expect(page.getByRole('heading')).toHaveText('Pair with your computer')
+    await tab.close()
+  })
+
+  await test.step('a wrong code', async () => {
     const { code } = await invitePhone(host.api)
     await page
       .getByLabel('Pairing code')

@@ -176,3 +176,58 @@ test('an update waits for the user, leaves the running page its build, and loses
   await phone.openNote('Weekend')
   await expectAllOnPhone(phone)
 })
+
+test('after a restart without a network, notes are made, found, linked, checked off and trashed', async ({
+  host,
+  phone,
+}) => {
+  const fence = '```'
+  const weekend = await host.add({ body: 'Weekend\n\nCall [[Anna]] #home\n\n- [ ] buy milk' })
+  const anna = await host.add({ body: 'Anna\n\nLives by the lake.' })
+  await host.add({
+    body: `Table\n\n${fence}base\nviews:\n  - type: table\n    name: All\n${fence}\n\nend`,
+  })
+  await phone.pair()
+  await phone.goOffline()
+  await phone.restart()
+  const { page } = phone
+  const goTo = async (name: string | RegExp): Promise<void> => {
+    await phone.showList()
+    await page.getByRole('button', { name: 'Show the sidebar' }).tap()
+    await page.getByRole('navigation', { name: 'Notes' }).getByRole('button', { name }).tap()
+  }
+
+  await page.getByRole('button', { name: 'New note' }).tap()
+  await phone.type('Boat\nAsk Anna about the lake #home and the boat')
+  await phone.showList()
+  await page.getByRole('searchbox').fill('lake')
+  await expect(page.locator('.note-row')).toHaveCount(2)
+  await page.getByRole('searchbox').clear()
+  await goTo('home 2')
+  await expect(page.locator('.note-row')).toContainText(['Boat', 'Weekend'])
+  await goTo(/^All notes/)
+
+  await phone.openNote('Table')
+  await expect(page.getByRole('grid')).toContainText('Boat')
+  await goTo('Tasks')
+  await page.getByRole('checkbox', { name: 'buy milk' }).tap()
+  await goTo('Today')
+  await phone.text.press('ControlOrMeta+End')
+  await phone.type('Rain, rain, rain')
+  await goTo(/^All notes/)
+  await phone.openNote('Weekend')
+  await phone.text.getByText('Anna').tap()
+  await expect(phone.text).toContainText('Lives by the lake.')
+  await page.getByRole('button', { name: 'More actions' }).tap()
+  await page.getByRole('menuitem', { name: /Move to Trash/ }).tap()
+  await goTo(/^Trash/)
+  await expect(page.locator('.note-row')).toContainText(['Only on this phone'])
+  await expect(phone.syncLine).toContainText('4 notes only on this phone')
+
+  await phone.goOnline()
+  await expect(phone.syncLine).toHaveText('No unsent notes Connected to Laptop')
+  await expect.poll(() => host.text(weekend)).toContain('- [x] buy milk')
+  await expect.poll(async () => (await host.note(anna))?.trashed).toBe(true)
+  await expect.poll(() => host.text(3)).toBe('Boat\nAsk Anna about the lake #home and the boat')
+  await expect.poll(() => host.text(4)).toContain('Rain, rain, rain')
+})

@@ -57,11 +57,13 @@ export class BrowserPhone {
     return phone
   }
 
-  /** Does what a user does, up to the list of notes. */
+  /** Does what a user does, up to the list of notes. If the app is open already, it must be at the code. */
   async pair(name = 'Pixel'): Promise<void> {
     const { page } = this
-    await page.goto(this.appUrl)
-    await page.getByRole('button', { name: 'Continue in the browser' }).tap()
+    if (page.url() !== this.appUrl) {
+      await page.goto(this.appUrl)
+      await page.getByRole('button', { name: 'Continue in the browser' }).tap()
+    }
     await page.getByLabel('Pairing code').fill((await invitePhone(this.host.api)).code)
     await page.getByLabel('Name of this phone').fill(name)
     await page.getByRole('button', { name: 'Pair', exact: true }).tap()
