@@ -93,14 +93,14 @@ test('two instances pair, and each shows what is typed in the other', async () =
   await laptop.locator('.cm-content', { hasText: 'and the desktop' }).waitFor()
 })
 
-test('the app serves its page to a phone, and syncs with it', async () => {
+test('the app serves its page to a phone, syncs with it, and names it in history', async () => {
   const { page } = await start('Laptop')
   const phones = {
     state: () => call(page, 'phones/get'),
     invite: (options) => call(page, 'phones/invite', options),
     confirm: (accept) => call(page, 'phones/confirm', { accept }),
   }
-  const phone = await pairPhone({ phones })
+  const phone = await pairPhone({ phones }, 'Ada’s phone')
   onTestFinished(phone.close)
   const ca = await rootPemOf((await phones.state()).listener)
   const [response] = await once(get(phone.origin, { ca }), 'response')
@@ -108,4 +108,7 @@ test('the app serves its page to a phone, and syncs with it', async () => {
   const note = { title: null, body: 'Written on the phone', tags: [], fields: {}, origin: null }
   await phone.guest.current.writes().create(note, { ms: 0 })
   await listed(page, 'Written on the phone')
+  await page.locator('[data-pane="list"]').getByText('Written on the phone').first().click()
+  await page.getByRole('button', { name: /history/i }).click()
+  await page.getByRole('dialog').getByText('Ada’s phone').first().waitFor()
 })
