@@ -376,7 +376,11 @@ export class Device {
           this.activity.restored()
           this.phones.logGrew()
         },
-        arrivedDirectly: (from, notes) => this.activity.arrivedDirectly(from, notes),
+        arrivedDirectly: (from, notes) => {
+          // A phone's edits always come this way. With a leader, they are reported in a moment as committed.
+          if (this.#hostingMember()?.self.leaderId && this.guests.isAdmitted(from)) return
+          this.activity.arrivedDirectly(from, notes)
+        },
         presence: () => this.#events.presence(),
         files: () => this.#events.files(),
         removed: (removal) =>

@@ -51,6 +51,7 @@ test('edits travel both ways, also after a restart of the host', async () => {
   await reaches(host, id, '- tent\n- stove\n')
   await until('it is synced', () => phone.guest.badge(id) === 'synced')
   expect(phone.link.status).toMatchObject({ connection: 'connected', hostName: 'Laptop' })
+  expect((await sentencesOn(host)).filter((each) => each.includes('arrived'))).toHaveLength(1)
   const before = await host.phones.state()
   expect(before.phones).toEqual([
     { id: phone.guest.id, name: 'Ada’s phone', isConnected: true, lastContact: expect.any(String) },
@@ -94,6 +95,7 @@ test('a host without a majority takes a phone’s edits, shows its own, and revo
     expect.arrayContaining([
       'Ada’s phone was paired with this device',
       'Ada’s phone can no longer connect to this device',
+      expect.stringMatching(/arrived directly from Ada’s phone$/),
       expect.stringMatching(/arrived from Ada’s phone$/),
     ]),
   )
