@@ -12,6 +12,7 @@ export const quick = [
   'entry/cli/',
   'entry/launch/',
   'entry/operations/',
+  'entry/phone/',
   'entry/serve/',
   'features/',
   'i18n/',
@@ -63,6 +64,7 @@ export const slow = [
   // Groups of real devices, large inputs, and long property tests.
   'app/carried-notes.test.ts',
   'app/failure.test.ts',
+  'app/guest/phone.test.ts',
   'app/known-storage-bugs.test.ts',
   'app/known-sync-bugs.test.ts',
   'app/newer-files.test.ts',
@@ -94,6 +96,7 @@ export const slow = [
   'entry/cli/phone.test.ts',
   'entry/cli/view.test.ts',
   'entry/launch/package.test.ts',
+  'entry/phone/worker.test.ts',
   'entry/serve/api-file.test.ts',
   'features/activity/devices.test.ts',
   'core/attachments/carried/devices.test.ts',

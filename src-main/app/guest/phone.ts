@@ -135,8 +135,12 @@ export class Phone {
   /** Writes nothing unless both records are readable. */
   async #open(): Promise<UserError | null> {
     const { disk } = this.#ports
-    const found = await readGuest(disk)
-    const pairing = await readPairing(disk)
+    // The attachments lie in a second database, which must not be newer either.
+    const [found, pairing] = await Promise.all([
+      readGuest(disk),
+      readPairing(disk),
+      this.#contents.hashes(),
+    ])
     if (!found.ok) return found.error
     if (!pairing.ok && (found.value !== null || pairing.error.kind === 'newer'))
       return pairing.error

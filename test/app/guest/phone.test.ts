@@ -1,0 +1,198 @@
+/** A phone's engine with a real host, over TLS on loopback. */
+import { afterEach, expect, test } from 'vitest'
+import type { DialPorts } from '../../../src-main/features/guests/host-socket.ts'
+import { LyingDisk } from '../../support/lying-disk.ts'
+import {
+  confirmPhone,
+  dialPorts,
+  invitePhone,
+  rootPemOf,
+  servingPhones,
+} from '../../support/phones.ts'
+import { applied, errorOf, Household, textOf, until, value, wait } from '../support/devices.ts'
+import { TestPhone } from './test-phone.ts'
+
+let house = new Household()
+const running: TestPhone[] = []
+
+afterEach(async () => {
+  await Promise.all(running.splice(0).map(({ engine }) => engine.close()))
+  await house.close()
+  house = new Household()
+})
+
+const groceries = '# Groceries\n\n- [ ] tea\n'
+const isSynced = ({ connection, isFirstSync, badges }) =>
+  connection === 'connected' && !isFirstSync && Object.keys(badges).length === 0
+
+/** A host with one note, and its phone. */
+async function paired() {
+  const host = await house.start('Laptop', undefined, servingPhones())
+  const { id } = applied(await host.notes.create({ body: groceries }, wait))
+  const { origin, code, port } = await invitePhone(host)
+  const online = dialPorts(await rootPemOf({ port }))
+  const offline: DialPorts = {
+    ...online,
+    openSocket: () => {
+      throw new Error('no network')
+    },
+  }
+  let disk = new LyingDisk()
+  /** After a power cut. */
+  const restart = async (network: 'online' | 'offline'): Promise<TestPhone> => {
+    disk = disk.copy().crash(() => false)
+    await running.pop()?.engine.close()
+    const phone = new TestPhone(disk, network === 'online' ? online : offline, origin)
+    running.push(phone)
+    return phone
+  }
+  const phone = await restart('online')
+  const pairing = phone.call('guest/pair', { code, name: 'Phone' })
+  await until('the phone waits for the host', () => phone.heard('guest')?.kind === 'confirming')
+  await confirmPhone(host)
+  value(await pairing)
+  await phone.shows('the first sync', isSynced)
+  await until('that is stored', () =>
+    disk
+      .copy()
+      .crash(() => false)
+      .files()
+      .get('pairing.json')
+      .includes('"hasSynced":true'),
+  )
+  return { host, id, phone, restart }
+}
+
+test('without a network a phone writes, organizes and searches, and its host gets all of it later', async () => {
+  const { host, id, restart } = await paired()
+  let phone = await restart('offline')
+  const trip = value(
+    await phone.call('notes/create', { body: '# Trip\n\n#travel, see [[Groceries]]\n' }),
+  )
+  const old = value(await phone.call('notes/create', { body: '# Old\n' }))
+  const today = value(await phone.call('daily/open', { date: '2026-05-04' }))
+  const [{ key }] = (await phone.call('tasks/list', { by: 'note', limit: 9 })).tasks
+  value(await phone.call('tasks/tick', { id, key, done: true }))
+  value(
+    await phone.call('notes/set-property', {
+      id: trip.id,
+      name: 'days',
+      change: { kind: 'set', value: 3 },
+    }),
+  )
+  value(await phone.call('notes/edit', { id, notebook: 'Home', pinned: true }))
+  value(await phone.call('links/rename', { id, name: 'Shopping' }))
+  value(await phone.call('notes/trash', { ids: [old.id, trip.id] }))
+  value(await phone.call('notes/restore', { ids: [trip.id] }))
+  // Members fetch a file of this size over a pipe, which a guest lacks.
+  const photo = Buffer.alloc(5 * 1024 * 1024, 'GIF89a')
+  const { link, name } = await phone.attach(trip.id, 'view.gif', photo)
+  await phone.append(trip.id, `![](${link})\n`)
+  const refusals = [
+    await phone.call('notes/purge', { ids: [old.id] }),
+    await phone.call('names/rename', { what: 'tag', from: 'travel', to: 'trips' }),
+    await phone.call('names/rename', { what: 'notebook', from: 'Home', to: 'House' }),
+    await phone.call('files/mark', { path: name, as: 'trashed' }),
+  ]
+  for (const each of refusals) expect(errorOf(each).message).toContain('can’t be done on a phone')
+
+  phone = await restart('offline')
+  const found = await phone.call('notes/search', {
+    query: 'travel',
+    within: { kind: 'all' },
+    limit: 9,
+    files: true,
+  })
+  expect(found.hits).toMatchObject([{ id: trip.id }])
+  expect(await phone.call('links/tags', null)).toMatchObject([{ tag: 'travel' }])
+  expect(
+    await phone.call('links/resolve', {
+      from: trip.id,
+      links: [{ form: 'wiki', name: 'Shopping' }],
+    }),
+  ).toMatchObject([{ id }])
+  const source = 'filters: days == 3\nviews:\n  - type: table\n    name: Trips\n'
+  expect(await phone.call('views/query', { source, offset: 0, limit: 9 })).toMatchObject({
+    total: 1,
+  })
+  const ids = [id, trip.id, old.id, today.id]
+  expect((await phone.call('guest/status', null)).badges).toEqual(
+    Object.fromEntries(ids.map((each) => [each, 'only-here'])),
+  )
+
+  phone = await restart('online')
+  await phone.shows('all is synced', isSynced)
+  expect(await textOf(host, id)).toContain('- [x] tea')
+  expect(await textOf(host, trip.id)).toBe(
+    `---\ndays: 3\n---\n# Trip\n\n#travel, see [[Shopping]]\n![](${link})\n`,
+  )
+  expect(await host.notes.summaries(ids)).toMatchObject([
+    { title: 'Shopping', notebook: 'Home', pinned: true },
+    { trashed: false },
+    { trashed: true },
+    { title: '2026-05-04' },
+  ])
+  expect(await host.files.infoAt(name)).toMatchObject({ isHere: true, size: photo.length })
+  expect(await phone.unsent()).toBeNull()
+})
+
+test('a page hears that a note is only on the phone before it hears that the edit is saved [V56]', async () => {
+  const { id, phone } = await paired()
+  value(await phone.call('notes/open', { id }))
+  phone.posted.length = 0
+  await phone.append(id, '- milk\n')
+  const lowered = phone.posted.findIndex(({ event }) => event?.badges?.[id] === 'only-here')
+  const told = phone.posted.findIndex(
+    ({ hear, answer }) =>
+      hear === 'notes' || (answer?.value?.text === undefined && answer !== undefined),
+  )
+  expect(lowered).toBeGreaterThanOrEqual(0)
+  expect(lowered).toBeLessThan(told)
+  await phone.shows('it is synced', isSynced)
+})
+
+test('the host’s edits reach an open note, and an attachment comes when it is asked for', async () => {
+  const { host, id, phone } = await paired()
+  value(await phone.call('notes/open', { id }))
+  const { info } = value(await host.files.put('lease.txt', [Buffer.from('The rent')], wait))
+  applied(await host.notes.appendText(id, '- rent', wait))
+  await until('the step arrives', () =>
+    JSON.stringify(phone.heard('note') ?? '').includes('- rent'),
+  )
+  expect((await phone.call('files/info', { path: 'lease.txt' })).file.isHere).toBe(false)
+  const { bytes } = await phone.call('guest/file', { hash: info.hash })
+  expect(Buffer.from(bytes).toString()).toBe('The rent')
+  expect(await phone.call('guest/file', { hash: '0'.repeat(64) })).toBeNull()
+})
+
+test('a conflict is reviewed on the phone', async () => {
+  const { host, id, restart } = await paired()
+  let phone = await restart('offline')
+  const { version } = value(await phone.call('notes/open', { id }))
+  const steps = [{ author: 'test', changes: [groceries.length - 4, [3, 'cocoa'], 1] }]
+  value(await phone.call('notes/push', { id, version, steps }))
+  applied(
+    await host.notes.putText(id, { body: groceries.replace('tea', 'coffee'), baseRev: null }, wait),
+  )
+  phone = await restart('online')
+  await phone.shows('both edits have met', isSynced)
+  const reviews = value(await phone.call('notes/reviews', { id }))
+  expect(reviews).toHaveLength(1)
+  value(await phone.call('notes/resolve', { id, review: reviews[0].id, as: 'done' }))
+  await phone.shows('the choice is synced', isSynced)
+  expect(await host.notes.summaries([id])).toMatchObject([{ reviews: 0 }])
+})
+
+test('a revoked phone says so also offline, keeps its edits, and gives them as files [V17]', async () => {
+  const { host, id, phone, restart } = await paired()
+  value(await host.phones.revoke((await host.phones.state()).phones[0].id))
+  await phone.shows('it is revoked', ({ connection }) => connection === 'revoked')
+  await phone.append(id, '- milk\n')
+  const later = await restart('offline')
+  expect(await later.call('guest/status', null)).toMatchObject({
+    connection: 'revoked',
+    badges: { [id]: 'only-here' },
+  })
+  expect((await later.unsent())['Groceries.md']).toBe(`${groceries}- milk\n`)
+  expect(await textOf(host, id)).toBe(groceries)
+})

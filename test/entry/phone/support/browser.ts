@@ -1,0 +1,126 @@
+/** Chromium with a script that is built as the worker is. Its pages come from the test, and it resolves no name. */
+import { join } from 'node:path'
+import { type Browser, type BrowserContext, chromium, type Page } from '@playwright/test'
+import { build, mergeConfig, type Rolldown } from 'vite'
+import { phoneWorkerConfig } from '../../../../src-main/entry/launch/phone-worker.ts'
+import { type Disk, DiskFailed } from '../../../../src-main/storage/disk/disk.ts'
+import { findTestBrowser } from '../../../e2e/support/chromium.ts'
+import { WorkerPage } from '../../../support/worker-page.ts'
+
+export const origin = 'https://quire.invalid'
+
+export function launch(): Promise<Browser> {
+  const args = ['--no-sandbox', '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1']
+  return chromium.launch({ executablePath: findTestBrowser(), args })
+}
+
+/** Without an entry: the worker. */
+export async function bundle(entry?: string): Promise<Rolldown.OutputChunk> {
+  const config = phoneWorkerConfig('unwritten', entry && join(import.meta.dirname, entry))
+  const built = await build(mergeConfig(config, { build: { write: false, minify: false } }))
+  return built.output[0]
+}
+
+/** A profile of its own, whose site has one script. */
+export async function newSite(
+  browser: Browser,
+  script: string,
+  at = origin,
+): Promise<BrowserContext> {
+  const context = await browser.newContext({ ignoreHTTPSErrors: true })
+  await context.route(`${at}/`, (route) => route.fulfill({ contentType: 'text/html', body: '' }))
+  await context.route(`${at}/script.js`, (route) =>
+    route.fulfill({ contentType: 'text/javascript; charset=utf-8', body: script }),
+  )
+  return context
+}
+
+export async function newPage(context: BrowserContext, at = origin): Promise<Page> {
+  const page = await context.newPage()
+  await page.goto(at)
+  return page
+}
+
+/** The page must run `disk-in-page.ts`. */
+export function diskIn(page: Page, name: string, stalledMs?: number): Disk {
+  const forward =
+    (verb: string) =>
+    async (...values: unknown[]) => {
+      const { value, error } = await page.evaluate(
+        (call) => globalThis.callDisk(...call),
+        [name, verb, values, stalledMs],
+      )
+      if (error !== undefined) throw new DiskFailed(error.failure, error.file, error.message)
+      return value
+    }
+  const verbs = [
+    'read',
+    'write',
+    'sync',
+    'rename',
+    'truncate',
+    'remove',
+    'names',
+    'list',
+    'makeDir',
+    'syncDir',
+  ]
+  return Object.fromEntries(verbs.map((verb) => [verb, forward(verb)]))
+}
+
+/** Starts the site's script as the page's worker. */
+export async function startWorker(page: Page): Promise<WorkerPage> {
+  const worker = new WorkerPage(
+    (text) => void page.evaluate((each) => globalThis.worker.postMessage(each), text),
+  )
+  await page.exposeFunction('receive', (data: unknown) =>
+    worker.receive(typeof data === 'string' ? JSON.parse(data) : data),
+  )
+  await page.evaluate(
+    `globalThis.worker = new Worker('script.js'); worker.onmessage = ({ data }) => receive(data)`,
+  )
+  return worker
+}
+
+/** By database and store: each record's key and value. Bytes are in base64. */
+export type Dump = Record<string, Record<string, [key: unknown, value: unknown][]>>
+
+export function dump(page: Page): Promise<Dump> {
+  return page.evaluate(`(async () => {
+    const result = (request) => new Promise((resolve) => { request.onsuccess = () => resolve(request.result) })
+    const encoded = (value) => value instanceof Uint8Array ? btoa(String.fromCharCode(...value)) : value
+    const all = {}
+    for (const { name } of await indexedDB.databases()) {
+      const database = await result(indexedDB.open(name))
+      all[name] = {}
+      for (const each of database.objectStoreNames) {
+        const store = database.transaction(each).objectStore(each)
+        const [keys, values] = await Promise.all([result(store.getAllKeys()), result(store.getAll())])
+        all[name][each] = keys.map((key, at) => [key, encoded(values[at])])
+      }
+      database.close()
+    }
+    return all
+  })()`)
+}
+
+export function restore(
+  page: Page,
+  all: Dump,
+  versions: Record<string, number> = {},
+): Promise<void> {
+  return page.evaluate(`(async (all, versions) => {
+    const decoded = (value) => typeof value === 'string' ? Uint8Array.from(atob(value), (letter) => letter.charCodeAt(0)) : value
+    for (const [name, stores] of Object.entries(all)) {
+      const request = indexedDB.open(name, versions[name] ?? 1)
+      request.onupgradeneeded = () => {
+        for (const [each, records] of Object.entries(stores)) {
+          const store = request.result.createObjectStore(each)
+          for (const [key, value] of records) store.put(decoded(value), key)
+        }
+      }
+      await new Promise((resolve) => { request.onsuccess = resolve })
+      request.result.close()
+    }
+  })(${JSON.stringify(all)}, ${JSON.stringify(versions)})`)
+}
