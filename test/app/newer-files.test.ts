@@ -63,6 +63,8 @@ const namesIn = (cell: string) => cell.replaceAll('`', '').split(', ')
 /** The page's rows that have a version. `next` is the lowest version that this release does not know. */
 const rows = tables
   .filter(([head]) => head.includes('Versions'))
+  // A phone meets its newer files in guest/storage.test.ts and entry/phone/worker.test.ts.
+  .filter(([head]) => head[0] !== 'Database or file')
   .flatMap((table) => table.slice(2))
   .map(([names, , versions, ifNewer]) => ({
     name: namesIn(names)[0],

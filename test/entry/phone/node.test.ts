@@ -46,6 +46,27 @@ test('a Buffer encodes and decodes as that of Node does', () => {
   )
 })
 
+test('a Buffer is compared with, joined to and copied into plain bytes, as a disk reads them', () => {
+  fc.assert(
+    fc.property(bytes, bytes, (one, other) => {
+      const resultsOf = (Each: typeof Buffer) => {
+        const buffer = Each.from(one)
+        const target = other.slice()
+        return [
+          buffer.equals(one),
+          buffer.equals(other),
+          Each.compare(buffer, other),
+          [...Each.concat([buffer, other])],
+          buffer.copy(target, 1),
+          target,
+          buffer.subarray(1).indexOf('\n'),
+        ]
+      }
+      expect(resultsOf(OwnBuffer)).toEqual(resultsOf(Buffer))
+    }),
+  )
+})
+
 test('a stream confirms a chunk when its reader has it, and passes on its end or its error', async () => {
   const stream = new PassThrough()
   const taken: number[] = []

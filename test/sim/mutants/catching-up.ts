@@ -70,8 +70,8 @@ export const catchingUpMutants: readonly Mutant[] = [
   {
     name: '[G8] entries are taken from a device whose removal became known meanwhile',
     file: fetcher,
-    from: 'response.value === null || !this.#mayTakeFrom(from)',
-    to: 'response.value === null',
+    from: 'if (!this.#mayTakeFrom(from)) return false',
+    to: '',
     tests,
   },
 ]

@@ -81,8 +81,8 @@ export const filesMutants: readonly Mutant[] = [
   {
     name: 'a name that nobody has agreed to is forgotten at a start',
     file: naming,
-    from: "if (command?.kind === 'files.add') this.#save(file, command)",
-    to: "if (command?.kind === 'files.add') void file",
+    from: 'if (command !== null) this.#save(file, command)',
+    to: 'if (command !== null) void file',
     tests: ['test/core/attachments/naming.test.ts'],
   },
   {
