@@ -47,7 +47,9 @@ export async function checkPhone(world: GuestsWorld, phone: Phone): Promise<void
     if (word.deleted !== null) continue
     const isApplied = timesIn(loadedNote(member.machine.state, noteId)?.body ?? '', word) > 0
     const onHost = host?.documents.get(noteId)?.text ?? hostScreens?.get(noteId) ?? ''
-    const isHeld = timesIn(onHost, word) > 0 && (!file || host.attachments.info(file).isHere)
+    const isHeld =
+      timesIn(onHost, word) > 0 &&
+      (!file || host.attachments.info({ ...file, client: phone.id }).isHere)
     if ((badge === 'synced' && !isApplied) || (isHostWhole && !isHeld)) {
       world.accuse('no badge claims too much', `${text} is ${badge}`)
     }
@@ -121,6 +123,13 @@ export async function unsettled(world: GuestsWorld): Promise<string | null> {
   for (const machine of world.remaining) {
     const member = await world.memberOf(machine)
     if (member === null || !isLevel(member)) return machine.name
+  }
+  // The bytes follow the names. Those of a lost device never come.
+  for (const record of host.attachments.records()) {
+    if (host.attachments.info(record).isHere) continue
+    for (const machine of world.remaining) {
+      if ((await world.memberOf(machine))?.attachments.info(record).isHere) return world.host.name
+    }
   }
   const isSynced = (phone: Phone) =>
     phone.guest?.isFollowing && isLevel(phone.guest.current) && hasBadges(phone, ['synced'])

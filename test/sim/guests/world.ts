@@ -103,7 +103,10 @@ export class GuestsWorld extends JoiningWorld {
     // The leader of an idle group takes longer to miss the others.
     await this.until(async () => !(await this.isLed()), 30_000)
     if (this.dice.chance(30)) this.host.changesLeft = this.dice.below(120)
-    for (let tries = 0; tries < 5 && !(await this.until(() => this.isLed(), 2_000)); tries++) {
+    // A late heartbeat of a lost leader lets the host seem led for a while.
+    const isRecovered = async () =>
+      (await this.isLed()) && (await this.memberOf(this.host))?.isAlone() === true
+    for (let tries = 0; tries < 8 && !(await this.until(isRecovered, 2_000)); tries++) {
       this.start(this.host)
       await this.run(1_000)
       const { device } = this.host
