@@ -123,7 +123,7 @@ function useMeasuredFace(): void {
 /** Buttons before a pane's title that reveal the hidden panes to its left. */
 function BeforeList() {
   const state = useStore(useLayout())
-  if (state.mode === 'narrow') return state.hasDrawer ? <ShowSidebar /> : <Back />
+  if (state.mode === 'narrow') return state.isTouch ? <ShowSidebar /> : <Back />
   return visiblePanes(state).includes('sidebar') ? null : <ShowSidebar />
 }
 

@@ -33,6 +33,10 @@ import { livePreview } from './preview/live-preview.ts'
 import { isLocked, locked } from './preview/mode.ts'
 import { shortenedLines } from './shortened-lines.ts'
 
+// On Android, CodeMirror would take input through an EditContext. The DOM then gets no composition events, on which the session, the
+// live preview and several guards depend.
+Object.assign(EditorView, { EDIT_CONTEXT: false })
+
 /** A note is read-only while it is in the trash, and on a removed device. */
 const writable = new Compartment()
 

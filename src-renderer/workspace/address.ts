@@ -1,6 +1,7 @@
 import { freshPage, noteHash, noteInHash } from '../../src-shared/ipc/note-address.ts'
 import { isOwnEntry } from '../ui/history-depth.ts'
 import { isTouch } from '../ui/touch.ts'
+import { isHandheld } from './layout-store.ts'
 import type { Services } from './services.ts'
 
 /**
@@ -17,8 +18,7 @@ export function followAddress({ router, workspace, browse, layout }: Services): 
     else router.open(id, focus)
   }
   const write = (): void => {
-    const { mode, pane } = layout.get()
-    const isInList = isTouch() && mode === 'narrow' && pane !== 'main'
+    const isInList = isHandheld(layout.get()) && layout.get().pane !== 'main'
     const hash = noteHash(isInList ? null : browse.get().current)
     if (hash === location.hash) return // even an unchanged URL costs a message to the browser process
     history.replaceState(history.state, '', `${location.pathname}${location.search}${hash}`)

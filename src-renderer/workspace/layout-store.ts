@@ -9,8 +9,7 @@ export type Pane = 'sidebar' | 'list' | 'main'
 
 export interface LayoutState {
   readonly mode: LayoutMode
-  /** In the `narrow` layout: the sidebar is a drawer over the list, as in phones' apps. */
-  readonly hasDrawer: boolean
+  readonly isTouch: boolean
   readonly sidebar: boolean
   readonly list: boolean
   /** In the `middle` layout: the sidebar is open as an overlay. */
@@ -53,7 +52,7 @@ export function createLayout(): Layout {
   const stored = fieldsOf(parseJson(localStorage.getItem(key)))
   const store = createStore<LayoutState>({
     mode: modeOf(innerWidth),
-    hasDrawer: isTouch(),
+    isTouch: isTouch(),
     sidebar: stored.sidebar !== false,
     list: stored.list !== false,
     isSidebarOver: false,
@@ -123,10 +122,17 @@ export function createLayout(): Layout {
   }
 }
 
+/** Whether the window is laid out like a phone's app. */
+export function isHandheld({ mode, isTouch }: LayoutState): boolean {
+  return mode === 'narrow' && isTouch
+}
+
 /** The visible panes, in the order in which F6 visits them. */
 export function visiblePanes(state: LayoutState): readonly Pane[] {
   const { mode, sidebar, list, isSidebarOver, pane, screen } = state
-  if (mode === 'narrow') return pane === 'sidebar' && state.hasDrawer ? [pane, 'list'] : [pane]
+  // The sidebar is a drawer over the list.
+  if (isHandheld(state) && pane === 'sidebar') return [pane, 'list']
+  if (mode === 'narrow') return [pane]
   const visible: Pane[] = ['main']
   if (list && screen === 'notes') visible.unshift('list')
   if (mode === 'wide' ? sidebar : isSidebarOver) visible.unshift('sidebar')

@@ -1,6 +1,7 @@
 /** The pictures of the manual. Each state becomes `docs/NAME.png`. */
 import type { Page } from '@playwright/test'
 import { zipOf } from '../features/import/exports.ts'
+import type { BrowserPhone } from './phone/support/browser-phone.ts'
 import { fill, openNote, type State } from './state-actions.ts'
 import { states } from './states.ts'
 import { someNotes } from './support/sample-library.ts'
@@ -11,6 +12,8 @@ import type { SampleNote, TestDevice } from './support/test-device.ts'
 export interface Picture extends State {
   /** Selects the part of the page that is shown; absent: all of it. */
   readonly part?: string
+  /** Instead of `go`: each leads a paired phone to a screen. The screens stand side by side. */
+  readonly onPhone?: readonly ((phone: BrowserPhone) => Promise<void>)[]
 }
 
 const dialog = 'dialog[open]'
@@ -135,4 +138,20 @@ export const pictures: readonly Picture[] = [
     },
   },
   { ...designed('settings-appearance'), name: 'settings', part: dialog },
+  {
+    name: 'phone',
+    set: fillAnd([{ body: trip.body?.replace(/^---[^#]*/, '') }]),
+    onPhone: [
+      async (phone) => {
+        await click(phone.page, 'OK')
+        await phone.row('A weekend on the coast').waitFor()
+      },
+      async (phone) => {
+        await phone.goOffline()
+        await phone.openNote('A weekend on the coast')
+        await phone.type(' instead.')
+        await phone.badge.getByText('Only on this phone').waitFor()
+      },
+    ],
+  },
 ]

@@ -100,6 +100,8 @@ test('one tap starts a note, and the bar formats it above the keyboard without t
   await compose(page, 'Mar')
   await page.getByRole('option', { name: /^Market/ }).tap()
   await becomes('Shopping\n- [ ] milk\n  - [ ] eggs[[Market]]')
+  // Links are drawn only after the word has ended.
+  await expect(page.locator('.md-link')).toContainText('Market')
   await tool('Decrease indent')
   await becomes('Shopping\n- [ ] milk\n- [ ] eggs[[Market]]')
   await tool('Undo')

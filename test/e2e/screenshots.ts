@@ -5,6 +5,8 @@ import { fileURLToPath } from 'node:url'
 import AxeBuilder from '@axe-core/playwright'
 import { chromium, type Page } from '@playwright/test'
 import { type Picture, pictures } from './manual-pictures.ts'
+import { BrowserPhone } from './phone/support/browser-phone.ts'
+import { PhoneNetwork } from './phone/support/phone-network.ts'
 import { reveal, type State } from './state-actions.ts'
 import { states } from './states.ts'
 import { buildWindow } from './support/build.ts'
@@ -25,6 +27,7 @@ const sizes = [
   { width: 1440, height: 900 },
 ]
 const manualSize = { width: 1200, height: 760 }
+const phoneSize = { width: 390, height: 640 }
 
 const everyRule = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice']
 
@@ -106,15 +109,42 @@ async function illustrate(picture: Picture): Promise<void> {
   const page = await browser.newPage({ viewport: manualSize, locale: 'en-US' })
   try {
     await prepare(device, picture)
-    await show(page, device, picture)
-    const subject = picture.part === undefined ? page : page.locator(picture.part)
-    const input = await subject.screenshot({ animations: 'disabled' })
+    const input = picture.onPhone
+      ? await phoneScreens(device, picture.onPhone)
+      : await windowScreen(page, device, picture)
     // A palette of 256 colors makes the file much smaller.
     const file = join(root, 'docs', `${picture.name}.png`)
     execFileSync('convert', ['-', '-strip', '+dither', '-colors', '256', `PNG8:${file}`], { input })
   } finally {
     await page.close()
     await device.close()
+  }
+}
+
+async function windowScreen(page: Page, device: TestDevice, picture: Picture): Promise<Buffer> {
+  await show(page, device, picture)
+  const subject = picture.part === undefined ? page : page.locator(picture.part)
+  return subject.screenshot({ animations: 'disabled' })
+}
+
+async function phoneScreens(host: TestDevice, steps: NonNullable<Picture['onPhone']>) {
+  const network = new PhoneNetwork()
+  const phone = await BrowserPhone.start(network, host, { viewport: phoneSize, locale: 'en-US' })
+  try {
+    await phone.pair()
+    const files: string[] = []
+    for (const [at, go] of steps.entries()) {
+      await go(phone)
+      await settled(phone.page)
+      const path = join(folder, `phone-${at}.png`)
+      await phone.page.screenshot({ path, animations: 'disabled' })
+      files.push(path)
+    }
+    const frame = ['-bordercolor', '#ccc', '-border', '1']
+    return execFileSync('convert', [...files, ...frame, '+smush', '24', 'PNG:-'])
+  } finally {
+    await phone.close()
+    network.remove()
   }
 }
 

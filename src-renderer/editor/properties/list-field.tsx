@@ -99,6 +99,7 @@ export function ListField({ view, property, edit }: FieldProps) {
           aria-label={t('Add to {property}', { property: property.name })}
           placeholder={items.length === 0 ? t('Empty') : undefined}
           dir="auto"
+          enterKeyHint="done"
           data-stop
           onKeyDown={adderKeys}
           onBlur={({ currentTarget }) => add(currentTarget)}

@@ -13,7 +13,7 @@ import { createService } from '../../ui/service.ts'
 import { useSelected, useStore } from '../../ui/store.ts'
 import { isTouch } from '../../ui/touch.ts'
 import type { PageProps } from '../../workspace/feature.tsx'
-import { useLayout } from '../../workspace/layout-store.ts'
+import { isHandheld, useLayout } from '../../workspace/layout-store.ts'
 import { OtherFiles, useOpenPage } from './file-hits.tsx'
 import { ListMenu } from './list-menu.tsx'
 import { NoteList } from './note-list.tsx'
@@ -28,7 +28,7 @@ export function ListPane({ before }: Pick<PageProps, 'before'>) {
   const { has, run, button } = useCommands()
   const { filter } = useStore(useBrowse())
   const hasTrash = useSelected(useNoteStore(), ({ byId }) => sidebarCountsOf(byId).trash > 0)
-  const isFloating = useSelected(useLayout(), ({ mode }) => mode === 'narrow' && isTouch())
+  const isFloating = useSelected(useLayout(), isHandheld)
   const newNote = (
     <IconButton className="new-note" label={t('New note')} {...button('note.new')}>
       <SquarePen size={17} aria-hidden />

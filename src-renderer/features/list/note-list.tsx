@@ -24,8 +24,7 @@ import { matches, rowForKey } from '../../ui/keys.ts'
 import { stopPointing, stopPointingIn } from '../../ui/pointer.ts'
 import { useSelected, useStore } from '../../ui/store.ts'
 import { useNow } from '../../ui/time.ts'
-import { isTouch } from '../../ui/touch.ts'
-import { useLayout } from '../../workspace/layout-store.ts'
+import { isHandheld, useLayout } from '../../workspace/layout-store.ts'
 import { whereFor } from '../../workspace/open-options.ts'
 import { useRouter } from '../../workspace/router.ts'
 import { activePage } from '../../workspace/tabs.ts'
@@ -173,7 +172,7 @@ export function NoteList() {
   const isFresh =
     draft > 0 &&
     // There the user has left the draft by the time the list shows.
-    !(isTouch() && layout.get().mode === 'narrow') &&
+    !isHandheld(layout.get()) &&
     current === null &&
     query === '' &&
     filter.kind !== 'trash' &&

@@ -9,6 +9,9 @@ import { useOrganize } from '../../notes/organize.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { MenuButton } from '../../ui/menu-button.tsx'
 import type { MenuItem } from '../../ui/menu-items.ts'
+import { useSelected } from '../../ui/store.ts'
+import { isTouch } from '../../ui/touch.ts'
+import { isHandheld, useLayout } from '../../workspace/layout-store.ts'
 import { ModeButton, useIsReading } from './mode-button.tsx'
 import { SavedButton } from './saved-button.tsx'
 
@@ -36,6 +39,9 @@ const ofNote: Groups = [
   ['note.archive', 'note.trash'],
 ]
 
+/** A touch screen has no key for the palette, and a narrow one has no room for the paper clip. */
+const byTouch: Groups = [...ofNote, ['note.attach', 'app.commands']]
+
 const ofTrashed: Groups = [
   ['find.here', 'note.history', 'note.origin'],
   ['note.export', 'note.print'],
@@ -50,6 +56,8 @@ export function NoteActions({ note }: { readonly note: NoteSummary }) {
   const { has, button, keysOf, menuItem } = useCommands()
   const blocked = useReadOnlyReason()
   const organize = useOrganize()
+  // There the badge needs the room, and the bar above the keyboard has these.
+  const isTight = useSelected(useLayout(), isHandheld)
   const cannotWrite = useIsReading() ? t('Leave the reading view to edit this note.') : blocked
   const itemsOf = (groups: Groups): readonly MenuItem[] =>
     groups.flatMap((group, at) =>
@@ -66,7 +74,7 @@ export function NoteActions({ note }: { readonly note: NoteSummary }) {
   return (
     <div className="note-actions">
       <SavedButton key={note.id} note={note} />
-      {note.trashed ? null : (
+      {note.trashed || isTight ? null : (
         <>
           <MenuButton label={t('Format')} blocked={cannotWrite} items={() => itemsOf(formats)}>
             <Type size={17} aria-hidden />
@@ -112,7 +120,7 @@ export function NoteActions({ note }: { readonly note: NoteSummary }) {
       )}
       <MenuButton
         label={t('More actions')}
-        items={() => itemsOf(note.trashed ? ofTrashed : ofNote)}
+        items={() => itemsOf(note.trashed ? ofTrashed : isTouch() ? byTouch : ofNote)}
       >
         <Ellipsis size={17} aria-hidden />
       </MenuButton>

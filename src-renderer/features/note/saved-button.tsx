@@ -1,9 +1,10 @@
-import { useEffect, useId, useRef } from 'react'
+import { useEffect, useId, useRef, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { useNameOf } from '../../bridge/status.ts'
 import { useCommands } from '../../commands/commands.ts'
 import { Badge, isWaitingLong, useBadgeRules, useNotSaved } from '../../notes/badge.tsx'
+import { useClosedByBack } from '../../ui/overlays.ts'
 import { richText } from '../../ui/rich-text.tsx'
 import { useStore } from '../../ui/store.ts'
 import { exactTime, relativeTimePhrase, useNow } from '../../ui/time.ts'
@@ -21,6 +22,8 @@ export function SavedButton({ note: summary }: { readonly note: NoteSummary }) {
   const nameOf = useNameOf()
   const notSaved = useNotSaved(note.id)
   const card = useRef<HTMLDivElement>(null)
+  const [isOpen, setOpen] = useState(false)
+  useClosedByBack(() => card.current?.hidePopover(), isOpen)
   const id = useId()
   const label = t('Show sync status')
   useEffect(() => {
@@ -44,6 +47,7 @@ export function SavedButton({ note: summary }: { readonly note: NoteSummary }) {
         popover="auto"
         className="saved-card"
         onToggle={(event) => {
+          setOpen(event.newState === 'open')
           if (event.newState === 'open') return
           request.set(null)
           if (document.activeElement === document.body && !isTouch()) editor.get()?.focus()

@@ -185,6 +185,8 @@ function TagInput({ existing, onAdd, onEnd }: TagInputProps) {
         aria-label={t('New tag')}
         placeholder={t('New tag')}
         list={known}
+        enterKeyHint="done"
+        autoCapitalize="none"
         value={typed}
         maxLength={tagLengthMax}
         // biome-ignore lint/a11y/noAutofocus: the person has just asked for this field.

@@ -7,8 +7,8 @@ import { useNoteStore } from '../../notes/notes-store.ts'
 import { useOrganize } from '../../notes/organize.ts'
 import type { DialogProps } from '../../ui/dialog.tsx'
 import { Picker, type PickerItem } from '../../ui/picker.tsx'
-import { useStore } from '../../ui/store.ts'
-import { useLayout } from '../../workspace/layout-store.ts'
+import { useSelected, useStore } from '../../ui/store.ts'
+import { isHandheld, useLayout } from '../../workspace/layout-store.ts'
 import type { Services } from '../../workspace/services.ts'
 import { namedLists } from './named-lists.ts'
 import { useIsLoading, useNoteChoices } from './switcher.commands.tsx'
@@ -32,10 +32,13 @@ function Palette({ onClose }: DialogProps) {
   const named = useNoteChoices(notesMax)
   const lists = useListChoices()
   const isLoading = useIsLoading()
+  // In the drawer, a command for the open note would change one that the user cannot see.
+  const hidesNote = useSelected(useLayout(), (state) => isHandheld(state) && state.pane !== 'main')
   const choices = (typed: string): readonly PickerItem[] => {
     const terms = typed.toLowerCase().split(/\s+/)
     const found = entries
       .filter(({ id }) => id !== 'app.commands' && has(id))
+      .filter(({ needs }) => !hidesNote || (needs !== 'note' && needs !== 'text'))
       .map(({ id, label }) => ({
         id,
         label: labelOf(id),

@@ -4,7 +4,9 @@ import {
   Bold,
   Brackets,
   Camera,
+  Code,
   Heading2,
+  Highlighter,
   Image,
   IndentDecrease,
   IndentIncrease,
@@ -12,8 +14,13 @@ import {
   Link,
   List,
   ListChecks,
+  ListOrdered,
   type LucideIcon,
+  Paperclip,
   Redo2,
+  Strikethrough,
+  Table,
+  TextQuote,
   Undo2,
 } from 'lucide-react'
 import { type ChangeEvent, useEffect, useRef } from 'react'
@@ -38,12 +45,15 @@ export function KeyboardBar({ attach }: KeyboardBarProps) {
   const camera = useRef<HTMLInputElement>(null)
   useCursorInSight(view)
   const button = (label: string, Icon: LucideIcon, action: () => unknown) => (
-    <IconButton label={label} tabIndex={-1} onClick={action}>
+    <IconButton label={label} onClick={action}>
       <Icon size={20} aria-hidden />
     </IconButton>
   )
   const command = (id: CommandId, Icon: LucideIcon) => button(labelOf(id), Icon, () => run(id))
-  const inText = (action: Command) => () => view !== null && action(view)
+  const inText = (action: Command) => (): void => {
+    view?.focus()
+    if (view !== null) action(view)
+  }
   const pick = ({ currentTarget }: ChangeEvent<HTMLInputElement>): void => {
     attach([...(currentTarget.files ?? [])])
     currentTarget.value = ''
@@ -70,6 +80,13 @@ export function KeyboardBar({ attach }: KeyboardBarProps) {
       {command('format.italic', Italic)}
       {command('format.h2', Heading2)}
       {command('format.link', Link)}
+      {command('format.numbers', ListOrdered)}
+      {command('format.quote', TextQuote)}
+      {command('format.highlight', Highlighter)}
+      {command('format.strikethrough', Strikethrough)}
+      {command('format.code', Code)}
+      {command('format.table', Table)}
+      {command('note.attach', Paperclip)}
       {command('edit.redo', Redo2)}
       <input ref={library} type="file" hidden accept="image/*" multiple onChange={pick} />
       <input

@@ -16,7 +16,8 @@ function measure(): { readonly count: number; readonly small: readonly string[] 
     )
       continue
     const target = control.closest('label') ?? control
-    target.scrollIntoView({ block: 'center' })
+    const inline = target.closest('.keyboard-bar') === null ? 'nearest' : 'center'
+    target.scrollIntoView({ block: 'center', inline })
     const { x, y, width, height, right } = target.getBoundingClientRect()
     const isHit = (dx: number, dy: number): boolean =>
       target.contains(document.elementFromPoint(x + width / 2 + dx, y + height / 2 + dy))

@@ -3,7 +3,7 @@ import { type LayoutState, visiblePanes } from '../../../src-renderer/workspace/
 
 const wide: LayoutState = {
   mode: 'wide',
-  hasDrawer: false,
+  isTouch: false,
   sidebar: true,
   list: true,
   isSidebarOver: false,
@@ -28,7 +28,7 @@ test('at medium width the sidebar opens as an overlay', () => {
 test('a narrow window shows one pane at a time', () => {
   const narrow: LayoutState = { ...wide, mode: 'narrow', pane: 'sidebar' }
   expect(visiblePanes(narrow)).toEqual(['sidebar'])
-  expect(visiblePanes({ ...narrow, hasDrawer: true })).toEqual(['sidebar', 'list'])
+  expect(visiblePanes({ ...narrow, isTouch: true })).toEqual(['sidebar', 'list'])
 })
 
 test('the devices screen has no list beside it', () => {

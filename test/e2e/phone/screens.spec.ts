@@ -1,0 +1,113 @@
+/** The phone app's screens, by touch and with a phone's keyboard. */
+import AxeBuilder from '@axe-core/playwright'
+import { expect, type Page } from '@playwright/test'
+import { addFiles } from '../support/sample-files.ts'
+import { compose, systemBack } from '../support/touch-input.ts'
+import { expectLargeTargets } from '../support/touch-targets.ts'
+import { test } from './support/phone-fixture.ts'
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
+
+/** Runs in the page, before its scripts. Collects what the worker sends. */
+function recordFrames(): void {
+  const fromWorker: string[] = []
+  Object.assign(globalThis, { fromWorker })
+  globalThis.Worker = class extends Worker {
+    constructor(url: string | URL, options?: WorkerOptions) {
+      super(url, options)
+      this.addEventListener('message', ({ data }) => {
+        if (typeof data === 'string') fromWorker.push(data)
+      })
+    }
+  }
+}
+
+const framesOf = (page: Page) => page.evaluate<string[]>('fromWorker')
+
+/** Runs in the page. iOS zooms in on a field with less than 16 px. */
+function misfits(): readonly string[] {
+  const all = (selector: string) =>
+    [...document.querySelectorAll(selector)].filter((each) => each.checkVisibility())
+  const small = all(':read-write:is(input, textarea, .cm-content), select').filter(
+    (field) => Number.parseFloat(getComputedStyle(field).fontSize) < 16,
+  )
+  const wide = all('html, .cm-scroller, .note-list, .page-scroll, .dialog-body').filter(
+    (box) => box.scrollWidth > box.clientWidth,
+  )
+  return [...small, ...wide, ...all('kbd')].map((each) => `${each.tagName} ${each.className}`)
+}
+
+async function expectFitForPhone(page: Page, place: string): Promise<void> {
+  await expectLargeTargets(page, place)
+  expect.soft(await page.evaluate(misfits), place).toEqual([])
+  const { violations } = await new AxeBuilder({ page }).setLegacyMode().analyze()
+  expect
+    .soft(
+      violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`),
+      place,
+    )
+    .toEqual([])
+}
+
+test('at 360 px the screens are accessible, take touches, and offer only what a phone can do', async ({
+  host,
+  phone,
+}) => {
+  const { page } = phone
+  await addFiles(host)
+  await host.add({
+    body: '---\nwith: [Mira]\npaid: true\n---\n# Skerry\n\nBy boat\n\n- [ ] Book the ferry\n',
+  })
+  await page.setViewportSize({ width: 360, height: 740 })
+  await page.addInitScript(recordFrames)
+  await phone.pair()
+  await phone.row('Skerry').waitFor()
+  await expectFitForPhone(page, 'list')
+
+  await phone.row('Skerry').tap()
+  await page.getByText('By boat', { exact: true }).tap()
+  await expect(page.getByRole('toolbar', { name: 'Formatting' })).toBeVisible()
+  await page.emulateMedia({ colorScheme: 'dark' })
+  await expectFitForPhone(page, 'note')
+  await button(page, 'More actions').tap()
+  await page.getByRole('menuitem', { name: 'Command palette…' }).tap()
+  const palette = page.getByRole('dialog').getByRole('listbox')
+  await expect(palette).toContainText('Fold or unfold section')
+  await expect(palette).not.toContainText(/history|import|export|backup|device|permanent|\btab\b/i)
+  await expectFitForPhone(page, 'palette')
+  await systemBack(page, 2)
+  await systemBack(page, 1)
+
+  await button(page, 'Show the sidebar').tap()
+  await expectFitForPhone(page, 'drawer')
+  await button(page, 'Settings').tap()
+  await expect(page.getByRole('tab')).toHaveText(['Appearance', 'Editor', 'Language'])
+  await expectFitForPhone(page, 'settings')
+  await button(page, 'Close').tap()
+  await button(page, 'Attachments').tap()
+  await expect(button(page, 'Open coast.svg')).toBeVisible()
+  await expect(button(page, 'Delete')).toHaveCount(0)
+  expect((await framesOf(page)).filter((frame) => JSON.parse(frame).problem)).toEqual([])
+})
+
+test('a composed word starts a new line in today’s note, and another device’s edit shows when the word ends', async ({
+  host,
+  phone,
+}) => {
+  const { page } = phone
+  const today = new Date().toLocaleDateString('sv', { timeZone: 'Europe/Berlin' })
+  const id = await host.add({ title: today, notebook: 'Daily', body: '## Notes' })
+  await page.addInitScript(recordFrames)
+  await phone.pair()
+  await phone.row(today).waitFor()
+  await button(page, 'Show the sidebar').tap()
+  await button(page, 'Today').tap()
+  await expect(phone.text).toContainText('Notes')
+  await phone.text.focus()
+  await compose(page, 'Rain')
+  await expect.poll(() => host.text(id)).toBe('## Notes\nRain')
+  await host.changeElsewhere(id, 8, 8, ' of the day')
+  await expect.poll(async () => (await framesOf(page)).join()).toMatch(/"hear":"note".* of the day/)
+  await page.keyboard.insertText('Rain')
+  await expect(phone.text).toHaveText('Notes of the dayRain')
+})
