@@ -10,6 +10,12 @@ export interface EngineWorker {
 
 export function startWorker(): EngineWorker {
   const worker = new Worker('/phone-worker.js')
+  // Safari freezes a page that it keeps for Back, and the worker with it, which would hold the storage against the next page.
+  addEventListener('pagehide', ({ persisted }) => {
+    if (!persisted) return
+    worker.terminate()
+    addEventListener('pageshow', () => location.reload())
+  })
   /** See `WorkerSignal`. The other frames may be long, and are parsed by the bridge. */
   const signaled = (name: 'ready' | 'crashed') =>
     new Promise<void>((resolve) => {

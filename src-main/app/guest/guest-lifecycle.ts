@@ -12,6 +12,7 @@ export class GuestLifecycle {
   readonly #parts: Parts
   readonly ticker: GuestTicker
   #isCurrent = false
+  #snapshotIndex = 0
 
   constructor(parts: Parts) {
     this.#parts = parts
@@ -41,11 +42,20 @@ export class GuestLifecycle {
     if (isResting && proposer.sizes.commands > 0) this.#poll()
     replica.tick()
     proposer.tick()
+    this.#followSnapshot()
     if (!this.#isCurrent) return
     carrier.tick()
     attachments.tick()
     debounced.tick()
     confirmed.tick()
+  }
+
+  /** The stored state can leave out the texts of a new snapshot. A member sees to that when it closes, which a phone never does. */
+  #followSnapshot(): void {
+    const { files, saver } = this.#parts
+    const { index } = files.storage.snapshotMetadata()
+    if (index !== this.#snapshotIndex) saver.changed()
+    this.#snapshotIndex = index
   }
 
   connected(): void {

@@ -7,7 +7,7 @@ import type { GuestPorts } from './guest-storage.ts'
 import { pairingFile, type StoredPairing } from './pairing-file.ts'
 
 /** While connected, the time of the last contact is stored and shown this often. */
-export const contactEveryMs = 60_000
+const contactEveryMs = 60_000
 
 type Ports = DialPorts & Pick<GuestPorts, 'disk' | 'log'>
 

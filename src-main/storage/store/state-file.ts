@@ -170,7 +170,10 @@ export class StateFile implements Adapter<AppliedState> {
   async #write(change: Omit<Change, 'since'>, logId: string, isAbandoned: () => boolean) {
     if (isAbandoned()) return
     const { disk, dir, appVersion, offload = noOffload } = this.#options
-    const since = this.#stored !== null && !isOvergrown(this.#stored) ? this.#stored : null
+    const stored = this.#stored
+    // Before the first snapshot the file has every text, which each start would read in vain.
+    const isFirstSnapshot = stored?.snapshotIndex === 0 && change.snapshotIndex > 0
+    const since = stored === null || isOvergrown(stored) || isFirstSnapshot ? null : stored
     const name = since === null ? this.#name + temporarySuffix : this.#name
     if (since === null) {
       await makeDurableDir(disk, dir)

@@ -1,6 +1,6 @@
 /** What a guest does while nothing happens, and that no edit depends on a message that may never come. */
 import { expect, test } from 'vitest'
-import { Home, id } from './home.ts'
+import { blank, Home, id, now } from './home.ts'
 
 /** Counts what the guest does from now on. */
 function watch({ guest }: Home) {
@@ -79,3 +79,18 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8])(
     expect((await home.computer()).attachments.info(put.value).isHere).toBe(true)
   },
 )
+
+test('after its first snapshot a guest stores its state without the texts, so that a start need not read them', async () => {
+  const text = 'The rent is due monthly. '.repeat(40)
+  const home = await Home.withNote(`- tea\n\n${text}`)
+  const stored = () => home.phone.disk.files().get('group-a/notes/state.db')?.toString() ?? ''
+  await home.waitFor(() => stored().includes(text))
+  const { files } = home.guest.current
+  for (let count = 0; files.storage.snapshotMetadata().index === 0; count++) {
+    await home.done((await home.computer()).writes().create({ ...blank, body: `${count}` }, now))
+    await home.sync()
+  }
+  await home.waitFor(() => !stored().includes(text))
+  await home.restartPhone()
+  expect(await home.textOn(home.guest.current)).toContain(text)
+})
