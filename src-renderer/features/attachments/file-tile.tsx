@@ -27,10 +27,12 @@ interface FileTileProps {
 export function FileTile({ file, versions }: FileTileProps) {
   const attachments = useFiles()
   const router = useRouter()
-  const canDelete = useBridge().shell !== 'phone'
+  const isPhone = useBridge().shell === 'phone'
+  const canDelete = !isPhone
   const [isConfirming, setConfirming] = useState(false)
   const mark = (as: 'kept' | 'trashed' | 'purged') => void attachments.mark(file, as)
-  const info = infoOf(file)
+  // A phone does not learn which devices hold a file.
+  const info = isPhone ? formatSize(file.size) : infoOf(file)
   const openMenu = (event: MouseEvent): void => {
     if (isConfirming) return
     event.preventDefault()
