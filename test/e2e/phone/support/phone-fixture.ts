@@ -13,7 +13,7 @@ interface Fixtures {
 }
 
 /** Null: phones can be tested here. */
-export function phoneSkipReason(): string | null {
+function phoneSkipReason(): string | null {
   const lacksCertutil = spawnSync('certutil', ['-H']).error !== undefined
   return namespacesSkipReason() ?? (lacksCertutil ? 'certutil is not installed here' : null)
 }
