@@ -1,7 +1,7 @@
 /** Gives the system's Back button and gesture something to go back to: one entry of the browser's history for each step. */
 
 /** Browsers keep 50 entries. Further steps share the last one. */
-const entriesMax = 20
+export const entriesMax = 20
 
 /** Whether the current entry was made here, and not by a link or an address that the user has entered. */
 export function isOwnEntry(): boolean {
