@@ -112,7 +112,7 @@ function NoFiles({ hasAny, filter }: { readonly hasAny: boolean; readonly filter
       {hasAny || filter.choice === 'trash' ? null : (
         <p>
           {isTouch()
-            ? t('Tap the paper clip in a note to attach a file.')
+            ? t('To attach a file, tap … in a note.')
             : t('Paste or drop a file into a note to attach it.')}
         </p>
       )}
