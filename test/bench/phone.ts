@@ -11,7 +11,9 @@ import { readFileSync } from 'node:fs'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { setTimeout as wait } from 'node:timers/promises'
 import { type BrowserContext, chromium, devices, type Page } from '@playwright/test'
+import { snapshotEntries } from '../../src-main/consensus/replica/snapshots.ts'
 import { findTestBrowser } from '../e2e/support/chromium.ts'
 import { HeadlessDevice } from '../support/headless-device.ts'
 import { confirmPhone, invitePhone } from '../support/phones.ts'
@@ -87,13 +89,29 @@ async function install(dir: string, notes: number): Promise<Installed> {
     await page.locator(listOf(notes)).first().waitFor()
     const firstSyncMs = Math.round(performance.now() - began)
     await page.evaluate('navigator.serviceWorker.ready.then(() => null)')
-    // The state is stored five seconds after its last change.
-    await quiet((await processesOf(context)).all, notes > 0 ? 6_000 : 250)
+    if (notes >= snapshotEntries) await stateStored(page, notes)
+    await quiet((await processesOf(context)).all)
     return { profile, origin, notes, firstSyncMs }
   } finally {
     await context.close()
     await host.end('SIGTERM')
   }
+}
+
+/** Resolves when the stored state has a row for each note, and not their texts. A phone writes it in the background. */
+async function stateStored(page: Page, notes: number): Promise<void> {
+  const size = `new Promise((resolve) => {
+    indexedDB.open('quire-bulk').onsuccess = ({ target: { result: database } }) => {
+      const entries = database.transaction('entries').objectStore('entries')
+      entries.get(['group-a/notes', 'state.db']).onsuccess = ({ target }) => resolve(target.result?.size ?? 0)
+      database.close()
+    }
+  })`
+  for (const began = performance.now(); performance.now() - began < patienceMs; await wait(1_000)) {
+    const perNote = (await page.evaluate<number>(size)) / notes
+    if (perNote > 32 && perNote < noteLength) return
+  }
+  throw new Error('the state was not stored')
 }
 
 /** What shows that the list is there. */
