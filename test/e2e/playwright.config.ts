@@ -9,8 +9,9 @@ export default defineConfig({
   outputDir: '../../test-results',
   globalSetup: './support/build.ts',
   fullyParallel: true,
-  workers: workersFor(),
-  // For a busy machine: real devices, real browsers, one on each core.
+  // One more than the cores: tests with real devices wait much of their time.
+  workers: workersFor() + 1,
+  // For a busy machine: real devices, real browsers.
   timeout: 180_000,
   expect: { timeout: 20_000 },
   reporter: [['list'], ['./support/skip-reporter.ts']],
