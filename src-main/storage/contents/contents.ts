@@ -93,6 +93,7 @@ export class Contents {
     const temporary = `${newDir}/${this.#next++}-${encodeName(name)}`
     return this.#guarded(temporary, async () => {
       await this.#prepare()
+      await removeIfThere(this.#disk, temporary) // `cutOff` leaves a file that is busy
       await writeAll(this.#disk, temporary, 0, new Uint8Array(0))
       await syncDirOrFail(this.#disk, newDir) // so that `cutOff` can report the name after a power cut
       const written = await this.#write(temporary, bytes)

@@ -83,6 +83,24 @@ test('[P2] an addition interrupted by a kill is reported at the next start', asy
   expect((await contents.hashes()).size).toBe(0)
 })
 
+test('[P1] the file of an interrupted addition that a start could not delete does not end up in the next one', async () => {
+  const disk = new LyingDisk()
+  async function* cut(): AsyncGenerator<Uint8Array> {
+    yield* chunks('a longer text')
+    await new Promise(() => undefined)
+  }
+  void open(disk).contents.add('words.txt', cut())
+  const written = () => [...disk.files().values()].some((bytes) => bytes.length > 0)
+  while (!written()) await disk.list('')
+  const restarted = disk.copy()
+  const { contents } = open(restarted)
+  restarted.fault = ({ verb }) => (verb === 'remove' ? { kind: 'fail', failure: 'busy' } : null)
+  await contents.cutOff()
+  restarted.fault = () => null
+  const { hash } = await added(contents, 'short')
+  expect(text(await open(restarted).contents.read(hash, 0, 99))).toBe('short')
+})
+
 test('an oversized, aborted or out-of-space addition leaves nothing behind, and the next one succeeds', async () => {
   const disk = new LyingDisk()
   const { contents } = open(disk, 8)
