@@ -17,7 +17,13 @@ export async function addPhone(request: Request): Promise<void> {
   const { out } = context
   const isGuided = canAsk(context) && !out.isJson
   const before = await api.call('GET /v1/phones')
-  let state = await api.call('POST /v1/phones/invitation', {}, listenerOptions(options))
+  let state = await api
+    .call('POST /v1/phones/invitation', {}, listenerOptions(options))
+    .catch(async (error: unknown) => {
+      const { problem } = await api.call('GET /v1/phones')
+      if (problem === null || problem === before.problem) throw error
+      throw new CommandError(`${problem} To go on, run quire device phone again.`)
+    })
   if (before.problem !== null) out.notice(`Until now: ${before.problem}`)
   const { listener } = state
   if (listener === null) throw new CommandError(state.problem ?? 'Phone access is off.')

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { renderUnicodeCompact } from 'uqr'
 import { expect, onTestFinished, test } from 'vitest'
@@ -128,6 +128,45 @@ test('behind a proxy there is no fingerprint, and bad options change nothing', a
   expect(proxied.stdout).toMatch(/Code: \d+/)
   expect(readdirSync(join(dir, 'phones'))).not.toContain('certificates.json')
   expect((await run(['phone', '--proxy', 'none'])).stdout).toContain('SHA-256')
+})
+
+const losses = {
+  missing: (file: string) => rmSync(file),
+  damaged: (file: string) => writeFileSync(file, readFileSync(file).subarray(0, 200)),
+  keyring: (file: string) => {
+    const stored = JSON.parse(readFileSync(file, 'utf8'))
+    writeFileSync(file, JSON.stringify({ ...stored, key: { ...stored.key, vault: 'gone' } }))
+  },
+}
+
+test.each(Object.entries(losses))(
+  'a key that was lost while phone access was off is reported before it is replaced: %s [V44]',
+  async (cause, lose) => {
+    const { run, device, dir, state } = await served()
+    await (await pairPhone(device, 'Pixel')).close()
+    const { fingerprint, port } = (await state()).listener
+    await run(['phone-off'])
+    lose(join(dir, 'phones/certificates.json'))
+
+    const refused = await run(['phone'])
+    expect(refused.code).toBe(exitCodes.failed)
+    expect(refused.stderr).toContain('every phone must then install')
+    expect(refused.stderr).toContain('run quire device phone again')
+    expect(await state()).toMatchObject({ listener: null, problem: expect.stringContaining(cause) })
+
+    expect((await run(['phone'])).stderr).toContain('every phone must then install')
+    const after = await state()
+    expect(after).toMatchObject({ listener: { port }, problem: null, phones: [{ name: 'Pixel' }] })
+    expect(after.listener.fingerprint).not.toBe(fingerprint)
+  },
+)
+
+test('a lost key that no phone relies on is replaced at once', async () => {
+  const { run, dir } = await served()
+  await run(['phone', ...anyPort])
+  await run(['phone-off'])
+  rmSync(join(dir, 'phones/certificates.json'))
+  expect((await run(['phone'])).stdout).toContain('SHA-256')
 })
 
 test('a backup holds neither the key for phones nor its file [V43]', async () => {

@@ -51,7 +51,7 @@ function start(more = {}, hosts?: () => string[]) {
     }
   }
   const ports = { disk, vault: fileVault, clock, random: systemRandom, log: { warn: nothing } }
-  const request = { discovery: false, host: '127.0.0.1', ports: [0], proxy, isInviting: true }
+  const request = { discovery: false, host: '127.0.0.1', ports: [0], proxy, mayMakeRoot: true }
   const all = { ...ports, ...request, accept, changed: nothing, ...more }
   return { clock, disk, sockets, started: startPhoneListener({ assets, hosts }, all) }
 }

@@ -41,7 +41,7 @@ export class PhoneSite {
     request: ListenerRequest,
     hosts = () => hostsOf(request.host),
   ): Promise<Outcome<PhoneSite, ListenerError>> {
-    const found = await (request.isInviting ? ensureCertificates : loadCertificates)(request)
+    const found = await (request.mayMakeRoot ? ensureCertificates : loadCertificates)(request)
     if (!found.ok) return fail({ kind: 'certificates', message: found.error.message })
     const site = new PhoneSite(request, found.value, hosts)
     await site.refresh()

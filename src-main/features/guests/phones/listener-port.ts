@@ -25,8 +25,8 @@ export interface ListenerRequest extends ListenerPorts {
   /** The first that is free is taken. */
   readonly ports: readonly number[]
   readonly proxy: string | null
-  /** The user is adding a phone, so certificates may be made. */
-  readonly isInviting: boolean
+  /** Certificates that are missing or unusable are replaced. */
+  readonly mayMakeRoot: boolean
   accept(socket: PhoneSocket): Pick<PhoneSession, 'received' | 'close'>
   /** Its `state` has changed. */
   changed(): void

@@ -181,14 +181,19 @@ export class Phones {
     const { host = isSameKind ? (former?.host ?? null) : null } = options
     const isSame = proxy === former?.proxy && host === former.host && port === former.port
     if (isSame && this.#listener !== null) return this.#listener.refresh().then(() => null)
+    // A root that phones trust is replaced only after `problem` has said what that means [V44].
+    const isRootInUse = former?.proxy === null && this.#admitted().length > 0
+    const mayMakeRoot = !isRootInUse || this.#error?.kind === 'certificates'
     await this.#stop()
     const ports = port === undefined ? usualPorts : [port]
-    const started = await this.#listen(startListener, { proxy, host, ports, isInviting: true })
-    const refusal = started.ok
-      ? await this.#save({ isOn: true, port: started.value.state.port, proxy, host })
-      : started.error.message
-    if (refusal !== null && !started.ok) await this.#resume()
-    return refusal
+    const started = await this.#listen(startListener, { proxy, host, ports, mayMakeRoot })
+    if (started.ok) return this.#save({ isOn: true, port: started.value.state.port, proxy, host })
+    // Only a listener that is turned on has a problem to show.
+    if (isRootInUse && started.error.kind === 'certificates') {
+      await this.#save({ ...former, isOn: true })
+    }
+    await this.#resume()
+    return started.error.message
   }
 
   async #resume(): Promise<void> {
@@ -196,7 +201,7 @@ export class Phones {
     if (!stored.listener?.isOn || startListener === undefined || this.#isClosed) return
     if (this.#listener !== null) return // a window has invited while the notes were opening
     const { proxy, host, port } = stored.listener
-    const request = { proxy, host, ports: [port], isInviting: false }
+    const request = { proxy, host, ports: [port], mayMakeRoot: false }
     const started = await this.#listen(startListener, request)
     if (started.ok) return
     const isNew = this.#error === null
@@ -209,7 +214,7 @@ export class Phones {
 
   async #listen(
     start: StartListener,
-    request: Pick<ListenerSettings, 'proxy' | 'host'> & { ports: number[]; isInviting: boolean },
+    request: Pick<ListenerSettings, 'proxy' | 'host'> & { ports: number[]; mayMakeRoot: boolean },
   ): ReturnType<StartListener> {
     const { peerHost, changed } = this.#ports
     const host = request.host ?? (request.proxy === null ? peerHost : '127.0.0.1')
