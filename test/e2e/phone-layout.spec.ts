@@ -131,3 +131,22 @@ test('the cursor stays in sight when the keyboard covers its line', async ({ pag
   await coverByKeyboard(page, 320)
   await expect(page.getByText('Line 14', { exact: true })).toBeInViewport({ ratio: 0.8 })
 })
+
+test('the first tap places the cursor, although the note was left with it in a link', async ({
+  page,
+  device,
+}) => {
+  await device.addAll([{ body: '# Quince\n\nNeeds water\nNext to the [[Plum]]' }])
+  await page.goto(device.open)
+  const line = (text: string) => page.locator('.cm-line').filter({ hasText: text })
+  await row(page, 'Quince').tap()
+  await line('Needs water').tap()
+  await page.keyboard.press('ControlOrMeta+End')
+  await expect(line('Next to')).toHaveText('Next to the [[Plum]]')
+  await button(page, 'Back to notes').tap()
+  await row(page, 'Quince').tap()
+  await expect(line('Next to')).toHaveText('Next to the Plum')
+  await line('Needs water').tap()
+  await page.keyboard.type(' daily')
+  await expect(line('Needs water')).toHaveText('Needs water daily')
+})

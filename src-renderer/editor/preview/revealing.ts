@@ -92,6 +92,8 @@ const tracking = scopedPlugin((view, signal) => {
     })
   const release = (): void => {
     if (signal.aborted || !view.state.field(revealingField).isPressed) return
+    // The browser reports a tap's cursor only after `mouseup`, and a redraw before that would put the former one back.
+    view.dom.ownerDocument.dispatchEvent(new Event('selectionchange'))
     const { main } = view.state.selection
     const isSlip = !main.empty && !hasWidth(view, main)
     const cursor = isSlip ? { selection: EditorSelection.cursor(main.head) } : {}
