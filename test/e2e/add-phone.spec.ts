@@ -1,7 +1,9 @@
+import { rmSync } from 'node:fs'
+import { join } from 'node:path'
 import AxeBuilder from '@axe-core/playwright'
 import { expect, type Page } from '@playwright/test'
 import { pairWithHost } from '../../src-main/features/guests/pair-with-host.ts'
-import { dialPorts, rootPemOf } from '../support/phones.ts'
+import { dialPorts, pairOnly, rootPemOf } from '../support/phones.ts'
 import { test } from './support/device-fixture.ts'
 
 async function expectAccessible(page: Page): Promise<void> {
@@ -85,4 +87,29 @@ test('a phone is added after its fingerprint was compared, and revoked', async (
   await page.keyboard.press('Escape')
   await expect.poll(state).toMatchObject({ invitation: null })
   expect(consoleErrors).toEqual([])
+})
+
+test('turning phone access on reports a lost certificate, and adding a phone replaces it', async ({
+  page,
+  device,
+}) => {
+  const press = (name: string) => page.getByRole('button', { name, exact: true }).click()
+  const warning = /The certificate for phones is missing.*every phone must then install/
+  await device.add({ body: 'hello' })
+  await pairOnly(device.api)
+  await page.goto(device.open)
+  await press('Manage devices')
+  await press('Turn off phone access')
+  await expect(page.getByText('Phone access is off.')).toBeVisible()
+  rmSync(join(device.dataDir, 'phones/certificates.json'))
+  await press('Turn on phone access')
+  await expect(page.getByText(warning)).toBeVisible()
+  expect((await device.api.phones.state()).listener).toBe(null)
+
+  await press('Add a phone…')
+  await expect(page.getByRole('dialog')).toContainText(warning)
+  await page.getByRole('dialog').getByRole('button', { name: 'Continue' }).click()
+  await expect(page.getByRole('heading', { name: 'Compare the fingerprint' })).toBeVisible()
+  await press('Cancel')
+  await expect(page.getByText(warning)).toBeHidden()
 })

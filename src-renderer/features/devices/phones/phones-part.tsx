@@ -26,6 +26,10 @@ export function PhonesPart() {
   const turnOn = async () => setFailure(await turnPhonesOn(bridge))
   const revoke = async ({ id }: Phone) =>
     setFailure(await errorMessageOf(bridge.call('phones/revoke', { id })))
+  const add = (): void => {
+    setFailure(null)
+    run('devices.add-phone')
+  }
   const isPaused = !isOn && phones.length > 0
   return (
     <section className="devices-section phones">
@@ -44,7 +48,7 @@ export function PhonesPart() {
       )}
       <Problem text={failure ?? problem} />
       <div className="phones-actions">
-        <Button onClick={() => run('devices.add-phone')}>{t('Add a phone…')}</Button>
+        <Button onClick={add}>{t('Add a phone…')}</Button>
         {isOn || isPaused ? (
           <Button variant="quiet" onClick={isOn ? turnOff : turnOn}>
             {isOn ? t('Turn off phone access') : t('Turn on phone access')}
