@@ -91,6 +91,7 @@ export class NoteLinks {
   /** The notes that may link to files. */
   *noteIds(): Iterable<NoteId> {
     // A generator, so that a start, which has no listener yet, scans no text.
+    if (!this.#isOn) this.reset() // the first file may have come since the notes were loaded
     yield* this.#links.keys()
     for (const { id, body } of this.#changed.values()) {
       if (!this.#links.has(id) && this.#names().mayBeLinkedFrom(body)) yield id

@@ -47,3 +47,16 @@ test('notes that mention files are indexed right after a start', () => {
   links.reset()
   expect([...links.noteIds()]).toEqual([noteId])
 })
+
+test('a note is listed if the first file is found only after the notes, as a pending one is at a start', () => {
+  let files: readonly FileRecord[] = []
+  const links = new NoteLinks(
+    () => files.length > 0,
+    () => new FileNames(files),
+    () => [noteWith('![](a.png)')],
+  )
+  links.reset()
+  expect([...links.noteIds()]).toEqual([])
+  files = [file]
+  expect([...links.noteIds()]).toEqual([noteId])
+})
