@@ -162,11 +162,14 @@ function completedSide({ base, own, other, chosen, rejected, merged }: Dispute):
       merged.whole.counts.get(key) === chosen.whole.counts.get(key))
   // By the key of the passage that they follow; '' for the start.
   const brought = new Map<string, string>()
+  const firstOwn = standing.findIndex(({ key }) => here?.has(key))
   let anchor = ''
   for (const [at, each] of standing.entries()) {
     if (here?.has(each.key)) anchor = each.key
     else if (isBrought(each) && fits(each)) {
-      const gap = gapBetween(merged.whole.text, standing[at - 1], each)
+      // What begins the range goes to the end, with the gap that has parted it from the chosen text.
+      const after = at === 0 && each.form === 'sentence' ? Math.max(0, firstOwn) : at
+      const gap = gapBetween(merged.whole.text, standing[after - 1], standing[after] ?? each)
       brought.set(anchor, (brought.get(anchor) ?? '') + gap + each.text)
     }
   }

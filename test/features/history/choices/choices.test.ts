@@ -167,3 +167,15 @@ test('no undisputed or later word is lost or doubled, and the rejected word goes
   }
   expect(conflicts).toBeGreaterThan(100)
 }, 120_000)
+
+test.each(['Meeting at 10', 'Meeting at 10. Call Ann first.'])(
+  'the line “%s” of the other side does not join the last line of the chosen one',
+  async (line) => {
+    const own = 'Ran 5 km\nLunch with Bo'
+    const other = `${line}\nLunch with Bo`
+    expect(await outcomes(['', own, other])).toMatchObject({
+      mine: `${own}\n${line}`,
+      theirs: `${other}\nRan 5 km`,
+    })
+  },
+)
