@@ -13,6 +13,7 @@ import { commands } from '../../../src-shared/ipc/commands.ts'
 
 // The editor's settings are read as its modules load.
 vi.hoisted(() => vi.stubGlobal('localStorage', { getItem: () => null }))
+vi.stubGlobal('matchMedia', () => ({ matches: false }))
 
 const tools = writingTools({ usesVimKeys: createStore(false), attach: () => {}, notify: () => {} })
 const bindings = EditorState.create({ extensions: [editorExtensions(''), tools] })
