@@ -25,6 +25,7 @@ import { withDisk } from '../../src-main/storage/host/node-disk.ts'
 import { systemClock } from '../../src-main/storage/host/system-clock.ts'
 import { systemRandom } from '../../src-main/storage/host/system-random.ts'
 import { openJournal } from '../../src-main/storage/wal/open.ts'
+import { editStorageIn } from '../../src-renderer/session/stored-edits.ts'
 import { loadTabs, saveTabs } from '../../src-renderer/workspace/stored-tabs.ts'
 import { activePage, singleTab } from '../../src-renderer/workspace/tabs.ts'
 import { servingPhones } from '../support/phones.ts'
@@ -413,6 +414,16 @@ const kept: Record<string, (dir: string, name: string, version: number) => Promi
     vi.stubGlobal('sessionStorage', storageWith({})) // the next start
     expect(activePage(loadTabs())).toEqual({ kind: 'tasks' })
     expect(stored[name]).toBe(planted)
+  },
+  'quire.words.*': async (_, name, format) => {
+    const key = name.replace('*', 'later')
+    const planted = JSON.stringify({ format, text: 'Lunch with Bo' })
+    const stored = { [key]: planted }
+    const storage = editStorageIn(Object.assign(Object.create(storageWith(stored)), stored))
+    expect(storage.all()).toEqual([])
+    expect(stored[key]).toBe(planted)
+    stored[key] = JSON.stringify({ format: format - 1, text: 'Lunch with Bo' })
+    expect(storage.all()).toEqual([{ author: 'later', text: 'Lunch with Bo' }])
   },
 }
 
