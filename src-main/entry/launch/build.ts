@@ -133,10 +133,11 @@ async function build(into: string): Promise<void> {
           format: 'cjs',
           comments: false,
           // V8 keeps the source in memory, with two bytes for every character if a single one is beyond Latin-1.
+          // The names of functions and classes stay, for the stacks in the log.
           minify: {
             compress: false,
-            mangle: false,
-            codegen: { removeWhitespace: false, asciiOnly: true },
+            mangle: { keepNames: true },
+            codegen: { removeWhitespace: true, asciiOnly: true },
           },
           strict: true,
           // With a fixed name, a running device would start the worker of a later build.
