@@ -41,8 +41,6 @@ test('[22] a device restored from a backup is rejected under its old id, also by
   await until('C has it', async () => (await textOf(c, note)) === 'after the backup')
   const oldId = c.id
   for (const device of [c, b, a]) await household.stop(device)
-  a = await start(0)
-  b = await start(1)
 
   await rm(dirs[2] ?? '', { recursive: true })
   await cp(backup, dirs[2] ?? '', { recursive: true })
@@ -52,6 +50,9 @@ test('[22] a device restored from a backup is rejected under its old id, also by
     await c.notes.putText(note, { body: 'before the backup, and more', baseRev: null }, { ms: 0 }),
   )
   expect(unsent.state).toBe('saved')
+  // Only now, or they could reject C before its edit.
+  a = await start(0)
+  b = await start(1)
   await until('C stands still', async () => (await failureOf(c))?.includes('older copy'))
   expect((await c.status()).outbox.pending).toBe(1)
   expect(await c.notes.read(note, { linearizable: false })).toMatchObject({
