@@ -23,6 +23,9 @@ test('every PDF that a search finds or misses can be reached', async ({ editor, 
     await expect(items.filter({ hasText: 'Trash' })).toBeVisible()
     await items.filter({ hasText: 'each key' }).click()
     await shows('Rules of the house')
+    await expect(page.getByLabel(/^Page, of/)).toHaveValue('2')
+    // Otherwise the pages may take it from the search field of the next step.
+    await expect(page.locator('[data-page-focus]')).toBeFocused()
   })
 
   await test.step('unused PDFs, by text and name, with the keyboard', async () => {
