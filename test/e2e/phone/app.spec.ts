@@ -184,6 +184,7 @@ test('the whole app starts while the host hangs or its certificate has expired, 
   await test.step('the certificate has expired', async () => {
     host.wallTime = new Date(Date.now() - 2 * 365 * 86_400_000).toISOString()
     await host.restart()
+    await host.api.phones.state() // the listener starts in the background
     phone.route.line.heal()
     await expect(phone.page.goto(`${phone.appUrl}setup`)).rejects.toThrow('ERR_CERT_DATE_INVALID')
     await phone.reopen()
