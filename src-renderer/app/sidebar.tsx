@@ -12,6 +12,7 @@ import { t } from '../../src-shared/i18n/translate.ts'
 import { useBridge } from '../bridge/bridge.ts'
 import { useCommands } from '../commands/commands.ts'
 import { BackupLine, MirrorLine } from '../features/backup/backup-line.tsx'
+import { SidebarEntriesButton } from '../features/list/sidebar-entries.tsx'
 import { SidebarNav } from '../features/list/sidebar-nav.tsx'
 import { GroupPanel } from '../features/status/group-panel.tsx'
 import { IconButton } from '../ui/button.tsx'
@@ -37,6 +38,7 @@ export function Sidebar() {
             <MonitorSmartphone size={17} aria-hidden />
           </IconButton>
         ) : null}
+        <SidebarEntriesButton />
         {mode === 'narrow' ? null : (
           <IconButton label={t('Hide the sidebar')} {...button('view.sidebar')}>
             <PanelLeftClose size={17} aria-hidden />

@@ -125,6 +125,8 @@ export const commands = [
   entry('note', 'tag.rename', msg('Rename this tag…'), null, { needs: 'tag' }),
   entry('note', 'tag.remove', msg('Remove this tag'), null, { needs: 'tag' }),
   ofNote('note', 'note.pin', msg('Pin or unpin'), 'CmdOrCtrl+D'),
+  entry('note', 'notebook.pin', msg('Pin this notebook'), null, { needs: 'notebook' }),
+  entry('note', 'tag.pin', msg('Pin this tag'), null, { needs: 'tag' }),
   ofNote('note', 'note.duplicate', msg('Duplicate')),
   ofNote('note', 'note.archive', msg('Archive or unarchive')),
   ofNote('note', 'note.trash', msg('Move to Trash')),

@@ -48,14 +48,24 @@ test('the status takes two lines, keeps them while edits sync, unfolds, and neve
   await expect(belowList).toHaveCount(0)
 })
 
-test('tags are in view below many notebooks, sections stay collapsed, and one row is highlighted', async ({
+test('the sidebar scrolls as one column, sections stay collapsed, and one row is highlighted', async ({
   page,
   device,
 }) => {
   await device.addAll(manyNotebooks)
   await page.goto(device.open)
-  await expect(row(page, /^topic/).first()).toBeInViewport()
-  await expect(row(page, /^topic/).nth(12)).not.toBeInViewport()
+  await expect(row(page, /^Project/).nth(12)).toBeInViewport()
+  await row(page, /^topic/)
+    .last()
+    .focus()
+  await expect(row(page, /^All notes/)).not.toBeInViewport()
+  await expect(row(page, 'Tags')).toBeInViewport()
+  const scrolling = await sidebar(page).evaluate((nav) =>
+    [nav, ...nav.querySelectorAll('*')]
+      .filter(({ scrollTop }) => scrollTop > 0)
+      .map(({ tagName }) => tagName),
+  )
+  expect(scrolling).toEqual(['NAV'])
   await row(page, 'Notebooks').click()
   await page.reload()
   await expect(row(page, /^topic/).nth(12)).toBeInViewport()
@@ -74,6 +84,46 @@ test('tags are in view below many notebooks, sections stay collapsed, and one ro
   await expect(current).toHaveText(['Attachments'])
   await page.getByRole('option').first().click()
   await expect(current).toHaveText([/^All notes/])
+})
+
+test('entries are hidden and brought back, and notebooks and tags are pinned through a rename and a restart', async ({
+  page,
+  device,
+}) => {
+  const choose = async (name: string | RegExp, item: string): Promise<void> => {
+    await row(page, name).last().click({ button: 'right' })
+    await page.getByRole('menuitem', { name: item }).click()
+  }
+  const pinned = page.locator('.nav-section', { hasText: 'Pinned notebooks' }).locator('.nav-item')
+  await device.addAll([
+    { body: 'Offer', notebook: 'Work/Clients', tags: ['soon'] },
+    { body: 'Soup', notebook: 'Kitchen' },
+  ])
+  await page.goto(device.open)
+  await choose('Graph', 'Hide from the sidebar')
+  await choose('Trash', 'Hide from the sidebar')
+  await choose(/^soon/, 'Pin this tag')
+  await choose(/^Clients/, 'Pin this notebook')
+  await choose(/^Work/, 'Rename this notebook…')
+  await page.getByRole('dialog').getByRole('textbox').fill('Job')
+  await page.keyboard.press('Enter')
+  await expect(pinned.last()).toHaveAttribute('title', 'Job/Clients')
+
+  await page.reload()
+  await expect(pinned).toHaveText(['soon1', 'Clients1'])
+  await expect(row(page, /^(Graph|Trash)/)).toHaveCount(0)
+  await page.getByRole('option', { name: /Soup/ }).dragTo(pinned.first())
+  await expect(pinned.first()).toHaveText('soon2')
+  await pinned.last().click()
+  await expect(page.getByRole('option')).toHaveText([/Offer/])
+  await expect(sidebar(page).locator('[aria-current]')).toHaveCount(1)
+  await expect(pinned.last()).toHaveAttribute('aria-current', 'page')
+  await choose(/^soon/, 'Unpin this tag')
+  await expect(pinned).toHaveText(['Clients1'])
+
+  await page.getByRole('button', { name: 'Customize the sidebar' }).click()
+  await page.getByRole('menuitemcheckbox', { name: 'Graph', checked: false }).click()
+  await expect(row(page, /^(Graph|Trash)/)).toHaveText(['Graph'])
 })
 
 test('an attachment shows its picture and its notes, and is deleted for good only after a question', async ({

@@ -9,9 +9,11 @@ import { createService } from '../../ui/service.ts'
 import { type Store, useSelected, useStore } from '../../ui/store.ts'
 
 export interface MenuRequest {
-  readonly about: 'note' | 'notebook' | 'tag' | 'search' | 'trash' | 'pdfs'
+  readonly about: 'note' | 'notebook' | 'tag' | 'search' | 'trash' | 'pdfs' | 'entry'
   /** Shown before the commands: the PDFs in which a search found its words. */
   readonly pdfs?: readonly MenuItem[]
+  /** Shown after the commands. */
+  readonly more?: readonly MenuItem[]
   readonly x: number
   readonly y: number
 }
@@ -29,13 +31,14 @@ const about: Readonly<Record<MenuRequest['about'], readonly (readonly CommandId[
   ],
   notebook: [
     ['note.new', 'notebook.new-inside'],
-    ['notebook.rename', 'list.export'],
+    ['notebook.pin', 'notebook.rename', 'list.export'],
     ['notebook.remove'],
   ],
-  tag: [['tag.rename', 'list.export'], ['tag.remove']],
+  tag: [['tag.pin', 'tag.rename', 'list.export'], ['tag.remove']],
   search: [['search.rename', 'search.remove']],
   trash: [['trash.empty']],
   pdfs: [],
+  entry: [],
 }
 
 /** Commands that act on a single note; hidden when several are selected. */
@@ -57,7 +60,7 @@ const changesNote: ReadonlySet<CommandId> = new Set([
   'note.notebook',
 ])
 
-/** Trash has a single item, and a menu cannot be empty. The tag's label says why it cannot run. */
+/** Trash's one command stays in sight. The tag's label says why it cannot run. */
 const shownDisabled: ReadonlySet<CommandId> = new Set(['trash.empty', 'tag.remove'])
 
 /** Returns a function that lists the items for a kind of target. */
@@ -95,11 +98,14 @@ export function ContextMenu() {
   const commands = itemsAbout(menu.about).map((item, at) =>
     at === 0 ? { ...item, startsGroup: pdfs.length > 0 } : item,
   )
+  const more = (menu.more ?? []).map((item, at) =>
+    at === 0 ? { ...item, startsGroup: commands.length > 0 } : item,
+  )
   return (
     <Menu
       label={isSeveral ? label : null}
       at={menu}
-      items={[...pdfs, ...commands]}
+      items={[...pdfs, ...commands, ...more]}
       onClose={() => opened.set(null)}
     />
   )

@@ -8,6 +8,7 @@ import type { Services } from '../../workspace/services.ts'
 import { type MenuRequest, provideMenu } from './context-menu.tsx'
 import { provideSearchField } from './list-pane.tsx'
 import { createSavedSearches, provideSearches, searchNameLengthMax } from './saved-searches.ts'
+import { followPins } from './sidebar-pins.ts'
 import { createThumbnails, provideThumbnails } from './thumbnail.tsx'
 import { compactRows } from './virtual-rows.ts'
 
@@ -21,6 +22,7 @@ export function listFeature({
 }: Services): Feature {
   const searches = createSavedSearches(browse, notices)
   organize.onRename(searches.follow)
+  organize.onRename(followPins)
   const field = createRef<HTMLInputElement>()
   const show = (kind: 'all' | 'pinned' | 'archive' | 'trash') => (): void => {
     browse.show({ kind })

@@ -4,6 +4,7 @@ import type { CommandTable } from '../../commands/commands.ts'
 import { notebookProblem, tagProblem } from '../../notes/name-problems.ts'
 import { nameDialog } from '../../ui/name-dialog.tsx'
 import type { Services } from '../../workspace/services.ts'
+import { isPinned, togglePin } from './sidebar-pins.ts'
 
 /** The commands for the notebook or tag that is chosen in the sidebar. */
 export function commands({ browse, organize, dialogs }: Services): CommandTable {
@@ -23,6 +24,13 @@ export function commands({ browse, organize, dialogs }: Services): CommandTable 
   return {
     'notebook.new': () => create(''),
     'notebook.new-inside': () => create(`${notebook()}/`),
+    'notebook.pin': {
+      run: () => togglePin({ kind: 'notebook', path: notebook() }),
+      label: () =>
+        isPinned({ kind: 'notebook', path: notebook() })
+          ? t('Unpin this notebook')
+          : t('Pin this notebook'),
+    },
     'notebook.rename': () => {
       const from = notebook()
       const dialog = nameDialog({
@@ -39,6 +47,11 @@ export function commands({ browse, organize, dialogs }: Services): CommandTable 
       dialogs.open(dialog)
     },
     'notebook.remove': () => void organize.removeNotebook(notebook()),
+    'tag.pin': {
+      run: () => togglePin({ kind: 'tag', path: tag() }),
+      label: () =>
+        isPinned({ kind: 'tag', path: tag() }) ? t('Unpin this tag') : t('Pin this tag'),
+    },
     'tag.rename': () => {
       const from = tag()
       const isInTexts = organize.countInTexts(from) > 0

@@ -1,5 +1,5 @@
 import { Archive, Book, GitMerge, Hash, NotebookText, Pin, Search, Trash2 } from 'lucide-react'
-import { useRef } from 'react'
+import { useRef, useState } from 'react'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { validateNotebook } from '../../../src-shared/notes/fields.ts'
@@ -27,7 +27,9 @@ import { useLayout } from '../../workspace/layout-store.ts'
 import { useTrash } from '../../workspace/trash.ts'
 import { useMenu } from './context-menu.tsx'
 import { useSearches } from './saved-searches.ts'
+import { hiddenEntries, useHideItems } from './sidebar-entries.tsx'
 import { SidebarPages, useCurrentPageRow } from './sidebar-pages.tsx'
+import { filterOf, pins } from './sidebar-pins.ts'
 import { type DropTarget, SidebarRow, type SidebarRowProps } from './sidebar-row.tsx'
 import { SidebarSection } from './sidebar-section.tsx'
 import './sidebar-nav.css'
@@ -35,11 +37,9 @@ import './sidebar-nav.css'
 const notebookType = 'application/x-quire-notebook'
 /** With more saved searches, notebooks and tags than this, a low window draws the rows closer together. */
 const roomyRowsMax = 12
-/** A row has no menu where this command is left out. */
-const firstInMenu = { notebook: 'note.new', tag: 'tag.rename', trash: 'trash.empty' } as const
 
 /**
- * The sidebar's filters: all notes, pinned, trash, saved searches, notebooks and tags. Most are drop targets for notes.
+ * The sidebar's one column: fixed entries, pins, saved searches, notebooks and tags. Most are drop targets for notes.
  * One row is highlighted: the list's filter, or the open page.
  */
 export function SidebarNav() {
@@ -52,43 +52,63 @@ export function SidebarNav() {
   const menu = useMenu()
   const organize = useOrganize()
   const searches = useSearches()
-  const { has, run } = useCommands()
+  const { run } = useCommands()
   const { filter } = useStore(browse)
   const store = useNoteStore()
   const phase = useSelected(store, (state) => state.phase)
   const counts = useSelected(store, ({ byId }) => sidebarCountsOf(byId))
   const notebooks = notebookRows(counts, useStore(organize.empty))
+  const tags = tagRowsOf(counts)
   const saved = useStore(searches)
+  const hidden = useStore(hiddenEntries)
+  const hideItems = useHideItems()
+  const pinned = useStore(pins).flatMap(({ kind, path }) => {
+    const row = (kind === 'tag' ? tags : notebooks).find((each) => isSameName(each.path, path))
+    return row === undefined ? [] : { ...row, kind }
+  })
+  /** What is pinned has two rows. The one in the tree is highlighted only if it was chosen there. */
+  const [chosenInTree, setChosenInTree] = useState<Filter | null>(null)
+  const isPinCurrent =
+    chosenInTree !== filter && pinned.some((pin) => sameFilter(filterOf(pin), filter))
   const isCrowded = saved.length + notebooks.length + counts.tags.length > roomyRowsMax
   const activeSearch = searches.active()
   const branches = useBranches()
   const { onDrag, into } = useNotebookDrag(notebooks)
-  const show = (to: Filter): void => {
-    if (activeSearch !== undefined) browse.search('')
-    browse.show(to)
+  const item = (to: Filter, more: Omit<SidebarRowProps, 'onShow'>, isPin = false) => {
+    if (hidden.includes(to.kind)) return null
+    const show = (): void => {
+      if (activeSearch !== undefined) browse.search('')
+      setChosenInTree(isPin ? null : to)
+      browse.show(to)
+    }
+    const isShown = !isElsewhere && activeSearch === undefined && sameFilter(filter, to)
+    return (
+      <SidebarRow
+        key={`${to.kind} ${more.label}`}
+        {...more}
+        isCurrent={isShown && isPin === isPinCurrent}
+        onShow={() => {
+          show()
+          onChosen()
+        }}
+        onMenu={(x, y) => {
+          if (to.kind !== 'notebook' && to.kind !== 'tag' && to.kind !== 'trash')
+            return showEntryMenu(to.kind, x, y)
+          show()
+          menu.set({ about: to.kind, more: hideItems(to.kind), x, y })
+        }}
+        onRename={() => {
+          if (to.kind !== 'notebook' && to.kind !== 'tag') return
+          show()
+          run(`${to.kind}.rename`)
+        }}
+      />
+    )
   }
-  const item = (to: Filter, more: Omit<SidebarRowProps, 'onShow'>) => (
-    <SidebarRow
-      key={more.label}
-      {...more}
-      isCurrent={!isElsewhere && activeSearch === undefined && sameFilter(filter, to)}
-      onShow={() => {
-        show(to)
-        onChosen()
-      }}
-      onMenu={(x, y) => {
-        if (to.kind !== 'notebook' && to.kind !== 'tag' && to.kind !== 'trash') return
-        if (!has(firstInMenu[to.kind])) return
-        show(to)
-        menu.set({ about: to.kind, x, y })
-      }}
-      onRename={() => {
-        if (to.kind !== 'notebook' && to.kind !== 'tag') return
-        show(to)
-        run(`${to.kind}.rename`)
-      }}
-    />
-  )
+  const showEntryMenu = (id: string, x: number, y: number): void => {
+    const more = hideItems(id)
+    if (more.length > 0) menu.set({ about: 'entry', more, x, y })
+  }
   const trash = useTrash()
   const bringTo = (place: Destination): DropTarget => forNotes((ids) => organize.bring(ids, place))
   const toArchive = forNotes((ids) =>
@@ -97,6 +117,14 @@ export function SidebarNav() {
       : trash.archive(ids),
   )
   const toTrash = forNotes(trash.trashAll)
+  const ofNotebook = (path: string) => ({
+    icon: Book,
+    target: either(into(path), bringTo({ kind: 'notebook', notebook: path })),
+  })
+  const ofTag = (path: string) => ({
+    icon: Hash,
+    target: forNotes((ids) => organize.tag(ids, path)),
+  })
   return (
     <nav className={classes('sidebar-nav', isCrowded && 'is-crowded')} aria-label={t('Notes')}>
       <ul>
@@ -118,7 +146,11 @@ export function SidebarNav() {
             target: bringTo({ kind: 'pinned' }),
           },
         )}
-        <SidebarPages current={isCovered ? undefined : pageRow} />
+        <SidebarPages
+          current={isCovered ? undefined : pageRow}
+          hidden={hidden}
+          onMenu={showEntryMenu}
+        />
         {item(
           { kind: 'archive' },
           { label: t('Archive'), icon: Archive, number: counts.archive, target: toArchive },
@@ -134,6 +166,16 @@ export function SidebarNav() {
               { label: t('Conflicts'), icon: GitMerge, number: counts.review },
             )}
       </ul>
+      {pinned.length === 0 ? null : (
+        <SidebarSection id="pins" label={t('Pinned notebooks and tags')}>
+          {pinned.map((pin) => {
+            const { kind, path, name, notes } = pin
+            const row = { label: escapeBidi(path), name: escapeBidi(name), number: notes }
+            const more = kind === 'tag' ? ofTag(path) : ofNotebook(path)
+            return item(filterOf(pin), { ...row, ...more }, true)
+          })}
+        </SidebarSection>
+      )}
       {saved.length === 0 ? null : (
         <SidebarSection id="searches" label={t('Saved searches')}>
           {saved.map((search) => (
@@ -167,17 +209,15 @@ export function SidebarNav() {
         emptyText={phase === 'loading' ? null : t('No notebooks yet')}
       >
         {branches('notebook', notebooks).map(({ path, ...row }) => {
-          const target = either(into(path), bringTo({ kind: 'notebook', notebook: path }))
-          const more = { ...row, icon: Book, target, onDrag: isTouch() ? undefined : onDrag(path) }
+          const more = { ...row, ...ofNotebook(path), onDrag: isTouch() ? undefined : onDrag(path) }
           return item({ kind: 'notebook', notebook: path }, more)
         })}
       </SidebarSection>
       {counts.tags.length === 0 ? null : (
         <SidebarSection id="tags" label={t('Tags')}>
-          {branches('tag', tagRowsOf(counts)).map(({ path, ...row }) => {
-            const target = forNotes((ids) => organize.tag(ids, path))
-            return item({ kind: 'tag', tag: path }, { ...row, icon: Hash, target })
-          })}
+          {branches('tag', tags).map(({ path, ...row }) =>
+            item({ kind: 'tag', tag: path }, { ...row, ...ofTag(path) }),
+          )}
         </SidebarSection>
       )}
     </nav>

@@ -7,7 +7,9 @@ import { activePage, isSamePage, type Tabs } from '../../workspace/tabs.ts'
 import { useWorkspace } from '../../workspace/workspace.ts'
 import { SidebarRow } from './sidebar-row.tsx'
 
-const pageRows = [
+/** The entries that open something in the main pane. The command also names a hidden entry in storage. */
+export const pageRows = [
+  { label: t('Today'), icon: CalendarDays, command: 'go.today', page: null },
   { label: t('Tasks'), icon: ListChecks, command: 'go.tasks', page: { kind: 'tasks' } },
   {
     label: t('Graph'),
@@ -20,19 +22,25 @@ const pageRows = [
 
 type PageRow = (typeof pageRows)[number]
 
-/** The rows that open something in the main pane instead of filtering the list. */
-export function SidebarPages({ current }: { readonly current: PageRow | undefined }) {
+interface SidebarPagesProps {
+  readonly current: PageRow | undefined
+  readonly hidden: readonly string[]
+  readonly onMenu: (id: string, x: number, y: number) => void
+}
+
+export function SidebarPages({ current, hidden, onMenu }: SidebarPagesProps) {
   const { run } = useCommands()
+  const shown = pageRows.filter(({ command }) => !hidden.includes(command))
   return (
     <>
-      <SidebarRow label={t('Today')} icon={CalendarDays} onShow={() => run('go.today')} />
-      {pageRows.map((row) => (
+      {shown.map((row) => (
         <SidebarRow
           key={row.command}
           label={row.label}
           icon={row.icon}
           isCurrent={row === current}
           onShow={() => run(row.command)}
+          onMenu={(x, y) => onMenu(row.command, x, y)}
         />
       ))}
     </>
@@ -60,5 +68,5 @@ export function useCurrentPageRow(): PageRow | undefined {
 }
 
 function rowOf(tabs: Tabs): PageRow | undefined {
-  return pageRows.find(({ page }) => isSamePage(page, activePage(tabs)))
+  return pageRows.find(({ page }) => page !== null && isSamePage(page, activePage(tabs)))
 }

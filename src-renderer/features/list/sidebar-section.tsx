@@ -1,5 +1,5 @@
 import { ChevronRight, Plus } from 'lucide-react'
-import { Children, type CSSProperties, type ReactNode } from 'react'
+import { Children, type ReactNode } from 'react'
 import { classes, IconButton } from '../../ui/button.tsx'
 import { useStore } from '../../ui/store.ts'
 import { createStoredList } from '../../ui/stored.ts'
@@ -7,7 +7,7 @@ import { type DropTarget, moveByKey, useDrop } from './sidebar-row.tsx'
 
 interface SidebarSectionProps {
   /** Stored, so it never changes. */
-  readonly id: 'searches' | 'notebooks' | 'tags'
+  readonly id: 'pins' | 'searches' | 'notebooks' | 'tags'
   readonly label: string
   /** Takes what is dropped on the heading. */
   readonly target?: DropTarget
@@ -23,7 +23,7 @@ const collapsedSections = createStoredList(
   (value) => typeof value === 'string',
 )
 
-/** Rows under a heading that collapses them. The open sections share the sidebar's height, and each scrolls by itself. */
+/** Rows under a heading that collapses them. The heading stays in sight while they scroll by. */
 export function SidebarSection(props: SidebarSectionProps) {
   const { id, label, add, emptyText = null, children } = props
   const collapsed = useStore(collapsedSections)
@@ -33,9 +33,8 @@ export function SidebarSection(props: SidebarSectionProps) {
     collapsedSections.set([...collapsed.filter((each) => each !== id), ...(to ? [] : [id])])
   const toggle = (): void => setOpen(!isOpen)
   const rows = Children.count(children)
-  const size = { '--rows': isOpen ? Math.max(1, rows) : 0 } as CSSProperties
   return (
-    <div className="nav-section" style={size}>
+    <div className="nav-section">
       <div className={classes('nav-heading', isOver && 'is-over')} {...dropping}>
         <h2>
           <button
