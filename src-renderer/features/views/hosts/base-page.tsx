@@ -1,8 +1,8 @@
 import { useRef } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
+import { Contained } from '../../../ui/contained.tsx'
 import type { FileViewProps } from '../../../workspace/file-viewer.ts'
 import { useWorkspace } from '../../../workspace/workspace.ts'
-import { Contained } from './contained.tsx'
 import { FileView } from './file-view.tsx'
 
 /** A `.base` file in a tab. */

@@ -5,8 +5,8 @@ import type { FileText } from '../../../../src-shared/ipc/files.ts'
 import { useBridge } from '../../../bridge/bridge.ts'
 import { nameOf } from '../../../editor/media/file-store.ts'
 import { Button, IconButton } from '../../../ui/button.tsx'
+import { ConflictNotices } from '../../../workspace/text-files/conflict-notice.tsx'
 import { openSource } from '../overlays.tsx'
-import { ConflictNotices } from './conflict-notice.tsx'
 import { SourceDialog } from './source-dialog.tsx'
 import { useBaseFile } from './use-base-file.ts'
 import { ViewFrame, type ViewFrameProps } from './view-frame.tsx'
@@ -19,6 +19,10 @@ const absences: Readonly<Record<Exclude<FileText['kind'], 'text'>, string>> = {
   'not-here': t('Waiting to sync.'),
   'too-large': t('This base is too large.'),
   'not-text': t('This base can’t be read, because it isn’t UTF-8 text.'),
+}
+
+function describeConflict(name: string): string {
+  return t('This base was changed in two places. The other version is “{name}”.', { name })
 }
 
 /** The views of a `.base` file, or why they cannot be shown. */
@@ -62,7 +66,14 @@ export function FileView({ path, children, ...frame }: FileViewProps) {
       notice={
         <>
           {failure}
-          {canWrite ? <ConflictNotices path={path} draft={draft} /> : null}
+          {canWrite ? (
+            <ConflictNotices
+              path={path}
+              draft={draft}
+              className="base-notice is-problem"
+              describe={describeConflict}
+            />
+          ) : null}
         </>
       }
       status={isUnsaved ? t('Not saved yet') : isBehind ? absences['not-here'] : null}

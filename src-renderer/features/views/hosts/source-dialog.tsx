@@ -5,7 +5,7 @@ import { invalidLine, readData } from '../../../../src-shared/views/editing/yaml
 import { Button } from '../../../ui/button.tsx'
 import { Dialog, DialogActions, type DialogProps, first } from '../../../ui/dialog.tsx'
 import { useSelected } from '../../../ui/store.ts'
-import type { FileDraft } from './file-draft.ts'
+import type { FileDraft } from '../../../workspace/text-files/file-draft.ts'
 
 interface SourceDialogProps extends DialogProps {
   readonly name: string

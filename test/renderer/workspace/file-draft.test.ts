@@ -1,13 +1,14 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { baseFormat } from '../../../src-renderer/features/views/hosts/use-base-file.ts'
 import {
   createFileDraft,
   heldMs,
   pauseMs,
   undoStepsMax,
-} from '../../../../src-renderer/features/views/hosts/file-draft.ts'
-import { fail, ok } from '../../../../src-shared/base/outcome.ts'
-import { isConflictCopy } from '../../../../src-shared/files/replacing.ts'
-import type { FileText } from '../../../../src-shared/ipc/files.ts'
+} from '../../../src-renderer/workspace/text-files/file-draft.ts'
+import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import { isConflictCopy } from '../../../src-shared/files/replacing.ts'
+import type { FileText } from '../../../src-shared/ipc/files.ts'
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
@@ -15,6 +16,7 @@ afterEach(() => void vi.useRealTimers())
 async function opened() {
   const device = { text: 'a', isFull: false, saves: [] as string[] }
   const draft = createFileDraft({
+    ...baseFormat,
     read: async () => ({ kind: 'text', text: device.text, hash: `#${device.text}` }),
     replace: async (text, baseHash) => {
       await new Promise((resolve) => setTimeout(resolve, 10))

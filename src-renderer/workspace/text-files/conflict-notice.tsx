@@ -1,30 +1,34 @@
 import { useState } from 'react'
-import { isConflictCopy } from '../../../../src-shared/files/replacing.ts'
-import { t } from '../../../../src-shared/i18n/translate.ts'
-import { errorMessage, errorMessageOf, useBridge } from '../../../bridge/bridge.ts'
-import { useCall } from '../../../bridge/use-call.ts'
-import { nameOf } from '../../../editor/media/file-store.ts'
-import { undoAction, useNotices } from '../../../ui/announce.ts'
-import { Button } from '../../../ui/button.tsx'
-import { whereFor } from '../../../workspace/open-options.ts'
-import { useRouter } from '../../../workspace/router.ts'
+import { isConflictCopy } from '../../../src-shared/files/replacing.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { errorMessage, errorMessageOf, useBridge } from '../../bridge/bridge.ts'
+import { useCall } from '../../bridge/use-call.ts'
+import { nameOf } from '../../editor/media/file-store.ts'
+import { undoAction, useNotices } from '../../ui/announce.ts'
+import { Button } from '../../ui/button.tsx'
+import { whereFor } from '../open-options.ts'
+import { useRouter } from '../router.ts'
 import type { FileDraft } from './file-draft.ts'
+import './conflict-notice.css'
 
 interface ConflictProps {
   readonly path: string
   readonly draft: FileDraft
+  readonly className: string
+  /** The notice's sentence, for the name of the other version. */
+  describe(name: string): string
 }
 
 /** A notice for each version of the file that was kept beside it, because two devices changed it at once. */
-export function ConflictNotices({ path, draft }: ConflictProps) {
+export function ConflictNotices({ path, ...notice }: ConflictProps) {
   const { data } = useCall('files/openable', null, { follows: { event: 'files' } })
   return data
     ?.filter((copy) => isConflictCopy(copy, path))
-    .map((copy) => <ConflictNotice key={copy} path={copy} draft={draft} />)
+    .map((copy) => <ConflictNotice key={copy} path={copy} {...notice} />)
 }
 
 /** `path` is the copy's, and `draft` the file's. */
-function ConflictNotice({ path, draft }: ConflictProps) {
+function ConflictNotice({ path, draft, className, describe }: ConflictProps) {
   const bridge = useBridge()
   const notices = useNotices()
   const router = useRouter()
@@ -53,9 +57,9 @@ function ConflictNotice({ path, draft }: ConflictProps) {
       .finally(() => setBusy(false))
   }
   return (
-    <div className="base-notice is-problem" role="status">
-      <p>{t('This base was changed in two places. The other version is “{name}”.', { name })}</p>
-      <div className="base-choices">
+    <div className={className} role="status">
+      <p>{describe(name)}</p>
+      <div className="conflict-choices">
         <Button onClick={(event) => router.openFile(path, { where: whereFor(event) })}>
           {t('Open')}
         </Button>

@@ -1,16 +1,17 @@
 /**
- * The changes to one `.base` file. Each replacement of an attachment leaves a copy in the trash, so changes are collected, and saved
+ * The changes to one attachment that is edited as text, a base or a canvas. Each replacement of an attachment leaves a copy in the trash, so changes are collected, and saved
  * when the user pauses with no panel open.
  */
-import type { Outcome } from '../../../../src-shared/base/outcome.ts'
-import type { FileText } from '../../../../src-shared/ipc/files.ts'
-import { mergeBase } from '../../../../src-shared/merging/bases/merge-base.ts'
-import { createStore, type Readable } from '../../../ui/store.ts'
+import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import type { FileText } from '../../../src-shared/ipc/files.ts'
+import { createStore, type Readable } from '../../ui/store.ts'
 
 /** How long a change waits for the next one, in ms. */
 export const pauseMs = 3_000
 /** How long it waits while a panel is open, in ms. */
 export const heldMs = 30_000
+/** Changes that never pause are saved after this long, in ms. */
+export const unsavedMsMax = 60_000
 export const undoStepsMax = 50
 
 export interface DraftState {
@@ -22,9 +23,17 @@ export interface DraftState {
   /** Why the last attempt to save failed. */
   readonly error: string | null
   readonly canUndo: boolean
+  readonly canRedo: boolean
 }
 
-export interface DraftPorts {
+export interface TextFormat {
+  /** Both changes of `base` in one text. Null: they cannot be merged. */
+  merge(base: string, theirs: string, ours: string): string | null
+  /** Undo and Redo go on after somebody else's change, and keep it. */
+  readonly isUndoMerged?: boolean
+}
+
+export interface DraftPorts extends TextFormat {
   read(): Promise<FileText>
   replace(text: string, baseHash: string): Promise<Outcome<{ readonly hash: string }, string>>
 }
@@ -34,7 +43,10 @@ export interface FileDraft extends Readable<DraftState> {
   load(): Promise<void>
   /** `baseHash`: the content that the text was made from, if that is not the one shown now. With it, a file that was deleted meanwhile comes back. */
   write(text: string, baseHash?: string): void
+  /** Like `write`. Changes in a row with the same `gesture` are undone together. */
+  extend(text: string, gesture: object): void
   undo(): void
+  redo(): void
   /** Puts saving off until the returned function is called. */
   hold(): () => void
   /** Saves now. Resolves when that has succeeded or failed. */
@@ -45,14 +57,23 @@ export interface FileDraft extends Readable<DraftState> {
 
 type Text = Extract<FileText, { kind: 'text' }>
 
+interface Step {
+  readonly before: string
+  readonly after: string
+  readonly gesture?: object | undefined
+}
+
 /** The draft on top of the file's new content, or null if that has all of it. After a conflict it stays, and its save keeps both. */
-function rebased(draft: Text, before: FileText | null, now: FileText): Text | null {
+function rebased(
+  { merge }: TextFormat,
+  draft: Text,
+  before: FileText | null,
+  now: FileText,
+): Text | null {
   if (before?.kind !== 'text' || now.kind !== 'text') return draft
   if (before.hash !== draft.hash || now.hash === draft.hash) return draft
-  const asFence = ({ text }: Text): readonly string[] => ['', ...text.split('\n'), '']
-  const merged = mergeBase([asFence(before), asFence(now), asFence(draft)])
-  if (merged === null || merged.isAmbiguous || merged.conflicts.length > 0) return draft
-  const text = merged.lines.slice(1, -1).join('\n')
+  const text = merge(before.text, now.text, draft.text)
+  if (text === null) return draft
   return text === now.text ? null : { ...now, text }
 }
 
@@ -63,47 +84,62 @@ export function createFileDraft(ports: DraftPorts): FileDraft {
     isBehind: false,
     error: null,
     canUndo: false,
+    canRedo: false,
   })
   let stored: FileText | null = null
   /** Its `hash` is that of the content it started from. */
   let draft: Text | null = null
-  let steps: { readonly before: string; readonly after: string }[] = []
+  let done: Step[] = []
+  let undone: Step[] = []
   let holds = 0
   let reads = 0
   let timer: ReturnType<typeof setTimeout> | undefined
+  let deadline: ReturnType<typeof setTimeout> | undefined
   let saving = Promise.resolve()
   let isSaving = false
   let isBehind = false
 
   const shown = (): Text | null => draft ?? (stored?.kind === 'text' ? stored : null)
+  // Somebody else's change is not undone from here.
+  const canReverse = (steps: readonly Step[]): boolean =>
+    steps.length > 0 && (ports.isUndoMerged === true || steps.at(-1)?.after === shown()?.text)
   const emit = (error = store.get().error): void =>
     store.merge({
       file: draft ?? stored,
       isUnsaved: draft !== null,
       isBehind,
       error: draft === null ? null : error,
-      // Somebody else's change is not undone from here.
-      canUndo: steps.length > 0 && steps.at(-1)?.after === shown()?.text,
+      canUndo: canReverse(done),
+      canRedo: canReverse(undone),
     })
+  const dropDeadline = (): void => {
+    clearTimeout(deadline)
+    deadline = undefined
+  }
   const schedule = (): void => {
     clearTimeout(timer)
-    if (draft !== null) timer = setTimeout(flush, holds > 0 ? heldMs : pauseMs)
+    if (draft === null) return dropDeadline()
+    timer = setTimeout(flush, holds > 0 ? heldMs : pauseMs)
+    deadline ??= setTimeout(flush, unsavedMsMax)
   }
   const load = async (): Promise<void> => {
     const read = ++reads
     const file = await ports.read()
     if (read !== reads) return
     isBehind = file.kind === 'not-here' && stored?.kind === 'text'
-    if (!isSaving && draft !== null) draft = rebased(draft, stored, file)
+    if (!isSaving && draft !== null) draft = rebased(ports, draft, stored, file)
     if (!isBehind && JSON.stringify(file) !== JSON.stringify(stored)) stored = file
     emit()
   }
   const save = async (): Promise<void> => {
     const sent = draft
+    dropDeadline()
     if (sent === null) return
     isSaving = true
+    const readsBefore = reads
     const saved = await ports.replace(sent.text, sent.hash)
     isSaving = false
+    const hasChanged = reads !== readsBefore
     if (saved.ok) {
       reads += 1 // a read that is under way may have the former content
       stored = { ...sent, hash: saved.value.hash }
@@ -113,6 +149,8 @@ export function createFileDraft(ports: DraftPorts): FileDraft {
     }
     emit(saved.ok ? null : saved.error)
     schedule()
+    // The device may have merged the text with another change. A lost connection loads it when it is back.
+    if (hasChanged) await load().catch(() => undefined)
   }
   const flush = (): Promise<void> => {
     saving = saving.then(save)
@@ -124,24 +162,40 @@ export function createFileDraft(ports: DraftPorts): FileDraft {
     emit()
     schedule()
   }
+  const write = (text: string, baseHash?: string, gesture?: object): void => {
+    const before = shown()
+    const hash = baseHash ?? before?.hash
+    if (hash === undefined || before?.text === text) return
+    if (before !== null) {
+      const last = done.at(-1)
+      const isContinued =
+        gesture !== undefined && last?.gesture === gesture && last.after === before.text
+      const start = (isContinued ? done.pop()?.before : undefined) ?? before.text
+      if (start !== text) done.push({ before: start, after: text, gesture })
+      done = done.slice(-undoStepsMax)
+    }
+    undone = []
+    show(text, hash)
+  }
+  const reverse = (from: Step[], to: Step[]): void => {
+    const now = shown()
+    const step = canReverse(from) ? from.pop() : undefined
+    if (now === null || step === undefined) return
+    const text =
+      step.after === now.text ? step.before : ports.merge(step.after, now.text, step.before)
+    if (text === null) return emit()
+    to.push({ before: now.text, after: text })
+    show(text, now.hash)
+  }
   return {
     get: store.get,
     subscribe: store.subscribe,
     load,
     flush,
-    write: (text, baseHash) => {
-      const before = shown()
-      const hash = baseHash ?? before?.hash
-      if (hash === undefined || before?.text === text) return
-      if (before !== null)
-        steps = [...steps, { before: before.text, after: text }].slice(-undoStepsMax)
-      show(text, hash)
-    },
-    undo: () => {
-      const now = shown()
-      const step = store.get().canUndo ? steps.pop() : undefined
-      if (now !== null && step !== undefined) show(step.before, now.hash)
-    },
+    write: (text, baseHash) => write(text, baseHash),
+    extend: (text, gesture) => write(text, undefined, gesture),
+    undo: () => reverse(done, undone),
+    redo: () => reverse(undone, done),
     hold: () => {
       holds += 1
       schedule()
