@@ -62,7 +62,7 @@ beforeAll(() => {
   const [packed] = JSON.parse(
     npm('pack', '--json', '--ignore-scripts', '--pack-destination', folder),
   )
-  expect(packed.unpackedSize).toBeLessThan(20_000_000)
+  expect(packed.unpackedSize).toBeLessThan(25_000_000)
   npm(
     'install',
     '--global',

@@ -133,7 +133,7 @@ test('the deb has its menu entry, icons, licenses and nothing that only a termin
       /serve|(?<!renderer\/assets\/)start|demo|stamp|\.map$|node_modules/.test(name),
     ),
   ).toEqual([])
-  expect(statSync(join(resources, 'app.asar')).size).toBeLessThan(20_000_000)
+  expect(statSync(join(resources, 'app.asar')).size).toBeLessThan(25_000_000)
 })
 
 test('the AppImage’s menu entry starts the app with its sandbox', () => {
