@@ -170,6 +170,7 @@ const rules: Readonly<Record<string, Rule>> = {
     modules: base,
     packages: ['@lezer/*', 'entities'],
   },
+  'src-shared/drawings': { modules: [...base, 'src-shared/markdown'], packages: ['lz-string'] },
   'src-shared/notes': {
     modules: [...base, 'src-shared/members', 'src-shared/files', 'src-shared/markdown'],
     packages: ['@noble/hashes'],
