@@ -1,5 +1,6 @@
 /** Daily notes and tasks. */
 import { z } from 'zod'
+import { isDate } from '../time/local-time.ts'
 import { int, object, type Public, string, stringOrNull } from './public-schema.ts'
 
 export type DailyNote = Public<typeof dailyNote>
@@ -16,22 +17,32 @@ const task = object(() => ({
   noteTitle: string,
   /** Names the task within its note, also after edits elsewhere in the text. */
   key: string,
-  /** Plain words, without the due date. */
+  /** Plain words, without the due date and time. */
   text: string,
   /** YYYY-MM-DD. */
   due: stringOrNull,
+  /** HH:mm on that day, in whichever zone the device is. */
+  dueTime: stringOrNull,
+  /** YYYY-MM-DDTHH:mm, likewise: the due time, unless the task has an alarm for another. */
+  remindAt: stringOrNull,
   /** The end of the task's line in the note's text. */
   offset: int,
 }))
 
 export const tasksLimitMax = 100_000
 
+export const calendarDay = string.refine(isDate, 'expected a date as YYYY-MM-DD')
+
 export type TasksRequest = Public<typeof tasksRequest>
 export const tasksRequest = z.strictObject({
-  /** `note`: newest note first. `due`: earliest date first, undated tasks last. */
+  /** `note`: newest note first. `due`: earliest date and time first, undated tasks last. */
   by: z.enum(['note', 'due']),
   limit: int.min(1).max(tasksLimitMax),
   withoutArchived: z.boolean().optional(),
+  /** Only the tasks that are due on these days, or between them. */
+  days: z.strictObject({ first: calendarDay, last: calendarDay }).optional(),
+  /** Only the tasks that have a `remindAt`. */
+  remindsOnly: z.boolean().optional(),
 })
 
 /** `total` includes the tasks beyond the limit. */

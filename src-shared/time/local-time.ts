@@ -23,6 +23,25 @@ export function localTimeOf(moment: Date): LocalTime {
   return { date: shifted.slice(0, 10), time: shifted.slice(11, 19) }
 }
 
+/** YYYY-MM-DDTHH:mm, in the time zone of this process. Such texts sort by time. */
+export function localMinuteOf(moment: Date): string {
+  const { date, time } = localTimeOf(moment)
+  return `${date}T${time.slice(0, 5)}`
+}
+
+export function isLocalMinute(text: string): boolean {
+  const isShaped = text.length === 16 && text[10] === 'T'
+  return isShaped && isDate(text.slice(0, 10)) && isTimeOfDay(text.slice(11))
+}
+
+/** What the clock shows after this many minutes. If it goes back meanwhile, the result is later, so that it is not shown before then. */
+export function minutesAfter(moment: Date, minutes: number): string {
+  const ms = minutes * 60_000
+  const shown = localMinuteOf(new Date(moment.getTime() + ms))
+  const counted = new Date(Date.parse(`${localMinuteOf(moment)}Z`) + ms).toISOString().slice(0, 16)
+  return shown > counted ? shown : counted
+}
+
 const dayMs = 86_400_000
 
 export function addDays(date: string, days: number): string {

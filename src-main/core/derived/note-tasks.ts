@@ -6,29 +6,23 @@ import { type Parse, parseOnce } from '../../../src-shared/markdown/parse.ts'
 import { plainTextOf } from '../../../src-shared/markdown/plain-text.ts'
 import { headingsOf, type Task, tasksOf } from '../../../src-shared/markdown/structure.ts'
 import { sha256Hex } from '../../../src-shared/notes/replicated/sha256.ts'
-import { isDate } from '../../../src-shared/time/local-time.ts'
+import { dueIn, postponement } from './task-due.ts'
 
 export type TextTask = Omit<ListedTask, 'noteId' | 'noteTitle'>
 
 /** A task's words are cut off in the list after this many UTF-16 units. */
 export const taskTextLengthMax = 500
 
-const dueDate =
-  /(?:\[due::?[ \t]{0,4}(\d{4}-\d\d-\d\d)\]|(?:\bdue::?|📅\uFE0F?)[ \t]{0,4}(\d{4}-\d\d-\d\d)(?!\d))/iu
-
 /** Tasks without words, as a template leaves them, are left out. */
 export function openTasksOf(text: string, parse: Parse = parseOnce()): readonly TextTask[] {
   return keyedTasks(text, parse)
     .filter((task) => !task.isDone && task.text !== '')
     .map(({ key, text: source, to }) => {
-      const found = dueDate.exec(source)
-      const date = found?.[1] ?? found?.[2] ?? ''
-      const due = isDate(date) ? date : null
-      const undated = due === null ? source : source.replace(dueDate, '')
+      const { rest: undated, ...times } = dueIn(source)
       // With its box in front, the line cannot be read as a heading or a list.
       const plain = plainTextOf(`- [ ] ${undated}`).replace(/\s+/g, ' ').trim()
       const words = (plain || source).slice(0, taskTextLengthMax).replace(/[\ud800-\udbff]$/, '')
-      return { key, text: words, due, offset: to }
+      return { key, text: words, ...times, offset: to }
     })
 }
 
@@ -37,6 +31,15 @@ export function tickEdits(text: string, key: string, isDone: boolean): readonly 
   const task = keyedTasks(text, parseOnce()).find((each) => each.key === key)
   if (task === undefined) return null
   return task.isDone === isDone ? [] : [{ ...task.stateSpan, insert: isDone ? 'x' : ' ' }]
+}
+
+/** The edit that moves the task's reminder. Null: the text has no such task any more, or it is done, or has no time. */
+export function postponeEdits(text: string, key: string, until: string): readonly Edit[] | null {
+  const task = keyedTasks(text, parseOnce()).find((each) => each.key === key)
+  const edit = task === undefined || task.isDone ? null : postponement(task.text, until)
+  if (task === undefined || edit === null) return null
+  const start = text.indexOf(task.text, task.stateSpan.to + 1)
+  return [{ ...edit, from: start + edit.from, to: start + edit.to }]
 }
 
 /**

@@ -28,7 +28,8 @@ interface Cached {
 export class TaskList {
   #cache = new Map<NoteId, Cached>()
 
-  async page(ports: TaskPorts, { by, limit, withoutArchived }: TasksRequest): Promise<TaskPage> {
+  async page(ports: TaskPorts, request: TasksRequest): Promise<TaskPage> {
+    const { by, limit, withoutArchived } = request
     const cache = new Map<NoteId, Cached>()
     const groups: { readonly note: NoteSummary; readonly tasks: readonly TextTask[] }[] = []
     for (const id of await ports.candidates()) {
@@ -42,7 +43,7 @@ export class TaskList {
         derived ??
         (known?.index === note.index ? known.tasks : openTasksOf((await ports.text(id)) ?? ''))
       if (derived === null && note.pending === 0) cache.set(id, { index: note.index, tasks })
-      groups.push({ note, tasks })
+      groups.push({ note, tasks: tasks.filter((task) => isWanted(task, request)) })
     }
     this.#cache = cache
     // Not by the time of the last edit, which a tick changes.
@@ -54,9 +55,19 @@ export class TaskList {
       noteTasks.map((task): ListedTask => ({ noteId: note.id, noteTitle: note.title, ...task })),
     )
     if (by === 'due')
-      tasks.sort((a, b) => compareCodeUnits(a.due ?? afterAllDates, b.due ?? afterAllDates))
+      tasks.sort(
+        (a, b) =>
+          compareCodeUnits(a.due ?? last, b.due ?? last) ||
+          compareCodeUnits(a.dueTime ?? last, b.dueTime ?? last),
+      )
     return { tasks: tasks.slice(0, limit), total: tasks.length }
   }
 }
 
-const afterAllDates = 'z'
+/** Sorts after all dates and times. */
+const last = 'z'
+
+function isWanted({ due, remindAt }: TextTask, { days, remindsOnly }: TasksRequest): boolean {
+  if (remindsOnly && remindAt === null) return false
+  return days === undefined || (due !== null && due >= days.first && due <= days.last)
+}

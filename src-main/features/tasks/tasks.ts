@@ -2,7 +2,8 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail } from '../../../src-shared/base/outcome.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { TaskPage, TasksRequest } from '../../../src-shared/ipc/daily.ts'
-import { tickEdits } from '../../core/derived/note-tasks.ts'
+import type { Edit as TextEdit } from '../../../src-shared/markdown/edits.ts'
+import { postponeEdits, tickEdits } from '../../core/derived/note-tasks.ts'
 import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
 import { notesWithOpenTasks } from '../../core/link-index/link-queries.ts'
 import type { NotesView } from '../../core/notes/reading/notes-view.ts'
@@ -34,10 +35,18 @@ export function listTasks(member: TaskParts, request: TasksRequest): Promise<Tas
   return list.page(ports, request)
 }
 
-/** Fails if the task was reworded or removed since it was listed. */
 export function tickEdit(key: string, done: boolean): Edit {
+  return taskEdit((text) => tickEdits(text, key, done))
+}
+
+export function postponeEdit(key: string, until: string): Edit {
+  return taskEdit((text) => postponeEdits(text, key, until))
+}
+
+/** Fails if the task was reworded or removed since it was listed. */
+function taskEdit(editsOf: (text: string) => readonly TextEdit[] | null): Edit {
   return (document, at) => {
-    const edits = tickEdits(document.text, key, done)
+    const edits = editsOf(document.text)
     return edits === null ? fail(taskChanged) : withTextEdits(document, edits, at)
   }
 }

@@ -18,3 +18,26 @@ test('the tasks of archived notes are listed unless the request leaves them out'
     total: 1,
   })
 })
+
+test('tasks are sorted by their times within a day, and can be limited to days or to reminders', async () => {
+  const dues = ['05-02', '05-01', '05-01 14:00', '05-01 9:30', '04-30', '05-03 08:00']
+  const ports: TaskPorts = {
+    candidates: async () => ['week'],
+    note: (id) => ({ id, notebook: null, pending: 0, index: 1, createdAt: '' }) as NoteSummary,
+    tasks: async () => null,
+    text: async () =>
+      `- [ ] none\n${dues.map((due) => `- [ ] ${due} due: 2027-${due}`).join('\n')}`,
+    pause: () => null,
+  }
+  const listed = async (request: object) =>
+    (await new TaskList().page(ports, { by: 'due', limit: 9, ...request })).tasks.map(
+      ({ text }) => text,
+    )
+  expect(await listed({ days: { first: '2027-05-01', last: '2027-05-02' } })).toEqual([
+    '05-01 9:30',
+    '05-01 14:00',
+    '05-01',
+    '05-02',
+  ])
+  expect(await listed({ remindsOnly: true })).toEqual(['05-01 9:30', '05-01 14:00', '05-03 08:00'])
+})

@@ -108,11 +108,11 @@ export const tasks: Command<{ by?: string; limit?: string }> = {
     const page = await readOr(context, { tasks: [], total: 0 }, (api) =>
       api.call('GET /v1/tasks', { by, limit }),
     )
-    const rows = page.tasks.map(({ noteId, noteTitle, text, due }) =>
+    const rows = page.tasks.map(({ noteId, noteTitle, text, due, dueTime }) =>
       context.out.isTerminal
         ? [
             displayId(context, noteId),
-            `[ ] ${text}${due ? ` (due ${due})` : ''}`,
+            `[ ] ${text}${due ? ` (due ${dueTime ? `${due} ${dueTime}` : due})` : ''}`,
             quoted(noteTitle),
           ]
         : [noteId, due ?? '', noteTitle, text],

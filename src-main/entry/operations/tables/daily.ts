@@ -3,24 +3,29 @@
 import { z } from 'zod'
 import { ok } from '../../../../src-shared/base/outcome.ts'
 import {
+  calendarDay,
   dailyNote,
   taskPage,
   tasksLimitMax,
   tasksRequest,
 } from '../../../../src-shared/ipc/daily.ts'
 import { boolean, string } from '../../../../src-shared/ipc/public-schema.ts'
-import { isDate, isTimeOfDay } from '../../../../src-shared/time/local-time.ts'
+import { isLocalMinute, isTimeOfDay } from '../../../../src-shared/time/local-time.ts'
 import { openDailyNote } from '../../../features/daily/daily-note.ts'
-import { listTasks, tickEdit } from '../../../features/tasks/tasks.ts'
+import { listTasks, postponeEdit, tickEdit } from '../../../features/tasks/tasks.ts'
 import { guest, route } from '../operation.ts'
 import { integer, noteWrite, oneOf, segment, wait } from '../parameters.ts'
 import { oneNote, written } from '../shared-schemas.ts'
 
 const day = z.strictObject({
-  date: string.refine(isDate, 'expected a date as YYYY-MM-DD').optional(),
+  date: calendarDay.optional(),
   time: string.refine(isTimeOfDay, 'expected a time as HH:mm').optional(),
 })
 const tick = oneNote.extend({ key: string.max(64), done: boolean })
+const postponing = oneNote.extend({
+  key: string.max(64),
+  until: string.refine(isLocalMinute, 'expected a time as YYYY-MM-DDTHH:mm'),
+})
 
 export const dailyOperations = [
   guest.fallible('daily/open', day, async (request, device, { wait }) => {
@@ -53,4 +58,7 @@ export const dailyOperations = [
       params: { ...noteWrite, key: segment },
       ...written,
     }),
+  guest.write('tasks/postpone', postponing, async ({ id, key, until }, device, { wait }) =>
+    (await device.member()).writes().change(id, postponeEdit(key, until), wait),
+  ),
 ] as const
