@@ -3,8 +3,8 @@ import type { Edit } from '../markdown/edits.ts'
 import { foreignFrontMatterOf, frontMatterOf, linesOfField } from '../markdown/front-matter.ts'
 import { folded } from '../notes/scope.ts'
 import { formatLocalTime } from '../time/format-time.ts'
-import type { LocalTime } from '../time/local-time.ts'
 import { slot, substituteValues, type Value } from './substitute-values.ts'
+import { commandsIn, type TemplateValues } from './templater.ts'
 
 interface Filed {
   readonly notebook: string | null
@@ -16,31 +16,69 @@ export function isTemplate({ notebook, trashed }: Filed): boolean {
   return !trashed && notebook !== null && folded(notebook).split('/').includes('templates')
 }
 
+/** Vaults also keep theirs in folders such as `_templates` or `99 Templater`. Those can be used, but count as notes. */
+export function isOfferedAsTemplate({ notebook, trashed }: Filed): boolean {
+  return !trashed && notebook !== null && /templat/i.test(notebook)
+}
+
 export function isDailyTemplate(note: Filed & { readonly title: string }): boolean {
   return isTemplate(note) && /^daily(?: notes?)?(?: template)?$/i.test(note.title)
 }
 
-export interface TemplateValues extends LocalTime {
-  readonly title: string
+export interface Filled {
+  readonly text: string
+  /** Where the template wants the cursor. */
+  readonly cursor: number | null
+  /** How many of Templater's commands stay as written. */
+  readonly skipped: number
 }
+
+/** Stands for the cursor while a text is changed. It is no character that people type. */
+export const cursorMark = '\ufdd3'
 
 const placeholders = /\{\{[ \t]{0,8}(date|time|title)(?::([^{}\r\n]{1,100}?))?[ \t]{0,8}\}\}/gi
 
-/** Replaces `{{date}}`, `{{time}}`, `{{title}}`, and formats such as `{{date:D MMMM}}`. Other braces stay. */
-export function fillTemplate(template: string, values: TemplateValues): string {
+/** Replaces `{{date}}`, `{{time}}`, `{{title}}`, formats such as `{{date:D MMMM}}`, and Templater's commands. Other braces stay. */
+export function fillTemplate(template: string, values: TemplateValues): Filled {
   const used: Value[] = []
-  const slotted = template.replace(placeholders, (_whole, name: string, format?: string) => {
-    const isWords = name.toLowerCase() === 'title'
-    const usual = name.toLowerCase() === 'date' ? 'YYYY-MM-DD' : 'HH:mm'
-    const text = isWords ? values.title : formatLocalTime(values, format?.trim() || usual)
-    return slot(used.push({ text: text.replace(/[\r\n]+/g, ' '), isWords }) - 1)
-  })
-  return used.length === 0 ? template : substituteValues(slotted, used)
+  const slotOf = ({ text, isWords }: Value): string =>
+    slot(used.push({ text: text.replace(/[\r\n]+/g, ' '), isWords }) - 1)
+  const withSlots = (text: string): string =>
+    text.replace(placeholders, (_whole, name: string, format?: string) => {
+      const isWords = name.toLowerCase() === 'title'
+      const usual = name.toLowerCase() === 'date' ? 'YYYY-MM-DD' : 'HH:mm'
+      const text = isWords ? values.title : formatLocalTime(values, format?.trim() || usual)
+      return slotOf({ text, isWords })
+    })
+  const commands = commandsIn(template, values)
+  const orders = commands.map(({ result }) => (result?.kind === 'cursor' ? result.order : Infinity))
+  const firstCursor = orders.indexOf(orders.reduce((a, b) => Math.min(a, b), Infinity))
+  let slotted = ''
+  let done = 0
+  for (const [index, { from, to, result }] of commands.entries()) {
+    slotted += withSlots(template.slice(done, from))
+    if (result === null) slotted += template.slice(from, to)
+    else if (result.kind === 'value') slotted += slotOf(result.value)
+    else if (result.kind === 'source') slotted += result.text
+    else if (index === firstCursor) slotted += cursorMark
+    done = to
+  }
+  slotted += withSlots(template.slice(done))
+  const filled = (source: string): string =>
+    used.length === 0 ? source : substituteValues(source, used)
+  // The mark would change how a value beside it is quoted, so the text is made without it.
+  const text = filled(slotted.replace(cursorMark, ''))
+  const cursor = slotted.includes(cursorMark) ? filled(slotted).indexOf(cursorMark) : -1
+  return {
+    text,
+    cursor: cursor < 0 ? null : Math.min(cursor, text.length),
+    skipped: commands.filter(({ result }) => result === null).length,
+  }
 }
 
 export interface Insertion {
   readonly edits: readonly Edit[]
-  /** The end of the inserted text, after the edits. */
+  /** After the edits: the place of the template's `cursorMark`, or else the end of the inserted text. */
   readonly cursor: number
 }
 
@@ -75,5 +113,13 @@ export function insertTemplate(text: string, offset: number, template: string): 
     properties.from === at
       ? [{ from: at, to: at, insert: properties.insert + body }]
       : [properties, { from: at, to: at, insert: body }]
-  return { edits, cursor: at + properties.insert.length + body.length }
+  const inBody = body.indexOf(cursorMark)
+  const inProperties = properties.insert.indexOf(cursorMark)
+  return {
+    edits: edits.map((edit) => ({ ...edit, insert: edit.insert.replace(cursorMark, '') })),
+    cursor:
+      inProperties >= 0
+        ? properties.from + inProperties
+        : at + properties.insert.length + (inBody < 0 ? body.length : inBody),
+  }
 }

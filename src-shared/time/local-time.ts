@@ -42,7 +42,7 @@ export function minutesAfter(moment: Date, minutes: number): string {
   return shown > counted ? shown : counted
 }
 
-const dayMs = 86_400_000
+export const dayMs = 86_400_000
 
 export function addDays(date: string, days: number): string {
   return new Date(Date.parse(`${date}T00:00:00Z`) + days * dayMs).toISOString().slice(0, 10)

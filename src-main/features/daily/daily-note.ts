@@ -3,7 +3,12 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import { fillTemplate, isDailyTemplate, isTemplate } from '../../../src-shared/daily/templates.ts'
+import {
+  type Filled,
+  fillTemplate,
+  isDailyTemplate,
+  isTemplate,
+} from '../../../src-shared/daily/templates.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import type { DailyNote } from '../../../src-shared/ipc/daily.ts'
 import { tagsMax } from '../../../src-shared/notes/replicated/limits.ts'
@@ -31,6 +36,8 @@ export interface DailyPorts {
 export interface OpenedDay extends DailyNote {
   /** Null: nothing had to be written. */
   readonly written: Written | null
+  /** For the window, if the new note's template places the cursor or has commands that stay as written. */
+  readonly template?: Omit<Filled, 'text'>
 }
 
 const dailyNotebook = 'Daily'
@@ -63,14 +70,18 @@ export async function openDailyNote(
   const template = first(notes.filter(isDailyTemplate))
   const text =
     existing !== null || template === undefined ? null : await links.notes.text(template.id)
-  const body = fillTemplate(text ?? '', { date, time, title: date })
+  const values = { date, time, title: date, notebook: dailyNotebook }
+  const { text: body, ...hints } = fillTemplate(text ?? '', values)
   const state = existing !== null ? 'restored' : documents.isGiven(id) ? 'found' : 'created'
   const tags = template?.tags.slice(0, tagsMax) ?? []
   const fields = { notebook: dailyNotebook, ...templateMark(body) }
   const written = await (state === 'restored'
     ? ports.writes().editMetadata(id, { kind: 'restore' }, wait)
     : ports.writes().createOnce({ title: date, body, tags, fields, origin: null }, wait, id))
-  return written.ok ? ok({ id, date, state, written: written.value }) : written
+  if (!written.ok) return written
+  const opened = { id, date, state, written: written.value } as const
+  const hasHints = state === 'created' && (hints.cursor !== null || hints.skipped > 0)
+  return ok(hasHints ? { ...opened, template: hints } : opened)
 }
 
 function isNamedAfter(note: NoteSummary, date: string): boolean {

@@ -1,10 +1,11 @@
 /** Opens daily notes, and applies templates. */
 
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { fillTemplate } from '../../../src-shared/daily/templates.ts'
+import type { TemplateValues } from '../../../src-shared/daily/templater.ts'
+import { type Filled, fillTemplate } from '../../../src-shared/daily/templates.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { isDate, localTimeOf } from '../../../src-shared/time/local-time.ts'
+import { isDate, type LocalTime, localTimeOf } from '../../../src-shared/time/local-time.ts'
 import { type ErrorMessage, errorMessage, type WindowBridge } from '../../bridge/bridge.ts'
 import type { Notices } from '../../ui/announce.ts'
 import { keysWaitFor } from '../../ui/held-keys/held-keys.ts'
@@ -23,9 +24,10 @@ export function openToday({ bridge, notices, router, workspace }: DailyPorts): v
     const current = workspace.editors.session.get()?.id
     const opened = await bridge.call('daily/open', localTimeOf(new Date()))
     if (!opened.ok) return errorText(opened.error)
-    const { id, state } = opened.value
+    const { id, state, template } = opened.value
     const focus = state === 'created' || !isTouch()
-    router.openAt(id, { at: id === current ? undefined : atEnd, focus })
+    router.openAt(id, { at: id === current ? undefined : placeIn(template), focus })
+    notifySkipped(notices, template?.skipped ?? 0)
     if (state === 'restored') notices.notify(t('Restored today’s note from Trash.'))
     return null
   })
@@ -57,9 +59,16 @@ export function applyTemplate(
   const session = workspace.editors.session.get()
   opening(notices, async () => {
     const { byId } = store.get()
-    const text = await filled(bridge, template, byId.get(session?.id ?? '')?.title ?? '')
+    const note = byId.get(session?.id ?? '')
+    const { text, cursor, skipped } = await filled(bridge, template, {
+      title: note?.title ?? '',
+      notebook: note?.notebook ?? null,
+      created: localTimeOf(new Date(note?.createdAt ?? Date.now())),
+      modified: localTimeOf(new Date(note?.updatedAt ?? Date.now())),
+    })
     if (session === null) return null
-    session.change((state) => templateInsertion(state, text))
+    session.change((state) => templateInsertion(state, text, cursor))
+    notifySkipped(notices, skipped)
     router.focusText()
     const add = byId.get(template)?.tags ?? []
     if (add.length === 0) return null
@@ -79,19 +88,39 @@ export function createFromTemplate(
   location: { readonly title: string; readonly notebook: string | null },
 ): void {
   opening(notices, async () => {
-    const body = await filled(bridge, template, location.title)
+    const made = await filled(bridge, template, location)
     const tags = store.get().byId.get(template)?.tags ?? []
-    const created = await bridge.call('notes/create', { ...location, body, tags })
+    const created = await bridge.call('notes/create', { ...location, body: made.text, tags })
     if (!created.ok) return errorText(created.error)
-    router.openAt(created.value.id, { at: atEnd, focus: true })
+    router.openAt(created.value.id, { at: placeIn(made), focus: true })
+    notifySkipped(notices, made.skipped)
     return null
   })
 }
 
-async function filled(bridge: WindowBridge, id: NoteId, title: string): Promise<string> {
+function placeIn(template: Pick<Filled, 'cursor'> | undefined): typeof atEnd {
+  const offset = template?.cursor ?? null
+  return offset === null ? atEnd : { offset, startsLine: false }
+}
+
+function notifySkipped(notices: Notices, count: number): void {
+  if (count === 0) return
+  notices.notify(
+    t(
+      'Quire runs no scripts, so {count, plural, one {# command of this template stays} other {# commands of this template stay}} as written.',
+      { count },
+    ),
+  )
+}
+
+async function filled(
+  bridge: WindowBridge,
+  id: NoteId,
+  note: Omit<TemplateValues, keyof LocalTime>,
+): Promise<Filled> {
   const text = await bridge.call('links/text', { id })
   if (text === null) throw new Error(t('This template was deleted.'))
-  return fillTemplate(text, { ...localTimeOf(new Date()), title })
+  return fillTemplate(text, { ...localTimeOf(new Date()), ...note })
 }
 
 /** Keys wait for the note that `open` opens. If it fails, the user is told why. */

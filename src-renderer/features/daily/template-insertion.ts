@@ -1,5 +1,5 @@
 import type { EditorState, Transaction } from '@codemirror/state'
-import { insertTemplate } from '../../../src-shared/daily/templates.ts'
+import { cursorMark, insertTemplate } from '../../../src-shared/daily/templates.ts'
 import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
 import { fitted } from '../../editor/clipboard/pasted-text.ts'
 import { around } from '../../editor/formatting/context.ts'
@@ -7,7 +7,13 @@ import { tableAt } from '../../editor/tables/find-table.ts'
 import { endOf } from '../../editor/tables/table-model.ts'
 
 /** Inserts a filled template at the cursor, its blocks on lines of their own. Several lines do not fit into a cell, so they go below its table. */
-export function templateInsertion(state: EditorState, template: string): Transaction {
+export function templateInsertion(
+  state: EditorState,
+  filled: string,
+  wanted: number | null = null,
+): Transaction {
+  const template =
+    wanted === null ? filled : filled.slice(0, wanted) + cursorMark + filled.slice(wanted)
   const { to } = state.selection.main
   const end = frontMatterOf(template)?.end ?? 0
   const body = template.slice(end).trim()

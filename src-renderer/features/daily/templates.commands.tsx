@@ -1,4 +1,4 @@
-import { isTemplate } from '../../../src-shared/daily/templates.ts'
+import { isOfferedAsTemplate } from '../../../src-shared/daily/templates.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { FirstRow } from '../../../src-shared/ipc/contract.ts'
 import { titleLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
@@ -24,7 +24,7 @@ export function commands(services: Services): CommandTable {
     const done = (title: string): void => {
       const { filter } = browse.get()
       const listed = filter.kind === 'notebook' ? filter.notebook : null
-      const notebook = isTemplate({ notebook: listed, trashed: false }) ? null : listed
+      const notebook = isOfferedAsTemplate({ notebook: listed, trashed: false }) ? null : listed
       createFromTemplate(services, template, { title, notebook })
     }
     const validate = ({ length }: string): string | null =>
@@ -62,7 +62,7 @@ function TemplatePicker({ title, onChoose, onClose }: TemplatePickerProps) {
     label: displayTitle(title),
     run: () => onChoose(id),
   })
-  const templates = [...useStore(useNoteStore()).byId.values()].filter(isTemplate)
+  const templates = [...useStore(useNoteStore()).byId.values()].filter(isOfferedAsTemplate)
   const matching = (typed: string): readonly FirstRow[] =>
     typed.trim() === ''
       ? templates.toSorted((a, b) => byName(a.title, b.title))

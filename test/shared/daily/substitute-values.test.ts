@@ -5,7 +5,7 @@ import { fillTemplate } from '../../../src-shared/daily/templates.ts'
 import { parseMarkdown } from '../../../src-shared/markdown/parse.ts'
 
 const fill = (template: string, title: string) =>
-  fillTemplate(template, { date: '2027-01-02', time: '14:05:09', title })
+  fillTemplate(template, { date: '2027-01-02', time: '14:05:09', title }).text
 
 test.each([
   ['book: {{title}}', 'Dune: Part Two', 'book: "Dune: Part Two"'],

@@ -14,7 +14,7 @@ test.each([
   ['{{date:GGGG-[W]WW [Q]Q}}', '2026-W53 Q1'],
   ['{{weather}} {date} {{date', '{{weather}} {date} {{date'],
 ])('%s is filled in', (template, filled) => {
-  expect(fillTemplate(template, values)).toBe(filled)
+  expect(fillTemplate(template, values).text).toBe(filled)
 })
 
 test('only real dates and times are accepted', () => {

@@ -84,7 +84,11 @@ test('[Y5] any new name reads as itself, and nothing else changes', () => {
 test('any title in a template’s base reads as itself', () => {
   fc.assert(
     fc.property(notes, names, (note, title) => {
-      const filled = fillTemplate(note('{{title}}'), { title, date: '2027-01-02', time: '14:05' })
+      const filled = fillTemplate(note('{{title}}'), {
+        title,
+        date: '2027-01-02',
+        time: '14:05',
+      }).text
       expect(read(filled)).toEqual({ ...read(note('x')), folder: title, view: `On ${title}` })
     }),
   )

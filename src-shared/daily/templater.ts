@@ -1,0 +1,166 @@
+/** The common commands of Obsidian's Templater. They are looked up in a table: nothing is ever run. */
+import { formatMoment } from '../time/format-moment.ts'
+import { dayMs, type LocalTime } from '../time/local-time.ts'
+import { parseMoment } from '../time/parse-moment.ts'
+import type { Value } from './substitute-values.ts'
+
+export interface TemplateValues extends LocalTime {
+  readonly title: string
+  readonly notebook?: string | null
+  /** Of a note that exists already. */
+  readonly created?: LocalTime
+  readonly modified?: LocalTime
+}
+
+export type CommandResult =
+  | { readonly kind: 'value'; readonly value: Value }
+  /** Part of the template itself, such as `"---"`. */
+  | { readonly kind: 'source'; readonly text: string }
+  /** Of several, the lowest `order` counts. */
+  | { readonly kind: 'cursor'; readonly order: number }
+
+export interface Command {
+  /** With the white space that its `-` or `_` trims. */
+  readonly from: number
+  readonly to: number
+  readonly code: string
+  /** Null: Quire does not know it, and it stays as written. */
+  readonly result: CommandResult | null
+}
+
+/** A longer command, in UTF-16 units, is a script. */
+export const commandLengthMax = 500
+
+export function commandsIn(template: string, values: TemplateValues): readonly Command[] {
+  const commands: Command[] = []
+  for (let done = 0; ; ) {
+    const open = template.indexOf('<%', done)
+    const close = open < 0 ? -1 : template.indexOf('%>', open + 2)
+    if (close < 0) return commands
+    const marked = template.slice(open + 2, close)
+    const code = marked.replace(/^[-_]|[-_]$/g, '').trim()
+    const result = code.length > commandLengthMax ? null : resultOf(code, values)
+    const [before, after] = result === null ? ['', ''] : [marked.at(0), marked.at(-1)]
+    const from = trimmedStart(template, open, before)
+    const to = trimmedEnd(template, close + 2, after)
+    commands.push({ from: Math.max(done, from), to, code, result })
+    done = to
+  }
+}
+
+/** `-` trims one line break, `_` all white space. */
+function trimmedStart(text: string, at: number, sign: string | undefined): number {
+  if (sign === '_') return text.slice(0, at).trimEnd().length
+  if (sign !== '-' || text[at - 1] !== '\n') return at
+  return at - (text[at - 2] === '\r' ? 2 : 1)
+}
+
+function trimmedEnd(text: string, at: number, sign: string | undefined): number {
+  if (sign === '_') return text.length - text.slice(at).trimStart().length
+  return at + (sign === '-' ? (/^\r?\n/.exec(text.slice(at, at + 2))?.[0].length ?? 0) : 0)
+}
+
+type Argument = string | number | boolean
+type Call = (given: readonly Argument[], values: TemplateValues) => CommandResult | null
+
+const words = (text: string): CommandResult => ({ kind: 'value', value: { text, isWords: true } })
+
+const dayFormat = 'YYYY-MM-DD'
+const minuteFormat = 'YYYY-MM-DD HH:mm'
+
+const calls = new Map<string, Call>([
+  [
+    'tp.date.now',
+    ([format = dayFormat, offset = 0, reference, referenceFormat = dayFormat], values) => {
+      const year = Number(values.date.slice(0, 4))
+      const start =
+        reference === undefined
+          ? msOf(values)
+          : parseMoment(String(reference), String(referenceFormat), year)
+      return dated(start === null ? null : shifted(start, offset), format)
+    },
+  ],
+  ['tp.date.tomorrow', ([format = dayFormat], values) => dated(msOf(values) + dayMs, format)],
+  ['tp.date.yesterday', ([format = dayFormat], values) => dated(msOf(values) - dayMs, format)],
+  [
+    'tp.file.creation_date',
+    ([format = minuteFormat], values) => dated(msOf(values.created ?? values), format),
+  ],
+  [
+    'tp.file.last_modified_date',
+    ([format = minuteFormat], values) => dated(msOf(values.modified ?? values), format),
+  ],
+  [
+    'tp.file.folder',
+    ([isPath], { notebook }) => words((isPath ? notebook : notebook?.split('/').at(-1)) ?? ''),
+  ],
+  ['tp.file.cursor', ([order = -1]) => ({ kind: 'cursor', order: Number(order) })],
+])
+
+function resultOf(code: string, values: TemplateValues): CommandResult | null {
+  if (code === 'tp.file.title') return words(values.title)
+  const [, name, list = ''] = /^(tp\.\w+\.\w+)\s*\((.*)\)$/s.exec(code) ?? []
+  const given = argumentsIn(name === undefined ? code : list, values)
+  if (given === null) return null
+  if (name !== undefined) return calls.get(name)?.(given, values) ?? null
+  const [text] = given
+  return given.length === 1 && typeof text === 'string' && /^["'`]/.test(code)
+    ? { kind: 'source', text }
+    : null
+}
+
+/** A text with other escapes, or with `${`, is JavaScript's business. */
+const argument =
+  /\s*(?:(["'`])((?:\\["'`\\nt]|(?!\1|\$\{)[^\\])*)\1|([-+]?\d+)|(true|false)|tp\.file\.title)\s*(?:,|$)/y
+
+function argumentsIn(list: string, { title }: TemplateValues): readonly Argument[] | null {
+  const given: Argument[] = []
+  for (let at = 0; list.slice(at).trim() !== ''; at = argument.lastIndex) {
+    argument.lastIndex = at
+    const found = argument.exec(list)
+    if (found === null) return null
+    const [, , text, number, truth] = found
+    if (text !== undefined) given.push(text.replace(/\\(.)/g, (_, sign: string) => unescaped(sign)))
+    else if (number !== undefined) given.push(Number(number))
+    else given.push(truth === undefined ? title : truth === 'true')
+  }
+  return given
+}
+
+function unescaped(sign: string): string {
+  if (sign === 'n') return '\n'
+  return sign === 't' ? '\t' : sign
+}
+
+function msOf({ date, time }: LocalTime): number {
+  return Date.parse(`${date}T${time}Z`)
+}
+
+const amount = String.raw`([-+]?\d+)`
+const duration = new RegExp(
+  `^([-+]?)P(?:${amount}Y)?(?:${amount}M)?(?:${amount}W)?(?:${amount}D)?(?:T(?:${amount}H)?(?:${amount}M)?(?:${amount}S)?)?$`,
+)
+
+/** An offset is a number of days or an ISO duration. A month after January 31 is the last of February. */
+function shifted(ms: number, offset: Argument): number | null {
+  if (typeof offset === 'number') return ms + offset * dayMs
+  if (offset === '') return ms
+  const [whole, sign, ...amounts] = duration.exec(String(offset)) ?? []
+  if (whole === undefined) return null
+  const [years = 0, months = 0, weeks = 0, days = 0, hours = 0, minutes = 0, seconds = 0] =
+    amounts.map((each) => Number(each ?? 0) * (sign === '-' ? -1 : 1))
+  const at = new Date(ms)
+  const day = at.getUTCDate()
+  at.setUTCMonth(at.getUTCMonth() + years * 12 + months)
+  if (at.getUTCDate() !== day) at.setUTCDate(0)
+  return at.getTime() + (weeks * 7 + days) * dayMs + ((hours * 60 + minutes) * 60 + seconds) * 1_000
+}
+
+function dated(ms: number | null, format: Argument): CommandResult | null {
+  const year = new Date(ms ?? Number.NaN).getUTCFullYear()
+  if (ms === null || !(year >= 1 && year <= 9_999)) return null
+  // Without its `Z`, the time is read in the zone of this process.
+  const epoch = (): number => Date.parse(new Date(ms).toISOString().slice(0, -1))
+  const text = formatMoment({ ms, epoch }, String(format))
+  return { kind: 'value', value: { text, isWords: false } }
+}
