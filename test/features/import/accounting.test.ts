@@ -141,6 +141,21 @@ test.each([
   )
 })
 
+test('the report counts the scripts of a vault, and not what works', async () => {
+  const script = '```dataviewjs\r\ndv.list([])\r\n```\r\n'
+  const vault = {
+    'Home.md': `${script}\n> ${script}`,
+    'Books.md': '```dataview\nLIST\n```\n\nJSP writes `<%= name %>`, and dataviewjs is a word.',
+    'Templates/Day.md': '<% tp.date.now("D", 1, tp.file.title, "YYYY-MM-DD") %>',
+    'Templates/Week.md': '<% tp.date.now("YYYY", "P1W", tp.file.title, "gggg-[W]ww") %>',
+    'Templates/Book.md': '<%* let a = 1 %><% tp.file.title %><% tp.system.prompt("a") %>',
+  }
+  expect((await read('a.zip', zipOf(vault))).lines).toEqual([
+    expect.stringMatching(/^warning Dataview: .* 2 dataviewjs blocks .* 1 note: “Home.md”\.$/),
+    expect.stringMatching(/^warning Templater: .* 2 scripts .* 1 note: “Templates\/Book.md”\.$/),
+  ])
+})
+
 test('I2: XHTML keeps its text, and words that a page loses are reported', async () => {
   const xhtml =
     '<?xml version="1.0"?><html><head><script src="a.js"/><title/></head><body><p>Dear <![CDATA[Ann & Bob]]></p></body></html>'

@@ -14,6 +14,7 @@ import {
   Unreadable,
 } from '../importer.ts'
 import { documentBytesMax } from '../limits.ts'
+import { PlugInCode } from '../plug-in-code.ts'
 import { headOf } from '../text/reading.ts'
 import { unreadableAppWarnings } from '../unreadable-apps.ts'
 
@@ -29,10 +30,13 @@ export const markdown: Importer = {
 
   async *read({ entries }) {
     yield* await unreadableAppWarnings(entries)
+    const code = new PlugInCode()
     for (const entry of entries) {
       const { path } = entry
       const reason = unrecognizedExport(path)
-      yield reason === null ? await asItIs(entry) : rejectedEntry(entry, reason)
+      const item = reason === null ? await asItIs(entry) : rejectedEntry(entry, reason)
+      if (item.kind === 'file') code.count(path, item.file.bytes)
+      yield item
       if (isArchiveName(path))
         yield warning(
           path,
@@ -42,6 +46,7 @@ export const markdown: Importer = {
           ),
         )
     }
+    yield* code.warnings()
   },
 }
 

@@ -1,0 +1,60 @@
+/** Counts what in a vault needs JavaScript, which Quire never runs, so that the report can say what will not work. */
+import { commandsIn } from '../../../src-shared/daily/templater.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
+import { listed, warning } from '../../core/note-files/reading/report-lines.ts'
+import type { ImportItem } from './importer.ts'
+
+const scriptFence = /^[-+*>\d.) \t]*(?:`{3,}|~{3,})[ \t]*dataviewjs\s*$/gim
+/** Any note would do, but a weekly note's template may read its title as a date. */
+const anyNote = { title: '2000-01-01', date: '2000-01-01', time: '00:00' }
+
+export class PlugInCode {
+  #scripts = 0
+  readonly #withScripts: string[] = []
+  #commands = 0
+  readonly #withCommands: string[] = []
+
+  count(path: string, bytes: Uint8Array): void {
+    const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
+    if (!buffer.includes('dataviewjs') && !buffer.includes('<%')) return
+    const text = buffer.toString()
+    const scripts = text.match(scriptFence)?.length ?? 0
+    // Other template languages use the same marks, and notes quote them.
+    const commands = commandsIn(text, anyNote).filter(
+      ({ code, result }) => result === null && /^\*|\btp\./.test(code),
+    ).length
+    this.#scripts += scripts
+    this.#commands += commands
+    if (scripts > 0) this.#withScripts.push(path)
+    if (commands > 0) this.#withCommands.push(path)
+  }
+
+  *warnings(): Generator<ImportItem> {
+    if (this.#scripts > 0)
+      yield warning(
+        'Dataview',
+        message(
+          'import.dataview-scripts',
+          'Quire runs no JavaScript, so {count, plural, one {# dataviewjs block stays} other {# dataviewjs blocks stay}} code, in {notes, plural, one {# note} other {# notes}}: {files}.',
+          {
+            count: this.#scripts,
+            notes: this.#withScripts.length,
+            files: listed(this.#withScripts),
+          },
+        ),
+      )
+    if (this.#commands > 0)
+      yield warning(
+        'Templater',
+        message(
+          'import.templater-scripts',
+          'Quire runs no JavaScript, so {count, plural, one {# script or command stays} other {# scripts or commands stay}} as written, in {notes, plural, one {# note} other {# notes}}: {files}.',
+          {
+            count: this.#commands,
+            notes: this.#withCommands.length,
+            files: listed(this.#withCommands),
+          },
+        ),
+      )
+  }
+}
