@@ -4,6 +4,7 @@ import { foundLink } from './file-links.ts'
 import { labelOf } from './link-label.ts'
 import type { Embed, Rendering } from './rendering.ts'
 import { safeLink } from './safe-link.ts'
+import { isVideoAddress } from './videos.ts'
 
 type Label = readonly (Node | string)[]
 
@@ -30,6 +31,9 @@ export function embedOf(link: MarkdownLink): Embed {
 /** Shows a link until the embed has loaded, or permanently if there is nothing to embed. */
 export function renderEmbed(rendering: Rendering, embed: Embed): Node {
   const { link, alt, destination } = embed
+  const address = link?.path ?? destination
+  if (isVideoAddress(address))
+    return renderAddress(rendering, address, [alt === '' ? address : `${alt}: ${address}`])
   const embedded = rendering.ports.embed?.(embed) ?? null
   if (embedded instanceof Node) return embedded
   const fallback =

@@ -3,6 +3,7 @@
  * outside its box.
  */
 import { allowedElements, htmlElement } from '../../src-shared/markdown/html-elements.ts'
+import { withPlayersAsLinks } from './videos.ts'
 
 const attributes =
   'align alt color colspan dir height href lang open reversed rowspan src start title width data-style'.split(
@@ -52,7 +53,8 @@ export async function sanitizeHtml(html: string): Promise<DocumentFragment> {
     fragment.append(html) // the device is unreachable: shown as text
     return fragment
   }
-  const clean = library.sanitize(withoutInlineStyles(withWordsEscaped(html)), {
+  const prepared = withoutInlineStyles(withWordsEscaped(withPlayersAsLinks(html)))
+  const clean = library.sanitize(prepared, {
     ALLOWED_TAGS: [...allowedElements],
     ALLOWED_ATTR: attributes,
     ADD_URI_SAFE_ATTR: ['data-style'],

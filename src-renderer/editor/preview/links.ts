@@ -9,6 +9,7 @@ import { element } from '../../markdown/element.ts'
 import { labelOf, pageLabel } from '../../markdown/link-label.ts'
 import { embedOf, renderEmbed, renderLink } from '../../markdown/links.ts'
 import { type Rendering, sourceOf } from '../../markdown/rendering.ts'
+import { isVideoAddress } from '../../markdown/videos.ts'
 import { fileOf, followToFile, hasFileEnding } from '../media/embedded-files.ts'
 import type { Construct, InlineDraw } from './construct.ts'
 import { addressItems, noteLinkItems } from './link-items.ts'
@@ -28,6 +29,7 @@ export const links: Construct = {
       draw.hide(label.to, node.to)
     }
     if (link === null) return true
+    if (link.isEmbed && isVideoAddress(link.path)) return drawVideo(node, link, draw)
     if (link.isEmbed && (drawMedia(link, draw) || drawNoteEmbed(link, draw))) return false
     const isFile = drawAttachment(link, draw)
     if (link.isLoose && !isFile) return true
@@ -99,6 +101,23 @@ function drawNoteEmbed(link: MarkdownLink, draw: InlineDraw): boolean {
   return true
 }
 
+/** A link that shows the address, behind its words. */
+function drawVideo(node: SyntaxNode, link: MarkdownLink, draw: InlineDraw): false {
+  const classes = 'md-link is-external'
+  if (draw.isRevealed(link.from, link.to)) draw.mark(link.from, link.to, `${classes} is-source`)
+  else {
+    const address = node.getChild('URL')
+    const words = markdownLabel(node)
+    draw.clickable(link.from, link.to, classes, link.path)
+    draw.hide(link.from, words.from)
+    if (address !== null && words.from < words.to) draw.replace(words.to, address.from, colon)
+    else draw.hide(words.to, address?.from ?? link.to)
+    if (address !== null) draw.hide(address.to, link.to)
+  }
+  return false
+}
+
+const colon = new TextWidget({ text: ': ', className: '' })
 const separator = new TextWidget({ text: ' › ', className: 'md-separator' })
 
 function drawLabel(node: SyntaxNode, link: MarkdownLink, isFile: boolean, draw: InlineDraw): void {
