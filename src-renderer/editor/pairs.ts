@@ -100,7 +100,7 @@ function fencing(state: EditorState, typed: string): TransactionSpec | null {
   // At the end of the note, Down needs a line to go to.
   const below = line.to === state.doc.length ? '\n' : ''
   const selection = { anchor: line.to + 1 }
-  if (!isWithin(state, line.to, /^(?:FencedCode|LongCode|FrontMatter|MathBlock)$/))
+  if (!isWithin(state, line.to, /^(?:FencedCode|CalloutFence|LongCode|FrontMatter|MathBlock)$/))
     return { changes: { from: line.to, insert: `\`${closing}${below}` }, selection }
   const isAboveClosing =
     line.number < state.doc.lines && `\n${state.doc.line(line.number + 1).text}` === closing

@@ -1,6 +1,7 @@
 import { type MarkdownExtension, Strikethrough } from '@lezer/markdown'
 import { addresses } from './syntax/addresses.ts'
 import { blockIds } from './syntax/block-ids.ts'
+import { calloutFences } from './syntax/callout-fences.ts'
 import { callouts } from './syntax/callouts.ts'
 import { comments } from './syntax/comments.ts'
 import { footnotes } from './syntax/footnotes.ts'
@@ -23,6 +24,7 @@ export const dialect: MarkdownExtension = [
   frontMatter,
   tasks,
   callouts,
+  calloutFences,
   wikiLinks,
   nestedBrackets,
   undefinedReferences,

@@ -124,7 +124,11 @@ const rulesByNames: Readonly<Record<string, Rule>> = {
     return true
   },
   CalloutHeader: ({ node }, { replace }) => {
-    replace(node.from, node.getChild('CalloutTitle')?.from ?? node.to)
+    if (node.parent?.name !== 'CalloutFence')
+      replace(node.from, node.getChild('CalloutTitle')?.from ?? node.to)
+    else
+      for (const name of ['CalloutMark', 'CalloutType', 'CalloutFold'])
+        for (const { from, to } of node.getChildren(name)) replace(from, to)
     return true
   },
   InlineFootnote: ({ from, to }, { replace }) => {

@@ -87,6 +87,7 @@ class LineReader {
       return ''
     }
     if (/^(?:-{3,}|\*{3,})$/.test(line)) return this.#endBlock()
+    if (/^`{3,}[ \t]*ad-/.test(line)) return null
     if (/^```[^`]*$/.test(line)) {
       this.#last = 'code'
       return ''

@@ -13,3 +13,9 @@ export function isInside(start: SyntaxNode, names: RegExp): boolean {
   while (node !== null && !names.test(node.name)) node = node.parent
   return node !== null
 }
+
+/** Code or a callout whose closing fence is missing. A callout's opening fence is part of its header. */
+export function isUnclosedFence(node: SyntaxNode): boolean {
+  if (node.name === 'CalloutFence') return node.getChild('CodeMark') === null
+  return node.name === 'FencedCode' && node.getChildren('CodeMark').length < 2
+}

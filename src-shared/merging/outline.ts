@@ -1,6 +1,7 @@
 /** The blocks of a text, from its syntax tree: what stands at the top level, and the tables and lists wherever they stand. */
 import { parseBlocks } from '../markdown/parse.ts'
 import type { Span } from '../markdown/span.ts'
+import { isUnclosedFence } from '../markdown/syntax-nodes.ts'
 import type { ItemStart } from './structures/list-text.ts'
 
 /** A table, an outermost list or a `base` fence. It begins behind the marks of the quote or item that it stands in. */
@@ -27,7 +28,7 @@ export interface Outline {
   readonly unclosed: readonly Span[]
 }
 
-const fencedNames = new Set(['FencedCode', 'MathBlock', 'PercentCommentBlock'])
+const fencedNames = new Set(['FencedCode', 'CalloutFence', 'MathBlock', 'PercentCommentBlock'])
 const baseFence = /^(?:`+|~+)[ \t]*base\s/i
 
 export function outlineOf(text: string): Outline {
@@ -47,12 +48,11 @@ export function outlineOf(text: string): Outline {
       if (depth === 1) blocks.push({ from: lineStart(text, from), to: endOf(text, from, to) })
       if (name === 'Table') tables.push(structureOf(text, node, []))
       if (fencedNames.has(name)) fenced.push({ from, to })
-      if (name === 'FencedCode' && node.node.getChildren('CodeMark').length < 2)
-        unclosed.push({ from, to })
+      if (fencedNames.has(name) && isUnclosedFence(node.node)) unclosed.push({ from, to })
       else if (name === 'FencedCode' && baseFence.test(text.slice(from, to)))
         bases.push(structureOf(text, node, []))
       if (name === 'ListItem') starts.push({ from, depth: listDepth - 1 })
-      if (name === 'Table' || name === 'FencedCode') return false
+      if (name === 'Table' || name === 'FencedCode' || name === 'CalloutFence') return false
       if (isList(name)) listDepth++
       depth++
       return true

@@ -62,6 +62,9 @@ test('words beside comments and in angle brackets are shown and saved', async ()
   for (const [text, words] of [
     ['<!-- todo --> Call the bank', 'Call bank the'],
     ['<Name>', 'Name'],
+    ['```ad-tip\ntitle: A\nicon: x\n**b**\n```\n\n```ad-note\nc\n```', 'A Note b c'],
+    ['![A](https://youtu.be/x)', 'A be https x youtu'],
+    ['<iframe src="https://youtu.be/x"></iframe>', 'be https x youtu'],
     ['<div>Dear <Name><script>run()</script></div>', 'Dear Name'],
     ['| a |\n|---|\n| <ul><li>x</li><li>y</li></ul> |', 'a x y'],
     ['%%[^b]%% [^none] a [^a]\n\n[^b]: B\n\n> [^a]: A', '1 A B a none'],

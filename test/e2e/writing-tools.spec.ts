@@ -140,6 +140,26 @@ test('the palette finds the theme and daily notes, and a template opens at its t
   await expect(page.getByRole('dialog', { name: 'Settings' })).toBeVisible()
 })
 
+test('a template from Templater places the cursor in its callout, and says what stays as written', async ({
+  page,
+  note,
+  device,
+}) => {
+  const template = (cursor: string, folder: string) =>
+    `\`\`\`ad-tip\ntitle: In ${folder}\n${cursor}\n\`\`\`\n<%* run() %>\n<% tp.user.mood() %>\n`
+  const body = template('<% tp.file.cursor() %>', '<% tp.file.folder() %>')
+  await device.add({ title: 'Daily', notebook: 'Templates', body })
+  await note.open('Start')
+  await press(page, 'ControlOrMeta+Shift+d')
+  await expect(page.getByText('2 commands of this template stay as written').first()).toBeVisible()
+  await expect(page.locator('.md-callout-head')).toHaveText('In Daily')
+  await page.keyboard.type('Rest')
+  const id = /note=([^&]+)/.exec(page.url())?.[1] ?? ''
+  await expect.poll(() => device.text(id)).toBe(template('Rest', 'Daily'))
+  await press(page, 'ArrowUp')
+  await expect(page.locator('.cm-content')).toContainText('title: In Daily')
+})
+
 test('the toolbar over a selection formats it', async ({ page, note }) => {
   await note.open('First line\n\nSow beans')
   await press(page, 'ControlOrMeta+End', `${wordKey}+Shift+ArrowLeft`)

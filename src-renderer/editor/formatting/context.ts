@@ -1,6 +1,7 @@
 import { syntaxTree } from '@codemirror/language'
 import type { EditorState } from '@codemirror/state'
 import type { SyntaxNode } from '@lezer/common'
+import { isUnclosedFence } from '../../../src-shared/markdown/syntax-nodes.ts'
 import type { Around } from '../clipboard/pasted-text.ts'
 
 /** Whether the position lies within a node whose name matches. The edges of an inline node are outside it. */
@@ -8,8 +9,10 @@ export function isWithin(state: EditorState, at: number, names: RegExp): boolean
   const tree = syntaxTree(state)
   // A note that is too long to parse has an empty tree, and code in another language has one of its own.
   for (let node: SyntaxNode | null = tree.resolve(at, -1); node !== null; node = node.parent) {
-    const isUnclosed = node.name === 'FencedCode' && node.getChildren('CodeMark').length < 2
-    if (names.test(node.name) && (at < node.to || isUnclosed || node.name === 'CodeBlock'))
+    if (
+      names.test(node.name) &&
+      (at < node.to || isUnclosedFence(node) || node.name === 'CodeBlock')
+    )
       return true
   }
   return false

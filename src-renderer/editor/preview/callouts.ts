@@ -7,7 +7,7 @@ import { closestNode } from '../../../src-shared/markdown/syntax-nodes.ts'
 import { renderBlocks, renderInlines } from '../../markdown/content.ts'
 import { type Rendering, sourceOf } from '../../markdown/rendering.ts'
 import { type CalloutKind, calloutIcon, calloutStyle } from './callout-types.ts'
-import type { Construct, InlineDraw } from './construct.ts'
+import type { BlockDraw, Construct, InlineDraw } from './construct.ts'
 import { ems } from './line-layout.ts'
 import { redraw } from './revealing.ts'
 import { element, iconButton, PropsWidget, setLabel } from './widgets.ts'
@@ -34,6 +34,7 @@ export const calloutFolds = StateField.define<ReadonlyMap<number, boolean>>({
 })
 
 function headerOf(quote: SyntaxNode): SyntaxNode | null {
+  if (quote.name === 'CalloutFence') return quote.firstChild
   const header = quote.name === 'Blockquote' ? quote.firstChild?.nextSibling : null
   return header?.name === 'CalloutHeader' ? header : null
 }
@@ -41,15 +42,21 @@ function headerOf(quote: SyntaxNode): SyntaxNode | null {
 function startsFolded(state: EditorState, header: SyntaxNode): boolean {
   const sign = header.getChild('CalloutFold')
   if (sign === null) return false
-  return state.field(calloutFolds).get(header.from) ?? state.sliceDoc(sign.from, sign.to) === '-'
+  return state.field(calloutFolds).get(header.from) ?? isClosed(state.sliceDoc(sign.from, sign.to))
+}
+
+/** A quote says `+` or `-`, a fence `open` or `closed`. */
+function isClosed(sign: string): boolean {
+  return sign !== '+' && sign !== 'open'
 }
 
 const folded = Decoration.replace({})
 
 export const callouts: Construct = {
-  nodes: ['Blockquote', 'CalloutHeader'],
+  nodes: ['Blockquote', 'CalloutFence', 'CalloutHeader'],
   block: (quote, draw) => {
     const header = headerOf(quote)
+    if (header !== null && quote.name === 'CalloutFence') hideOptions(header, draw)
     if (header === null || header.to >= quote.to || !startsFolded(draw.state, header)) return true
     if (draw.isRevealed(header.to + 1, quote.to)) return true
     draw.add(folded, header.to, quote.to)
@@ -62,8 +69,24 @@ export const callouts: Construct = {
     const style = calloutStyle(draw.text(type.from, type.to))
     drawBox(quote, style.kind, draw)
     drawHeader(quote, header, style, draw)
+    const closing = quote.getChild('CodeMark')
+    if (closing === null) return
+    draw.lines(closing.from, closing.to, 'md-callout-fence')
+    if (!draw.isRevealed(closing.from, closing.to)) draw.hide(closing.from, closing.to)
   },
   html: (rendering, node) => (node.name === 'CalloutHeader' ? null : calloutHtml(rendering, node)),
+}
+
+/** A fence's header has a line for each option. They become one line, with the title. */
+function hideOptions(header: SyntaxNode, draw: BlockDraw): void {
+  const line = draw.state.doc.lineAt(header.from)
+  const type = header.getChild('CalloutType')
+  if (type === null || draw.isRevealed(line.from, header.to)) return
+  const style = calloutStyle(draw.text(type.from, type.to))
+  const title = header.getChild('CalloutTitle')
+  const widget = new Label({ kind: style.kind, title: title === null ? style.title : '' })
+  draw.add(Decoration.replace({ widget }), header.from, title?.from ?? header.to)
+  if (title !== null && title.to < header.to) draw.add(folded, title.to, header.to)
 }
 
 /** The style sheet has a box for a callout and one for a callout within it. Deeper ones are only tinted. */
@@ -98,7 +121,7 @@ function drawHeader(
   const title = header.getChild('CalloutTitle')
   if (title !== null) draw.mark(title.from, title.to, 'md-callout-title')
   const line = draw.state.doc.lineAt(header.from)
-  if (!draw.isRevealed(line.from, line.to)) {
+  if (quote.name === 'Blockquote' && !draw.isRevealed(line.from, line.to)) {
     const label = new Label({ kind: style.kind, title: title === null ? style.title : '' })
     draw.replace(header.from, title?.from ?? header.to, label)
   }
@@ -171,6 +194,6 @@ function calloutHtml(rendering: Rendering, node: SyntaxNode): Node | undefined {
   const caption = element(titleTag, 'rendered-callout-title', head)
   const box = element(tag, 'rendered-callout', caption, renderBlocks(rendering, node))
   if (!isImmediate) box.style.setProperty('--callout', `var(--callout-${kind})`)
-  if (fold === '+') box.setAttribute('open', '')
+  if (fold !== '' && !isClosed(fold)) box.setAttribute('open', '')
   return box
 }

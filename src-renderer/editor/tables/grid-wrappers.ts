@@ -6,7 +6,11 @@ import { ems } from '../preview/line-layout.ts'
 import type { Table } from './table-model.ts'
 
 /** In ems, as the lines of quotes and lists are indented. */
-const widths: Readonly<Record<string, number>> = { Blockquote: 1.1, ListItem: 1.5 }
+const widths: Readonly<Record<string, number>> = {
+  Blockquote: 1.1,
+  CalloutFence: 1.1,
+  ListItem: 1.5,
+}
 
 /** The elements around a table's rows, from the outside in: its place in the note, what scrolls, and the grid. */
 export function wrappersOf(table: Table, node: SyntaxNode): readonly BlockWrapper[] {
@@ -29,8 +33,8 @@ function containerStyle({ doc }: Table, table: SyntaxNode): { class: string; sty
   const styles: string[] = []
   let indent = 0
   for (const node of containers) {
-    const type =
-      node.name === 'Blockquote' ? node.getChild('CalloutHeader')?.getChild('CalloutType') : null
+    const isBox = node.name === 'Blockquote' || node.name === 'CalloutFence'
+    const type = isBox ? node.getChild('CalloutHeader')?.getChild('CalloutType') : null
     if (type && !classes.has('md-callout')) {
       const { kind } = calloutStyle(doc.sliceString(type.from, type.to))
       classes.add('md-callout')

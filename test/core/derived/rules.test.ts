@@ -32,8 +32,8 @@ test('`rulesVersion` changes whenever sample texts give other results', () => {
   const nodes = JSON.stringify([dialect], ['defineNodes', 'parseInline', 'parseBlock', 'name'])
   const trees = samples.map((text) => String(parseMarkdown(text)))
   expect([rulesVersion, fingerprintOf(JSON.stringify([results, nodes, trees]))]).toEqual([
-    5,
-    '75d1daefd69cbc0b',
+    6,
+    '68b08b66ab986c73',
   ])
 })
 
