@@ -29,6 +29,11 @@ test.each([
     '<% tp.file.folder() %> <% tp.file.folder(false) %> <% tp.file.folder(true) %>',
     'Log Log Work/Log',
   ],
+  [
+    '[[<% tp.date.now("YYYY-MM-DD", -1, tp.file.title, "YYYY-MM-DD") %> | << Before]]',
+    '[[2024-02-27 | << Before]]',
+  ],
+  ['<% tp.date.now("D", 1, "2024-05-21-Tuesday", "YYYY-MM-DD-dddd") %>', '22'],
   ['<% tp.file.creation_date() %>', '2027-01-31 14:05'],
   ['<% "---" %>\na: <% tp.file.title %>\n<% "---" %>\n', '---\na: 2024-02-28\n---\n'],
   ['<% "a\\n\\"b\\"" %>', 'a\n"b"'],

@@ -36,6 +36,14 @@ test('its links count, and its options are no words', () => {
   expect(derivedTitle('```ad-note\ntitle: Plan\nText\n```')).toBe('Plan')
 })
 
+test('a nested callout has its own title', () => {
+  const outer = parseMarkdown('````ad-note\n```ad-tip\ntitle: Inner\n```\n````').topNode.firstChild
+  const titled = [outer, outer?.getChild('CalloutFence')].map(
+    (fence) => fence?.firstChild?.getChild('CalloutTitle') !== null,
+  )
+  expect(titled).toEqual([false, true])
+})
+
 test('what follows it is parsed as after a block of code', () => {
   const lines = [
     'a',
