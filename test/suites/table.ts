@@ -111,6 +111,8 @@ export const slow = [
   'features/guests/syncing.test.ts',
   'features/history/forgetting.test.ts',
   'features/history/history.test.ts',
+  'features/history/past/any-history.test.ts',
+  'features/history/past/devices.test.ts',
   'storage/history-files/history.test.ts',
   'features/import/apply/batches.test.ts',
   'features/import/apply/large-notes.test.ts',

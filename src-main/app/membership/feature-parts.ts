@@ -8,6 +8,8 @@ import { NotesView } from '../../core/notes/reading/notes-view.ts'
 import { DeletedSearches } from '../../features/history/deleted/searches.ts'
 import { HistoryFetcher } from '../../features/history/history-fetcher.ts'
 import { HistoryView } from '../../features/history/history-view.ts'
+import { LazyPast } from '../../features/history/past/load-past.ts'
+import { withInlineTags } from '../../features/links/inline-tags.ts'
 import { createLinks, type Links } from '../../features/links/links.ts'
 import { AllRenames } from '../../features/links/renaming/rename-all.ts'
 import { PdfTexts } from '../../features/pdf-text/pdf-texts.ts'
@@ -125,8 +127,28 @@ export function createFeatureParts(parts: NoteParts) {
       now: () => clock.wall(),
       storedLength: (id) => machine.state.notes.get(id)?.body.length ?? 0,
     })),
+    past: new LazyPast(() => ({
+      ...parts,
+      fetcher,
+      view,
+      derived,
+      random: parts.options.random,
+      isClosed: () => parts.self.isClosed,
+      withInlineTags: (summaries) => withInlineTags(links, summaries),
+      mayLinkFiles: (text) => attachments.names.mayBeLinkedFrom(text),
+      settle: () => untilCommitted(parts),
+    })),
     confirmed: createConfirmedMemory(parts, attachments),
   }
+}
+
+/** How long edits that are on their way to a leader are waited for, in ms. */
+const settleMs = 3_000
+
+function untilCommitted({ conditions, documents, self }: NoteParts): Promise<boolean> {
+  const waiting = Array.from(documents.withPending(), ({ noteId }) => noteId)
+  const isOver = () => !self.mayPropose || waiting.every((id) => documents.pending(id) === null)
+  return conditions.until(isOver, settleMs)
 }
 
 function createConfirmedMemory(parts: NoteParts, { holders }: Attachments): ConfirmedMemory {

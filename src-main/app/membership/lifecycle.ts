@@ -75,6 +75,7 @@ export class Lifecycle {
     parts.presence.close()
     parts.links.index.close()
     parts.view.searchIndex.close()
+    parts.past.close()
     await this.#disconnect()
     parts.confirmed.save()
     parts.fetcher.close()

@@ -28,6 +28,7 @@ export interface Membership
     Omit<NoteParts, keyof ReplicationParts>,
     Pick<FeatureParts, 'view' | 'links' | 'views' | 'attachments' | 'historyView' | 'fetcher'>,
     Pick<FeatureParts, 'pdfs' | 'deletedSearches' | 'derived' | 'baseRenames' | 'allRenames'>,
+    Pick<FeatureParts, 'past'>,
     Pick<GroupParts, 'group' | 'memberAddresses' | 'outdatedMembers' | 'arrivals'> {
   readonly lifecycle: Lifecycle
   readonly reports: Reports

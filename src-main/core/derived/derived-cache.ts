@@ -23,7 +23,7 @@ export const retryMs = 30_000
 /** Short, because a search that arrives meanwhile waits for the slice. */
 const sliceMs = 4
 /** A parse takes about 0.5 ms for 1,000 units, far more than other work on a text, so it goes to a thread that much sooner. */
-const parseWeight = 8
+export const parseWeight = 8
 /** Steps of building a segment are short: reading the clock costs as much as one. */
 const stepsPerClockCheck = 16
 

@@ -11,6 +11,7 @@ import { linkOperations } from './tables/links.ts'
 import { noteOperations } from './tables/notes.ts'
 import { openNoteOperations } from './tables/open-notes.ts'
 import { pairingOperations } from './tables/pairing.ts'
+import { pastOperations } from './tables/past.ts'
 import { phoneOperations } from './tables/phones.ts'
 import { propertyOperations } from './tables/properties.ts'
 import { searchOperations } from './tables/search.ts'
@@ -25,6 +26,7 @@ export const operations = [
   ...linkOperations,
   ...historyOperations,
   ...historySearchOperations,
+  ...pastOperations,
   ...dailyOperations,
   ...viewOperations,
   ...fileOperations,

@@ -234,7 +234,7 @@ const none: HistoryPage = {
   kept: { from: 1, at: null, policy: 'everything' },
 }
 
-const forgotten: ApiError = userError(
+export const forgotten: ApiError = userError(
   'not-found',
   message('history.deleted', 'This version was deleted from all devices.'),
 )
@@ -245,7 +245,7 @@ const reviewFirst: ApiError = userError(
     'A conflict in this note needs these versions. Review the conflict first.',
   ),
 )
-const notHere: ApiError = userError(
+export const notHere: ApiError = userError(
   'not-now',
   message(
     'history.offline',

@@ -45,6 +45,7 @@ export class History {
   readonly #historyStarts = new Map<NoteId, HistoryStart>()
   /** Notes that a snapshot has changed, so their files lack commands. */
   readonly #behind = new Set<NoteId>()
+  #adoptions = 0
 
   constructor(disk: Disk, options: HistoryOptions) {
     this.#files = new HistoryFiles(disk, options.dir, options.offload ?? noOffload)
@@ -55,6 +56,11 @@ export class History {
 
   get hasBacklog(): boolean {
     return this.#writer.hasBacklog
+  }
+
+  /** Counts the files that were completed from other devices. What a reader found missing may be there once it has risen. */
+  get adoptions(): number {
+    return this.#adoptions
   }
 
   get isDurable(): boolean {
@@ -194,6 +200,7 @@ export class History {
 
   #markComplete(id: NoteId): true {
     this.#behind.delete(id)
+    this.#adoptions++
     return true
   }
 }

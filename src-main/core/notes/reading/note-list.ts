@@ -1,7 +1,12 @@
 /** Requests for notes, and their responses. */
 
+import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import type { NoteSummary } from '../../../../src-shared/ipc/contract.ts'
 import type { FileInfo } from '../../../../src-shared/ipc/files.ts'
+import type { Age } from '../../../../src-shared/notes/list-order.ts'
+import { type Condition, queryLengthMax, readQuery } from '../../../../src-shared/notes/query.ts'
+import type { ApiError } from '../../requests/errors.ts'
+import { readCursor } from './page-cursor.ts'
 
 export interface ListNotes {
   readonly query: string | null
@@ -14,6 +19,23 @@ export interface ListNotes {
   readonly limit: number
   /** From an earlier page; null starts. */
   readonly cursor: string | null
+}
+
+export function readListRequest({
+  cursor,
+  query,
+}: Pick<ListNotes, 'cursor' | 'query'>): Outcome<
+  { readonly after: Age | null; readonly conditions: readonly Condition[] },
+  ApiError
+> {
+  const after = cursor === null ? null : readCursor(cursor)
+  if (cursor !== null && after === null) {
+    return fail({ kind: 'malformed', message: 'cursor: invalid' })
+  }
+  if ((query ?? '').length > queryLengthMax) {
+    return fail({ kind: 'malformed', message: `query: longer than ${queryLengthMax} characters` })
+  }
+  return ok({ after, conditions: readQuery(query ?? '') })
 }
 
 export const listLimitDefault = 1_000

@@ -32,6 +32,7 @@ import { listLimitDefault, listLimitMax } from '../../../core/notes/reading/note
 import type { EditNote } from '../../../core/notes/writes/write-requests.ts'
 import { guest, nothing, route } from '../operation.ts'
 import { flag, integer, note, noteWrite, oneOf, text, wait } from '../parameters.ts'
+import { historyMark, listAt, moment, momentParams, readAt, whenOf } from '../past-routes.ts'
 import { file, isPending, oneNote, publicFile, saved, written } from '../shared-schemas.ts'
 
 const title = noteEdit.shape.title
@@ -63,13 +64,19 @@ const patch = z.looseObject({}).transform((fields, context) => {
   return z.NEVER
 })
 
-const noteFields = () => ({ ...summaryFields(), inlineTags: strings, files: z.array(file) })
+const noteFields = () => ({
+  ...summaryFields(),
+  inlineTags: strings,
+  files: z.array(file),
+  history: historyMark,
+})
 const listedNote = named('ListedNote', noteFields)
 const wholeNote = named('Note', () => ({
   ...noteFields(),
   body: string,
   draft: string.optional(),
   pending: int.optional(),
+  moment,
 }))
 
 /** In the window, only a new title counts as an edit. Tags do not, unlike in the API. */
@@ -94,9 +101,18 @@ export const noteOperations = [
       trashed: flag,
       limit: integer(1, listLimitMax, listLimitDefault),
       cursor: text,
+      ...momentParams,
     },
-    output: object(() => ({ notes: z.array(listedNote), cursor: string.nullable() })),
-    run: async (request, { notes, files }) => {
+    output: object(() => ({
+      notes: z.array(listedNote),
+      cursor: string.nullable(),
+      moment,
+      complete: boolean.optional(),
+    })),
+    run: async ({ at, index, ...request }, device) => {
+      const { notes, files } = device
+      const when = whenOf(at, index)
+      if (when !== null) return listAt(device, when, request)
       const page = await notes.list(request)
       if (!page.ok) return page
       const rows = page.value.notes.map(async (row) => listed(row, await files.linkedFrom(row.id)))
@@ -104,11 +120,13 @@ export const noteOperations = [
     },
   }),
   route('GET /v1/notes/{id}', 'Read a note', {
-    params: { id: note, read: oneOf('local', 'linearizable') },
+    params: { id: note, read: oneOf('local', 'linearizable'), ...momentParams },
     output: wholeNote,
-    run: async ({ id, read }, { notes }) => {
-      const found = await notes.read(id, { linearizable: read === 'linearizable' })
+    run: async ({ id, read, at, index }, device) => {
+      const when = whenOf(at, index)
+      const found = await device.notes.read(id, { linearizable: read === 'linearizable' })
       if (!found.ok) return found
+      if (when !== null) return readAt(device, when, id)
       const { summary, files, body, draft, pending } = found.value
       const unsent = pending > 0 ? { draft: draft ?? body, pending } : { pending: undefined }
       return { ...listed(summary, files), body, ...unsent }

@@ -1,0 +1,109 @@
+/** What restoring sets of a note, and the edits that do it. */
+
+import type { Aspect } from '../../../../src-shared/ipc/past.ts'
+import {
+  namesOf,
+  pathOf,
+  remembering,
+  renamedField,
+} from '../../../../src-shared/links/note-names.ts'
+import {
+  type FieldValues,
+  fieldNames,
+  fieldsIn,
+  fieldsWithDefaults,
+  settingsOf,
+} from '../../../../src-shared/notes/fields.ts'
+import { derivedTitle } from '../../../../src-shared/notes/title.ts'
+import { readDocument } from '../../../core/link-index/note-reader.ts'
+import type { NoteMetadata } from '../../../core/notes/reading/notes-view.ts'
+import {
+  settingEdit,
+  tagsEditBetween,
+  withMetadataEdits,
+} from '../../../core/notes/writes/metadata-edit.ts'
+import type { Edited } from '../../../core/notes/writes/planned-edit.ts'
+import type { Document } from '../../../logic/edits/document.ts'
+import type { MetadataEdit } from '../../../logic/edits/metadata-edits.ts'
+import { editedTags } from '../../../logic/replicated/apply.ts'
+
+export interface Content extends FieldValues {
+  readonly text: string
+  readonly title: string | null
+  /** An imported note is named by its title, not by its file. */
+  readonly isRenamed: boolean
+  readonly tags: readonly string[]
+  readonly trashed: boolean
+  readonly updatedAt: string
+}
+
+export function contentOf(note: NoteMetadata, text: string): Content {
+  const { title, tags, trashed, updatedAt, fields } = note
+  const isRenamed = fields[renamedField] === true
+  return { text, title, isRenamed, tags, trashed, updatedAt, ...fieldsWithDefaults(fields) }
+}
+
+/**
+ * The content that makes today's note look like the old one. The record of its last import stays, or the next import would
+ * apply old changes again. So if its file has another name by now, the note gets the old name as a title.
+ */
+export function pastContent(then: NoteMetadata, text: string, today: NoteMetadata): Content {
+  const content = contentOf(then, text)
+  if (then.title !== null || then.origin?.path === today.origin?.path) return content
+  const title = derivedTitle(text, then.origin?.path)
+  const isSame = title === '' || title === derivedTitle(text, today.origin?.path)
+  return isSame ? content : { ...content, title, isRenamed: true }
+}
+
+export function aspectsBetween(one: Content, other: Content): readonly Aspect[] {
+  const aspects: Aspect[] = []
+  if (one.text !== other.text) aspects.push('text')
+  if (one.title !== other.title || one.isRenamed !== other.isRenamed) aspects.push('title')
+  if (one.tags.join('\n') !== other.tags.join('\n')) aspects.push('tags')
+  return [...aspects, ...fieldNames.filter((name) => one[name] !== other[name])]
+}
+
+/** `before` for each value that is still as `after` left it. The caller merges the text. */
+export function undone(now: Content, before: Content, after: Content): Content {
+  const names = Object.keys(now) as (keyof Content)[]
+  const values = names.map((name) => [name, now[name] === after[name] ? before[name] : now[name]])
+  const content = Object.fromEntries(values) as Content
+  return {
+    ...content,
+    tags: editedTags(now.tags, tagsEditBetween(after.tags, before.tags)),
+    // A note in which somebody has written since does not go back to Trash.
+    trashed: content.trashed && (now.trashed || now.text === after.text),
+  }
+}
+
+/** Sets all but the text and the place in Trash. `edited` is `document` with its new text. */
+export function withContent(
+  document: Document,
+  edited: Document,
+  now: Content,
+  target: Content,
+  at: string,
+): Edited {
+  const edits: MetadataEdit[] = [
+    { kind: 'title', title: target.title },
+    settingEdit({ field: renamedField, value: target.isRenamed || null }),
+    ...settingsOf(fieldsIn(target))
+      .filter(({ field }) => now[field as keyof FieldValues] !== target[field as keyof FieldValues])
+      .map(settingEdit),
+    { kind: 'tags', ...tagsEditBetween(now.tags, target.tags) },
+  ]
+  const set = withMetadataEdits(edited, edits, at)
+  if (!set.ok) return set
+  const dates = { kind: 'dates', updatedAt: target.updatedAt } as const
+  return withMetadataEdits(set.value, [...formerNameEdits(document, set.value), dates], at)
+}
+
+/** No other note is rewritten, so links that use the note's later name or notebook find it as a former one. */
+function formerNameEdits(before: Document, after: Document): readonly MetadataEdit[] {
+  const was = readDocument(before)
+  const is = readDocument(after)
+  if (was === null || is === null) return []
+  const names = [namesOf(was), namesOf(is)] as const
+  if (pathOf(names[0]) === pathOf(names[1])) return []
+  return remembering(is.fields, names).map(settingEdit)
+}

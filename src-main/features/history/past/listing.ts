@@ -1,0 +1,135 @@
+/** Pages and searches of a past moment. */
+import { firstWhere } from '../../../../src-shared/base/collections.ts'
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import { ok } from '../../../../src-shared/base/outcome.ts'
+import type { SearchHit } from '../../../../src-shared/ipc/contract.ts'
+import { isUnknown, type Moment } from '../../../../src-shared/ipc/past.ts'
+import { noteFileName } from '../../../../src-shared/links/note-names.ts'
+import { fieldsWithDefaults } from '../../../../src-shared/notes/fields.ts'
+import { byAge } from '../../../../src-shared/notes/list-order.ts'
+import {
+  type Condition,
+  highlightPatterns,
+  isFound,
+  readQuery,
+  type Searchable,
+} from '../../../../src-shared/notes/query.ts'
+import { hasTag, isInNotebook, tagsOf } from '../../../../src-shared/notes/scope.ts'
+import { TextMemo } from '../../../../src-shared/notes/text-memo.ts'
+import { type ListNotes, readListRequest } from '../../../core/notes/reading/note-list.ts'
+import { cursorAfter } from '../../../core/notes/reading/page-cursor.ts'
+import type { Result } from '../../../core/requests/errors.ts'
+import { excerptOf } from '../../../core/search/search-excerpts.ts'
+import type { NoteState } from './note-state.ts'
+import type { PastNotes, PastRow } from './past-notes.ts'
+import type { Collection, When } from './timelines.ts'
+
+/** Later hits come without an excerpt, because each needs its text. */
+export const excerptsMax = 200
+
+export interface PastPage {
+  readonly moment: Moment
+  readonly notes: readonly PastRow[]
+  readonly cursor: string | null
+  /** False: some notes of that moment are unknown, so filters and searches may miss them. */
+  readonly isComplete: boolean
+}
+
+export interface ListPast extends Omit<ListNotes, 'trashed'> {
+  readonly trashed: ListNotes['trashed'] | 'too'
+}
+
+export async function listPast(past: PastNotes, when: When, request: ListPast): Result<PastPage> {
+  const { tag, notebook = null, trashed, limit } = request
+  const read = readListRequest(request)
+  if (!read.ok) return read
+  const found = await past.at(when)
+  if (!found.ok) return found
+  const { after, conditions } = read.value
+  const { moment, notes: all, byId } = found.value
+  const isListed = (state: NoteState): boolean =>
+    (trashed === 'too' || state.trashed === (trashed ?? false)) &&
+    (notebook === null || isInNotebook(fieldsWithDefaults(state.fields).notebook, notebook))
+  const from = after === null ? 0 : firstWhere(all, (state) => byAge(after, state) < 0)
+  const isMatch = await matcherOf(past, found.value, conditions)
+  function* listed(): Iterable<NoteState> {
+    for (let at = from; at < all.length; at++) {
+      const state = all[at] as NoteState
+      if (isListed(state) && isMatch.mayHold(state)) yield state
+    }
+  }
+  const notes: PastRow[] = []
+  const page = (cursor: string | null): PastPage => {
+    const isComplete = !all.some(({ history }) => history !== undefined)
+    return { moment, notes, cursor, isComplete }
+  }
+  for await (const rows of past.rows(listed(), limit + 1)) {
+    for (const row of rows) {
+      if (tag !== null && !hasTag(row, tag)) continue
+      if (conditions.length > 0 && !(await isMatch.holds(row))) continue
+      // By the state, because a marked row has today's date.
+      const last = notes.length === limit ? byId.get((notes.at(-1) as PastRow).id) : undefined
+      if (last !== undefined) return ok(page(cursorAfter([last])))
+      notes.push(row)
+    }
+  }
+  return ok(page(null))
+}
+
+/** All hits, also in Trash, newest first. A note whose text is unknown is never one. */
+export async function searchPast(
+  past: PastNotes,
+  when: When,
+  query: string,
+): Result<readonly SearchHit[]> {
+  const request = { query, tag: null, cursor: null, limit: Number.POSITIVE_INFINITY }
+  const page = await listPast(past, when, { ...request, trashed: 'too' })
+  if (!page.ok) return page
+  const { byId } = await past.timelines.at(when)
+  const patterns = highlightPatterns(readQuery(query))
+  const slice = past.timelines.slices()
+  const hits: SearchHit[] = []
+  for (const row of page.value.notes) {
+    const hasExcerpt = patterns.length > 0 && hits.length < excerptsMax
+    const note = hasExcerpt ? await searchable(past, byId.get(row.id), row) : null
+    hits.push({ id: row.id, excerpt: note === null ? '' : excerptOf(note, patterns) })
+    await slice()
+  }
+  return ok(hits)
+}
+
+/** Today's index decides the notes that have not changed since. The others' texts are read. */
+async function matcherOf(past: PastNotes, { byId }: Collection, conditions: readonly Condition[]) {
+  const decided = new Set<NoteId>()
+  const matches = new Set<NoteId>()
+  if (conditions.length > 0) {
+    const found = await past.ports.view.searchIndex.page(conditions, {
+      after: null,
+      limit: Number.POSITIVE_INFINITY,
+      accepts: ({ id }) => byId.has(id) && past.isCurrent(byId.get(id) as NoteState),
+    })
+    for (const { id } of found) matches.add(id)
+    for (const state of byId.values()) if (past.isCurrent(state)) decided.add(state.id)
+  }
+  const slice = past.timelines.slices()
+  return {
+    mayHold: ({ id }: NoteState): boolean => !decided.has(id) || matches.has(id),
+    holds: async (row: PastRow): Promise<boolean> => {
+      if (decided.has(row.id)) return true
+      await slice()
+      const note = await searchable(past, byId.get(row.id), row)
+      return note !== null && isFound(note, conditions)
+    },
+  }
+}
+
+async function searchable(
+  past: PastNotes,
+  state: NoteState | undefined,
+  row: PastRow,
+): Promise<Searchable | null> {
+  const text = state === undefined || isUnknown(row.history) ? null : await past.text(state)
+  if (state === undefined || text === null) return null
+  const fileName = noteFileName(state, row.title)
+  return { ...row, text, fileName, tags: tagsOf(row), memo: new TextMemo() }
+}

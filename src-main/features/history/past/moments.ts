@@ -1,0 +1,93 @@
+/** Chooses positions in the log by the clocks of the commands' authors [H12]. */
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { Burst, Moment } from '../../../../src-shared/ipc/past.ts'
+
+/** The known commands of one note, in the order of the log. */
+export interface Stamps {
+  readonly id: NoteId
+  readonly indexes: readonly number[]
+  /** In ms. */
+  readonly times: readonly number[]
+}
+
+/**
+ * The longest beginning of the log in which no change is dated after `time`. A date after `now` comes from a wrong clock, and
+ * does not end it if a change that belongs to it follows.
+ */
+export function positionAt(notes: readonly Stamps[], time: number, now: number): number {
+  let end = Number.POSITIVE_INFINITY
+  for (const { indexes, times } of notes) {
+    const later = times.findIndex((each) => each > time && each <= now)
+    if (later >= 0) end = Math.min(end, indexes[later] as number)
+  }
+  let position = 0
+  for (const { indexes, times } of notes) {
+    const last = indexes.findLast((index, at) => index < end && (times[at] as number) <= time)
+    position = Math.max(position, last ?? 0)
+  }
+  return position
+}
+
+export function momentOf(notes: readonly Stamps[], position: number): Moment {
+  let lastIndex = 0
+  let at: number | null = null
+  for (const { indexes, times } of notes) {
+    const last = indexes.findLastIndex((index) => index <= position)
+    if (last < 0 || (indexes[last] as number) <= lastIndex) continue
+    lastIndex = indexes[last] as number
+    at = times[last] as number
+  }
+  return { index: position, at: at === null ? null : new Date(at).toISOString() }
+}
+
+/** A pause of this length ends a burst, in ms. */
+export const burstPauseMs = 60_000
+export const burstsMax = 200
+
+interface Span {
+  readonly first: number
+  last: number
+  from: number
+  to: number
+  readonly notes: Set<NoteId>
+}
+
+/** The latest ones, newest first. */
+export function burstsOf(notes: readonly Stamps[]): readonly Burst[] {
+  // Joining the commands of each note first leaves far fewer to sort.
+  const spans = notes.flatMap((note) => joined(spansOf(note)))
+  return joined(spans.sort((a, b) => a.first - b.first))
+    .slice(-burstsMax)
+    .reverse()
+    .map(({ first, from, to, notes: ids }) => ({
+      before: first - 1,
+      from: new Date(from).toISOString(),
+      to: new Date(to).toISOString(),
+      notes: ids.size,
+      firstNote: ids.values().next().value as NoteId,
+    }))
+}
+
+function* spansOf({ id, indexes, times }: Stamps): Iterable<Span> {
+  for (const [at, index] of indexes.entries()) {
+    const time = times[at] as number
+    yield { first: index, last: index, from: time, to: time, notes: new Set([id]) }
+  }
+}
+
+function joined(spans: Iterable<Span>): Span[] {
+  const all: Span[] = []
+  for (const span of spans) {
+    const open = all.at(-1)
+    const pause = open && Math.max(span.from - open.to, open.from - span.to)
+    if (open === undefined || (span.first > open.last && (pause as number) >= burstPauseMs)) {
+      all.push(span)
+      continue
+    }
+    open.last = Math.max(open.last, span.last)
+    open.from = Math.min(open.from, span.from)
+    open.to = Math.max(open.to, span.to)
+    for (const id of span.notes) open.notes.add(id)
+  }
+  return all
+}

@@ -1,0 +1,182 @@
+/** The notes of a past moment, as rows and texts. What was deleted permanently is checked at each use [H13]. */
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { message } from '../../../../src-shared/i18n/message.ts'
+import { type NoteSummary, summariesPerRequestMax } from '../../../../src-shared/ipc/contract.ts'
+import { isUnknown, type Moment, type PastSummary } from '../../../../src-shared/ipc/past.ts'
+import { isLoaded } from '../../../../src-shared/notes/evicted-text.ts'
+import { fieldsWithDefaults } from '../../../../src-shared/notes/fields.ts'
+import { tagUnion } from '../../../../src-shared/notes/scope.ts'
+import type { Documents } from '../../../core/notes/documents/documents.ts'
+import type { NotesView } from '../../../core/notes/reading/notes-view.ts'
+import { type ApiError, failWith, noSuchNote, type Result } from '../../../core/requests/errors.ts'
+import type { TextEviction } from '../../../core/state/text-eviction.ts'
+import { isPurging } from '../../../logic/edits/document.ts'
+import type { HistoryFetcher } from '../history-fetcher.ts'
+import { forgotten, notHere } from '../history-view.ts'
+import { oldestShownRev } from '../past-texts.ts'
+import { type NoteState, stateOf, textIn } from './note-state.ts'
+import { type Collection, type TimelinePorts, Timelines, type When } from './timelines.ts'
+import { type FactsPorts, VersionFacts } from './version-facts.ts'
+
+export interface PastPorts extends TimelinePorts, FactsPorts {
+  readonly documents: Pick<Documents, 'get' | 'pending' | 'withPending' | 'uncreated'>
+  readonly texts: Pick<TextEviction, 'wholeIfReadable'>
+  readonly fetcher: Pick<HistoryFetcher, 'fetch'>
+  readonly view: Pick<NotesView, 'summary' | 'searchIndex'>
+  /** The summaries with the `#tags` of today's texts. */
+  withInlineTags(summaries: readonly NoteSummary[]): Promise<readonly NoteSummary[]>
+}
+
+export interface PastRow extends PastSummary {
+  /** The links of its text that may mean attachments. Absent: those of today's text. */
+  readonly fileLinks?: readonly string[]
+}
+
+export interface PastNote {
+  readonly moment: Moment
+  readonly row: PastRow
+  readonly text: string
+}
+
+export class PastNotes {
+  readonly ports: PastPorts
+  readonly timelines: Timelines
+  readonly #facts: VersionFacts
+
+  constructor(ports: PastPorts) {
+    this.ports = ports
+    this.timelines = new Timelines(ports)
+    this.#facts = new VersionFacts(ports)
+  }
+
+  async at(when: When): Result<Collection> {
+    if (!('index' in when) || when.index <= this.ports.machine.index) {
+      return ok(await this.timelines.at(when))
+    }
+    return failWith(
+      'not-now',
+      message('past.not-reached', 'This device hasn’t reached that moment yet.'),
+    )
+  }
+
+  /** The state, as far as it may still be shown. Null: the note is deleted permanently, or about to be. */
+  shown(state: NoteState): NoteState | null {
+    const note = this.ports.machine.state.notes.get(state.id)
+    const document = this.ports.documents.get(state.id)
+    if (note === undefined || (document !== undefined && isPurging(document))) return null
+    const isKept = state.rev >= oldestShownRev(note, document)
+    return isKept ? state : { ...stateOf(note), history: 'deleted' }
+  }
+
+  /** Whether the note is still exactly in this state, so that today's summary and search index hold for it. */
+  isCurrent({ id, index, history }: NoteState): boolean {
+    const { machine, documents } = this.ports
+    const isLatest = history === undefined && machine.state.notes.get(id)?.index === index
+    return isLatest && documents.pending(id) === null
+  }
+
+  /** Null: it is not known, or may not be shown. Leaves an evicted text evicted. */
+  async text(state: NoteState): Promise<string | null> {
+    const note = this.ports.machine.state.notes.get(state.id)
+    if (note === undefined || isUnknown(state.history)) return null
+    const isLatest = note.rev === state.rev
+    const whole = isLoaded(note) ? note : isLatest && (await this.ports.texts.wholeIfReadable(note))
+    const text =
+      isLatest && whole ? whole.body : textIn(await this.timelines.frames(state.id), state.rev)
+    return this.shown(state) === state ? text : null
+  }
+
+  /** The rows of those notes that may be shown, in the same order. */
+  async *rows(states: Iterable<NoteState>, batchSize: number): AsyncIterable<readonly PastRow[]> {
+    let batch: NoteState[] = []
+    for (const state of states) {
+      if (batch.push(state) < Math.min(batchSize, summariesPerRequestMax)) continue
+      yield await this.#rowsOf(batch)
+      batch = []
+    }
+    yield await this.#rowsOf(batch)
+  }
+
+  /** Asks the other devices if this one lacks the note's history. */
+  async read(when: When, id: NoteId): Result<PastNote> {
+    let found = await this.#stateOf(when, id)
+    const isMissing = found.ok && found.value.state.history === 'missing'
+    if (isMissing && (await this.ports.fetcher.fetch(id))) found = await this.#stateOf(when, id)
+    if (!found.ok) return found
+    const { moment, state } = found.value
+    const text = await this.text(state)
+    const [row] = await this.#rowsOf([state])
+    if (row === undefined) return fail(noSuchNote)
+    if (row.history === 'deleted') return fail(forgotten)
+    return text === null ? fail(notHere) : ok({ moment, row, text })
+  }
+
+  async #stateOf(
+    when: When,
+    id: NoteId,
+  ): Promise<Outcome<{ readonly moment: Moment; readonly state: NoteState }, ApiError>> {
+    const collection = await this.at(when)
+    if (!collection.ok) return collection
+    const { moment, byId } = collection.value
+    const state = byId.get(id)
+    if (state !== undefined) return ok({ moment, state })
+    if (this.ports.view.summary(id) === null) return fail(noSuchNote)
+    return failWith('not-found', message('past.not-yet', 'This note didn’t exist yet.'))
+  }
+
+  async #rowsOf(states: readonly NoteState[]): Promise<readonly PastRow[]> {
+    const { view, withInlineTags } = this.ports
+    const unchanged = states.filter((state) => this.isCurrent(state))
+    const summaries = await withInlineTags(unchanged.flatMap(({ id }) => view.summary(id) ?? []))
+    const current = new Map(summaries.map((summary) => [summary.id, summary]))
+    const slice = this.timelines.slices()
+    const rows: { readonly state: NoteState; readonly row: PastRow | null }[] = []
+    for (const state of states) {
+      rows.push({ state, row: current.get(state.id) ?? (await this.#pastRow(state)) })
+      const waiting = slice()
+      if (waiting !== null) await waiting
+    }
+    return rows.flatMap(({ state, row }) => {
+      const shown = this.shown(state)
+      if (shown === null) return []
+      return (shown === state && row) || (this.#markedRow(shown) ?? [])
+    })
+  }
+
+  /** Null: its text is not known. */
+  async #pastRow(state: NoteState): Promise<PastRow | null> {
+    if (isUnknown(state.history)) return null
+    const facts = this.#facts.known(state) ?? (await this.#facts.of(state, await this.text(state)))
+    const today = this.ports.view.summary(state.id)
+    if (facts === null || today === null) return null
+    const { id, rev, index, trashed, createdAt, updatedAt, history } = state
+    return {
+      id,
+      rev,
+      index,
+      trashed,
+      createdAt,
+      updatedAt,
+      ...facts.head,
+      titleDerived: state.title === null,
+      tags: tagUnion(state.tags, facts.propertyTags),
+      inlineTags: facts.inlineTags,
+      fileLinks: facts.fileLinks,
+      ...fieldsWithDefaults(state.fields),
+      ...(state.origin?.path ? { hasFileName: true } : {}),
+      ...(history && { history }),
+      durability: today.durability,
+      pending: 0,
+      reviews: 0,
+    }
+  }
+
+  /** Names the note as it is today, and shows nothing of its text. */
+  #markedRow({ id, history }: NoteState): PastRow | null {
+    const today = this.ports.view.summary(id)
+    if (today === null) return null
+    const mark = history === 'deleted' ? history : 'missing'
+    return { ...today, history: mark, preview: '', inlineTags: [], fileLinks: [] }
+  }
+}

@@ -1,0 +1,168 @@
+/** Keeps what the history files say about all notes in memory, and reads again only those of the notes that have changed. */
+import type { Clock } from '../../../../src-shared/base/clock.ts'
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import { type Slice, sleep, timeSlices } from '../../../../src-shared/base/time-slices.ts'
+import type { Burst, Moment } from '../../../../src-shared/ipc/past.ts'
+import type { HeldNote } from '../../../../src-shared/notes/evicted-text.ts'
+import { byAge } from '../../../../src-shared/notes/list-order.ts'
+import type { StateMachine } from '../../../core/state/machine.ts'
+import type { HistoryFrame } from '../../../storage/history-files/frames.ts'
+import type { History } from '../../../storage/history-files/history.ts'
+import { lengthOf } from '../../../storage/history-files/waiting-steps.ts'
+import { walkSliceMs } from '../past-texts.ts'
+import { burstsOf, momentOf, positionAt, type Stamps } from './moments.ts'
+import { type NoteState, reaches, stateAt, stateOf, stepsIn } from './note-state.ts'
+
+/** History beyond this size, in UTF-16 units, is read from its files again for each new moment. */
+export const keptLengthMax = 48 * 1024 * 1024
+/** What a frame takes besides its text. */
+const frameLength = 256
+
+export interface TimelinePorts {
+  readonly machine: Pick<StateMachine, 'state' | 'index'>
+  readonly history: Pick<History, 'frames' | 'adoptions'>
+  readonly clock: Clock
+  isClosed(): boolean
+}
+
+/** A time, or a position in the log. */
+export type When = { readonly at: string } | { readonly index: number }
+
+export interface Collection {
+  readonly moment: Moment
+  /** The notes that existed, or may have, newest first. */
+  readonly notes: readonly NoteState[]
+  readonly byId: ReadonlyMap<NoteId, NoteState>
+}
+
+interface Timeline extends Stamps {
+  readonly chain: string
+  readonly latest: NoteState
+  readonly isComplete: boolean
+  /** Null: they are not kept. Empty and complete: the note was only created. */
+  readonly frames: readonly HistoryFrame[] | null
+  readonly keptLength: number
+}
+
+export class Timelines {
+  readonly #ports: TimelinePorts
+  readonly #byId = new Map<NoteId, Timeline>()
+  #keptLength = 0
+  /** The applied index, and the count of fetched histories, that the timelines cover. */
+  #covered = { index: -1, adoptions: 0 }
+  /** The last answer, which holds until a note changes. Paging and searching ask for it again and again. */
+  #last: { readonly when: When; readonly collection: Collection } | null = null
+  #turn: Promise<unknown> = Promise.resolve()
+
+  constructor(ports: TimelinePorts) {
+    this.#ports = ports
+  }
+
+  at(when: When): Promise<Collection> {
+    return this.#whenCurrent(async () => {
+      const last = this.#last
+      if (last !== null && JSON.stringify(last.when) === JSON.stringify(when))
+        return last.collection
+      const all = [...this.#byId.values()]
+      const now = Date.parse(this.#ports.clock.wall())
+      const chosen = 'at' in when ? positionAt(all, Date.parse(when.at), now) : when.index
+      const position = Math.min(chosen, this.#covered.index)
+      const collection =
+        last?.collection.moment.index === position
+          ? last.collection
+          : await this.#collect(all, position)
+      this.#last = { when, collection }
+      return collection
+    })
+  }
+
+  bursts(): Promise<readonly Burst[]> {
+    return this.#whenCurrent(async () => burstsOf([...this.#byId.values()]))
+  }
+
+  async frames(id: NoteId): Promise<readonly HistoryFrame[]> {
+    const kept = this.#byId.get(id)?.frames
+    return kept?.length ? kept : this.#ports.history.frames(id)
+  }
+
+  slices(): Slice {
+    const { clock } = this.#ports
+    return timeSlices(clock, walkSliceMs, () => sleep(clock))
+  }
+
+  #whenCurrent<T>(work: () => Promise<T>): Promise<T> {
+    const mine = this.#turn.then(() => this.#update()).then(work)
+    this.#turn = mine.catch(() => undefined) // the caller gets the error
+    return mine
+  }
+
+  async #update(): Promise<void> {
+    const { machine, history, isClosed } = this.#ports
+    const covered = { index: machine.index, adoptions: history.adoptions }
+    const hasFetched = covered.adoptions !== this.#covered.adoptions
+    if (covered.index === this.#covered.index && !hasFetched) return
+    this.#last = null
+    for (const id of this.#byId.keys()) if (!machine.state.notes.has(id)) this.#drop(id)
+    const slice = this.slices()
+    for (const note of [...machine.state.notes.values()]) {
+      const known = this.#byId.get(note.id)
+      if (known?.chain === note.chain && (known.isComplete || !hasFetched)) continue
+      this.#drop(note.id)
+      // Without its file a note counts as unknown, which is all that a closing device owes.
+      const frames = isOnlyCreated(note) || isClosed() ? null : await history.frames(note.id)
+      this.#byId.set(note.id, this.#timelineOf(note, frames))
+      await slice()
+    }
+    this.#covered = covered
+  }
+
+  #drop(id: NoteId): void {
+    this.#keptLength -= this.#byId.get(id)?.keptLength ?? 0
+    this.#byId.delete(id)
+  }
+
+  #timelineOf(note: HeldNote, frames: readonly HistoryFrame[] | null): Timeline {
+    const isComplete = isOnlyCreated(note) || reaches(frames ?? [], note.index)
+    const stamps = stepsIn(frames ?? []).map(({ index, command }) => ({ index, at: command.at }))
+    // The record dates each device's last command.
+    if (frames === null || !isComplete) stamps.push(...Object.values(note.seqs))
+    stamps.sort((a, b) => a.index - b.index)
+    const length = (frames ?? []).reduce((sum, frame) => sum + frameLength + lengthOf(frame), 0)
+    const isKept = this.#keptLength + length <= keptLengthMax
+    const keptLength = isKept ? length : 0
+    this.#keptLength += keptLength
+    return {
+      id: note.id,
+      chain: note.chain,
+      latest: stateOf(note),
+      isComplete,
+      indexes: stamps.map(({ index }) => index),
+      times: stamps.map(({ at }) => Date.parse(at)),
+      frames: isOnlyCreated(note) ? [] : isKept ? frames : null,
+      keptLength,
+    }
+  }
+
+  async #collect(all: readonly Timeline[], position: number): Promise<Collection> {
+    const renames = new Set(this.#ports.machine.state.renames.map(({ index }) => index))
+    const byId = new Map<NoteId, NoteState>()
+    const slice = this.slices()
+    for (const { id, latest, isComplete, frames } of all) {
+      let state: NoteState | null = latest
+      if (latest.index > position) {
+        const isNew = isComplete && frames?.length === 0
+        state = isNew ? null : stateAt(frames ?? (await this.frames(id)), latest, position, renames)
+        const waiting = slice()
+        if (waiting !== null) await waiting
+      }
+      if (state !== null) byId.set(id, state)
+    }
+    return { moment: momentOf(all, position), notes: [...byId.values()].sort(byAge), byId }
+  }
+}
+
+/** Nothing has happened to the note since its creation, so its record is its whole history. Most imported notes are like this. */
+function isOnlyCreated({ seqs, index }: HeldNote): boolean {
+  const [last, other] = Object.values(seqs)
+  return other === undefined && last?.seq === 1 && last.index === index
+}

@@ -1,0 +1,75 @@
+/** What a list shows of an old version's text. A parse takes far longer than a row, so the results are kept. */
+import { linksIn } from '../../../../src-shared/files/links.ts'
+import { detached } from '../../../../src-shared/links/note-links.ts'
+import { linksOf } from '../../../../src-shared/markdown/links.ts'
+import { parseOnce } from '../../../../src-shared/markdown/parse.ts'
+import { distinctTags, tagsOf } from '../../../../src-shared/markdown/tags.ts'
+import { propertyTagsOf } from '../../../../src-shared/notes/tags-property.ts'
+import { type Head, headOf } from '../../../../src-shared/notes/title.ts'
+import { deriveText } from '../../../core/derived/derive-text.ts'
+import { parseWeight } from '../../../core/derived/derived-cache.ts'
+import type { Offload } from '../../../logic/scheduling/offload.ts'
+import type { NoteState } from './note-state.ts'
+
+/** The oldest are dropped. */
+export const versionFactsMax = 100_000
+
+export interface FactsPorts {
+  readonly offload: Offload
+  /** False if the text cannot link to an attachment. */
+  mayLinkFiles(text: string): boolean
+}
+
+interface TextFacts {
+  readonly inlineTags: readonly string[]
+  readonly propertyTags: readonly string[]
+  readonly fileLinks: readonly string[]
+}
+
+export interface Facts extends TextFacts {
+  readonly head: Head
+}
+
+export class VersionFacts {
+  readonly #ports: FactsPorts
+  readonly #known = new Map<string, Facts>()
+
+  constructor(ports: FactsPorts) {
+    this.#ports = ports
+  }
+
+  known(state: NoteState): Facts | null {
+    return this.#known.get(keyOf(state)) ?? null
+  }
+
+  /** Null without a text. */
+  async of(state: NoteState, text: string | null): Promise<Facts | null> {
+    if (text === null) return null
+    const head = headOf({ title: state.title, origin: state.origin, body: text })
+    const facts = detached({ head, ...(await this.#parsed(text)) })
+    this.#known.set(keyOf(state), facts)
+    for (const oldest of this.#known.keys()) {
+      if (this.#known.size <= versionFactsMax) break
+      this.#known.delete(oldest)
+    }
+    return facts
+  }
+
+  async #parsed(text: string): Promise<TextFacts> {
+    const { offload, mayLinkFiles } = this.#ports
+    if (text.length * parseWeight >= offload.lengthMin) {
+      const { facts, fileLinks } = await offload.run(deriveText, text)
+      return { inlineTags: facts.tags, propertyTags: facts.propertyTags, fileLinks }
+    }
+    const parse = parseOnce()
+    return {
+      inlineTags: distinctTags(tagsOf(text, parse)),
+      propertyTags: propertyTagsOf(text),
+      fileLinks: mayLinkFiles(text) ? linksIn(text, linksOf(text, parse)) : [],
+    }
+  }
+}
+
+function keyOf({ id, rev, title, origin }: NoteState): string {
+  return `${id} ${rev} ${title === null ? `/${origin?.path}` : `:${title}`}`
+}

@@ -1,0 +1,67 @@
+/** All notes as they were at a position in the log, and what has changed since. */
+import type { NoteId } from '../base/ids.ts'
+import type { CallError } from '../i18n/fields.ts'
+import type { FieldName } from '../notes/fields.ts'
+import type { NoteSummary } from './contract.ts'
+
+export interface Moment {
+  /** A position in the log; 0: before every change. */
+  readonly index: number
+  /** When the last change up to there was made, by its author's clock; null: there is none. */
+  readonly at: string | null
+}
+
+/**
+ * `missing`: this device lacks the note's history. `deleted`: that version was deleted permanently. In both cases the note may
+ * not even have existed. `partial`: its text is known, but its title, tags or fields were deleted with older versions.
+ */
+export const historyMarks = ['missing', 'deleted', 'partial'] as const
+export type HistoryMark = (typeof historyMarks)[number]
+
+export function isUnknown(mark: HistoryMark | undefined): mark is 'missing' | 'deleted' {
+  return mark === 'missing' || mark === 'deleted'
+}
+
+export interface PastSummary extends NoteSummary {
+  /** Absent: all of it is known. Otherwise today's values stand for those that are not. */
+  readonly history?: HistoryMark
+}
+
+/** Changes that follow each other without a pause. */
+export interface Burst {
+  /** The position just before it. */
+  readonly before: number
+  readonly from: string
+  readonly to: string
+  readonly notes: number
+  /** One of them. */
+  readonly firstNote: NoteId
+}
+
+export type RestoreScope =
+  | { readonly kind: 'all' }
+  | { readonly kind: 'notebook'; readonly notebook: string }
+  | { readonly kind: 'note'; readonly id: NoteId }
+
+export type Aspect = 'text' | 'title' | 'tags' | FieldName
+
+export interface PastChange {
+  readonly id: NoteId
+  /** As it was, if that is known. */
+  readonly title: string
+  /** What has happened since. A note that was `added` or `recovered` from Trash goes there; an unknown one stays as it is. */
+  readonly kind: 'edited' | 'trashed' | 'added' | 'recovered' | 'missing' | 'deleted'
+  /** What restoring sets back. */
+  readonly aspects: readonly Aspect[]
+  /** It has text that no majority has yet, and therefore no version. */
+  readonly isWaiting: boolean
+}
+
+export interface Restored {
+  /** Names the restoration for its undo. */
+  readonly undo: string
+  readonly restored: number
+  readonly failed: number
+  /** Why the first of them failed. */
+  readonly error: CallError | null
+}

@@ -1,0 +1,57 @@
+import { expect, test } from 'vitest'
+import {
+  burstPauseMs,
+  burstsMax,
+  burstsOf,
+  momentOf,
+  positionAt,
+  type Stamps,
+} from '../../../../src-main/features/history/past/moments.ts'
+
+/** One letter for the note of each entry, and its time. Positions count from 1. */
+function log(...entries: (readonly [string, number])[]): Stamps[] {
+  return [...new Set(entries.map(([id]) => id))].map((id) => ({
+    id,
+    indexes: entries.flatMap(([each], at) => (each === id ? at + 1 : [])),
+    times: entries.flatMap(([each, time]) => (each === id ? time : [])),
+  }))
+}
+
+const now = 1_000
+
+test('[H12] a moment ends before the first change that is dated later', () => {
+  const notes = log(['a', 10], ['b', 20], ['a', 30])
+  expect([9, 10, 29, 30, 5_000].map((time) => positionAt(notes, time, now))).toEqual([
+    0, 1, 2, 3, 3,
+  ])
+  expect(momentOf(notes, 2)).toEqual({ index: 2, at: new Date(20).toISOString() })
+  expect(momentOf(notes, 0)).toEqual({ index: 0, at: null })
+})
+
+test('[H12] an offline edit counts from when it synced, and brings no later change with it', () => {
+  const notes = log(['a', 10], ['a', 40], ['b', 20], ['a', 50])
+  expect([30, 40].map((time) => positionAt(notes, time, now))).toEqual([1, 3])
+})
+
+test('[H12] a clock that is set to the future does not hide the changes after its own', () => {
+  const notes = log(['a', 10], ['b', 9_999], ['a', 30], ['b', 9_999])
+  expect([20, 30, now].map((time) => positionAt(notes, time, now))).toEqual([1, 3, 3])
+})
+
+test('a pause ends a burst, in whichever notes the changes are', () => {
+  const short = burstPauseMs - 1
+  const notes = log(['a', 0], ['b', short], ['a', 2 * short], ['b', 2 * short + burstPauseMs])
+  expect(burstsOf(notes)).toMatchObject([
+    { before: 3, notes: 1, firstNote: 'b' },
+    { before: 0, notes: 2, from: new Date(0).toISOString(), to: new Date(2 * short).toISOString() },
+  ])
+})
+
+test('only the latest bursts are listed', () => {
+  const entries = Array.from(
+    { length: burstsMax + 1 },
+    (_, at) => ['a', at * burstPauseMs] as const,
+  )
+  const bursts = burstsOf(log(...entries))
+  expect([bursts.length, bursts.at(-1)?.before]).toEqual([burstsMax, 1])
+})
