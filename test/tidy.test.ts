@@ -185,6 +185,10 @@ const rules: Readonly<Record<string, Rule>> = {
     ],
     packages: ['@noble/hashes'],
   },
+  'src-shared/notes/search-regex.ts': {
+    modules: [...base, 'src-shared/markdown', 'src-shared/notes'],
+    packages: ['re2js'],
+  },
   'src-shared/merging': {
     modules: [
       ...base,

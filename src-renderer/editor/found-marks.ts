@@ -1,27 +1,42 @@
 import { type Extension, RangeSetBuilder, StateEffect, StateField } from '@codemirror/state'
 import { Decoration, type DecorationSet, EditorView } from '@codemirror/view'
 import type { Span } from '../../src-shared/markdown/span.ts'
-import { highlightPatterns, readQuery } from '../../src-shared/notes/query.ts'
-import { matchesInMarkdown, matchesOf } from '../../src-shared/notes/search-matches.ts'
+import {
+  type Highlight,
+  matchesInMarkdown,
+  matchesOf,
+} from '../../src-shared/notes/search-matches.ts'
 import { visibleDecorations } from './visible-decorations.ts'
 
-const setPatterns = StateEffect.define<readonly RegExp[]>()
+const setPatterns = StateEffect.define<readonly Highlight[]>()
 
-const patterns = StateField.define<readonly RegExp[]>({
+const patterns = StateField.define<readonly Highlight[]>({
   create: () => [],
   update: (value, { effects }) => effects.find((effect) => effect.is(setPatterns))?.value ?? value,
 })
 
 /** `isScrolled`: also scrolls to the first match. */
-export function markFound(view: EditorView, query: string, isScrolled: boolean): void {
-  const highlights = highlightPatterns(readQuery(query))
+export function markFound(
+  view: EditorView,
+  highlights: readonly Highlight[],
+  isScrolled: boolean,
+): void {
   if (highlights.length === 0 && view.state.field(patterns).length === 0) return
-  const found = isScrolled ? firstMatch(highlights, view.state.doc.toString()) : undefined
+  const found = isScrolled
+    ? firstMatch(highlights, view.state.sliceDoc(0, lengthSearched(highlights)))
+    : undefined
   const scroll = found === undefined ? [] : [EditorView.scrollIntoView(found.from, { y: 'center' })]
   view.dispatch({ effects: [setPatterns.of(highlights), ...scroll] })
 }
 
-function firstMatch(patterns: readonly RegExp[], text: string): Span | undefined {
+/** A regular expression may be slow, so a match beyond this is not scrolled to. */
+const regexTextLengthMax = 200_000
+
+function lengthSearched(patterns: readonly Highlight[]): number | undefined {
+  return patterns.every((pattern) => pattern instanceof RegExp) ? undefined : regexTextLengthMax
+}
+
+function firstMatch(patterns: readonly Highlight[], text: string): Span | undefined {
   return matchesOf(patterns, text)[0] ?? matchesInMarkdown(patterns, text)[0]
 }
 

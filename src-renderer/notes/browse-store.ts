@@ -1,19 +1,36 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
-import { type SearchResult, searchLimitMax } from '../../src-shared/ipc/contract.ts'
-import { hasQuery } from '../../src-shared/notes/query.ts'
+import type { Text } from '../../src-shared/i18n/fields.ts'
+import {
+  type SearchResult,
+  type SearchSort,
+  searchLimitMax,
+  searchSorts,
+} from '../../src-shared/ipc/contract.ts'
+import { highlightPatterns, readQuery } from '../../src-shared/notes/query.ts'
+import type { Highlight } from '../../src-shared/notes/search-matches.ts'
 import { unlessLost, type WindowBridge, whenConnected } from '../bridge/bridge.ts'
 import { createService } from '../ui/service.ts'
 import { createStore, type Readable } from '../ui/store.ts'
 import { createStoredChoice, createStoredFlag } from '../ui/stored.ts'
 import type { Filter } from './browse.ts'
 import type { Sort } from './list-sort.ts'
+import { isSearching, soughtIn } from './search-state.ts'
 
 export interface BrowseState {
   readonly sort: Sort
   /** Oldest first, or from Z to A. */
   readonly isReversed: boolean
+  /** Search results have an order of their own. */
+  readonly searchSort: SearchSort
+  readonly isSearchReversed: boolean
   readonly filter: Filter
   readonly query: string
+  /** The query is one regular expression. */
+  readonly isRegex: boolean
+  /** Why the regular expression cannot be searched for. */
+  readonly problem: Text | null
+  /** What to mark in the list and in the open note. */
+  readonly highlights: readonly Highlight[]
   /** The latest search result; kept until the next one arrives. */
   readonly found: SearchResult
   /** The result whose counts are shown. It lags while hits are being counted, so that the number does not jump twice. */
@@ -28,9 +45,11 @@ export interface BrowseState {
 
 export interface BrowseStore extends Readable<BrowseState> {
   show(filter: Filter): void
-  sortBy(sort: Sort): void
+  /** Both change the order of the search results while there is a search, and otherwise that of the list. */
+  sortBy(sort: SearchSort): void
   reverse(): void
-  search(query: string): void
+  /** Without `isRegex`, that switch stays as it is. */
+  search(query: string, isRegex?: boolean): void
   /** Lets the device load its texts and build its index while the user is about to type. */
   prepare(): void
   /** Resolves when the current query has its result. */
@@ -57,11 +76,18 @@ const noResults = { found: nothing, counted: nothing, resultQuery: '' }
 export function createBrowseStore(bridge: WindowBridge): BrowseStore {
   const storedSort = createStoredChoice<Sort>('quire.sort', ['edited', 'created', 'title'])
   const storedReversal = createStoredFlag('quire.sort-reversed')
+  const storedSearchSort = createStoredChoice('quire.search-sort', searchSorts)
+  const storedSearchReversal = createStoredFlag('quire.search-sort-reversed')
   const store = createStore<BrowseState>({
     sort: storedSort.get(),
     isReversed: storedReversal.get(),
+    searchSort: storedSearchSort.get(),
+    isSearchReversed: storedSearchReversal.get(),
     filter: { kind: 'all' },
     query: '',
+    isRegex: false,
+    problem: null,
+    highlights: [],
     ...noResults,
     current: null,
     draft: 0,
@@ -72,20 +98,35 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
   /** Once all hits are asked for, no shorter result to the same query replaces them. */
   let limitMin = 0
 
+  /** False if there is nothing to ask the device: the expression is faulty, or another search has begun. */
+  const checkRegex = async (asked: BrowseState): Promise<boolean> => {
+    const { compileRegex } = await import('../../src-shared/notes/search-regex.ts')
+    if (!isSameSearch(asked, store.get())) return false
+    const regex = compileRegex(asked.query)
+    if (regex.ok) store.merge({ problem: null, highlights: [regex.value] })
+    else
+      store.merge({ ...noResults, resultQuery: asked.query, problem: regex.error, highlights: [] })
+    return regex.ok
+  }
   const search = async (limit: number, isCounted: boolean): Promise<void> => {
-    const { query, filter: within } = store.get()
+    const asked = store.get()
+    const query = soughtIn(asked)
+    if (asked.isRegex && query !== '' && !(await checkRegex(asked))) return
     const found = await bridge.call('notes/search', {
-      query: query.trim(),
-      within,
+      query,
+      regex: asked.isRegex,
+      sort: asked.searchSort,
+      isReversed: asked.searchSort !== 'relevance' && asked.isSearchReversed,
+      within: asked.filter,
       limit,
       isCounted,
       files: true,
     })
     const now = store.get()
-    if (now.query !== query || now.filter !== within || limit < limitMin) return
+    if (!isSameSearch(asked, now) || limit < limitMin) return
     const isCountDue = !isCounted && !found.isComplete
     const isLagging = isCountDue && found.total === limit && now.counted.total >= limit
-    store.merge({ found, counted: isLagging ? now.counted : found, resultQuery: query.trim() })
+    store.merge({ found, counted: isLagging ? now.counted : found, resultQuery: query })
     if (isCountDue) countSoon(limit, countDelayMs)
     // It ran out of time, as it can while new notes are being indexed.
     else if (!found.isComplete) countSoon(limit, recountMs)
@@ -120,25 +161,24 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
   const restartSearch = (): void => {
     stopTimer()
     limitMin = 0
-    isDue = hasQuery(store.get().query)
+    isDue = isSearching(store.get())
     if (isDue) pending ??= searchWhileDue()
     else store.merge(noResults)
   }
   const answer = async (): Promise<void> => {
-    const { query, resultQuery } = store.get()
-    if (pending === null && resultQuery !== query.trim()) restartSearch()
+    if (pending === null && store.get().resultQuery !== soughtIn(store.get())) restartSearch()
     await pending
   }
   whenConnected(bridge, answer)
   let pause: ReturnType<typeof setTimeout> | undefined
   const isOpenNoteMissing = (): boolean => {
-    const { current, query, found } = store.get()
-    return hasQuery(query) && !found.hits.some(({ id }) => id === current)
+    const { current, found } = store.get()
+    return isSearching(store.get()) && !found.hits.some(({ id }) => id === current)
   }
   // Edits of the open note count only while it is no hit, once typing pauses: its row would vanish while the user edits the matching words.
   bridge.subscribe('notes', ({ changed, gone }) => {
-    const { current, query } = store.get()
-    if (timer !== undefined || !hasQuery(query)) return
+    const { current } = store.get()
+    if (timer !== undefined || !isSearching(store.get())) return
     const isElsewhere = gone.length > 0 || changed.some(({ id }) => id !== current)
     clearTimeout(pause)
     if (isElsewhere) return countSoon(searchHits, renewMs)
@@ -148,8 +188,8 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
   })
   // A PDF may have been read, replaced or deleted.
   bridge.subscribe('files', () => {
-    const { query, found } = store.get()
-    if (timer === undefined && hasQuery(query) && found.unreadFiles !== undefined)
+    const { found } = store.get()
+    if (timer === undefined && isSearching(store.get()) && found.unreadFiles !== undefined)
       countSoon(searchHits, renewMs)
   })
   return {
@@ -160,19 +200,33 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
       restartSearch()
     },
     sortBy: (sort) => {
+      if (sort === 'relevance' || isSearching(store.get())) {
+        storedSearchSort.set(sort)
+        store.merge({ searchSort: sort })
+        return restartSearch()
+      }
       store.merge({ sort })
       storedSort.set(sort)
     },
     reverse: () => {
+      if (isSearching(store.get())) {
+        storedSearchReversal.set(!store.get().isSearchReversed)
+        store.merge({ isSearchReversed: storedSearchReversal.get() })
+        return restartSearch()
+      }
       storedReversal.set(!store.get().isReversed)
       store.merge({ isReversed: storedReversal.get() })
     },
-    search: (query) => {
-      store.merge({ query })
+    search: (query, isRegex = store.get().isRegex) => {
+      if (isRegex !== store.get().isRegex) store.merge({ ...noResults, highlights: [] })
+      // A regular expression gets its highlights when it is compiled.
+      const highlights =
+        isRegex && query !== '' ? store.get().highlights : highlightPatterns(readQuery(query))
+      store.merge({ query, isRegex, problem: null, highlights })
       restartSearch()
     },
     prepare: () => {
-      if (!hasQuery(store.get().query)) void search(1, false).catch(unlessLost)
+      if (!isSearching(store.get())) void search(1, false).catch(unlessLost)
     },
     answer,
     more: () => {
@@ -181,8 +235,8 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
         countSoon(hits.length + searchHits, 0)
     },
     whole: async () => {
-      const { query, filter } = store.get()
-      const isSame = () => store.get().query === query && store.get().filter === filter
+      const asked = store.get()
+      const isSame = () => isSameSearch(asked, store.get())
       await answer()
       if (isSame() && !isWhole(store.get())) {
         stopTimer()
@@ -195,9 +249,15 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
   }
 }
 
-function isWhole({ query, resultQuery, found }: BrowseState): boolean {
-  if (!hasQuery(query)) return true
-  return resultQuery === query.trim() && found.isComplete && found.hits.length === found.total
+function isSameSearch(one: BrowseState, other: BrowseState): boolean {
+  const parts = ['query', 'isRegex', 'filter', 'searchSort', 'isSearchReversed'] as const
+  return parts.every((part) => one[part] === other[part])
+}
+
+function isWhole(state: BrowseState): boolean {
+  const { resultQuery, found } = state
+  if (!isSearching(state)) return true
+  return resultQuery === soughtIn(state) && found.isComplete && found.hits.length === found.total
 }
 
 export const [useBrowse, provideBrowse] = createService<BrowseStore>()

@@ -4,11 +4,12 @@ import type { NoteId } from '../../src-shared/base/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { FirstRow, NoteSummary, SearchHit } from '../../src-shared/ipc/contract.ts'
 import { inListOrder, keepBest } from '../../src-shared/notes/list-order.ts'
-import { hasQuery, isFound, readQuery } from '../../src-shared/notes/query.ts'
+import { isFound, readQuery } from '../../src-shared/notes/query.ts'
 import { folded, isInScope, isListed, type Scope, tagsOf } from '../../src-shared/notes/scope.ts'
 import { escapeBidi } from '../ui/number-format.ts'
 import { byName, orderOf, reversed, type Sort, sortedNotes } from './list-sort.ts'
 import { NoteMap, type NotesById } from './note-map.ts'
+import { isSearching } from './search-state.ts'
 import type { TreeRow } from './sidebar-tree.ts'
 
 /** Which notes the list shows. */
@@ -33,8 +34,9 @@ export function rowsOf(
   hits: readonly SearchHit[],
   sort: Sort = 'edited',
   isReversed = false,
+  isRegex = false,
 ): readonly Row<NoteSummary>[] {
-  if (!hasQuery(query)) return listedRows(byId, filter, sort, isReversed)
+  if (!isSearching({ query, isRegex })) return listedRows(byId, filter, sort, isReversed)
   return hits.flatMap((hit) => {
     const note = byId.get(hit.id)
     return note === undefined || !isInScope(note, filter) ? [] : [{ note, hit }]

@@ -39,8 +39,8 @@ export function createSelection(
     if (picked.get().size === 0) isSelecting.set(false)
   })
   const rows = () => {
-    const { filter, query, found, sort, isReversed } = browse.get()
-    return rowsOf(store.get().byId, filter, query, found.hits, sort, isReversed)
+    const { filter, query, found, sort, isReversed, isRegex } = browse.get()
+    return rowsOf(store.get().byId, filter, query, found.hits, sort, isReversed, isRegex)
   }
   const inList = (): readonly NoteId[] => rows().map(({ note }) => note.id)
   const isListed = (id: NoteId): boolean => picked.get().size === 0 || picked.get().has(id)

@@ -41,11 +41,11 @@ export function createRouter(workspace: Workspace, store: NotesStore, browse: Br
     openFile: (path, { where, focus, ...place } = {}) =>
       workspace.open({ kind: 'file', path, ...place }, { where, focus }),
     open: (id, focus) => {
-      const { current, query } = browse.get()
+      const { current, highlights } = browse.get()
       const view = editor.get()
       openAt(id, { focus: focus === 'text' })
       // Choosing the open note again scrolls to the first match of the current search.
-      if (id === current && view !== null) markFound(view, query, true)
+      if (id === current && view !== null) markFound(view, highlights, true)
     },
     newNote: (text = '', where = 'here') => {
       const { filter } = browse.get()

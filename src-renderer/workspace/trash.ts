@@ -3,13 +3,13 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
-import { hasQuery } from '../../src-shared/notes/query.ts'
 import { listsArchived } from '../../src-shared/notes/scope.ts'
 import type { ErrorMessage, WindowBridge } from '../bridge/bridge.ts'
 import { rowsOf } from '../notes/browse.ts'
 import type { BrowseState } from '../notes/browse-store.ts'
 import type { NotesStore } from '../notes/notes-store.ts'
 import { archivedText, restoredText } from '../notes/organize-texts.ts'
+import { isSearching } from '../notes/search-state.ts'
 import type { NoteSelection } from '../notes/selection.ts'
 import { changedSince, undoEdits, undoOfAdding } from '../notes/undo-edits.ts'
 import { type Notices, undoAction } from '../ui/announce.ts'
@@ -134,11 +134,14 @@ export function createTrash(ports: TrashPorts): Trash {
         .flatMap((id) => store.get().byId.get(id) ?? [])
         .map((before) => ({ before, edit: { id: before.id, archived: true } }))
       const mark = () => store.editAll(made.map(({ edit }) => edit))
-      const { filter, query, current } = browse.get()
+      const { filter, current } = browse.get()
       const isOpen = current !== null && ids.includes(current)
       // The open note stays open, unless its row goes.
       const isLeaving =
-        isOpen && !hasQuery(query) && !listsArchived(filter) && selection.inList().includes(current)
+        isOpen &&
+        !isSearching(browse.get()) &&
+        !listsArchived(filter) &&
+        selection.inList().includes(current)
       const isDone = isLeaving ? await removeNotes(ids, mark) : notices.report(await mark(), ids)
       if (!isDone) return
       const undo = async (): Promise<ErrorMessage> => {

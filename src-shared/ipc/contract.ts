@@ -68,8 +68,12 @@ export interface SearchHit {
 /** More than a device has notes, so that a window can ask for every hit. */
 export const searchLimitMax = 1_000_000
 
+/** `relevance`: title matches first. Dates run from the newest, titles from A. */
+export const searchSorts = ['relevance', 'edited', 'created', 'title'] as const
+export type SearchSort = (typeof searchSorts)[number]
+
 export interface SearchResult {
-  /** Title matches first. */
+  /** In the order that was asked for. Those that only a PDF matches come last. */
   readonly hits: readonly SearchHit[]
   /** All matches in the searched scope, including those beyond the limit. */
   readonly total: number

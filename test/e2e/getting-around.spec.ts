@@ -68,7 +68,7 @@ test('menus offer what applies: in Trash, on an attachment and during a search',
   await page.getByLabel('Search all notes').fill('coast')
   await page.getByRole('button', { name: 'Sort', exact: true }).click()
   await expect(page.getByRole('menuitemradio', { checked: true })).toHaveText(['Relevance'])
-  await expect(page.getByRole('menuitemradio', { name: 'Title' })).toBeDisabled()
+  await expect(page.getByRole('menuitemradio', { name: 'Title' })).toBeEnabled()
   await page.keyboard.press('Escape')
 
   await row(page, 'Attachments').click()

@@ -55,6 +55,60 @@ test('a misspelled search suggests the nearest word, and path: finds a note by i
   await expect(page.getByRole('option')).toHaveText([/^Bread/])
 })
 
+test('a search is completed, sorted, switched to a regular expression, and saved with its switch', async ({
+  page,
+  device,
+}) => {
+  await device.addAll([
+    { body: 'Coast\nferry at 09:30, category B', tags: ['travel'], age: 1 },
+    { body: 'Alps\nthe cat stays', tags: ['travel'], age: 2 },
+    { body: 'Syntax\nwrite c.t here', age: 3 },
+  ])
+  await page.goto(device.open)
+  const rows = page.locator('.note-row')
+  const offered = page.getByRole('listbox', { name: 'Suggestions' }).getByRole('option')
+  const regex = page.getByRole('button', { name: 'Use a regular expression' })
+  const saved = (name: string) => page.getByRole('navigation').getByRole('button', { name })
+  const save = async (name: string): Promise<void> => {
+    await page.getByRole('button', { name: 'Save this search' }).click()
+    await page.getByRole('dialog').getByRole('textbox').fill(name)
+    await page.keyboard.press('Enter')
+  }
+  await expect(rows).toHaveCount(3)
+  await field(page).pressSequentially('ta')
+  await expect(offered.first()).toHaveText('tag: With a tag')
+  await page.keyboard.press('Tab')
+  await expect(offered).toHaveText(['travel'])
+  await page.keyboard.press('ArrowDown')
+  await page.keyboard.press('Enter')
+  await expect(field(page)).toHaveValue('tag:travel ')
+  await expect(rows).toHaveText([/^Coast/, /^Alps/])
+  await page.getByRole('button', { name: 'Sort', exact: true }).click()
+  await page.getByRole('menuitemradio', { name: 'Title' }).click()
+  await expect(rows).toHaveText([/^Alps/, /^Coast/])
+
+  await field(page).fill('c.t')
+  await expect(rows).toHaveText([/^Syntax/])
+  await save('As text')
+  await regex.click()
+  await expect(rows).toHaveText([/^Alps/, /^Coast/, /^Syntax/])
+  await save('As pattern')
+  await field(page).fill('(\\d\\d:')
+  await expect(page.getByText('This isn’t a valid regular expression.')).toBeVisible()
+  await field(page).fill('\\d\\d:\\d\\d')
+  await expect(rows.locator('mark')).toHaveText(['09:30'])
+  await page.keyboard.press('Enter')
+  await expect(page.locator('.cm-content .found-mark')).toHaveText(['09:30'])
+
+  await page.reload()
+  await expect(rows).toHaveText([/^Coast/, /^Alps/, /^Syntax/])
+  await saved('As pattern').click()
+  await expect(rows).toHaveText([/^Alps/, /^Coast/, /^Syntax/])
+  await saved('As text').click()
+  await expect(rows).toHaveText([/^Syntax/])
+  await expect(regex).toHaveAttribute('aria-pressed', 'false')
+})
+
 test('Enter right after the last letter opens the first result', async ({ page, device }) => {
   await device.add({ body: 'Bread' })
   await device.add({ body: 'Plum cake', age: 5 })

@@ -132,7 +132,7 @@ const notMoving: readonly RegExp[] = [
   /^edit\.(?:undo|redo)$/,
   /^format\.(?:bold|italic|strikethrough|highlight|code|link|h\d|bullets|numbers|checklist|quote|callout|code-block|divider|task)$/,
   /^view\.(?:reading|source|sidebar|list|outline|compact)$/,
-  /^(?:search|notebook|tag)\.(?:remove|pin)$/,
+  /^(?:search|notebook|tag)\.(?:remove|pin|regex)$/,
   /^note\.(?:link|pin|restore|export|pdf|html|print|attach|window)$/,
   /^files\.(?:import-files|import-folder|export)$/,
   /^list\.export$/,

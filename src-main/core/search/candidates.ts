@@ -10,7 +10,7 @@ import type { Segment } from '../derived/segment.ts'
 import { type Slot, slotAt } from '../derived/segment-set.ts'
 import { hasBit, type NoteBitset } from './signature-lookup.ts'
 
-export type SearchMetadata = Pick<Note, 'fields' | 'trashed' | 'updatedAt' | 'origin'>
+export type SearchMetadata = Pick<Note, 'fields' | 'trashed' | 'createdAt' | 'updatedAt' | 'origin'>
 
 /** The notes as they are now, with pending edits. None of these reads a text from disk. */
 export interface SearchedNotes {
@@ -137,6 +137,10 @@ export class Row implements Searchable {
 
   get reviews(): number {
     return this.#candidates.notes.reviews(this.id)
+  }
+
+  get createdAt(): string {
+    return this.#metadata.createdAt
   }
 
   get fileName(): string {

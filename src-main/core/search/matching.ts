@@ -3,6 +3,7 @@ import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { type Slice, sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
 import { type Condition, isFound, isInFields, noFields } from '../../../src-shared/notes/query.ts'
+import type { SearchRegex } from '../../../src-shared/notes/search-matches.ts'
 import type { Slot } from '../derived/segment-set.ts'
 import type { Candidates, Row } from './candidates.ts'
 import { hasBit, Lookup, type TermCandidates } from './signature-lookup.ts'
@@ -31,9 +32,17 @@ export class Matcher {
   readonly slice: Slice
   readonly #candidates: Candidates
   readonly #conditions: readonly Condition[]
+  readonly #regex: SearchRegex | null
   readonly #clock: Clock
 
-  constructor(candidates: Candidates, conditions: readonly Condition[], clock: Clock) {
+  /** `regex` stands instead of the conditions, which are then empty. */
+  constructor(
+    candidates: Candidates,
+    conditions: readonly Condition[],
+    clock: Clock,
+    regex: SearchRegex | null = null,
+  ) {
+    this.#regex = regex
     this.#candidates = candidates
     // A note that its signature lets through nearly always has the wanted words, so the others decide sooner.
     this.#conditions = conditions.toSorted((a, b) => Number(a.isPositive) - Number(b.isPositive))
@@ -45,6 +54,7 @@ export class Matcher {
   /** Reports the matches in the order of the rows. False: some rows were not looked at. The look-up must be prepared. */
   async run(rows: Iterable<Row>, { wanted, found, budgetMs }: MatchRequest): Promise<boolean> {
     const clock = this.#clock
+    const regex = this.#regex
     let deadline = clock.now() + budgetMs
     /** The rows from the first undecided one on that may match. */
     let queue: Row[] = []
@@ -57,12 +67,21 @@ export class Matcher {
       isInTime = now < deadline
       return this.slice(now)
     }
+    const hasMatch = async (row: Row, { scan }: SearchRegex): Promise<boolean> => {
+      for (const match of scan(row.text)) {
+        if (match !== null) return true
+        await pause()
+        if (!isInTime) break
+      }
+      return false
+    }
     /** False if it leaves a row out. */
     const settle = async (): Promise<boolean> => {
       let asked = clock.now()
       for await (const row of this.#candidates.read(isInTime ? [...undecided] : [])) {
         deadline += clock.now() - asked
-        if (isFound(row, this.#conditions)) undecided.delete(row.id)
+        const isMatch = regex ? await hasMatch(row, regex) : isFound(row, this.#conditions)
+        if (isMatch) undecided.delete(row.id)
         await pause()
         if (!isInTime) break
         asked = clock.now()
@@ -80,9 +99,14 @@ export class Matcher {
     }
     for (const row of rows) {
       if (wanted() <= 0) return false
-      let verdict = this.#verdictOf(row, row.slot(), this.#conditions)
+      let verdict = regex
+        ? regex.test(row.title) || null
+        : this.#verdictOf(row, row.slot(), this.#conditions)
       const text = verdict === null ? this.#candidates.notes.derived.texts.inMemory(row.id) : null
-      if (text !== null) verdict = isFound(row.with(text), this.#conditions)
+      if (text !== null)
+        verdict = regex
+          ? await hasMatch(row.with(text), regex)
+          : isFound(row.with(text), this.#conditions)
       if (verdict === null) undecided.add(row.id)
       if (verdict === true && queue.length === 0) found(row)
       else if (verdict !== false) queue.push(row)

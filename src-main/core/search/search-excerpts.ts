@@ -1,4 +1,5 @@
 /** The words under a hit's title that show why it was found. */
+import type { Slice } from '../../../src-shared/base/time-slices.ts'
 import {
   type FrontMatter,
   frontMatterOf,
@@ -14,6 +15,7 @@ import {
   type Searchable,
 } from '../../../src-shared/notes/query.ts'
 import { isInsidePair } from '../../../src-shared/notes/replicated/splice.ts'
+import type { SearchRegex } from '../../../src-shared/notes/search-matches.ts'
 import { TextMemo } from '../../../src-shared/notes/text-memo.ts'
 import { onOneLine, plainLine, preview, withoutTitle } from '../../../src-shared/notes/title.ts'
 
@@ -53,6 +55,27 @@ export function excerptOfTask(
     if (task !== undefined) return excerptIn(task, patterns, plainLine) || null
   }
   return null
+}
+
+/** Shows the source around the first match, from its line's start if that is near, so that `^` matches in the excerpt too. */
+export async function excerptOfRegex(
+  { title, text }: Searchable,
+  regex: SearchRegex,
+  slice: Slice,
+): Promise<string> {
+  if (regex.test(title)) return ''
+  for (const match of regex.scan(text)) {
+    await slice()
+    if (match === null) continue
+    const lineStart = text.slice(0, match.from).lastIndexOf('\n') + 1
+    const from = wordStart(text, Math.max(0, match.from - excerptBefore), match.from)
+    const isCut = match.from - lineStart > excerptBefore
+    const start = isCut ? from : lineStart
+    const lineEnd = text.indexOf('\n', match.to)
+    const end = Math.min(lineEnd < 0 ? text.length : lineEnd, whole(text, start + excerptMax))
+    return `${isCut ? '…' : ''}${onOneLine(text.slice(start, end))}`
+  }
+  return ''
 }
 
 /** For a page of a file, whose text is no Markdown. The dots of a table of contents are cut short, unless they are sought. */

@@ -3,6 +3,7 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
 import { type Age, byAge } from '../../../src-shared/notes/list-order.ts'
 import type { Condition } from '../../../src-shared/notes/query.ts'
+import type { SearchRegex } from '../../../src-shared/notes/search-matches.ts'
 import type { KeyedText } from '../derived/note-texts.ts'
 import { slotAt } from '../derived/segment-set.ts'
 import { Candidates, type Order, type Row, type SearchedNotes } from './candidates.ts'
@@ -24,6 +25,8 @@ export interface SearchIndexPorts extends SearchedNotes {
 export interface PageRequest {
   readonly after: Age | null
   readonly limit: number
+  /** It stands instead of the conditions. */
+  readonly regex?: SearchRegex | null
   /** Decides by metadata. */
   accepts(row: Row): boolean
 }
@@ -76,10 +79,10 @@ export class SearchIndex {
   /** The first `limit` notes behind `after` that meet the conditions, newest first. It takes as long as it must. */
   async page(
     conditions: readonly Condition[],
-    { after, limit, accepts }: PageRequest,
+    { after, limit, regex, accepts }: PageRequest,
   ): Promise<readonly Age[]> {
     const candidates = await this.candidates()
-    const matcher = new Matcher(candidates, conditions, this.#ports.clock)
+    const matcher = new Matcher(candidates, conditions, this.#ports.clock, regex)
     await matcher.lookup.prepare(conditions)
     const from = after === null ? 0 : positionAfter(candidates.order, after)
     const rows = candidates.rows(await matcher.lookup.passing(conditions), from)

@@ -8,20 +8,27 @@ import {
 } from '../../../src-shared/ipc/contract.ts'
 import { type Condition, readQuery, wantedTerms } from '../../../src-shared/notes/query.ts'
 import { isInScope, type Scope } from '../../../src-shared/notes/scope.ts'
+import type { SearchRegex } from '../../../src-shared/notes/search-matches.ts'
 import type { SearchTerm } from '../../../src-shared/notes/text-memo.ts'
 import type { Candidates, Row } from './candidates.ts'
 import { FileMatches, type SearchedFiles } from './file-matches.ts'
+import { type HitOrder, inOrder } from './hit-order.ts'
 import { Matcher, type MatchRequest } from './matching.ts'
-import { excerptOf, excerptOfTask } from './search-excerpts.ts'
+import { excerptOf, excerptOfRegex, excerptOfTask } from './search-excerpts.ts'
 import { countOf, type Lookup, type NoteBitset } from './signature-lookup.ts'
 
 /** A search returns partial results after this long, in ms, unless all hits are wanted. Waiting for the disk does not count. */
 export const searchBudgetMs = 2_000
 
+/** For counting the hits of a regular expression, which reads every text. */
+const regexCountBudgetMs = 15_000
+
 const foundNothing: SearchResult = { hits: [], total: 0, elsewhere: 0, isComplete: true }
 
-export interface SearchRequest {
+export interface SearchRequest extends HitOrder {
   readonly query: string
+  /** The query as a regular expression, for titles and texts. Files are not searched then. */
+  readonly regex?: SearchRegex | null
   readonly limit: number
   /** Default: all notes outside the trash. */
   readonly within?: Scope
@@ -34,8 +41,8 @@ export interface SearchRequest {
 }
 
 /**
- * Finds the notes that meet all conditions of the query: title matches first, otherwise in the order given. Works in time
- * slices, so that it does not block typing.
+ * Finds the notes that meet all conditions of the query; by relevance, title matches first and otherwise in the order given. Works
+ * in time slices, so that it does not block typing.
  */
 export async function search(
   candidates: Candidates,
@@ -43,26 +50,36 @@ export async function search(
   clock: Clock,
 ): Promise<SearchResult> {
   const { query, limit, within = { kind: 'all' }, isCounted = false, isPatient = false } = request
-  const conditions = readQuery(query)
-  if (conditions.length === 0) return foundNothing
-  const matcher = new Matcher(candidates, conditions, clock)
+  const { regex = null, sort = 'relevance' } = request
+  const conditions = regex === null ? readQuery(query) : []
+  if (regex === null && conditions.length === 0) return foundNothing
+  const matcher = new Matcher(candidates, conditions, clock, regex)
   const { lookup, slice } = matcher
   await lookup.prepare(conditions)
-  const sets = { passing: await lookup.passing(conditions), named: await lookup.named(conditions) }
+  const passing = await lookup.passing(conditions)
+  const named = regex === null ? await lookup.named(conditions) : passing
+  const sets = { passing, named: sort === 'relevance' ? named : null }
+  const isInTitle = regex?.test ?? ((title: string) => isNamed(title, conditions))
+  const budgetMs = regex !== null && isCounted ? regexCountBudgetMs : searchBudgetMs
   const found: NoteId[] = []
   const elsewhere: NoteId[] = []
   const matching: MatchRequest = {
     wanted: () => (isCounted ? Number.POSITIVE_INFINITY : limit - found.length),
     found: (row) => (isInScope(row, within) ? found : elsewhere).push(row.id),
-    budgetMs: isPatient || limit >= searchLimitMax ? Number.POSITIVE_INFINITY : searchBudgetMs,
+    budgetMs: isPatient || limit >= searchLimitMax ? Number.POSITIVE_INFINITY : budgetMs,
   }
-  const isComplete = await matcher.run(worthReading(candidates, sets, conditions, within), matching)
+  const ordered = inOrder(worthReading(candidates, sets, isInTitle, within), request)
+  const isComplete = await matcher.run(ordered, matching)
   const terms = rarestFirst(lookup, wantedTerms(conditions))
   const page = found.slice(0, limit)
   const excerpts = new Map<NoteId, string>()
   // Without words there is nothing to show of a text.
-  for await (const row of candidates.read(terms.length === 0 ? [] : page)) {
-    excerpts.set(row.id, excerptOfTask(row, conditions, terms) ?? excerptOf(row, terms))
+  for await (const row of candidates.read(terms.length === 0 && regex === null ? [] : page)) {
+    const excerpt =
+      regex === null
+        ? (excerptOfTask(row, conditions, terms) ?? excerptOf(row, terms))
+        : await excerptOfRegex(row, regex, slice)
+    excerpts.set(row.id, excerpt)
     const waiting = slice()
     if (waiting !== null) await waiting
   }
@@ -71,7 +88,7 @@ export async function search(
     .map((id) => ({ id, excerpt: excerpts.get(id) ?? '' }))
   const total = found.length - (page.length - hits.length)
   const result = { hits, total, elsewhere: elsewhere.length, isComplete }
-  if (!request.files) return result
+  if (!request.files || regex !== null) return result
   const deadline = clock.now() + matching.budgetMs
   let isLate = false
   const matches = new FileMatches(matcher, conditions, () => {
@@ -81,7 +98,13 @@ export async function search(
   await matches.prepare(request.files, candidates)
   const known = new Set([...found, ...elsewhere])
   const rows = matches.rows().filter((row) => !known.has(row.id) && isSearched(row, within))
-  const merged = await withFiles(result, matches, rows, { limit, within, isCounted }, slice)
+  const merged = await withFiles(
+    result,
+    matches,
+    inOrder(rows, request),
+    { limit, within, isCounted },
+    slice,
+  )
   return {
     ...merged,
     isComplete: merged.isComplete && !isLate,
@@ -94,7 +117,7 @@ export async function search(
 async function withFiles(
   result: SearchResult,
   matches: FileMatches,
-  rows: readonly Row[],
+  rows: Iterable<Row>,
   { limit, within, isCounted }: { limit: number; within: Scope; isCounted: boolean },
   slice: Slice,
 ): Promise<SearchResult> {
@@ -139,12 +162,12 @@ function rarestFirst(lookup: Lookup, terms: readonly SearchTerm[]): readonly Reg
 function* worthReading(
   candidates: Candidates,
   sets: { readonly passing: NoteBitset; readonly named: NoteBitset | null },
-  conditions: readonly Condition[],
+  isInTitle: (title: string) => boolean,
   within: Scope,
 ): Iterable<Row> {
   const named = new Set<NoteId>()
   for (const row of sets.named === null ? [] : candidates.rows(sets.named)) {
-    if (!isNamed(row.title, conditions)) continue
+    if (!isInTitle(row.title)) continue
     named.add(row.id)
     if (isSearched(row, within)) yield row
   }

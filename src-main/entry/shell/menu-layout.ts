@@ -102,6 +102,7 @@ function editMenu(): Submenu {
       'find.here',
       'find.replace',
       'find.all',
+      'search.regex',
       'find.deleted',
       menu('searches', tIn('menu', 'Saved searches'), [
         'search.save',
@@ -213,7 +214,7 @@ function viewMenu(): Submenu {
       menu(
         'notes',
         tIn('menu', 'Note list'),
-        ['sort.edited', 'sort.created', 'sort.title'],
+        ['sort.edited', 'sort.created', 'sort.title', 'sort.relevance'],
         ['sort.reverse'],
         ['view.compact'],
       ),

@@ -4,13 +4,12 @@ import { Facet } from '@codemirror/state'
 import type { EditorView } from '@codemirror/view'
 import { type FocusEvent, type KeyboardEvent, type ReactNode, useId, useRef, useState } from 'react'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { t } from '../../../src-shared/i18n/translate.ts'
 import { searchForm } from '../../../src-shared/links/name-ranking.ts'
 import { textsOf } from '../../../src-shared/properties/property-edits.ts'
 import { noteOf } from '../../session/note-of.ts'
 import { runWhen } from '../../ui/held-keys/held-keys.ts'
 import { isHoldingField } from '../../ui/held-keys/holding-field.ts'
-import { escapeBidi } from '../../ui/number-format.ts'
+import { SuggestionList } from '../../ui/suggestion-list.tsx'
 import { propertiesField } from './properties-state.ts'
 import './suggestions.css'
 
@@ -180,23 +179,12 @@ export function SuggestingBox(props: SuggestingProps) {
     >
       {children}
       {offer === null ? null : (
-        <div className="property-suggestions" role="listbox" aria-label={t('Suggestions')}>
-          {offer.options.map((option, index) => (
-            <div
-              key={option.text}
-              id={id + index}
-              role="option"
-              tabIndex={-1}
-              aria-selected={index === offer.active}
-              onMouseDown={(event) => {
-                event.preventDefault()
-                enter(offer.field, option)
-              }}
-            >
-              {escapeBidi(option.label)}
-            </div>
-          ))}
-        </div>
+        <SuggestionList
+          id={id}
+          options={offer.options}
+          active={offer.active}
+          onChoose={(option) => enter(offer.field, option)}
+        />
       )}
     </div>
   )

@@ -1,10 +1,12 @@
 /** The empty states of the list. */
 
+import { translateText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { SearchResult } from '../../../src-shared/ipc/contract.ts'
-import { hasQuery, unknownOperator } from '../../../src-shared/notes/query.ts'
+import { unknownOperator } from '../../../src-shared/notes/query.ts'
 import { type Filter, titleOf } from '../../notes/browse.ts'
-import { useBrowse } from '../../notes/browse-store.ts'
+import { type BrowseState, useBrowse } from '../../notes/browse-store.ts'
+import { isSearching, soughtIn } from '../../notes/search-state.ts'
+import { Button } from '../../ui/button.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { isTouch } from '../../ui/touch.ts'
@@ -13,30 +15,44 @@ import { SearchSuggestion } from './search-suggestion.tsx'
 import { UnsearchablePdfs } from './unsearchable-pdfs.tsx'
 
 export function EmptyList() {
-  const { filter, query, resultQuery, found } = useStore(useBrowse())
-  const isSearch = hasQuery(query)
-  if (isSearch && query.trim() !== resultQuery)
+  const browse = useBrowse()
+  const state = useStore(browse)
+  const { filter, query, isRegex, problem, resultQuery, found } = state
+  const isSearch = isSearching(state)
+  if (problem !== null)
+    return (
+      <div className="note-list-empty" role="status">
+        <p>{translateText(problem)}</p>
+      </div>
+    )
+  if (isSearch && soughtIn(state) !== resultQuery)
     return <div className="note-list-empty" role="status" />
   if (isSearch && found.unlinkedFiles?.length) return null
-  const [head, more] = isSearch ? foundNothing(query, filter, found) : emptyMessage(filter)
+  const [head, more] = isSearch ? foundNothing(state) : emptyMessage(filter)
+  const offersMore = isSearch && !isRegex && found.elsewhere === 0
+  const inSlashes = /^\/(.+)\/$/.exec(query.trim())?.[1]
   return (
     <div className="note-list-empty" role="status">
       <p className="note-list-empty-title">{head}</p>
       <p>{more}</p>
-      {isSearch && found.elsewhere === 0 ? <SearchSuggestion key={resultQuery} /> : null}
-      {isSearch && found.elsewhere === 0 ? <FindDeletedButton /> : null}
-      {isSearch && found.elsewhere === 0 ? (
-        <UnsearchablePdfs count={found.unsearchableFiles ?? 0} />
+      {offersMore && inSlashes !== undefined ? (
+        <Button variant="quiet" onClick={() => browse.search(inSlashes, true)}>
+          {t('Search as a regular expression')}
+        </Button>
       ) : null}
+      {offersMore ? <SearchSuggestion key={resultQuery} /> : null}
+      {offersMore ? <FindDeletedButton /> : null}
+      {offersMore ? <UnsearchablePdfs count={found.unsearchableFiles ?? 0} /> : null}
     </div>
   )
 }
 
-function foundNothing(
-  typed: string,
-  filter: Filter,
-  found: SearchResult,
-): readonly [string, string] {
+function foundNothing({
+  query: typed,
+  isRegex,
+  filter,
+  found,
+}: BrowseState): readonly [string, string] {
   // The sentence has quotes of its own.
   const query = typed.trim().replace(/^"([^"]+)"$/, '$1')
   if (!found.isComplete) {
@@ -49,6 +65,12 @@ function foundNothing(
     return [
       t('No results for “{query}” in “{place}”', { query, place: titleOf(filter) }),
       t('Other notes match your search.'),
+    ]
+  }
+  if (isRegex) {
+    return [
+      t('No results for “{query}”', { query }),
+      t('This was searched as a regular expression, in titles and texts.'),
     ]
   }
   const operator = unknownOperator(typed.trim())

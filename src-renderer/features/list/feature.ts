@@ -1,13 +1,14 @@
 import { createRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { isSearching } from '../../notes/search-state.ts'
 import { focusSoon } from '../../ui/held-keys/focus-soon.ts'
 import { nameDialog } from '../../ui/name-dialog.tsx'
 import { createStore } from '../../ui/store.ts'
 import type { Feature } from '../../workspace/feature.tsx'
 import type { Services } from '../../workspace/services.ts'
 import { type MenuRequest, provideMenu } from './context-menu.tsx'
-import { provideSearchField } from './list-pane.tsx'
 import { createSavedSearches, provideSearches, searchNameLengthMax } from './saved-searches.ts'
+import { provideSearchField } from './search-field.tsx'
 import { followPins } from './sidebar-pins.ts'
 import { createThumbnails, provideThumbnails } from './thumbnail.tsx'
 import { compactRows } from './virtual-rows.ts'
@@ -44,6 +45,8 @@ export function listFeature({
     })
     dialogs.open(dialog)
   }
+  const unlessSearching = (): string | null =>
+    isSearching(browse.get()) ? null : t('Type a search first.')
   const unlessSaved = (): string | null =>
     searches.active() ? null : t('Select a saved search in the sidebar first.')
   return {
@@ -61,7 +64,15 @@ export function listFeature({
       'sort.edited': () => browse.sortBy('edited'),
       'sort.created': () => browse.sortBy('created'),
       'sort.title': () => browse.sortBy('title'),
-      'sort.reverse': browse.reverse,
+      'sort.relevance': { run: () => browse.sortBy('relevance'), disabledReason: unlessSearching },
+      'sort.reverse': {
+        run: browse.reverse,
+        disabledReason: () =>
+          isSearching(browse.get()) && browse.get().searchSort === 'relevance'
+            ? t('Sort by date or title first.')
+            : null,
+      },
+      'search.regex': () => browse.search(browse.get().query, !browse.get().isRegex),
       'view.compact': () => compactRows.set(!compactRows.get()),
       'find.all': () => {
         show('all')()

@@ -6,6 +6,7 @@ import type { SearchHit } from '../../../src-shared/ipc/contract.ts'
 import type { FileHit } from '../../../src-shared/ipc/files.ts'
 import { nameOf } from '../../../src-shared/notes/file-path.ts'
 import { highlightPatterns, readQuery } from '../../../src-shared/notes/query.ts'
+import type { Highlight } from '../../../src-shared/notes/search-matches.ts'
 import { useBrowse } from '../../notes/browse-store.ts'
 import { rowForKey } from '../../ui/keys.ts'
 import type { MenuItem } from '../../ui/menu-items.ts'
@@ -59,7 +60,7 @@ function locationOf({ path, page }: FileHit): string {
 /** A menu item for each of a note's PDFs that have the words. */
 export function pdfItems(
   files: readonly FileHit[],
-  highlights: readonly RegExp[],
+  highlights: readonly Highlight[],
   open: (hit: FileHit) => void,
 ): readonly MenuItem[] {
   return files.map((hit) => ({

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
-import { matchesOf } from '../../../src-shared/notes/search-matches.ts'
+import { type Highlight, matchesOf } from '../../../src-shared/notes/search-matches.ts'
 
 /** Highlights the search terms in the text. */
-export function highlighted(text: string, highlights: readonly RegExp[]): ReactNode[] {
+export function highlighted(text: string, highlights: readonly Highlight[]): ReactNode[] {
   const parts: ReactNode[] = []
   let at = 0
   for (const { from, to } of matchesOf(highlights, text)) {

@@ -9,11 +9,11 @@ import {
   useRef,
 } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { hasQuery, highlightPatterns, readQuery } from '../../../src-shared/notes/query.ts'
 import { useCommands } from '../../commands/commands.ts'
 import { type Row, rowsOf, titleOf } from '../../notes/browse.ts'
 import { useBrowse } from '../../notes/browse-store.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
+import { isSearching } from '../../notes/search-state.ts'
 import { useSelection } from '../../notes/selection.ts'
 import { usePresence } from '../../session/presence-store.ts'
 import { useNotices } from '../../ui/announce.ts'
@@ -61,6 +61,8 @@ export function NoteList() {
   const dialogs = useDialogs()
   const { phase, first, byId } = useStore(useNoteStore())
   const { filter, query, found, resultQuery, draft, sort, isReversed, ...state } = useStore(browse)
+  const { isRegex, highlights, searchSort, isSearchReversed } = state
+  const isSearch = isSearching({ query, isRegex })
   const open = useStore(usePresence().open)
   const notices = useNotices()
   const inSight = useRef<readonly Row[]>([])
@@ -70,27 +72,22 @@ export function NoteList() {
     const page = activePage(tabs)
     return page.kind === 'file' ? page.path : null
   })
-  const current = hasQuery(query) && opened?.path === shownFile ? opened.id : state.current
+  const current = isSearch && opened?.path === shownFile ? opened.id : state.current
   const now = useNow()
   const { hits } = found
   // The first rows can stand in only for the unfiltered list in its usual order.
   const isEarly =
-    phase === 'loading' &&
-    filter.kind === 'all' &&
-    !hasQuery(query) &&
-    sort === 'edited' &&
-    !isReversed
+    phase === 'loading' && filter.kind === 'all' && !isSearch && sort === 'edited' && !isReversed
   const latest = useMemo(
     (): readonly Row[] =>
       isEarly
         ? first.map((note) => ({ note, hit: null }))
-        : rowsOf(byId, filter, query, hits, sort, isReversed),
-    [isEarly, first, byId, filter, query, hits, sort, isReversed],
+        : rowsOf(byId, filter, query, hits, sort, isReversed, isRegex),
+    [isEarly, first, byId, filter, query, hits, sort, isReversed, isRegex],
   )
-  const patterns = useMemo(() => highlightPatterns(readQuery(query)), [query])
   const scroller = useRef<HTMLDivElement>(null)
   const dateKey = sort === 'created' ? 'createdAt' : 'updatedAt'
-  const isGrouped = sort !== 'title' && !hasQuery(query)
+  const isGrouped = sort !== 'title' && !isSearch
   const today = new Date(now).setHours(0, 0, 0, 0)
   const groupsOf = useCallback(
     (some: readonly Row[]) => {
@@ -103,10 +100,17 @@ export function NoteList() {
     },
     [isGrouped, filter, dateKey, today],
   )
-  const listKey = JSON.stringify([filter, resultQuery, sort, isReversed])
+  const listKey = JSON.stringify([
+    filter,
+    resultQuery,
+    sort,
+    isReversed,
+    searchSort,
+    isSearchReversed,
+  ])
   const { entries: rows, order } = useHeldEntries(latest, {
     list: scroller,
-    asked: `${listKey} ${hasQuery(query)} ${phase}`,
+    asked: `${listKey} ${isSearch} ${phase}`,
     keyOf: ({ note }) => note.id,
     headingsAbove: (all, index) => groupsOf(all).filter(({ start }) => start <= index).length,
   })
@@ -212,7 +216,7 @@ export function NoteList() {
         now={now}
         time={row.note[dateKey]}
         openOn={open.get(row.note.id) ?? null}
-        highlights={patterns}
+        highlights={highlights}
         isCurrent={row.note.id === current && (!isPicking || picked.has(current))}
         isPicked={picked.has(row.note.id)}
         isCompact={isCompact}

@@ -3,6 +3,7 @@ import { type DragEvent, type MouseEvent, memo } from 'react'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { FileHit } from '../../../src-shared/ipc/files.ts'
+import type { Highlight } from '../../../src-shared/notes/search-matches.ts'
 import { Badge } from '../../notes/badge.tsx'
 import type { Row } from '../../notes/browse.ts'
 import { dragNotes, dragOut } from '../../notes/drag-out.ts'
@@ -27,7 +28,7 @@ interface NoteRowProps {
   /** The date that the list is sorted by. */
   readonly time: string
   /** What was searched for. */
-  readonly highlights: readonly RegExp[]
+  readonly highlights: readonly Highlight[]
   /** Other devices that have it open; null: none. */
   readonly openOn: string | null
   readonly isCurrent: boolean

@@ -9,9 +9,9 @@ interface Search {
 /** `tag:x`, `notebook:"x y"` and `#x`. Phrases are matched too, so that nothing inside them is. */
 const terms = /(?<=^-?|[\s(]-?)(?:(tag:|notebook:)(?:"([^"]*)"|([^\s"]+))|#([^\s"]+))|"[^"]*"/gi
 
-/** The search after a rename. Invariant: only names that `renamed` changes are touched; one that becomes "" stays. */
+/** The search after a rename. Invariant: only names that `renamed` changes are touched; one that becomes "" stays. A regular expression has none. */
 export function renamedSearch(
-  { query, filter }: Search,
+  { query, isRegex, filter }: Search & { readonly isRegex?: boolean },
   what: NameChange['what'],
   renamed: (name: string) => string,
 ): Search {
@@ -37,5 +37,5 @@ export function renamedSearch(
     if (filter.kind !== 'notebook' || what !== 'notebook') return filter
     return { ...filter, notebook: follow(filter.notebook) }
   }
-  return { query: query.replace(terms, term), filter: within() }
+  return { query: isRegex ? query : query.replace(terms, term), filter: within() }
 }

@@ -2,6 +2,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import { type Filter, sameFilter } from '../../notes/browse.ts'
 import type { BrowseStore } from '../../notes/browse-store.ts'
 import type { NameFollower } from '../../notes/name-changes.ts'
+import { soughtIn } from '../../notes/search-state.ts'
 import { type Notices, undoAction } from '../../ui/announce.ts'
 import { createService } from '../../ui/service.ts'
 import type { Readable } from '../../ui/store.ts'
@@ -11,6 +12,8 @@ import { renamedSearch } from './renamed-search.ts'
 interface SavedSearch {
   readonly name: string
   readonly query: string
+  /** Absent for a query in the usual syntax. */
+  readonly isRegex?: true
   readonly filter: Filter
 }
 
@@ -30,21 +33,22 @@ export const searchNameLengthMax = 100
 
 export function createSavedSearches(browse: BrowseStore, notices: Notices): SavedSearches {
   const list = createStoredList('quire.searches', isSavedSearch)
-  const active = (): SavedSearch | undefined => {
-    const { query, filter } = browse.get()
-    return list.get().find((each) => each.query === query.trim() && sameFilter(each.filter, filter))
+  const typedAs = (name: string): SavedSearch => {
+    const { isRegex, filter } = browse.get()
+    return { name, query: soughtIn(browse.get()), filter, ...(isRegex && { isRegex }) }
   }
+  const active = (): SavedSearch | undefined =>
+    list.get().find((each) => isSameSearch(each, typedAs('')))
   return {
     get: list.get,
     subscribe: list.subscribe,
     active,
-    show: ({ query, filter }) => {
+    show: ({ query, isRegex = false, filter }) => {
       browse.show(filter)
-      browse.search(query)
+      browse.search(query, isRegex)
     },
     save: (name) => {
-      const { query, filter } = browse.get()
-      const search = { name, query: query.trim(), filter }
+      const search = typedAs(name)
       const old = active()
       const all = list.get()
       list.set(old === undefined ? [...all, search] : all.with(all.indexOf(old), search))
@@ -89,12 +93,17 @@ export function createSavedSearches(browse: BrowseStore, notices: Notices): Save
 }
 
 function isSameSearch(one: SavedSearch, other: SavedSearch): boolean {
-  return one.query === other.query && sameFilter(one.filter, other.filter)
+  return (
+    one.query === other.query &&
+    one.isRegex === other.isRegex &&
+    sameFilter(one.filter, other.filter)
+  )
 }
 
 function isSavedSearch(value: unknown): value is SavedSearch {
-  const { name, query, filter } = (value ?? {}) as Partial<SavedSearch>
-  if (typeof name !== 'string' || typeof query !== 'string' || !filter) return false
+  const { name, query, isRegex = true, filter } = (value ?? {}) as Partial<SavedSearch>
+  if (typeof name !== 'string' || typeof query !== 'string' || isRegex !== true || !filter)
+    return false
   if (filter.kind === 'notebook') return typeof filter.notebook === 'string'
   if (filter.kind === 'tag') return typeof filter.tag === 'string'
   return ['all', 'pinned', 'archive', 'trash', 'review'].includes(filter.kind)

@@ -77,7 +77,7 @@ export function SidebarNav() {
   const item = (to: Filter, more: Omit<SidebarRowProps, 'onShow'>, isPin = false) => {
     if (hidden.includes(to.kind)) return null
     const show = (): void => {
-      if (activeSearch !== undefined) browse.search('')
+      if (activeSearch !== undefined) browse.search('', false)
       setChosenInTree(isPin ? null : to)
       browse.show(to)
     }
@@ -180,7 +180,7 @@ export function SidebarNav() {
         <SidebarSection id="searches" label={t('Saved searches')}>
           {saved.map((search) => (
             <SidebarRow
-              key={JSON.stringify([search.name, search.query, search.filter])}
+              key={JSON.stringify([search.name, search.query, search.isRegex, search.filter])}
               label={escapeBidi(search.query)}
               name={escapeBidi(search.name)}
               icon={Search}

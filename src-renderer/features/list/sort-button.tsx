@@ -1,37 +1,40 @@
 import { ArrowDownUp } from 'lucide-react'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { hasQuery } from '../../../src-shared/notes/query.ts'
 import { useCommands } from '../../commands/commands.ts'
 import { useBrowse } from '../../notes/browse-store.ts'
 import { type Sort, sortLabels } from '../../notes/list-sort.ts'
+import { isSearching } from '../../notes/search-state.ts'
 import { MenuButton } from '../../ui/menu-button.tsx'
 import type { MenuItem } from '../../ui/menu-items.ts'
 import { useSelected, useStore } from '../../ui/store.ts'
 import { compactRows } from './virtual-rows.ts'
 
+/** Search results have an order of their own, which the menu shows during a search. */
 export function SortButton() {
   const { menuItem } = useCommands()
   const browse = useBrowse()
-  const sort = useSelected(browse, (state) => state.sort)
-  const isReversed = useSelected(browse, (state) => state.isReversed)
+  const isSearch = useSelected(browse, isSearching)
+  const sort = useSelected(browse, (state) => (isSearching(state) ? state.searchSort : state.sort))
+  const isReversed = useSelected(browse, (state) =>
+    isSearching(state) ? state.isSearchReversed : state.isReversed,
+  )
   const isCompact = useStore(compactRows)
-  // Search results have an order of their own.
-  const isSearch = useSelected(browse, (state) => hasQuery(state.query))
+  const isByRelevance = sort === 'relevance'
+  const relevance = {
+    ...menuItem('sort.relevance'),
+    label: t('Relevance'),
+    isChecked: isByRelevance,
+  }
   const items: readonly MenuItem[] = [
-    ...(isSearch ? [{ label: t('Relevance'), isChecked: true, run: () => undefined }] : []),
+    ...(isSearch ? [relevance] : []),
     ...(Object.keys(sortLabels) as Sort[]).map((key) => {
-      return {
-        label: t(sortLabels[key]),
-        isChecked: !isSearch && key === sort,
-        isDisabled: isSearch,
-        run: () => browse.sortBy(key),
-      }
+      return { label: t(sortLabels[key]), isChecked: key === sort, run: () => browse.sortBy(key) }
     }),
     {
       ...menuItem('sort.reverse'),
       label: t('Reverse order'),
-      isOn: !isSearch && isReversed,
-      isDisabled: isSearch,
+      isOn: isReversed && !isByRelevance,
+      isDisabled: isByRelevance,
       startsGroup: true,
     },
     { ...menuItem('view.compact'), label: t('Compact rows'), isOn: isCompact },

@@ -35,14 +35,14 @@ export function NoteEditor({ session, isWritable }: NoteEditorProps) {
     const view = isHere ? editor.get() : null
     if (view !== null) setWritable(view, isWritable && phase !== 'gone')
   }, [isHere, isWritable, phase, editor])
-  const query = useSelected(browse, (state) => state.query)
+  const highlights = useSelected(browse, (state) => state.highlights)
   const marked = useRef<NoteSession | null>(null)
   useEffect(() => {
     const view = isHere ? editor.get() : null
     if (view === null) return
     // Scroll to the first match only when the note opens, not while the user keeps typing the query.
-    markFound(view, query, marked.current !== session)
+    markFound(view, highlights, marked.current !== session)
     marked.current = session
-  }, [isHere, session, query, editor])
+  }, [isHere, session, highlights, editor])
   return <div className="editor" ref={host} aria-busy={!isHere} />
 }

@@ -27,6 +27,7 @@ export interface SampleNote {
   readonly trashed?: boolean
   readonly origin?: { readonly path: string } | null
   readonly reviews?: number
+  readonly createdAt?: string
   /** Default: older than all before it. */
   readonly updatedAt?: string
   /** Old versions were forgotten up to this revision. */
@@ -137,6 +138,7 @@ export class Shelf {
     tags = [],
     trashed = false,
     reviews = 0,
+    createdAt,
     updatedAt,
     historyStart,
     origin = null,
@@ -156,6 +158,7 @@ export class Shelf {
       chain: `chain${version}`,
       conflicts: Array(reviews).fill({}),
       seqs: {},
+      createdAt,
       updatedAt: updatedAt ?? String(9e9 - version),
       ...(historyStart !== undefined && { historyStart: { rev: historyStart, text: '' } }),
     } as unknown as Note

@@ -10,7 +10,16 @@ import type { Clock } from '../../../src-shared/base/clock.ts'
 import { isWellFormed } from '../../../src-shared/base/utf8.ts'
 import { searchLimitMax } from '../../../src-shared/ipc/contract.ts'
 import { highlightPatterns, readQuery } from '../../../src-shared/notes/query.ts'
-import { matchesInMarkdown } from '../../../src-shared/notes/search-matches.ts'
+import {
+  matchesInMarkdown,
+  matchesOf,
+  regexHighlightsMax,
+} from '../../../src-shared/notes/search-matches.ts'
+import {
+  compileRegex,
+  matchLengthMax,
+  regexSizeMax,
+} from '../../../src-shared/notes/search-regex.ts'
 import { type SampleNote, Shelf } from '../derived/shelf.ts'
 
 function clockThatCosts(msPerClockRead: number): { clock: Clock; turns: () => number } {
@@ -432,4 +441,91 @@ test.each([
       .sort()
       .join(''),
   ).toBe(found)
+})
+
+test.each([
+  [{}, ['b', 'a', 'c']],
+  [{ sort: 'edited' }, ['a', 'b', 'c']],
+  [{ sort: 'edited', isReversed: true }, ['d', 'c', 'b']],
+  [{ sort: 'created' }, ['c', 'a', 'd']],
+  [{ sort: 'title' }, ['d', 'c', 'a']],
+  [{ sort: 'title', isReversed: true }, ['b', 'a', 'c']],
+] as const)('a page of hits is the start of the whole order %j', async (order, first) => {
+  const notes = [
+    note('a', 'part 10', 'plum', { createdAt: '2025-03-01T00:00:00.000Z' }),
+    note('b', 'Plum', 'cake', { createdAt: '2025-01-01T00:00:00.000Z' }),
+    note('c', 'Part 2', 'plum', { createdAt: '2025-04-01T00:00:00.000Z' }),
+    note('d', 'Äpfel', 'plum', { createdAt: '2025-02-01T00:00:00.000Z' }),
+    note('e', 'Absent', 'pear', { createdAt: '2025-05-01T00:00:00.000Z' }),
+  ]
+  expect(ids(await search(notes, { query: 'plum', limit: 3, ...order }, free))).toEqual(first)
+})
+
+function byRegex(query: string) {
+  const regex = compileRegex(query)
+  if (!regex.ok) throw new Error(`refused: ${query}`)
+  return { query, regex: regex.value, limit: 10 }
+}
+
+test.each([
+  ['\\d{4}-\\d\\d', { b: '', a: 'Due 2027-05, they say' }],
+  ['^- \\[ \\].*ada$', { c: '- [ ] call Ada' }],
+  ['say\\nTO', { a: 'Due 2027-05, they say todo' }],
+  ['größe|(?-i)LEASE', { c: 'GRÖẞE 😀' }],
+  ['ada\\n\\p{L}+ .$', { c: '- [ ] call Ada GRÖẞE 😀' }],
+  ['(?<=due )\\d', { a: 'Due 2027-05, they say' }],
+  ['tag:x OR -plum', {}],
+])('the regular expression %s finds titles first, then lines of source', async (query, hits) => {
+  const notes = [
+    note('a', 'Lease', 'Lease\nDue 2027-05, they say\ntodo'),
+    note('b', '2026-01 budget', 'nothing'),
+    note('c', 'Calls', 'Calls\r\n- [ ] call Ada\r\nGRÖẞE 😀\r\n'),
+    note('d', 'Old', '1999-12', { trashed: true }),
+  ]
+  const found = await search(notes, byRegex(query), free)
+  expect(found.map(({ id, excerpt }) => [id, excerpt])).toEqual(Object.entries(hits))
+})
+
+test('a regular expression that is faulty, unsupported or too complex is refused with the reason', () => {
+  const codeOf = (query: string) => {
+    const regex = compileRegex(query)
+    return regex.ok ? null : regex.error.code
+  }
+  const sizes = [regexSizeMax - 2, regexSizeMax - 1].map((count) => `a{${count}}`)
+  expect(['(a', 'a(?=b)', '(a)\\1', ...sizes].map(codeOf)).toEqual([
+    'search.regex-invalid',
+    'search.regex-unsupported',
+    'search.regex-unsupported',
+    null,
+    'search.regex-too-large',
+  ])
+})
+
+test('a regular expression pauses within a long text, and does not backtrack', async () => {
+  const { clock, turns } = clockThatCosts(searchSliceMs)
+  const shelf = Shelf.of([note('a', '', `${'a'.repeat(500_000)}!`)])
+  const found = await searchAmong(await shelf.index.candidates(), byRegex('(a+)+b'), clock)
+  expect([found.hits, found.isComplete]).toEqual([[], true])
+  expect(turns()).toBeGreaterThan(3)
+})
+
+test.each(['\n', '\r\n'])('pieces of a long text lose no match and add none, with %j', (end) => {
+  // The unused branch makes the expression large, and so the pieces short.
+  const { regex } = byRegex('^begin[^!]*?end$|^ill|fil$|^$|z{500}')
+  const lines = (count: number) => `filler${end}`.repeat(count)
+  const start = `begin${end}${lines(matchLengthMax / 10)}`.padEnd(matchLengthMax - 3, '.')
+  for (let count = 300; count < 900; count += 37) {
+    const text = `${lines(count)}${start}end${end}${lines(600)}!`
+    const spans = [...regex.scan(text)].flatMap((span) => (span ? `${span.from}-${span.to}` : []))
+    const from = lines(count).length
+    expect([...new Set(spans)]).toEqual([`${from}-${from + matchLengthMax}`])
+  }
+})
+
+test('a regular expression marks only its own matches, up to a limit', () => {
+  expect(matchesInMarkdown([byRegex('\\bcat\\b|^x').regex], '# x category cat')).toEqual([
+    { from: 13, to: 16 },
+  ])
+  const many = 'a'.repeat(regexHighlightsMax + 1)
+  expect(matchesOf([byRegex('a').regex], many)).toHaveLength(regexHighlightsMax)
 })

@@ -109,6 +109,14 @@ test('add, append, list, search, today and tasks work through the private channe
   ])
   expect(await json('search', '--', 'milk', '-茶')).toEqual([])
   expect((await run(['search', 'x'.repeat(1_001)])).stderr).toContain('at most 1000')
+  expect(await json('search', '--regex', '^- \\[ \\] M.LK$')).toMatchObject([
+    { id, excerpt: '- [ ] milk' },
+  ])
+  expect(await json('search', 'm.lk')).toEqual([])
+  expect(await run(['search', '--regex', '(milk'])).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining('isn’t a valid regular expression'),
+  })
   expect((await run(['tasks'])).lines[0]).toBe(`${id}\t\tEinkäufe 🛒\tmilk`)
 
   await run(['today', '--date', '2026-02-28', 'Met Ada'])
@@ -118,6 +126,11 @@ test('add, append, list, search, today and tasks work through the private channe
   })
   expect((await run(['today', '--date', '2026-02-30'])).code).toBe(2)
   expect((await json('status')).notes.total).toBe(2)
+  expect(await json('search', 'm', '--sort', 'title', '--reverse')).toMatchObject([
+    { id },
+    { title: '2026-02-28' },
+  ])
+  expect((await run(['search', 'm', '--sort', 'size'])).code).toBe(2)
   await close()
   expect([socket, join(dir, 'channel.json')].filter(existsSync)).toEqual([])
 })

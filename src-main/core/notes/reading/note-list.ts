@@ -5,11 +5,14 @@ import type { NoteSummary } from '../../../../src-shared/ipc/contract.ts'
 import type { FileInfo } from '../../../../src-shared/ipc/files.ts'
 import type { Age } from '../../../../src-shared/notes/list-order.ts'
 import { type Condition, queryLengthMax, readQuery } from '../../../../src-shared/notes/query.ts'
+import type { SearchRegex } from '../../../../src-shared/notes/search-matches.ts'
 import type { ApiError } from '../../requests/errors.ts'
 import { readCursor } from './page-cursor.ts'
 
 export interface ListNotes {
   readonly query: string | null
+  /** The query as a regular expression. */
+  readonly regex?: SearchRegex | null
   readonly tag: string | null
   /** Absent or null: no filter by notebook. */
   readonly notebook?: string | null

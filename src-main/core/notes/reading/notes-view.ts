@@ -75,7 +75,7 @@ export interface NotesGroup {
 
 export type NoteMetadata = Pick<
   Note,
-  'title' | 'tags' | 'fields' | 'trashed' | 'updatedAt' | 'origin'
+  'title' | 'tags' | 'fields' | 'trashed' | 'createdAt' | 'updatedAt' | 'origin'
 >
 
 export class NotesView {
@@ -183,8 +183,8 @@ export class NotesView {
     if ((request.query ?? '').length > queryLengthMax) {
       return fail({ kind: 'malformed', message: `query: longer than ${queryLengthMax} characters` })
     }
-    const conditions = readQuery(request.query ?? '')
-    const { tag, notebook = null } = request
+    const { tag, notebook = null, regex = null } = request
+    const conditions = regex === null ? readQuery(request.query ?? '') : []
     const matches = (key: Pick<ListKey, 'id' | 'trashed' | 'tags' | 'notebook'>) =>
       key.trashed === (request.trashed ?? false) &&
       (tag === null ||
@@ -195,10 +195,11 @@ export class NotesView {
       (notebook === null || isInNotebook(key.notebook, notebook))
     // Title, preview and durability are worked out for the notes of this page alone: there may be ten thousand others.
     const keys =
-      conditions.length > 0
+      conditions.length > 0 || regex !== null
         ? await this.searchIndex.page(conditions, {
             after,
             limit: request.limit + 1,
+            regex,
             accepts: matches,
           })
         : this.#listKeysAfter(after, matches)

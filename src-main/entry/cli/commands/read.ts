@@ -1,3 +1,4 @@
+import { searchSorts } from '../../../../src-shared/ipc/contract.ts'
 import type { ApiClient } from '../../serve/api-client.ts'
 import { type Command, type Context, parseLimit, usageError } from '../command.ts'
 import { NoNotesYet, withDevice } from '../connection.ts'
@@ -30,7 +31,16 @@ export const list: Command<{ tag?: string; notebook?: string; trash?: boolean; l
   },
 }
 
-export const search: Command<{ limit?: string; all?: boolean; files?: boolean }> = {
+interface SearchOptions {
+  limit?: string
+  all?: boolean
+  files?: boolean
+  regex?: boolean
+  sort?: string
+  reverse?: boolean
+}
+
+export const search: Command<SearchOptions> = {
   usage: 'search <query...>',
   summary: 'search titles, text and tags',
   details: 'Uses the app’s search syntax. Notes that match by title come first.',
@@ -39,16 +49,22 @@ export const search: Command<{ limit?: string; all?: boolean; files?: boolean }>
     '--limit <count>': `show at most this many (default: ${searchLimitDefault})`,
     '--all': 'show every result',
     '--files': 'also search the PDFs that notes link to',
+    '--regex': 'the query is one regular expression',
+    '--sort <order>': 'relevance (default), edited, created or title',
+    '--reverse': 'reverse the order',
   },
   async run(context, words, options) {
     const query = words.join(' ')
     if (query.trim() === '') throw usageError('Enter something to search for.')
     const limit = options.all ? hitsMax : parseLimit(options.limit, searchLimitDefault)
+    const sort = searchSorts.find((each) => each === (options.sort ?? 'relevance'))
+    if (sort === undefined) throw usageError('--sort takes relevance, edited, created or title.')
+    const { regex = false, reverse = false } = options
     // The device refuses a query that is too long. One far beyond that would not even fit the request.
     const request = { query: query.slice(0, 1_200), limit: Math.min(limit, hitsMax) }
     const inFiles = options.files ? { files: true, wait: filesWaitMs } : {}
     const found = await readOr(context, { notes: [], hasMore: false }, (api) =>
-      api.call('GET /v1/search', { ...request, ...inFiles }),
+      api.call('GET /v1/search', { ...request, regex, sort, reverse, ...inFiles }),
     )
     const { notes, hasMore, unlinkedFiles = [], pendingFiles = 0 } = found
     const { out } = context

@@ -33,6 +33,7 @@ import type { EditNote } from '../../../core/notes/writes/write-requests.ts'
 import { guest, nothing, route } from '../operation.ts'
 import { flag, integer, note, noteWrite, oneOf, text, wait } from '../parameters.ts'
 import { historyMark, listAt, moment, momentParams, readAt, whenOf } from '../past-routes.ts'
+import { regexOf } from '../regex-query.ts'
 import { file, isPending, oneNote, publicFile, saved, written } from '../shared-schemas.ts'
 
 const title = noteEdit.shape.title
@@ -96,6 +97,7 @@ export const noteOperations = [
   route('GET /v1/notes', 'List notes, newest first', {
     params: {
       query: text,
+      regex: flag,
       tag: text,
       notebook: text,
       trashed: flag,
@@ -109,8 +111,9 @@ export const noteOperations = [
       moment,
       complete: boolean.optional(),
     })),
-    run: async ({ at, index, ...request }, device) => {
+    run: async ({ at, index, ...asked }, device) => {
       const { notes, files } = device
+      const request = { ...asked, regex: await regexOf(asked) }
       const when = whenOf(at, index)
       if (when !== null) return listAt(device, when, request)
       const page = await notes.list(request)

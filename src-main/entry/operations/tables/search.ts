@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 import { isNoteId } from '../../../../src-shared/base/ids.ts'
-import { searchLimitMax } from '../../../../src-shared/ipc/contract.ts'
+import { searchLimitMax, searchSorts } from '../../../../src-shared/ipc/contract.ts'
 import {
   boolean,
   int,
@@ -17,8 +17,9 @@ import { notebookLengthMax, tagLengthMax } from '../../../../src-shared/notes/re
 import { waitMsMax } from '../../../core/requests/wait.ts'
 import { matchNotes, similarNotes } from '../note-lookup.ts'
 import { guest, route } from '../operation.ts'
-import { flag, integer, invalid, parameter, required } from '../parameters.ts'
+import { flag, integer, invalid, oneOf, parameter, required } from '../parameters.ts'
 import { ProblemError } from '../problem.ts'
+import { regexOf } from '../regex-query.ts'
 
 const search = z.strictObject({
   query: string.max(queryLengthMax),
@@ -32,6 +33,10 @@ const search = z.strictObject({
   isCounted: boolean.optional(),
   /** Also search the PDFs that have been read. */
   files: boolean.optional(),
+  /** The query is one regular expression. */
+  regex: boolean.optional(),
+  sort: z.enum(searchSorts).optional(),
+  isReversed: boolean.optional(),
 })
 const query = parameter({ type: 'string', maxLength: queryLengthMax }, (text) => {
   if ((text ?? '').length <= queryLengthMax) return text ?? ''
@@ -60,6 +65,7 @@ export const searchOperations = [
   guest.call('notes/search', search, async ({ files, ...request }, device) =>
     device.notes.search({
       ...request,
+      regex: await regexOf(request),
       files: files ? await (await device.member()).pdfs.forSearch(0) : null,
     }),
   ),
@@ -70,6 +76,9 @@ export const searchOperations = [
     params: {
       query,
       limit: integer(1, searchLimitMax, 100),
+      regex: flag,
+      sort: oneOf(...searchSorts),
+      reverse: flag,
       files: flag,
       wait: integer(0, waitMsMax, filesWaitMsDefault),
     },
@@ -79,7 +88,9 @@ export const searchOperations = [
       unlinkedFiles: fileHits.optional(),
       pendingFiles: int.optional(),
     })),
-    run: async ({ query, limit, files }, device, { wait }) => {
+    run: async ({ query, limit, regex, sort, reverse, files }, device, { wait }) => {
+      if (regex && files)
+        throw new ProblemError('malformed', 'A regular expression can’t search PDFs.')
       const request = { query, limit: Math.min(limit + 1, searchLimitMax) }
       const {
         hits,
@@ -88,6 +99,9 @@ export const searchOperations = [
         unreadFiles = 0,
       } = await device.notes.search({
         ...request,
+        regex: await regexOf({ query, regex }),
+        sort,
+        isReversed: reverse ?? false,
         within: { kind: 'all' },
         isPatient: true,
         files: files ? await (await device.member()).pdfs.forSearch(wait.ms) : null,

@@ -1,0 +1,75 @@
+/** A search that is one regular expression. It runs on RE2, whose time is linear in the text. Load this file when it is needed. */
+import { RE2JS } from 're2js'
+import { firstWhere } from '../base/collections.ts'
+import { fail, type Outcome, ok } from '../base/outcome.ts'
+import type { Text } from '../i18n/fields.ts'
+import { message } from '../i18n/message.ts'
+import type { Span } from '../markdown/span.ts'
+import type { SearchRegex } from './search-matches.ts'
+
+/** The instructions of a compiled expression. A repetition such as `x{50}` counts fifty times. */
+export const regexSizeMax = 1_000
+/** A long text is searched in pieces, so that the caller can pause. A piece costs at most about this many instructions. */
+const pieceStepsMax = 1_000_000
+const pieceLengthMin = 4_000
+/** Pieces overlap by this much, so a match of up to this length is never missed. */
+export const matchLengthMax = 1_000
+
+const invalid = message('search.regex-invalid', 'This isn’t a valid regular expression.')
+const unsupported = message(
+  'search.regex-unsupported',
+  'A regular expression can’t look ahead or refer back to a group.',
+)
+const tooLarge = message('search.regex-too-large', 'This regular expression is too complex.')
+
+/** Case is ignored, and `^` and `$` match at each line. */
+export function compileRegex(source: string): Outcome<SearchRegex, Text> {
+  const lookbehinds = /\(\?<[=!]/.test(source) ? RE2JS.LOOKBEHINDS : 0
+  let program: RE2JS
+  try {
+    program = RE2JS.compile(
+      RE2JS.translateRegExp(source),
+      RE2JS.CASE_INSENSITIVE | RE2JS.MULTILINE | lookbehinds,
+    )
+  } catch {
+    return fail(/\(\?[=!]|\\[1-9k]/.test(source) ? unsupported : invalid)
+  }
+  if (program.programSize() > regexSizeMax) return fail(tooLarge)
+  const pieceLength = Math.max(pieceLengthMin, Math.floor(pieceStepsMax / program.programSize()))
+  return ok({
+    test: (line) => program.test(line),
+    *scan(text) {
+      for (const { from, to } of piecesOf(text, pieceLength)) {
+        yield* matchesIn(program, text.slice(from, to), from)
+        yield null
+      }
+    },
+  })
+}
+
+/** They begin and end with a line where one is near, because `^` and `$` match at their edges. */
+function* piecesOf(text: string, length: number): Iterable<Span> {
+  const lineEndBefore = (at: number): number => {
+    const found = text.slice(at - matchLengthMax, at).search(/\r?\n[^\n]*$/)
+    return found < 0 ? at : at - matchLengthMax + found
+  }
+  let from = 0
+  while (text.length - from > length) {
+    const to = lineEndBefore(from + length)
+    yield { from, to }
+    from = lineEndBefore(to - matchLengthMax)
+    from += /^\r?\n/.exec(text.slice(from, from + 2))?.[0].length ?? 0
+  }
+  yield { from, to: text.length }
+}
+
+/** Windows' line ends count as `\n`. */
+function* matchesIn(program: RE2JS, piece: string, offset: number): Iterable<Span> {
+  const text = piece.replaceAll('\r\n', '\n')
+  // Several times as fast as finding the place.
+  if (!program.test(text)) return
+  const shortened = Array.from(piece.matchAll(/\r\n/g), ({ index }, count) => index - count)
+  const inSource = (at: number): number => offset + at + firstWhere(shortened, (end) => end >= at)
+  const matcher = program.matcher(text)
+  while (matcher.find()) yield { from: inSource(matcher.start()), to: inSource(matcher.end()) }
+}
