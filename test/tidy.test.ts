@@ -405,6 +405,7 @@ const rules: Readonly<Record<string, Rule>> = {
   'src-main/features/links': deviceModule('links'),
   'src-main/features/import/apply': deviceModule('import'),
   'src-main/features/import/reader': deviceModule('import'),
+  'src-main/features/import/clip': deviceModule('import', '@mozilla/readability'),
   'src-main/features/pairing': deviceModule('pairing'),
   'src-main/features/backup': deviceModule('backup', 'age-encryption', '@noble/ciphers'),
   // The command line loads this file too.

@@ -7,6 +7,7 @@ export const notOnPhone: ReadonlySet<CommandId> = new Set<CommandId>([
   'files.import-files',
   'files.import-folder',
   'files.undo-import',
+  'note.clip',
   'files.export',
   'list.export',
   'note.export',

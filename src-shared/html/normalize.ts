@@ -27,7 +27,7 @@ export const cellsAttribute = 'data-quire-cells'
 
 const blocks = 'p,div,ul,ol,table,pre,blockquote,h1,h2,h3,h4,h5,h6'
 
-function languageOf(element: HtmlElement): string {
+export function languageOf(element: HtmlElement): string {
   const around = [element.querySelector('code'), element, element.parentNode]
   for (const candidate of around) {
     if (candidate?.nodeType !== 1) continue
@@ -220,6 +220,18 @@ function normalizeLists(root: HtmlElement): void {
   }
 }
 
+/** Directly before a link, an exclamation mark would make it a picture. */
+function escapeExclamations(root: HtmlElement): void {
+  for (const link of selectAll(root, 'a')) {
+    const before = link.previousSibling
+    if (before?.nodeType !== 3 || !before.textContent?.endsWith('!')) continue
+    before.textContent = before.textContent.slice(0, -1)
+    const mark = link.ownerDocument.createTextNode('!')
+    link.parentNode?.insertBefore(mark, link)
+    replaceByMarkdown(mark, '\\!')
+  }
+}
+
 export function normalize(root: HtmlElement): void {
   convertFormulas(root)
   inlineClassRules(root)
@@ -233,4 +245,5 @@ export function normalize(root: HtmlElement): void {
   mergeEmphasis(root)
   convertCheckboxes(root)
   normalizeLists(root)
+  escapeExclamations(root)
 }

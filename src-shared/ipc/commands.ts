@@ -79,6 +79,7 @@ export const commands = [
   entry('file', 'files.import-files', msg('Import files…')),
   entry('file', 'files.import-folder', msg('Import a folder…')),
   entry('file', 'files.undo-import', msg('Undo last import…')),
+  entry('file', 'note.clip', msg('Clip a web page…')),
   entry('file', 'files.export', msg('Export all notes…')),
   entry('file', 'list.export', msg('Export notes in this list…')),
   ofNote('file', 'note.export', msg('Export as Markdown…')),

@@ -85,6 +85,7 @@ const cases: { readonly [Id in CommandId]?: Case } = {
   'find.here': { place: /^field Find/ },
   'find.all': { place: /^field Search all notes/ },
   'find.deleted': { place: /^field/ },
+  'note.clip': { place: /^field Web address/ },
   'note.title': { place: /^field Title/ },
   'note.tags': { place: /^field New tag/ },
   'note.property': { place: /^field/ },

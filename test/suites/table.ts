@@ -72,6 +72,7 @@ export const slow = [
   'app/properties.test.ts',
   'app/stored-state.test.ts',
   'app/truncated-log.test.ts',
+  'features/import/clip/clip.test.ts',
   'core/cluster/discovery/address-hints.test.ts',
   'core/cluster/discovery/member-addresses.test.ts',
   'core/cluster/membership.test.ts',

@@ -17,6 +17,7 @@ import type { GuestTable } from '../../features/guests/guest-table.ts'
 import type { StartListener } from '../../features/guests/phones/listener-port.ts'
 import { Phones } from '../../features/guests/phones/phones.ts'
 import type { StoredPhones } from '../../features/guests/phones/phones-file.ts'
+import { ClipApi } from '../../features/import/clip/clip-api.ts'
 import type { ReaderOptions } from '../../features/import/reader/reader-process.ts'
 import { MirrorApi } from '../../features/mirror/mirror-api.ts'
 import { mayJoin } from '../../features/pairing/inviting.ts'
@@ -85,6 +86,7 @@ export class Device {
   readonly mirror: MirrorApi
   readonly transfer: TransferApi
   readonly files: FileApi
+  readonly clips: ClipApi
   readonly windows: WindowsApi
   readonly pairing: PairingApi
   readonly group: GroupApi
@@ -171,6 +173,12 @@ export class Device {
       (id) => this.mirror.hasFoundFile(id),
       ports.importing,
     )
+    this.clips = new ClipApi({
+      files: this.files,
+      notes: this.notes,
+      writeBlocker: async () => (await member()).self.writeBlocker(),
+      reader: ports.importing ?? {},
+    })
     this.windows = new WindowsApi({
       member,
       current,
@@ -288,6 +296,7 @@ export class Device {
     if (this.#isClosed) return
     this.#isClosed = true
     this.pairing.stop()
+    this.clips.cancelAll()
     this.guests.disconnectAll()
     await Promise.all([this.backup.backups.close(), this.mirror.close(), this.phones.close()])
     await this.#discovery.close()
@@ -340,10 +349,11 @@ export class Device {
     this.#events.status()
   }
 
-  /** Closes the window's notes and cancels its uploads and its search. */
+  /** Closes the window's notes and cancels its uploads, its clips and its search. */
   windowClosed(window: WindowId): void {
     this.transfer.windowClosed(window)
     this.files.windowClosed(window)
+    this.clips.cancel(window)
     this.windows.windowClosed(window)
     void this.member().then(({ deletedSearches }) => deletedSearches.end(window))
   }

@@ -25,6 +25,7 @@ export type ApiErrorKind =
   | 'too-large' //            413
   | 'does-not-fit' //         422 the changes do not fit the text
   | 'invalid-view' //         422 the cause and its place are in the message
+  | 'no-article' //           422 nothing to clip: the reason is in the message
   | 'unreachable' //          503 nobody answers at that address
   | 'unavailable' //          503 no majority answered in time
   | 'stopped' //              503 this device takes no more writes: disk full or broken, or a newer version is needed

@@ -1,6 +1,7 @@
 import type { Command } from './command.ts'
 import { activity } from './commands/activity.ts'
 import { backup } from './commands/backup.ts'
+import { clip } from './commands/clip.ts'
 import { device, status } from './commands/device.ts'
 import { doctor } from './commands/doctor.ts'
 import { edit } from './commands/edit.ts'
@@ -28,6 +29,7 @@ export const commands: readonly Command[] = [
   today,
   tasks,
   view,
+  clip,
   importNotes,
   exportNotes,
   backup,

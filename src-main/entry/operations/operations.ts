@@ -1,6 +1,7 @@
 /** All tables, and the types that the window and the HTTP client take from them. */
 import { activityOperations } from './tables/activity.ts'
 import { backupOperations } from './tables/backups.ts'
+import { clipOperations } from './tables/clips.ts'
 import { dailyOperations } from './tables/daily.ts'
 import { deviceOperations } from './tables/devices.ts'
 import { fileOperations } from './tables/files.ts'
@@ -31,6 +32,7 @@ export const operations = [
   ...viewOperations,
   ...fileOperations,
   ...importOperations,
+  ...clipOperations,
   ...backupOperations,
   ...statusOperations,
   ...activityOperations,

@@ -50,6 +50,7 @@ const rows: Readonly<Record<ProblemKind, Pick<Problem, 'status' | 'title'>>> = {
   'wrong-content-type': { status: 415, title: 'Unsupported content type' },
   'does-not-fit': { status: 422, title: 'The changes do not fit the text' },
   'invalid-view': { status: 422, title: 'The view can’t be evaluated' },
+  'no-article': { status: 422, title: 'The page has no article' },
   broken: { status: 500, title: 'Something went wrong' },
   busy: { status: 503, title: 'Too many connections' },
   unreachable: { status: 503, title: 'The device is unreachable' },

@@ -76,6 +76,7 @@ function fileMenu(isMac: boolean): Submenu {
         'import',
         tIn('menu', 'Import'),
         ['files.import', 'files.import-files', 'files.import-folder'],
+        ['note.clip'],
         ['files.undo-import'],
       ),
       menu(

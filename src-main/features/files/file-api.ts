@@ -31,6 +31,8 @@ import { thumbnailOf } from './thumbnails.ts'
 import type { ProxyResolver } from './web/proxy.ts'
 import { RequestedImages } from './web/requested-images.ts'
 import type { WebImage } from './web/web-image.ts'
+import type { WebPage } from './web/web-page.ts'
+import type { WebOptions } from './web/web-request.ts'
 
 /** What the calls about attachments need of the current membership. */
 export interface FileParts {
@@ -73,7 +75,7 @@ export interface AttachmentChunk extends UploadChunk {
 const uploadsMax = 64
 
 export class FileApi {
-  #proxyFor: ProxyResolver = async () => null
+  #web: Partial<WebOptions> = {}
   readonly requested = new RequestedImages()
   readonly #parts: () => Promise<FileParts>
   readonly #uploads: Uploads<AttachmentChunk, AddedFile>
@@ -81,7 +83,7 @@ export class FileApi {
   constructor(parts: () => Promise<FileParts>) {
     this.#parts = parts
     this.#uploads = new Uploads({
-      consume: (bytes, { note, name }) => this.#add(note, name, bytes),
+      consume: (bytes, { note, name }) => this.add(note, name, bytes),
       atOnceMax: uploadsMax,
       aborted: tooManyUploads,
     })
@@ -183,19 +185,30 @@ export class FileApi {
 
   /** For a shell that knows the system's proxy settings. */
   setProxyResolver(proxyFor: ProxyResolver): void {
-    this.#proxyFor = proxyFor
+    this.#web = { ...this.#web, proxyFor }
+  }
+
+  /** For tests, whose servers are all on this machine. */
+  setAddressRules(rules: Pick<WebOptions, 'scopeOf' | 'resolve'>): void {
+    this.#web = { ...this.#web, ...rules }
   }
 
   /** Fetches a web picture without storing it. Call only at the user's request. */
-  async fromWeb(address: string): Result<WebImage> {
+  async fromWeb(address: string, options: Partial<WebOptions> = {}): Result<WebImage> {
     const { webPicture } = await import('./web/web-image.ts') // A phone's worker is built without it.
-    return webPicture(address, { proxyFor: this.#proxyFor })
+    return webPicture(address, { ...this.#web, ...options })
+  }
+
+  /** Fetches the HTML of a web page. Call only at the user's request. */
+  async pageFromWeb(address: string, signal: AbortSignal): Result<WebPage> {
+    const { webPage } = await import('./web/web-page.ts')
+    return webPage(address, { ...this.#web, signal })
   }
 
   /** Fetches a web picture and stores it as an attachment of the note. */
   async saveFromWeb(note: NoteId, address: string): Result<AddedFile> {
     const picture = await this.fromWeb(address)
-    return picture.ok ? this.#add(note, picture.value.name, picture.value.bytes) : picture
+    return picture.ok ? this.add(note, picture.value.name, picture.value.bytes) : picture
   }
 
   /** Opens a file by hash, for display. Null if no file has this hash or the bytes are not on this device. */
@@ -247,12 +260,15 @@ export class FileApi {
     return marked.ok ? ok(member.attachments.info({ ...record, state: as })) : marked
   }
 
-  /** Stores a file under a free name in the note's folder. The caller may write the link only when this has resolved. */
-  async #add(note: NoteId, name: string, bytes: ByteSource): Result<AddedFile> {
+  /**
+   * Stores a file under a free name in the note's folder; null: of a note that is yet to be created. The caller may write the link
+   * only when this has resolved.
+   */
+  async add(note: NoteId | null, name: string, bytes: ByteSource): Result<AddedFile> {
     const member = await this.#parts()
     const error = member.self.writeBlocker()
     if (error !== null) return fail(error)
-    const { source, folder } = homeIn(member, note)
+    const { source, folder } = note === null ? homeOfNote(null) : homeIn(member, note)
     const path = joinPath(folder, portableFileName(name))
     // A link may find a file in another folder by its bare name, and would then show this one.
     const added = await member.attachments.put({ source, path }, bytes, (name, hash) =>

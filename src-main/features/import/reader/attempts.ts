@@ -4,6 +4,11 @@ import type { Reason } from '../../../core/note-files/reading/report-lines.ts'
 import type { ReaderLimits } from '../limits.ts'
 import type { ReaderEnded } from './reader-process.ts'
 
+export const noReader = message(
+  'import.no-reader',
+  'Quire couldn’t start reading it. Restart Quire and try again.',
+)
+
 export class Attempts {
   readonly refusals = new Map<number, Reason>()
   readonly #limits: ReaderLimits
@@ -46,10 +51,7 @@ export class Attempts {
           { max: memoryBytesMax / 2 ** 20 },
         )
       case 'start':
-        return message(
-          'import.no-reader',
-          'Quire couldn’t start reading it. Restart Quire and try again.',
-        )
+        return noReader
     }
   }
 }

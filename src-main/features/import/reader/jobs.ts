@@ -50,6 +50,8 @@ class Jobs {
         return this.#read(order)
       case 'reread':
         return this.#reread(order)
+      case 'article':
+        return this.#article(order)
     }
   }
 
@@ -104,6 +106,11 @@ class Jobs {
     const decoded = await decodeFile(await entry.bytes(), null, { offload: noOffload, language })
     const outcome = decoded.ok ? ok(decoded.value.text) : fail(decoded.error)
     await this.link.respond({ kind: 'text', outcome })
+  }
+
+  async #article({ page }: JobOf<'article'>): Promise<void> {
+    const { articleOf } = await import('../clip/article.ts')
+    await this.link.respond({ kind: 'article', outcome: articleOf(page) }, page.html.length)
   }
 
   #export(id: number) {

@@ -1,6 +1,7 @@
 /** What a device and its reader say to each other. The reader does one job at a time. */
 import type { Outcome } from '../../../../src-shared/base/outcome.ts'
 import type { Reason } from '../../../core/note-files/reading/report-lines.ts'
+import type { Article, Page } from '../clip/article.ts'
 import type { UnpackOptions } from '../containers/unpacking.ts'
 import type { ExportFacts, NotOpened } from '../open-import.ts'
 import type { StoredFile, Upload } from '../uploads.ts'
@@ -35,6 +36,7 @@ export type Job =
       readonly refusals: Refusals
     }
   | { readonly kind: 'reread'; readonly id: number; readonly path: string }
+  | { readonly kind: 'article'; readonly page: Page }
 
 export type Request =
   | Job
@@ -60,6 +62,7 @@ export type Response =
   | { readonly kind: 'attachment-end'; readonly damage: Reason | null }
   | { readonly kind: 'end' }
   | { readonly kind: 'text'; readonly outcome: Outcome<string, Reason> }
+  | { readonly kind: 'article'; readonly outcome: Outcome<Article, Reason> }
 
 export type ReaderMessage =
   /** `weight`: about its size in bytes. */

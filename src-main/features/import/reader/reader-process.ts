@@ -52,7 +52,7 @@ export class ReaderProcess {
   #timer: NodeJS.Timeout | undefined
 
   /** A process that is ready for its first job. Rejects with `ReaderEnded`. */
-  static async take(scratch: ScratchFile, options: ReaderOptions): Promise<ReaderProcess> {
+  static async take(scratch: ScratchFile | null, options: ReaderOptions): Promise<ReaderProcess> {
     const { start = startNodeProcess, limits = readerLimits } = options
     const waiting = spare
     spare = null

@@ -5,10 +5,10 @@ import { elementToMarkdown, htmlToText } from '../../../../src-shared/html/to-ma
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { warning } from '../../../core/note-files/reading/report-lines.ts'
 import type { ImportItem } from '../importer.ts'
+import { dataIn } from './data-address.ts'
 import { parseWellFormed } from './light-dom.ts'
 import { expectedText, lossReport, lostWords, parsedText, textOfMarkup } from './lost-words.ts'
 import { attachmentPath, relativeLink, withExtension } from './note-paths.ts'
-import { percentDecoded } from './rewriting.ts'
 import { asHtml } from './xhtml.ts'
 
 export interface HtmlRules {
@@ -55,10 +55,7 @@ export function* convertHtml(
 
 /** Turns a `data:` address into an attachment, and returns the link to it. */
 function* extractData(address: string, from: string): Generator<ImportItem, string> {
-  const comma = address.indexOf(',')
-  const type = address.slice('data:'.length, comma)
-  const data = percentDecoded(address.slice(comma + 1))
-  const bytes = Buffer.from(data, /;base64$/i.test(type) ? 'base64' : 'utf8')
+  const { type, bytes } = dataIn(address)
   const name = withExtension(type.startsWith('image/') ? 'image' : 'attachment', type)
   const path = attachmentPath(createHash('md5').update(bytes).digest('hex'), name)
   yield { kind: 'attachment', file: { path, bytes: [bytes] } }

@@ -1,0 +1,131 @@
+/** Finds a page's article and writes it as Markdown. It runs in the reader, and requests nothing. */
+import { randomUUID } from 'node:crypto'
+import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { utf8Length } from '../../../../src-shared/base/utf8.ts'
+import {
+  closest,
+  type HtmlElement,
+  parseHtml,
+  remove,
+  replaceByMarkdown,
+  selectAll,
+} from '../../../../src-shared/html/dom.ts'
+import { escapeMarkdown, linkLabel } from '../../../../src-shared/html/escape.ts'
+import { elementToMarkdown } from '../../../../src-shared/html/to-markdown.ts'
+import { type Message, message } from '../../../../src-shared/i18n/message.ts'
+import { decodeText, systemLanguage } from '../../../core/note-files/reading/encoding.ts'
+import { declaredEncoding } from '../text/html-note.ts'
+import { frontMatterFor, ownAddressOf, publishedIn, titleOf } from './page-facts.ts'
+import { preparePage, wordsOf } from './prepare-page.ts'
+import { runReadability } from './readability.ts'
+
+export interface Page {
+  readonly url: string | null
+  readonly html: string | Uint8Array
+  /** Of bytes, as the server names it. */
+  readonly encoding?: string
+}
+
+/** One place where the article shows a picture. */
+export interface Picture {
+  /** Absolute, unless the page has no address. May be `data:`. */
+  readonly address: string
+  /** As Markdown. */
+  readonly label: string
+  readonly isInLink: boolean
+}
+
+export interface Article {
+  readonly title: string | null
+  /** The note's text, with its front matter. */
+  readonly parts: readonly (string | Picture)[]
+}
+
+/** Less text outside links is a sign-in form, a menu or an error. In UTF-8 bytes, so that a Chinese character counts for more. */
+export const articleBytesMin = 140
+/** How far into a page its encoding may be declared. */
+const headBytes = 8192
+
+const noArticle = message(
+  'clip.no-article',
+  'Quire found no article on this page. It has too little text; it may need a sign-in, or scripts to show it.',
+)
+const unreadable = message('clip.unreadable', 'Quire couldn’t read the HTML of this page.')
+
+export function articleOf({ url, html, encoding }: Page): Outcome<Article, Message> {
+  const text = typeof html === 'string' ? html : decoded(html, encoding)
+  if (text === undefined) return fail(unreadable)
+  try {
+    return articleIn(parseHtml(text.replace(/\p{Surrogate}/gu, '\ufffd')), url)
+  } catch {
+    return fail(unreadable) // nested too deeply, or beyond the libraries in another way
+  }
+}
+
+function decoded(bytes: Uint8Array, encoding = ''): string | undefined {
+  const head = Buffer.from(bytes.subarray(0, headBytes)).toString('latin1')
+  return decodeText(bytes, systemLanguage(), encoding || declaredEncoding(head))?.text
+}
+
+function articleIn(root: HtmlElement, url: string | null): Outcome<Article, Message> {
+  const source = url ?? ownAddressOf(root)
+  const baseElement = root.querySelector('base[href]')?.getAttribute('href') ?? ''
+  const base = URL.parse(baseElement, source ?? undefined)?.href ?? source ?? undefined
+  const published = publishedIn(root)
+  const headings = selectAll(root, 'h1').map(wordsOf)
+  preparePage(root)
+  const found = runReadability(root)
+  const content = parseHtml(found?.content ?? '')
+  if (found === null || proseBytesIn(content) < articleBytesMin) return fail(noArticle)
+  const title = titleOf(found.title ?? '', headings)
+  const heading = content.querySelector('h2')
+  if (heading && wordsOf(heading) === title) remove(heading)
+  resolveLinks(content, base)
+  const frontMatter = frontMatterFor({
+    source,
+    author: found.byline ?? '',
+    dates: [found.publishedTime ?? '', ...published],
+  })
+  return ok({ title, parts: [frontMatter, ...partsOf(content, base), '\n'] })
+}
+
+function proseBytesIn(content: HtmlElement): number {
+  const bytesIn = (element: HtmlElement): number => utf8Length(wordsOf(element))
+  return selectAll(content, 'a[href]').reduce((sum, link) => sum - bytesIn(link), bytesIn(content))
+}
+
+/** A link that does not lead to the web or to a person keeps only its words: it might find a note or a file of the user's. */
+function resolveLinks(content: HtmlElement, base: string | undefined): void {
+  for (const element of selectAll(content, 'a,video,audio,source,embed,iframe')) {
+    const attribute = element.nodeName === 'A' ? 'href' : 'src'
+    const written = element.getAttribute(attribute)
+    const url = written ? URL.parse(written, base) : null
+    if (url !== null && /^(https?|mailto|tel):$/.test(url.protocol))
+      element.setAttribute(attribute, url.href)
+    else element.removeAttribute(attribute)
+  }
+}
+
+function partsOf(content: HtmlElement, base: string | undefined): (string | Picture)[] {
+  // No page can contain this.
+  const marker = randomUUID()
+  const pictures: Picture[] = []
+  for (const image of selectAll(content, 'img')) {
+    const written = image.getAttribute('src')?.trim() ?? ''
+    if (written === '' || closest(image, /^CODE$/)) {
+      remove(image)
+      continue
+    }
+    const isInLink = closest(image, /^A$/)?.hasAttribute('href') === true
+    replaceByMarkdown(image, `${marker}${pictures.length}${marker}`)
+    pictures.push({
+      address: URL.parse(written, base)?.href ?? written,
+      // A bar would end a table's cell, or start the picture's size.
+      label: linkLabel(escapeMarkdown((image.getAttribute('alt') ?? '').replaceAll('|', '–'))),
+      isInLink,
+    })
+  }
+  // A rule at the start would be read as front matter.
+  const markdown = elementToMarkdown(content).replace(/^(---\n+)+/, '')
+  return markdown.split(marker).map((part, at) => (at % 2 ? (pictures[Number(part)] ?? '') : part))
+}

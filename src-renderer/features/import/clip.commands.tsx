@@ -1,0 +1,101 @@
+import { useEffect, useState } from 'react'
+import { errorText } from '../../../src-shared/i18n/fields.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { typedPageAddress } from '../../../src-shared/ipc/clips.ts'
+import { errorMessage, useBridge } from '../../bridge/bridge.ts'
+import type { CommandTable } from '../../commands/commands.ts'
+import { Button } from '../../ui/button.tsx'
+import { Dialog, DialogActions, type DialogProps, first } from '../../ui/dialog.tsx'
+import type { Services } from '../../workspace/services.ts'
+import '../../ui/name-dialog.css'
+
+export function commands(services: Services): CommandTable {
+  const clip = (url: string) => clipAndOpen(services, url)
+  return {
+    'note.clip': () => services.dialogs.open((props) => <ClipDialog {...props} clip={clip} />),
+  }
+}
+
+/** Resolves to the error message, or to null. */
+async function clipAndOpen(
+  { bridge, browse, layout, router, notices }: Services,
+  url: string,
+): Promise<string | null> {
+  const { filter } = browse.get()
+  const notebook = filter.kind === 'notebook' ? filter.notebook : null
+  const clipped = await bridge.call('clips/create', { url, notebook })
+  if (!clipped.ok) return errorText(clipped.error)
+  const { id, skipped } = clipped.value
+  if (notebook === null) browse.show({ kind: 'all' })
+  browse.search('')
+  layout.showNotes('main')
+  router.open(id)
+  if (skipped > 0)
+    notices.notify(
+      t(
+        'Clipped the page, but {count, plural, one {# image} other {# images}} couldn’t be saved.',
+        { count: skipped },
+      ),
+    )
+  return null
+}
+
+interface ClipProps extends DialogProps {
+  readonly clip: (url: string) => Promise<string | null>
+}
+
+function ClipDialog({ clip, onClose }: ClipProps) {
+  const bridge = useBridge()
+  const [typed, setTyped] = useState('')
+  const [isClipping, setClipping] = useState(false)
+  const [problem, setProblem] = useState<string | null>(null)
+  // Closing the dialog cancels the clip. A lost connection has done so already.
+  useEffect(() => () => void bridge.call('clips/cancel', null).catch(() => undefined), [bridge])
+  const submit = async (): Promise<void> => {
+    const url = typedPageAddress(typed)
+    if (url === null) return setProblem(t('Enter the address of a web page.'))
+    setProblem(null)
+    setClipping(true)
+    const error = await clip(url).catch(errorMessage)
+    setClipping(false)
+    setProblem(error)
+    if (error === null) onClose()
+  }
+  return (
+    <Dialog title={t('Clip a web page')} onClose={onClose}>
+      <form
+        onSubmit={(event) => {
+          event.preventDefault()
+          if (!isClipping) void submit()
+        }}
+      >
+        <div className="dialog-body">
+          <label className="name-field">
+            {t('Web address')}
+            <input
+              value={typed}
+              inputMode="url"
+              placeholder="https://"
+              spellCheck={false}
+              readOnly={isClipping}
+              {...first}
+              onChange={(event) => setTyped(event.target.value)}
+            />
+          </label>
+          <p role="status">
+            {isClipping
+              ? t('Downloading the page and its images…')
+              : t('Quire downloads the page and saves its article as a note, with its images.')}
+          </p>
+          {problem === null ? null : <p role="alert">{problem}</p>}
+        </div>
+        <DialogActions>
+          <Button onClick={onClose}>{t('Cancel')}</Button>
+          <Button variant="main" type="submit" blocked={isClipping ? t('Clipping…') : null}>
+            {isClipping ? t('Clipping…') : t('Clip')}
+          </Button>
+        </DialogActions>
+      </form>
+    </Dialog>
+  )
+}
