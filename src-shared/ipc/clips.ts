@@ -12,7 +12,9 @@ export const pageAddressLengthMax = 4096
 
 /** An `http` or `https` address without a user name or password. */
 export function isPageAddress(address: string): boolean {
-  return address.length <= pageAddressLengthMax && /^https?:\/\/[^\s/?#@]+([/?#].*)?$/i.test(address)
+  return (
+    address.length <= pageAddressLengthMax && /^https?:\/\/[^\s/?#@]+([/?#].*)?$/i.test(address)
+  )
 }
 
 /** People leave out `https://`. Null if it is no address of a page. */

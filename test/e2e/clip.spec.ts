@@ -16,7 +16,11 @@ test('a web page is clipped into the selected notebook; a refusal is explained, 
     })
     await device.api.notes.create({ body: 'To read', notebook: 'Reading' }, { ms: 0 })
     await page.goto(device.open)
-    await page.locator('[data-pane="sidebar"]').getByRole('button', { name: /^Reading/ }).first().click()
+    await page
+      .locator('[data-pane="sidebar"]')
+      .getByRole('button', { name: /^Reading/ })
+      .first()
+      .click()
     const dialog = page.getByRole('dialog', { name: 'Clip a web page' })
     const open = async () => {
       await page.keyboard.press('ControlOrMeta+k')

@@ -48,7 +48,7 @@ const headBytes = 8192
 
 const noArticle = message(
   'clip.no-article',
-  'Quire found no article on this page. It has too little text; it may need a sign-in, or scripts to show it.',
+  'Quire found no article on this page. It has too little text, perhaps because it needs a sign-in or scripts.',
 )
 const unreadable = message('clip.unreadable', 'Quire couldn’t read the HTML of this page.')
 

@@ -74,7 +74,9 @@ export async function clip(
   const downloads = await downloadPictures(
     article.value,
     async (address, totalMsMax) =>
-      signal.aborted ? canceled : ports.files.fromWeb(address, { isPublicOnly, totalMsMax, signal }),
+      signal.aborted
+        ? canceled
+        : ports.files.fromWeb(address, { isPublicOnly, totalMsMax, signal }),
     pictureLimits,
   )
   if (signal.aborted) return canceled
@@ -106,7 +108,10 @@ async function pageFor(
   signal: AbortSignal,
 ): Result<SourcePage> {
   if (url !== undefined && !(isPageAddress(url) && URL.canParse(url)))
-    return failWith('malformed', message('clip.not-address', 'This isn’t the address of a web page.'))
+    return failWith(
+      'malformed',
+      message('clip.not-address', 'This isn’t the address of a web page.'),
+    )
   if (html === undefined)
     return url === undefined
       ? failWith('malformed', 'expected url or html')

@@ -42,7 +42,8 @@ export function titleOf(written: string, headings: readonly string[]): string | 
   const whole = onOneLine(written)
   const isWithoutSite = (heading: string): boolean =>
     whole.startsWith(heading) && /^ ?[-|·•–—»_] ?\S/.test(whole.slice(heading.length).trimStart())
-  const title = headings.find((each) => each !== '' && isWithoutSite(each)) ?? (whole || headings[0])
+  const title =
+    headings.find((each) => each !== '' && isWithoutSite(each)) ?? (whole || headings[0])
   return (
     title
       ?.slice(0, titleLengthMax)

@@ -100,21 +100,24 @@ function findPictures(root: HtmlElement): void {
   for (const image of selectAll(root, 'img')) {
     const source = sourceOf(image)
     if (source === '') continue
-    const isPixel = ['width', 'height'].every((side) => /^[01]$/.test(image.getAttribute(side) ?? ''))
+    const isPixel = ['width', 'height'].every((side) =>
+      /^[01]$/.test(image.getAttribute(side) ?? ''),
+    )
     if (isPixel && source === image.getAttribute('src')) remove(image)
     image.setAttribute('src', source)
     // Readability would put any address from another attribute in its place.
     if (/lazy/i.test(image.getAttribute('class') ?? '')) image.removeAttribute('class')
   }
-  for (const fallback of selectAll(root, 'noscript')) useFallback(fallback)
+  for (const fallback of selectAll(root, 'noscript')) showFallback(fallback)
 }
 
 /** A picture for browsers without scripts takes the place of its placeholders, such as a blurred copy. */
-function useFallback(fallback: HtmlElement): void {
+function showFallback(fallback: HtmlElement): void {
   const [image, ...others] = selectAll(fallback, 'img')
   if (image === undefined || others.length > 0) return
   const before = fallback.previousElementSibling
-  const nameOf = (each: HtmlElement) => fileNameOf((each.getAttribute('src') ?? '').replace(/\?.*/, ''))
+  const nameOf = (each: HtmlElement) =>
+    fileNameOf((each.getAttribute('src') ?? '').replace(/\?.*/, ''))
   if (before?.nodeName === 'IMG') remove(before)
   const frame = fallback.previousElementSibling
   for (const copy of frame ? selectAll(frame, 'img') : [])

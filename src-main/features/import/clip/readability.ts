@@ -1,3 +1,4 @@
+/// <reference path="./xml-parser.d.ts" />
 /**
  * Runs Readability as Firefox does: on its own small DOM, which reads only well-formed XML. On Turndown's DOM it would lose
  * paragraphs, because the lists of that one are not live.

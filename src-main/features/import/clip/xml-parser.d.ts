@@ -1,6 +1,7 @@
 declare module '@mozilla/readability/JSDOMParser.js' {
-  export default class XmlParser {
+  class XmlParser {
     /** A document that only Readability uses. */
     parse(xml: string, address: string): never
   }
+  export = XmlParser
 }

@@ -103,7 +103,8 @@ test.each([
 })
 
 test('a page without an address uses the one that it names, or else loses its relative links', () => {
-  const content = '<p>It is all told in <a href="ice">this</a> long story.<img src="a.png" alt="Ice"></p>'
+  const content =
+    '<p>It is all told in <a href="ice">this</a> long story.<img src="a.png" alt="Ice"></p>'
   const named = read(pageOf(content, `<link rel="canonical" href="${url}">`), { url: null })
   expect(named.text).toContain(`source: ${url}`)
   expect(named.pictures).toEqual(['https://news.invalid/2024/a.png'])
@@ -131,15 +132,34 @@ test('a page without an article is refused with the reason', () => {
 })
 
 test('whatever a page says, its properties are text, and only attachments are pictures', () => {
-  const pieces = ['ice', ' ', '!', '[', ']', '](a.png)', '|', '\\', '`', ': ', '#', '"', '\n', '---']
+  const pieces = [
+    'ice',
+    ' ',
+    '!',
+    '[',
+    ']',
+    '](a.png)',
+    '|',
+    '\\',
+    '`',
+    ': ',
+    '#',
+    '"',
+    '\n',
+    '---',
+  ]
   const words = fc
-    .array(fc.constantFrom(...pieces, '![[a.png]]', '<img src=a.png>', 'true', '冰'), { maxLength: 5 })
+    .array(fc.constantFrom(...pieces, '![[a.png]]', '<img src=a.png>', 'true', '冰'), {
+      maxLength: 5,
+    })
     .map((all) => all.join(''))
   const escaped = (text: string) => text.replace(/["<]/g, (mark) => `&#${mark.charCodeAt(0)};`)
   const html = words.map(escaped)
   const address = fc.constantFrom('saved.png', 'lost (1)|.png', 'file:///a.png', 'data:,', '')
   const image = fc.tuple(address, html).map(([src, alt]) => `<img src="${src}" alt="${alt}">`)
-  const link = fc.tuple(address, fc.oneof(html, image)).map(([to, is]) => `<a href="${to}">${is}</a>`)
+  const link = fc
+    .tuple(address, fc.oneof(html, image))
+    .map(([to, is]) => `<a href="${to}">${is}</a>`)
   const line = fc.array(fc.oneof(html, image, link), { maxLength: 5 }).map((all) => all.join(''))
   const frames = ['<p>*</p>', '<ul><li>*</li></ul>', '<table><tr><th>a<th>b<tr><td>*<td>c</table>']
   const block = fc.tuple(fc.constantFrom(...frames), line).map(([to, is]) => to.replace('*', is))

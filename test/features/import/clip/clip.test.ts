@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { gzipSync } from 'node:zlib'
 import { afterAll, beforeEach, expect, test } from 'vitest'
+import { writeApiFile } from '../../../../src-main/entry/serve/api-file.ts'
 import { startServer } from '../../../../src-main/entry/serve/server.ts'
 import { webPicture } from '../../../../src-main/features/files/web/web-image.ts'
 import { clipsAtOnceMax } from '../../../../src-main/features/import/clip/clip-api.ts'
@@ -52,7 +53,8 @@ async function post(body: object, signal?: AbortSignal) {
 }
 
 const noteOf = async (id: string) => value(await device.notes.read(id, { linearizable: false }))
-const redirectTo = (location: string) => (_, response) => response.writeHead(302, { location }).end()
+const redirectTo = (location: string) => (_, response) =>
+  response.writeHead(302, { location }).end()
 const images = (...addresses: string[]) => addresses.map((src) => `<img src="${src}">`).join('')
 const stored = async () => [
   await device.notes.ids(),
@@ -196,7 +198,8 @@ test('only so many clips run at once, and a window that closes cancels its own',
 })
 
 test('quire clip prints the note’s id, and names the pictures that it lacks', async () => {
-  await writeFile(join(dataDir, 'api.json'), JSON.stringify({ api: server.url, token: 'secret' }))
+  const identity = { peer: device.peerAddress, deviceId: device.id, pid: process.pid }
+  await writeApiFile(dataDir, { api: server.url, token: 'secret', ...identity })
   const run = (args: string[], more = {}) => quire(['clip', ...args, '--data-dir', dataDir], more)
   web.routes['/story'] = pageOf(images('gone.jpg'))
   const { code, lines, stderr } = await run([`${web.at}/story`, '--notebook', 'Reading'])
