@@ -71,7 +71,8 @@ export async function requestFromWeb(
     if (url === null || !/^https?:$/.test(url.protocol) || url.username + url.password !== '')
       return fail(message('web-image.not-web', 'This link isn’t a web address.'))
     const { host } = url
-    const request = { url, headers, limits, checkAddress: addressCheck(options, isPublic) }
+    const checkAddress = addressCheck(options, isPublic)
+    const request: WebRequest = { url, headers, limits, checkAddress }
     const proxied = await proxyRoute(url, options)
     const sending =
       proxied === null ? sendDirectly(request, options) : sendByProxy(request, proxied, options)

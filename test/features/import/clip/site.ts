@@ -30,8 +30,6 @@ export const addressRules = {
   },
 }
 
-export type Site = Awaited<ReturnType<typeof startSite>>
-
 /** Serves `routes`, and a picture at every other path that ends in `.png`. */
 export async function startSite(host = '127.0.0.1') {
   const routes: Record<string, string | RequestListener> = {}
