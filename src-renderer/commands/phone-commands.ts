@@ -17,6 +17,7 @@ export const notOnPhone: ReadonlySet<CommandId> = new Set<CommandId>([
   'backups.open',
   'mirror.open',
   'find.deleted',
+  'go.past',
   'note.history',
   'note.origin',
   // They need a member of the group.

@@ -125,6 +125,13 @@ export function sidebarCountsOf(byId: NotesById): SidebarCounts {
   return counted.counts
 }
 
+/** The same for notes that are not the window's own list. */
+export function countsOfNotes(notes: Iterable<NoteSummary>): SidebarCounts {
+  const tally = new Tally()
+  for (const note of notes) tally.add(note, 1)
+  return tally.counts
+}
+
 /** All that `Tally` reads of a note. */
 function tallyKeyOf(note: NoteSummary | undefined): string {
   if (note === undefined) return ''

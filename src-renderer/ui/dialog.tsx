@@ -24,8 +24,8 @@ export interface DialogProps {
 
 interface FrameProps extends DialogProps {
   readonly title: string
-  /** Position and width: `top` for pickers, `side` for reading beside the note, `wide` for comparisons. */
-  readonly placement?: 'middle' | 'top' | 'side' | 'wide'
+  /** Position and width: `top` for pickers, `side` for reading beside the note, `wide` for comparisons, `full` in place of the window. */
+  readonly placement?: 'middle' | 'top' | 'side' | 'wide' | 'full'
   readonly children: ReactNode
   /** Keeps the title for screen readers only. */
   readonly bare?: boolean

@@ -86,6 +86,7 @@ export const commands = [
   ofNote('file', 'note.pdf', msg('Save as PDF…')),
   ofNote('file', 'note.html', msg('Save as HTML…')),
   ofNote('file', 'note.print', msg('Print…'), 'CmdOrCtrl+Alt+P'),
+  entry('file', 'go.past', msg('Go back in time…')),
   entry('file', 'backups.open', msg('Backups…')),
   entry('file', 'mirror.open', msg('Mirror to a folder…')),
   entry('file', 'files.list', msg('Show attachments')),

@@ -53,6 +53,8 @@ export interface PastChange {
   readonly kind: 'edited' | 'trashed' | 'added' | 'recovered' | 'missing' | 'deleted'
   /** What restoring sets back. */
   readonly aspects: readonly Aspect[]
+  /** Present if the note has come into the notebook that is restored, and only leaves it again. */
+  readonly onlyMovesTo?: string | null
   /** It has text that no majority has yet, and therefore no version. */
   readonly isWaiting: boolean
 }

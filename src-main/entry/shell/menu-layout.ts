@@ -87,7 +87,7 @@ function fileMenu(isMac: boolean): Submenu {
       ),
       'note.print',
     ],
-    ['backups.open', 'mirror.open'],
+    ['go.past', 'backups.open', 'mirror.open'],
     isMac ? [] : ['settings.open', optionsMenu()],
     isMac ? [] : ['quit'],
   )

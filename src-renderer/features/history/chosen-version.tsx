@@ -1,11 +1,13 @@
 import type { ChangeSet, Text } from '@codemirror/state'
-import { useId, useState } from 'react'
+import { useId, useMemo, useState } from 'react'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteVersion } from '../../../src-shared/ipc/history.ts'
 import type { NameOf } from '../../bridge/status.ts'
 import { useCall } from '../../bridge/use-call.ts'
+import { pictureUrl } from '../../editor/media/embedded-files.ts'
+import { ownTitleOf } from '../../editor/title/title-display.ts'
 import { difference } from '../../session/difference.ts'
 import type { NoteSession } from '../../session/session.ts'
 import { asUndoGroup } from '../../session/undo-groups.ts'
@@ -13,7 +15,7 @@ import { Segments } from '../../ui/segments.tsx'
 import { useStore } from '../../ui/store.ts'
 import { useNow } from '../../ui/time.ts'
 import { shortTime } from './merge-times.ts'
-import { RenderedVersion } from './rendered-version.tsx'
+import { RenderedVersion, type VersionContext } from './rendered-version.tsx'
 import { namesOf } from './version-group-list.tsx'
 import type { VersionGroup } from './version-groups.ts'
 import { VersionText } from './version-text.tsx'
@@ -120,10 +122,17 @@ interface WholeTextProps extends Pick<ChosenVersionProps, 'note' | 'session' | '
 
 function WholeText({ note, session, version, isRendered }: WholeTextProps) {
   const text = useText(note, version.rev)
+  const context = useMemo(
+    (): VersionContext => ({
+      ownTitle: () => ownTitleOf(session.state) ?? null,
+      pictureUrl: (link) => pictureUrl(session.state, link),
+    }),
+    [session],
+  )
   if (text === null) return null
   if (!text.ok) return <p className="history-hint">{text.error}</p>
   return isRendered ? (
-    <RenderedVersion session={session} text={text.value} />
+    <RenderedVersion context={context} text={text.value} />
   ) : (
     <VersionText before={null} after={text.value} />
   )

@@ -11,6 +11,14 @@ export function MarkedText({
   readonly text: string
   readonly spans: readonly Span[]
 }) {
+  return (
+    <blockquote className="answer-text" dir="auto">
+      {marked(text, spans)}
+    </blockquote>
+  )
+}
+
+export function marked(text: string, spans: readonly Span[]): ReactNode[] {
   const parts: ReactNode[] = []
   let at = 0
   for (const { from, to } of spans) {
@@ -20,10 +28,5 @@ export function MarkedText({
     )
     at = to
   }
-  return (
-    <blockquote className="answer-text" dir="auto">
-      {parts}
-      {escapeBidi(text.slice(at))}
-    </blockquote>
-  )
+  return [...parts, escapeBidi(text.slice(at))]
 }

@@ -1,14 +1,10 @@
-import type { EditorState } from '@codemirror/state'
 import { useLayoutEffect, useRef } from 'react'
 import { fileLinkOf } from '../../../src-shared/files/links.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { pictureUrl } from '../../editor/media/embedded-files.ts'
 import { renderMarkdown } from '../../editor/preview/render-markdown.ts'
 import { propertyList } from '../../editor/properties/property-list.ts'
-import { ownTitleOf } from '../../editor/title/title-display.ts'
 import { element } from '../../markdown/element.ts'
 import type { Embed } from '../../markdown/rendering.ts'
-import type { NoteSession } from '../../session/session.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { withTitleHeading } from './title-heading.ts'
 import { VersionText } from './version-text.tsx'
@@ -16,16 +12,23 @@ import { VersionText } from './version-text.tsx'
 /** A text is rendered in one step, so a longer one is shown as source. UTF-16 units. */
 export const renderedLengthMax = 100_000
 
+/** What a version needs of its note. */
+export interface VersionContext {
+  /** Null: the text's first line is the title. */
+  ownTitle(): string | null
+  /** Null: the link names no picture that can be shown. */
+  pictureUrl(link: string): Promise<string | null>
+}
+
 interface RenderedVersionProps {
-  /** Finds the note's pictures. */
-  readonly session: Pick<NoteSession, 'state'>
+  readonly context: VersionContext
   readonly text: string
 }
 
 /** A version as in the reading view, but only to look at: its boxes and links do nothing. */
-export function RenderedVersion({ session, text }: RenderedVersionProps) {
+export function RenderedVersion({ context, text }: RenderedVersionProps) {
   if (text.trim() === '') return <p className="history-hint">{t('This version is empty.')}</p>
-  if (text.length <= renderedLengthMax) return <Page session={session} text={text} />
+  if (text.length <= renderedLengthMax) return <Page context={context} text={text} />
   return (
     <>
       <p className="history-hint">
@@ -36,21 +39,18 @@ export function RenderedVersion({ session, text }: RenderedVersionProps) {
   )
 }
 
-function Page({ session, text }: RenderedVersionProps) {
+function Page({ context, text }: RenderedVersionProps) {
   const container = useRef<HTMLElement>(null)
   useLayoutEffect(() => {
-    const { element: page } = renderMarkdown(
-      withTitleHeading(text, ownTitleOf(session.state) ?? null),
-      {
-        address: (anchor, address) => {
-          anchor.title = escapeBidi(address)
-        },
-        embed: (embed) => picture(session.state, embed),
+    const { element: page } = renderMarkdown(withTitleHeading(text, context.ownTitle()), {
+      address: (anchor, address) => {
+        anchor.title = escapeBidi(address)
       },
-    )
+      embed: (embed) => picture(context, embed),
+    })
     page.prepend(...propertyList(text))
     container.current?.replaceChildren(page)
-  }, [session, text])
+  }, [context, text])
   return (
     <section
       ref={container}
@@ -63,9 +63,9 @@ function Page({ session, text }: RenderedVersionProps) {
 }
 
 /** Other embeds stay links: an embedded note would show today's text inside an old version. */
-async function picture(state: EditorState, embed: Embed): Promise<Node | null> {
+async function picture(context: VersionContext, embed: Embed): Promise<Node | null> {
   const { link, destination, alt, width } = embed
-  const src = await pictureUrl(state, link === null ? destination : fileLinkOf(link))
+  const src = await context.pictureUrl(link === null ? destination : fileLinkOf(link))
   if (src === null) return null
   return Object.assign(element('img'), { src, alt: alt || destination }, width && { width })
 }

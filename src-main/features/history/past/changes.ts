@@ -76,6 +76,7 @@ export async function planOf(
     title: then.title ?? derivedTitle(text, then.origin?.path),
     kind: today.trashed ? 'trashed' : 'edited',
     aspects,
+    ...(target !== whole && { onlyMovesTo: whole.notebook }),
     isWaiting: isWaiting && aspects.includes('text'),
   }
   return { change, target }

@@ -1,4 +1,5 @@
 /** Restores notes to a moment by ordinary edits, and takes that back [H14]. */
+import { compareCodeUnits } from '../../../../src-shared/base/compare.ts'
 import { type NoteId, newNoteId } from '../../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import type { Random } from '../../../../src-shared/base/random.ts'
@@ -62,7 +63,7 @@ export class Restorer {
     this.#ports = ports
   }
 
-  /** The preview. */
+  /** The preview, with the latest edits first. */
   async changes(index: number, scope: RestoreScope): Result<readonly PastChange[]> {
     await this.#ports.settle()
     const past = this.#ports.past()
@@ -75,7 +76,8 @@ export class Restorer {
       if (plan !== null) changes.push(plan.change)
       await slice()
     }
-    return ok(changes)
+    const dateOf = ({ id }: PastChange) => this.#ports.view.metadata(id)?.updatedAt ?? ''
+    return ok(changes.sort((a, b) => compareCodeUnits(dateOf(b), dateOf(a))))
   }
 
   /** Tries every note. Resolves when all are saved here. */

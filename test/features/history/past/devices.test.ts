@@ -210,10 +210,10 @@ test('restoring a notebook touches only what was or is in it, and links keep wor
   await atRest(device)
   const scope = { kind: 'notebook', notebook: 'Work' } as const
   expect(await changesOn(device, index, scope)).toMatchObject([
+    { id: added, kind: 'added' },
+    { id: guest, kind: 'edited', aspects: ['notebook'], onlyMovesTo: 'Home' },
     { id: plan, title: 'Plan', kind: 'edited', aspects: ['title', 'tags', 'notebook'] },
     { id: gone, kind: 'trashed', aspects: [] },
-    { id: guest, kind: 'edited', aspects: ['notebook'] },
-    { id: added, kind: 'added' },
   ])
   value(await restoreOn(device, index, scope))
   await atRest(device)

@@ -1,0 +1,175 @@
+import { History } from 'lucide-react'
+import { useMemo, useState } from 'react'
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import { t } from '../../../../src-shared/i18n/translate.ts'
+import { isUnknown, type RestoreScope } from '../../../../src-shared/ipc/past.ts'
+import {
+  hasQuery,
+  highlightPatterns,
+  queryLengthMax,
+  readQuery,
+} from '../../../../src-shared/notes/query.ts'
+import { useReadOnlyReason } from '../../../bridge/status.ts'
+import { Button } from '../../../ui/button.tsx'
+import { Dialog, type DialogProps, first } from '../../../ui/dialog.tsx'
+import { listedRows } from './listed-rows.ts'
+import { PastNote } from './past-note.tsx'
+import { PastRows } from './past-rows.tsx'
+import { type PastFilter, PastSidebar, titleOfPast } from './past-sidebar.tsx'
+import { RestoreDialog } from './restore-dialog.tsx'
+import { useChanges, usePastNotes, usePastSearch } from './use-past.ts'
+import { type ChosenMoment, momentSentence } from './wording.ts'
+
+interface PastScreenProps extends DialogProps {
+  readonly moment: ChosenMoment
+  readonly onPick: () => void
+}
+
+/** All notes of a moment. It covers the window, so that nothing in it can be taken for today's, or edited. */
+export function PastScreen({ moment, onPick, onClose }: PastScreenProps) {
+  const [restoring, setRestoring] = useState<RestoreScope | null>(null)
+  const readOnlyReason = useReadOnlyReason()
+  return (
+    <>
+      <Dialog title={momentSentence(moment)} placement="full" bare onClose={onClose}>
+        <div className="past-banner">
+          <History size={22} aria-hidden />
+          <p>
+            <strong>{momentSentence(moment)}</strong>
+            <span>{t('You are looking at the past. These notes are read-only.')}</span>
+          </p>
+          <Button onClick={onPick}>{t('Change time…')}</Button>
+          <Button blocked={readOnlyReason} onClick={() => setRestoring({ kind: 'all' })}>
+            {t('Restore everything…')}
+          </Button>
+          <Button variant="main" onClick={onClose}>
+            {t('Back to today')}
+          </Button>
+        </div>
+        <Panes
+          key={moment.index}
+          index={moment.index}
+          blocked={readOnlyReason}
+          onRestore={setRestoring}
+        />
+      </Dialog>
+      {restoring === null ? null : (
+        <RestoreDialog
+          moment={moment}
+          scope={restoring}
+          onClose={() => setRestoring(null)}
+          onRestored={onClose}
+        />
+      )}
+    </>
+  )
+}
+
+interface PanesProps {
+  readonly index: number
+  /** Why nothing can be restored. */
+  readonly blocked: string | null
+  readonly onRestore: (scope: RestoreScope) => void
+}
+
+const rowHeight = 74
+
+function Panes({ index, blocked, onRestore }: PanesProps) {
+  const [filter, setFilter] = useState<PastFilter>({ kind: 'all' })
+  const [query, setQuery] = useState('')
+  const [picked, setPicked] = useState<NoteId | null>(null)
+  const list = usePastNotes(index)
+  const unknown = list.value?.filter(({ history }) => isUnknown(history)).length ?? 0
+  const changed = useChanges(index, { kind: 'all' }, unknown)
+  const found = usePastSearch(index, query)
+  const isSearch = hasQuery(query)
+  const notes = useMemo(() => byId(list.value), [list.value])
+  const changes = useMemo(() => byId(changed.value), [changed.value])
+  const rows = useMemo(
+    () => listedRows(notes, changes, filter, isSearch ? (found.value ?? []) : null),
+    [notes, changes, filter, isSearch, found.value],
+  )
+  const chosen = rows.find(({ id }) => id === picked) ?? rows[0]
+  const answers = [
+    list,
+    ...(isSearch ? [found] : []),
+    ...(filter.kind === 'changed' ? [changed] : []),
+  ]
+  const awaited = answers.find(({ value }) => value === null)
+  return (
+    <div className="past">
+      <PastSidebar
+        notes={list.value ?? []}
+        changed={changes.size}
+        filter={filter}
+        onFilter={setFilter}
+      />
+      <div className="past-list">
+        <div className="past-list-head">
+          <h3 dir="auto">{titleOfPast(filter)}</h3>
+          <input
+            {...first}
+            type="search"
+            value={query}
+            aria-label={t('Search the notes of that time')}
+            placeholder={t('Search the notes of that time')}
+            maxLength={queryLengthMax}
+            spellCheck={false}
+            onChange={(event) => setQuery(event.target.value)}
+          />
+          {filter.kind === 'notebook' ? (
+            <Button blocked={blocked} onClick={() => onRestore(filter)}>
+              {t('Restore this notebook…')}
+            </Button>
+          ) : null}
+          {unknown === 0 ? null : (
+            <p className="past-label">
+              {t(
+                '{count, plural, one {# note} other {# notes}} can’t be shown or searched for this time.',
+                { count: unknown },
+              )}
+            </p>
+          )}
+        </div>
+        {rows.length === 0 ? (
+          <p className="past-empty" role="status">
+            {awaited ? (awaited.problem ?? t('Reading the history…')) : emptyText(filter, isSearch)}
+          </p>
+        ) : (
+          <PastRows
+            key={JSON.stringify([filter, query])}
+            label={titleOfPast(filter)}
+            rows={rows}
+            chosen={chosen?.id}
+            highlights={highlightPatterns(readQuery(query))}
+            rowHeight={rowHeight}
+            onChoose={setPicked}
+          />
+        )}
+      </div>
+      <div className="history-text">
+        {chosen === undefined ? null : (
+          <PastNote
+            index={index}
+            row={chosen}
+            note={notes.get(chosen.id)}
+            change={changed.value === null ? undefined : (changes.get(chosen.id) ?? null)}
+            blocked={blocked}
+            onRestore={() => onRestore({ kind: 'note', id: chosen.id })}
+          />
+        )}
+      </div>
+    </div>
+  )
+}
+
+function byId<T extends { readonly id: NoteId }>(all: readonly T[] | null): ReadonlyMap<NoteId, T> {
+  return new Map(all?.map((each) => [each.id, each]))
+}
+
+function emptyText(filter: PastFilter, isSearch: boolean): string {
+  if (isSearch) return t('No note in this list matched at that time.')
+  return filter.kind === 'changed'
+    ? t('Nothing has changed since.')
+    : t('There were no notes here at that time.')
+}

@@ -1,0 +1,20 @@
+import type { CommandTable } from '../../../commands/commands.ts'
+import { deferred } from '../../../ui/deferred.tsx'
+import type { Services } from '../../../workspace/services.ts'
+import type { TimeTravelProps } from './time-travel.tsx'
+
+const TimeTravel = deferred<TimeTravelProps>(
+  async () => (await import('./time-travel.tsx')).TimeTravel,
+)
+
+export function commands({ dialogs }: Pick<Services, 'dialogs'>): CommandTable {
+  /** The picker opens with the time that was entered last. */
+  let lastTime: string | null = null
+  const remember = (time: string): void => {
+    lastTime = time
+  }
+  return {
+    'go.past': () =>
+      dialogs.open((props) => <TimeTravel {...props} time={lastTime} onTime={remember} />),
+  }
+}

@@ -1,0 +1,185 @@
+import { useState } from 'react'
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import { t } from '../../../../src-shared/i18n/translate.ts'
+import type { PastChange, Restored, RestoreScope } from '../../../../src-shared/ipc/past.ts'
+import { attempt, errorMessage, errorMessageOf, useBridge } from '../../../bridge/bridge.ts'
+import { undoAction, useNotices } from '../../../ui/announce.ts'
+import { Button } from '../../../ui/button.tsx'
+import { Dialog, DialogActions, type DialogProps, first } from '../../../ui/dialog.tsx'
+import { escapeBidi } from '../../../ui/number-format.ts'
+import { useRouter } from '../../../workspace/router.ts'
+import { VersionText } from '../version-text.tsx'
+import { Comparison } from './past-note.tsx'
+import { PastRows } from './past-rows.tsx'
+import { useChanges, useTodaysText } from './use-past.ts'
+import { type ChosenMoment, effectLabel, momentSentence } from './wording.ts'
+
+interface RestoreDialogProps extends DialogProps {
+  readonly moment: ChosenMoment
+  readonly scope: RestoreScope
+  readonly onRestored: () => void
+}
+
+const rowHeight = 56
+const goesToTrash = ({ kind }: PastChange): boolean => kind === 'added' || kind === 'recovered'
+const isKnown = ({ kind }: PastChange): boolean => kind !== 'missing' && kind !== 'deleted'
+
+/** Lists what restoring would do, and then does exactly that. */
+export function RestoreDialog({ moment, scope, onClose, onRestored }: RestoreDialogProps) {
+  const { index } = moment
+  const bridge = useBridge()
+  const notices = useNotices()
+  const router = useRouter()
+  const { value: changes, problem } = useChanges(index, scope, 'preview')
+  const [picked, setPicked] = useState<NoteId | null>(null)
+  const [replacesWaiting, setReplacesWaiting] = useState(false)
+  const [isRunning, setRunning] = useState(false)
+  const [failure, setFailure] = useState<string | null>(null)
+  const all = changes ?? []
+  const isHeld = (change: PastChange): boolean => change.isWaiting && !replacesWaiting
+  const included = all.filter((change) => isKnown(change) && !isHeld(change))
+  const waiting = all.filter((change) => isKnown(change) && change.isWaiting).length
+  const chosen = all.find(({ id }) => id === picked) ?? all[0]
+  const restore = async (): Promise<void> => {
+    setRunning(true)
+    const ids = included.map(({ id }) => id)
+    const result = await attempt(
+      bridge.call('past/restore', { index, scope, ids, replacesWaiting }),
+    )
+    setRunning(false)
+    if (!result.ok) return setFailure(result.error)
+    const { undo } = result.value
+    onRestored()
+    if (scope.kind === 'note' && !included.some(goesToTrash)) router.open(scope.id)
+    const takeBack = () => errorMessageOf(bridge.call('past/undo', { undo }))
+    notices.notify(resultSentence(result.value), undoAction(takeBack))
+  }
+  const summary =
+    changes === null ? (problem ?? t('Reading the history…')) : summaryOf(all, included)
+  const unready = included.length === 0 ? summary : null
+  return (
+    <Dialog title={headingOf(scope)} placement="wide" onClose={() => isRunning || onClose()}>
+      <div className="dialog-body revert-summary">
+        <p>{momentSentence(moment)}</p>
+        <p role="status" className="past-summary">
+          {summary}
+        </p>
+        {waiting === 0 ? null : (
+          <label className="revert-overlap past-waiting">
+            <input
+              type="checkbox"
+              checked={replacesWaiting}
+              onChange={(event) => setReplacesWaiting(event.target.checked)}
+            />
+            {t(
+              'Include {count, plural, one {# note} other {# notes}} with edits that haven’t synced yet. Those edits have no version, so only Undo brings them back.',
+              { count: waiting },
+            )}
+          </label>
+        )}
+        {failure === null ? null : (
+          <p role="alert" className="revert-overlap">
+            {failure}
+          </p>
+        )}
+      </div>
+      {chosen === undefined ? null : (
+        <div className="history revert-preview past-preview">
+          <PastRows
+            label={t('Notes that differ')}
+            rows={all.map((change) => {
+              const label = isHeld(change) ? t('Stays as it is') : effectLabel(change)
+              return { id: change.id, title: change.title, preview: '', label }
+            })}
+            chosen={chosen.id}
+            rowHeight={rowHeight}
+            onChoose={setPicked}
+          />
+          <div key={chosen.id} className="history-text">
+            <Effect index={index} change={chosen} />
+          </div>
+        </div>
+      )}
+      <DialogActions>
+        <p className="history-retention">
+          {t('Nothing is deleted permanently, and one Undo takes it all back.')}
+        </p>
+        <Button {...first} blocked={isRunning ? t('Restoring…') : null} onClick={onClose}>
+          {t('Cancel')}
+        </Button>
+        <Button
+          variant="main"
+          blocked={isRunning ? t('Restoring…') : unready}
+          onClick={() => void restore()}
+        >
+          {isRunning ? t('Restoring…') : t('Restore')}
+        </Button>
+      </DialogActions>
+    </Dialog>
+  )
+}
+
+interface EffectProps {
+  readonly index: number
+  readonly change: PastChange
+}
+
+function Effect({ index, change }: EffectProps) {
+  const { id } = change
+  if (goesToTrash(change) || change.onlyMovesTo !== undefined) return <KeptText change={change} />
+  return <Comparison index={index} id={id} isNew={false} isRestoring />
+}
+
+function KeptText({ change }: Pick<EffectProps, 'change'>) {
+  const text = useTodaysText(change.id)
+  const notebook = escapeBidi(change.onlyMovesTo ?? '')
+  const moving =
+    notebook === ''
+      ? t('This note only leaves the notebook, and keeps its text.')
+      : t('This note only moves back to “{notebook}”, and keeps its text.', { notebook })
+  return (
+    <>
+      <p className="history-hint">
+        {goesToTrash(change) ? t('This note goes to Trash with today’s text.') : moving}
+      </p>
+      {text === null ? null : <VersionText before={null} after={text} />}
+    </>
+  )
+}
+
+function headingOf(scope: RestoreScope): string {
+  if (scope.kind === 'all') return t('Restore everything')
+  if (scope.kind === 'note') return t('Restore this note')
+  return t('Restore “{notebook}”', { notebook: escapeBidi(scope.notebook) })
+}
+
+function summaryOf(all: readonly PastChange[], included: readonly PastChange[]): string {
+  if (all.length === 0) return t('Nothing has changed since.')
+  const trashed = included.filter(goesToTrash).length
+  const restored = included.length - trashed
+  const left = all.length - included.length
+  return [
+    restored > 0 &&
+      t('{count, plural, one {# note is} other {# notes are}} set back.', { count: restored }),
+    trashed > 0 &&
+      t('{count, plural, one {# note goes} other {# notes go}} to Trash.', { count: trashed }),
+    left > 0 &&
+      t('{count, plural, one {# note stays as it is} other {# notes stay as they are}}.', {
+        count: left,
+      }),
+  ]
+    .filter((sentence) => sentence !== false)
+    .join(' ')
+}
+
+function resultSentence({ restored, failed, error }: Restored): string {
+  if (error === null) {
+    return t('Took {count, plural, one {# note} other {# notes}} back in time.', {
+      count: restored,
+    })
+  }
+  return t(
+    'Took {count, plural, one {# note} other {# notes}} back in time; {failed, number} couldn’t be restored. {reason}',
+    { count: restored, failed, reason: errorMessage(error) },
+  )
+}

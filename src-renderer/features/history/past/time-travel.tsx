@@ -1,0 +1,38 @@
+import { useState } from 'react'
+import type { DialogProps } from '../../../ui/dialog.tsx'
+import { MomentPicker } from './moment-picker.tsx'
+import { PastScreen } from './past-screen.tsx'
+import type { ChosenMoment } from './wording.ts'
+import '../history.css'
+import './past.css'
+
+export interface TimeTravelProps extends DialogProps {
+  /** What the picker offers first; null: an hour ago. */
+  readonly time: string | null
+  readonly onTime: (time: string) => void
+}
+
+/** Asks for a moment, and then shows it. The picker can come back over it. */
+export function TimeTravel({ time, onTime, onClose }: TimeTravelProps) {
+  const [moment, setMoment] = useState<ChosenMoment | null>(null)
+  const [isPicking, setPicking] = useState(true)
+  const choose = (chosen: ChosenMoment): void => {
+    if (!chosen.isBefore) onTime(chosen.time)
+    setMoment(chosen)
+    setPicking(false)
+  }
+  return (
+    <>
+      {moment === null ? null : (
+        <PastScreen moment={moment} onPick={() => setPicking(true)} onClose={onClose} />
+      )}
+      {isPicking ? (
+        <MomentPicker
+          time={moment?.time ?? time}
+          onChoose={choose}
+          onClose={moment === null ? onClose : () => setPicking(false)}
+        />
+      ) : null}
+    </>
+  )
+}

@@ -1,0 +1,72 @@
+/** The device's answers about one moment. They follow later edits, because a deletion takes notes and versions out of the past. */
+import { useQuery } from '@tanstack/react-query'
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { Outcome } from '../../../../src-shared/base/outcome.ts'
+import type { CallError } from '../../../../src-shared/i18n/fields.ts'
+import type { PastSummary, RestoreScope } from '../../../../src-shared/ipc/past.ts'
+import { hasQuery } from '../../../../src-shared/notes/query.ts'
+import { attempt, errorMessage, useBridge } from '../../../bridge/bridge.ts'
+import type { Following } from '../../../bridge/queries.ts'
+import { type Response, useCall, useQueries } from '../../../bridge/use-call.ts'
+
+const follows: Following = { event: 'links', gapMs: 3_000 }
+/** How often the list is requested again while history is on its way from other devices, in ms. */
+const missingPollMs = 10_000
+
+/** Both are null until the first response. */
+export interface Answer<T> {
+  readonly value: T | null
+  readonly problem: string | null
+}
+
+function answerOf<T>({ data, error }: Response<Outcome<T, CallError>>): Answer<T> {
+  if (data === null) return { value: null, problem: error }
+  return data.ok
+    ? { value: data.value, problem: null }
+    : { value: null, problem: errorMessage(data.error) }
+}
+
+/** With those in Trash, newest first. */
+export function usePastNotes(index: number): Answer<readonly PastSummary[]> {
+  const bridge = useBridge()
+  const { data = null, error } = useQuery(
+    {
+      queryKey: ['past/list', index],
+      queryFn: async ({ signal }) => {
+        const notes: PastSummary[] = []
+        for (let cursor: string | null = null; ; ) {
+          signal.throwIfAborted()
+          const request: { index: number; cursor: string | null } = { index, cursor }
+          const page = await attempt(bridge.call('past/list', request))
+          if (!page.ok) return { value: null, problem: page.error }
+          notes.push(...page.value.notes)
+          cursor = page.value.cursor
+          if (cursor === null) return { value: notes, problem: null }
+        }
+      },
+      meta: { follows },
+      refetchInterval: ({ state }) =>
+        state.data?.value?.some(({ history }) => history === 'missing') ? missingPollMs : false,
+    },
+    useQueries().client,
+  )
+  return data ?? { value: null, problem: error && errorMessage(error) }
+}
+
+/** `version`: it is requested again when this changes. */
+export function useChanges(index: number, scope: RestoreScope, version?: unknown) {
+  return answerOf(useCall('past/changes', { index, scope }, { follows, version }))
+}
+
+export function usePastSearch(index: number, query: string) {
+  return answerOf(useCall('past/search', { index, query }, { follows, enabled: hasQuery(query) }))
+}
+
+export function usePastNote(index: number, id: NoteId, isWanted = true) {
+  return answerOf(useCall('past/note', { index, id }, { follows, enabled: isWanted }))
+}
+
+/** Null until it is here, and if the note is gone. */
+export function useTodaysText(id: NoteId): string | null {
+  return useCall('links/text', { id }, { follows }).data
+}

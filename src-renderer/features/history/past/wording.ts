@@ -1,0 +1,69 @@
+import { t } from '../../../../src-shared/i18n/translate.ts'
+import type { Aspect, HistoryMark, PastChange } from '../../../../src-shared/ipc/past.ts'
+import { listed } from '../../../ui/number-format.ts'
+import { exactTime } from '../../../ui/time.ts'
+
+export interface ChosenMoment {
+  readonly index: number
+  readonly time: string
+  /** It lies just before a change of that time. */
+  readonly isBefore: boolean
+}
+
+export function momentSentence({ time, isBefore }: ChosenMoment): string {
+  const params = { time: exactTime(time) }
+  return isBefore
+    ? t('Your notes just before {time}', params)
+    : t('Your notes as they were on {time}', params)
+}
+
+export const markLabels: Readonly<Record<HistoryMark, string>> = {
+  missing: t('History is not on this device'),
+  deleted: t('This version was deleted'),
+  partial: t('Title, tags or notebook may be today’s'),
+}
+
+const aspectLabels: Readonly<Record<Aspect, string>> = {
+  text: t('Text'),
+  title: t('Title'),
+  tags: t('Tags'),
+  notebook: t('Notebook'),
+  pinned: t('Pin'),
+  icon: t('Icon'),
+  archived: t('Archive'),
+}
+
+/** What has happened to the note since the moment. */
+export function changeLabel({ kind, aspects }: PastChange): string {
+  switch (kind) {
+    case 'edited':
+      return t('Changed: {what}', { what: aspectsLabel(aspects) })
+    case 'trashed':
+      return t('Moved to Trash since')
+    case 'added':
+      return t('Added since')
+    case 'recovered':
+      return t('Restored from Trash since')
+    default:
+      return markLabels[kind]
+  }
+}
+
+/** What restoring does to the note. */
+export function effectLabel({ kind, aspects }: PastChange): string {
+  switch (kind) {
+    case 'edited':
+      return t('Set back: {what}', { what: aspectsLabel(aspects) })
+    case 'trashed':
+      return t('Comes back from Trash')
+    case 'added':
+    case 'recovered':
+      return t('Goes to Trash')
+    default:
+      return markLabels[kind]
+  }
+}
+
+function aspectsLabel(aspects: readonly Aspect[]): string {
+  return listed(aspects.map((aspect) => aspectLabels[aspect]))
+}

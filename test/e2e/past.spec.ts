@@ -1,0 +1,89 @@
+import AxeBuilder from '@axe-core/playwright'
+import { expect } from '@playwright/test'
+import { applied, wait } from '../app/support/devices.ts'
+import { command } from './state-actions.ts'
+import { test } from './support/device-fixture.ts'
+
+/** Going back in time: looking around, and restoring. */
+
+test.use({ timezoneId: 'Asia/Tokyo' })
+test.afterEach(({ consoleErrors }) => expect(consoleErrors).toEqual([]))
+
+test('all notes show as they were, and a note, a notebook or everything is restored and undone', async ({
+  page,
+  device,
+}) => {
+  const { notes } = device.api
+  const put = async (id: string, body: string) =>
+    applied(await notes.putText(id, { body, baseRev: null }, wait))
+  const today = async () =>
+    (await notes.all()).map(({ title, trashed }) => (trashed ? `(${title})` : title)).sort()
+  device.wallTime = '2024-03-01T09:00:00.000Z'
+  const house = await device.add({ body: 'House\nCall the **plumber** #todo', notebook: 'Home' })
+  const plan = await device.add({ body: 'Plan\nShip in May', notebook: 'Work' })
+  const secret = await device.add({ body: 'Secret' })
+  device.wallTime = '2024-03-01T11:00:00.000Z'
+  await put(house, 'Flat\nAll done')
+  await device.trash(plan)
+  await device.add({ body: 'Later', notebook: 'Work' })
+  device.wallTime = null
+  await page.goto(device.open)
+  await expect(page.locator('.cm-content')).toBeVisible()
+
+  await command(page, 'Go back in time')
+  const time = page.getByLabel('Date and time')
+  await time.fill('2999-01-01T00:00')
+  await time.press('Enter')
+  await expect(page.getByRole('alert')).toHaveText('Enter a date and time in the past.')
+  await time.fill('2024-03-01T19:00') // 10:00 UTC
+  await time.press('Enter')
+  const past = page.getByRole('dialog', { name: /^Your notes .*1 March 2024|March 1, 2024/ })
+  const rows = past.getByRole('option')
+  const text = past.getByLabel('Text of this version')
+  await expect(past.getByText('These notes are read-only.')).toBeVisible()
+  await expect(rows).toHaveCount(3)
+  await device.purge(secret)
+  await expect(rows).toHaveCount(2)
+  await past.getByRole('button', { name: 'todo' }).click()
+  await expect(rows).toHaveText([/^House.*Changed: Text/])
+  await expect(text.locator('strong')).toHaveText('plumber')
+  expect(
+    (await new AxeBuilder({ page }).setLegacyMode().include('dialog').analyze()).violations,
+  ).toEqual([])
+  await past.getByRole('button', { name: 'Changed since' }).click()
+  await expect(rows).toHaveCount(3)
+  await expect(rows.filter({ hasText: 'Later' })).toContainText('Added since')
+  await past.getByRole('searchbox').fill('plumber')
+  await expect(rows.locator('mark')).toHaveText(['plumber'])
+  await past.getByRole('button', { name: 'Compare with today' }).click()
+  await expect(text).toContainText('All done')
+
+  const preview = page.getByRole('dialog', { name: /^Restore/ })
+  const confirm = async (summary: string) => {
+    await expect(preview.getByRole('status')).toHaveText(summary)
+    await preview.getByRole('button', { name: 'Restore', exact: true }).click()
+    await expect(page.getByRole('dialog')).toHaveCount(0)
+  }
+  const undo = async () => {
+    await page.getByRole('button', { name: 'Undo', exact: true }).click()
+    await expect.poll(today).toEqual(['(Plan)', 'Flat', 'Later'])
+    await command(page, 'Go back in time')
+  }
+  await past.getByRole('button', { name: 'Restore this note…' }).click()
+  await confirm('1 note is set back.')
+  await expect(page.locator('.cm-content')).toContainText('plumber')
+  await undo()
+
+  await page.getByRole('button', { name: 'Show notes' }).click()
+  await past.getByRole('button', { name: 'Work' }).click()
+  await past.getByRole('button', { name: 'Restore this notebook…' }).click()
+  await confirm('1 note is set back. 1 note goes to Trash.')
+  expect(await today()).toEqual(['(Later)', 'Flat', 'Plan'])
+  await undo()
+
+  await page.getByRole('button', { name: /20:00/ }).click()
+  await past.getByRole('button', { name: 'Restore everything…' }).click()
+  await confirm('2 notes are set back. 1 note goes to Trash.')
+  expect(await today()).toEqual(['(Later)', 'House', 'Plan'])
+  await undo()
+})
