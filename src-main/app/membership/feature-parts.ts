@@ -9,7 +9,7 @@ import { DeletedSearches } from '../../features/history/deleted/searches.ts'
 import { HistoryFetcher } from '../../features/history/history-fetcher.ts'
 import { HistoryView } from '../../features/history/history-view.ts'
 import { LazyPast } from '../../features/history/past/load-past.ts'
-import { withInlineTags } from '../../features/links/inline-tags.ts'
+import { namesTag, withInlineTags } from '../../features/links/inline-tags.ts'
 import { createLinks, type Links } from '../../features/links/links.ts'
 import { AllRenames } from '../../features/links/renaming/rename-all.ts'
 import { PdfTexts } from '../../features/pdf-text/pdf-texts.ts'
@@ -134,6 +134,7 @@ export function createFeatureParts(parts: NoteParts) {
       derived,
       random: parts.options.random,
       isClosed: () => parts.self.isClosed,
+      prepareSearch: (query) => (namesTag(query) ? links.index.read() : null),
       withInlineTags: (summaries) => withInlineTags(links, summaries),
       mayLinkFiles: (text) => attachments.names.mayBeLinkedFrom(text),
       settle: () => untilCommitted(parts),

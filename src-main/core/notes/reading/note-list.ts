@@ -27,7 +27,8 @@ export interface ListNotes {
 export function readListRequest({
   cursor,
   query,
-}: Pick<ListNotes, 'cursor' | 'query'>): Outcome<
+  regex,
+}: Pick<ListNotes, 'cursor' | 'query' | 'regex'>): Outcome<
   { readonly after: Age | null; readonly conditions: readonly Condition[] },
   ApiError
 > {
@@ -38,7 +39,7 @@ export function readListRequest({
   if ((query ?? '').length > queryLengthMax) {
     return fail({ kind: 'malformed', message: `query: longer than ${queryLengthMax} characters` })
   }
-  return ok({ after, conditions: readQuery(query ?? '') })
+  return ok({ after, conditions: regex ? [] : readQuery(query ?? '') })
 }
 
 export const listLimitDefault = 1_000

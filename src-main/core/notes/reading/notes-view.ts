@@ -2,7 +2,7 @@
 
 import type { Clock } from '../../../../src-shared/base/clock.ts'
 import type { DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
-import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import { sleep, timeSlices } from '../../../../src-shared/base/time-slices.ts'
 import type {
   Durability,
@@ -19,7 +19,6 @@ import {
 } from '../../../../src-shared/notes/evicted-text.ts'
 import { fieldsWithDefaults } from '../../../../src-shared/notes/fields.ts'
 import { type Age, byAge, topOf } from '../../../../src-shared/notes/list-order.ts'
-import { queryLengthMax, readQuery } from '../../../../src-shared/notes/query.ts'
 import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
 import { hasTag, isInNotebook, tagsOf, tagUnion } from '../../../../src-shared/notes/scope.ts'
 import { propertyTagsOf } from '../../../../src-shared/notes/tags-property.ts'
@@ -41,8 +40,8 @@ import { carriersOf } from '../carrying/carrier-rules.ts'
 import type { Documents } from '../documents/documents.ts'
 import { AgeOrder } from './age-order.ts'
 import type { DebouncedStatus } from './debounced-status.ts'
-import type { ListNotes, NoteDetail, NotePage } from './note-list.ts'
-import { cursorAfter, readCursor } from './page-cursor.ts'
+import { type ListNotes, type NoteDetail, type NotePage, readListRequest } from './note-list.ts'
+import { cursorAfter } from './page-cursor.ts'
 
 export interface NotesViewPorts {
   readonly state: () => NotesState
@@ -176,15 +175,10 @@ export class NotesView {
   }
 
   async page(request: ListNotes): Promise<Outcome<NotePage, ApiError>> {
-    const after = request.cursor === null ? null : readCursor(request.cursor)
-    if (request.cursor !== null && after === null) {
-      return fail({ kind: 'malformed', message: 'cursor: invalid' })
-    }
-    if ((request.query ?? '').length > queryLengthMax) {
-      return fail({ kind: 'malformed', message: `query: longer than ${queryLengthMax} characters` })
-    }
+    const read = readListRequest(request)
+    if (!read.ok) return read
+    const { after, conditions } = read.value
     const { tag, notebook = null, regex = null } = request
-    const conditions = regex === null ? readQuery(request.query ?? '') : []
     const matches = (key: Pick<ListKey, 'id' | 'trashed' | 'tags' | 'notebook'>) =>
       key.trashed === (request.trashed ?? false) &&
       (tag === null ||

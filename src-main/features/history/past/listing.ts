@@ -2,19 +2,20 @@
 import { firstWhere } from '../../../../src-shared/base/collections.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { ok } from '../../../../src-shared/base/outcome.ts'
+import type { Slice } from '../../../../src-shared/base/time-slices.ts'
 import type { SearchHit } from '../../../../src-shared/ipc/contract.ts'
 import { isUnknown, type Moment } from '../../../../src-shared/ipc/past.ts'
 import { noteFileName } from '../../../../src-shared/links/note-names.ts'
 import { fieldsWithDefaults } from '../../../../src-shared/notes/fields.ts'
 import { byAge } from '../../../../src-shared/notes/list-order.ts'
 import {
-  type Condition,
   highlightPatterns,
   isFound,
   readQuery,
   type Searchable,
 } from '../../../../src-shared/notes/query.ts'
 import { hasTag, isInNotebook, tagsOf } from '../../../../src-shared/notes/scope.ts'
+import type { SearchRegex } from '../../../../src-shared/notes/search-matches.ts'
 import { TextMemo } from '../../../../src-shared/notes/text-memo.ts'
 import { type ListNotes, readListRequest } from '../../../core/notes/reading/note-list.ts'
 import { cursorAfter } from '../../../core/notes/reading/page-cursor.ts'
@@ -22,7 +23,7 @@ import type { Result } from '../../../core/requests/errors.ts'
 import { excerptOf } from '../../../core/search/search-excerpts.ts'
 import type { NoteState } from './note-state.ts'
 import type { PastNotes, PastRow } from './past-notes.ts'
-import type { Collection, When } from './timelines.ts'
+import type { When } from './timelines.ts'
 
 /** Later hits come without an excerpt, because each needs its text. */
 export const excerptsMax = 200
@@ -51,12 +52,34 @@ export async function listPast(past: PastNotes, when: When, request: ListPast): 
     (trashed === 'too' || state.trashed === (trashed ?? false)) &&
     (notebook === null || isInNotebook(fieldsWithDefaults(state.fields).notebook, notebook))
   const from = after === null ? 0 : firstWhere(all, (state) => byAge(after, state) < 0)
-  const isMatch = await matcherOf(past, found.value, conditions)
+  const { regex = null } = request
+  const isSearch = conditions.length > 0 || regex !== null
+  // Today's index decides the notes that have not changed since, and has them in the same order. The others' texts are read.
+  const indexed = new Set<NoteId>()
+  if (isSearch) {
+    await past.ports.prepareSearch(request.query ?? '')
+    const accepts = ({ id }: { readonly id: NoteId }): boolean => {
+      const state = byId.get(id)
+      return state !== undefined && past.isCurrent(state) && isListed(state)
+    }
+    const wanted = tag === null ? limit + 1 : Number.POSITIVE_INFINITY
+    const { searchIndex } = past.ports.view
+    const ages = await searchIndex.page(conditions, { after, limit: wanted, regex, accepts })
+    for (const { id } of ages) indexed.add(id)
+  }
   function* listed(): Iterable<NoteState> {
     for (let at = from; at < all.length; at++) {
       const state = all[at] as NoteState
-      if (isListed(state) && isMatch.mayHold(state)) yield state
+      const isRuledOut = isSearch && !indexed.has(state.id) && past.isCurrent(state)
+      if (!isRuledOut && isListed(state)) yield state
     }
+  }
+  const slice = past.timelines.slices()
+  const isMatch = async (row: PastRow): Promise<boolean> => {
+    await slice()
+    const note = await searchable(past, byId.get(row.id), row)
+    if (note === null) return false
+    return regex === null ? isFound(note, conditions) : hasMatch(note, regex, slice)
   }
   const notes: PastRow[] = []
   const page = (cursor: string | null): PastPage => {
@@ -66,7 +89,7 @@ export async function listPast(past: PastNotes, when: When, request: ListPast): 
   for await (const rows of past.rows(listed(), limit + 1)) {
     for (const row of rows) {
       if (tag !== null && !hasTag(row, tag)) continue
-      if (conditions.length > 0 && !(await isMatch.holds(row))) continue
+      if (isSearch && !indexed.has(row.id) && !(await isMatch(row))) continue
       // By the state, because a marked row has today's date.
       const last = notes.length === limit ? byId.get((notes.at(-1) as PastRow).id) : undefined
       if (last !== undefined) return ok(page(cursorAfter([last])))
@@ -98,29 +121,13 @@ export async function searchPast(
   return ok(hits)
 }
 
-/** Today's index decides the notes that have not changed since. The others' texts are read. */
-async function matcherOf(past: PastNotes, { byId }: Collection, conditions: readonly Condition[]) {
-  const decided = new Set<NoteId>()
-  const matches = new Set<NoteId>()
-  if (conditions.length > 0) {
-    const found = await past.ports.view.searchIndex.page(conditions, {
-      after: null,
-      limit: Number.POSITIVE_INFINITY,
-      accepts: ({ id }) => byId.has(id) && past.isCurrent(byId.get(id) as NoteState),
-    })
-    for (const { id } of found) matches.add(id)
-    for (const state of byId.values()) if (past.isCurrent(state)) decided.add(state.id)
+async function hasMatch(note: Searchable, regex: SearchRegex, slice: Slice): Promise<boolean> {
+  if (regex.test(note.title)) return true
+  for (const match of regex.scan(note.text)) {
+    if (match !== null) return true
+    await slice()
   }
-  const slice = past.timelines.slices()
-  return {
-    mayHold: ({ id }: NoteState): boolean => !decided.has(id) || matches.has(id),
-    holds: async (row: PastRow): Promise<boolean> => {
-      if (decided.has(row.id)) return true
-      await slice()
-      const note = await searchable(past, byId.get(row.id), row)
-      return note !== null && isFound(note, conditions)
-    },
-  }
+  return false
 }
 
 async function searchable(

@@ -24,6 +24,8 @@ export interface PastPorts extends TimelinePorts, FactsPorts {
   readonly texts: Pick<TextEviction, 'wholeIfReadable'>
   readonly fetcher: Pick<HistoryFetcher, 'fetch'>
   readonly view: Pick<NotesView, 'summary' | 'searchIndex'>
+  /** Waits for what today's index needs to answer this query. */
+  prepareSearch(query: string): Promise<unknown> | null
   /** The summaries with the `#tags` of today's texts. */
   withInlineTags(summaries: readonly NoteSummary[]): Promise<readonly NoteSummary[]>
 }
