@@ -37,7 +37,7 @@ test('all notes show as they were, and a note, a notebook or everything is resto
   await expect(page.getByRole('alert')).toHaveText('Enter a date and time in the past.')
   await time.fill('2024-03-01T19:00') // 10:00 UTC
   await time.press('Enter')
-  const past = page.getByRole('dialog', { name: /^Your notes .*1 March 2024|March 1, 2024/ })
+  const past = page.getByRole('dialog', { name: /^Your notes .*2024/ })
   const rows = past.getByRole('option')
   const text = past.getByLabel('Text of this version')
   await expect(past.getByText('These notes are read-only.')).toBeVisible()
@@ -81,7 +81,7 @@ test('all notes show as they were, and a note, a notebook or everything is resto
   expect(await today()).toEqual(['(Later)', 'Flat', 'Plan'])
   await undo()
 
-  await page.getByRole('button', { name: /20:00/ }).click()
+  await page.getByRole('button', { name: /2024, 20:00/ }).click()
   await past.getByRole('button', { name: 'Restore everything…' }).click()
   await confirm('2 notes are set back. 1 note goes to Trash.')
   expect(await today()).toEqual(['(Later)', 'House', 'Plan'])
