@@ -12,6 +12,7 @@ import type { BuildEnvironmentOptions } from 'vite'
 import { appVersion } from '../../app/version.ts'
 import { retryWhileBusy } from '../../storage/host/busy-retry.ts'
 import { loadCached, writeCaches } from './cached-code.ts'
+import { drawingFontNotices, missingLicense } from './drawing-licenses.ts'
 import { listPhoneFiles } from './phone-build.ts'
 import { phoneWorkerConfig } from './phone-worker.ts'
 import { readText } from './read-text.ts'
@@ -186,10 +187,9 @@ function licenseInReadme(name: string): string | undefined {
 }
 
 /** What ships with pdf.js: the files of pdf-assets.config.ts, and the code of other projects in its prebuilt scripts. */
-function pdfNotices(ownLicense: string): readonly string[] {
+function pdfNotices(mitTerms: string): readonly string[] {
   const read = (file: string) =>
     readFileSync(join(root, 'node_modules/pdfjs-dist', file), 'utf8').trim()
-  const mitTerms = ownLicense.slice(ownLicense.indexOf('Permission is hereby granted'))
   return [
     `Adobe character maps, in pdfjs-dist\n\n${read('cmaps/LICENSE')}`,
     `Foxit fonts, in pdfjs-dist\n\n${read('standard_fonts/LICENSE_FOXIT')}`,
@@ -206,16 +206,18 @@ async function writeLicenses(into: string): Promise<void> {
   lists.push(join(into, 'renderer', workerModulesFile))
   const modules = lists.flatMap((file) => JSON.parse(readFileSync(file, 'utf8')) as BuiltIn[])
   const byText = new Map<string, Set<string>>()
-  for (const { name, version, text = licenseInReadme(name) } of modules) {
+  const license = readFileSync(join(root, 'LICENSE'), 'utf8').trim()
+  const mitTerms = license.slice(license.indexOf('Permission is hereby granted'))
+  for (const { name, version, text: own } of modules) {
+    const text = own ?? missingLicense(name, mitTerms) ?? licenseInReadme(name)
     if (text === undefined) throw new Error(`${name} comes without the text of its licence`)
     const names = byText.get(text) ?? new Set()
     byText.set(text, names.add(`${name} ${version}`))
   }
-  const license = readFileSync(join(root, 'LICENSE'), 'utf8').trim()
   const others = [...byText].map(([text, names]) => `${[...names].sort().join('\n')}\n\n${text}`)
   // Mermaid's prebuilt script contains code of other projects.
   others.push(readFileSync(join(root, 'node_modules/mermaid/THIRD_PARTY_NOTICES'), 'utf8').trim())
-  others.push(...pdfNotices(license))
+  others.push(...pdfNotices(mitTerms), ...drawingFontNotices(root, mitTerms))
   const line = `\n\n${'-'.repeat(80)}\n\n`
   writeFileSync(join(into, 'licences.txt'), `${[`Quire\n\n${license}`, ...others].join(line)}\n`)
   await Promise.all(lists.map((file) => rm(file)))
