@@ -46,7 +46,9 @@ export function drawingAssets(): Plugin {
     name: 'drawing-assets',
     enforce: 'pre',
     resolveId: {
-      filter: { id: /^(?:nanoid|pica|image-blob-reduce|@excalidraw\/mermaid-to-excalidraw)$/ },
+      filter: {
+        id: /^(?:nanoid|pica|image-blob-reduce|browser-fs-access|@excalidraw\/mermaid-to-excalidraw)$/,
+      },
       handler: (_id, importer) => (importer?.includes('/@excalidraw/') ? standIns : null),
     },
     transform: {

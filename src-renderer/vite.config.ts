@@ -18,7 +18,15 @@ export default defineConfig({
   // Relative, because the same files are served from an ephemeral port and from Electron's own scheme.
   base: './',
   publicDir: 'phone/public',
-  plugins: [react(), markdownChunk(), preloadStart(), katexWoff2Only(), pdfAssets(), drawingAssets(), iconShapes()],
+  plugins: [
+    react(),
+    markdownChunk(),
+    preloadStart(),
+    katexWoff2Only(),
+    pdfAssets(),
+    drawingAssets(),
+    iconShapes(),
+  ],
   // The server replaces this with a fresh nonce for every page, as the content security policy requires.
   html: { cspNonce: '__CSP_NONCE__' },
   build: {

@@ -128,6 +128,7 @@ const windowRules = Object.fromEntries([
   windowRule('editor/vim', ['@codemirror/*', '@replit/codemirror-vim']),
   windowRule('features/views/cells', [...editorPackages, 'virtual:icon-shapes']),
   windowRule('features/devices/phones', [...windowPackages, 'uqr']),
+  windowRule('features/drawings', [...editorPackages, '@excalidraw/excalidraw']),
   windowRule('features/pdf', [...editorPackages, 'pdfjs-dist']),
   windowRule('features/graph', [...windowPackages, 'd3-force']),
 ])

@@ -6,6 +6,7 @@ import { attachmentsFeature } from '../features/attachments/feature.tsx'
 import { backupFeature } from '../features/backup/feature.ts'
 import { dailyFeature } from '../features/daily/feature.tsx'
 import { devicesFeature } from '../features/devices/feature.ts'
+import { drawingsFeature, sceneFileViewer } from '../features/drawings/feature.tsx'
 import { graphFeature } from '../features/graph/feature.tsx'
 import { historyFeature } from '../features/history/feature.ts'
 import { originsButton } from '../features/history/open-origins.tsx'
@@ -36,6 +37,7 @@ export function createFeatures(services: Services): readonly Feature[] {
   /** The kinds of attachment that open in a tab and embed in a note. */
   const viewers: readonly FileViewer[] = [
     baseViewer(services),
+    sceneFileViewer(services),
     pdfViewer(services, (address) => confirmAddress(services.dialogs, address)),
   ]
   const attachments = attachmentsFeature(services, viewers)
@@ -57,6 +59,7 @@ export function createFeatures(services: Services): readonly Feature[] {
     ...unlessPhone(() => [{ editor: originsButton(services) }]),
     linksFeature(services),
     viewsFeature(services),
+    drawingsFeature(services),
     outlineFeature,
     graphFeature,
     tasksFeature,

@@ -2,6 +2,7 @@ import { t } from '../../src-shared/i18n/translate.ts'
 import type { CommandEntry, CommandId } from '../../src-shared/ipc/commands.ts'
 import { isLocked } from '../editor/preview/mode.ts'
 import { isDeleted } from '../session/session-ports.ts'
+import { drawingModeOf } from './drawing-mode.ts'
 import type { Services } from './services.ts'
 
 /** Why what a command needs is not there; null if it is. */
@@ -39,6 +40,7 @@ function readOnlyReason({
   workspace,
 }: Pick<Services, 'router' | 'workspace'>): string | null {
   if (router.current()?.trashed) return t('This note is in Trash.')
+  if (isInDrawing(workspace)) return t('Show the Markdown to edit this drawing’s text.')
   const state = workspace.editors.editor.get()?.state
   if (!state?.readOnly) return null
   return isLocked(state)
@@ -58,4 +60,9 @@ export function requestInPane(
 /** A PDF's tab finds and prints by itself, on the pane's `request`. */
 export function isInPdf(): boolean {
   return document.querySelector('.workspace-pane.is-active [data-pdf-page]') !== null
+}
+
+/** A drawing undoes and finds by itself, on the pane's `request`. */
+export function isInDrawing({ editors }: Services['workspace']): boolean {
+  return drawingModeOf(editors.session.get()) === 'drawing'
 }

@@ -4,6 +4,7 @@ import type { ComponentType, ReactNode } from 'react'
 import type { CommandId } from '../../src-shared/ipc/commands.ts'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
 import type { CommandTable } from '../commands/commands.ts'
+import type { NoteSession } from '../session/session.ts'
 import { createService, type Provider } from '../ui/service.ts'
 import type { Page } from './tabs.ts'
 
@@ -42,6 +43,8 @@ interface Slots {
   readonly window: object
   /** On a phone, in place of the group's status. */
   readonly belowList: object
+  /** In place of the text of a note that is a drawing. */
+  readonly drawing: { readonly session: NoteSession; readonly isWritable: boolean }
   readonly besideText: object
   readonly belowText: { readonly note: NoteSummary }
   readonly footerStart: { readonly note: NoteSummary }

@@ -1,8 +1,10 @@
 /** Moves the focus into the active pane. Keys wait until its page is there to take them. */
+
 import type { EditorView } from '@codemirror/view'
 import { isVimLoading } from '../editor/vim/vim-keys.ts'
 import { focusTriesMax } from '../ui/held-keys/focus-soon.ts'
 import { advance, keysWaitUntil, type WaitState } from '../ui/held-keys/held-keys.ts'
+import { drawingModeOf } from './drawing-mode.ts'
 import type { PaneEditors } from './pane-editors.ts'
 
 export function isVisible(view: EditorView): boolean {
@@ -23,6 +25,11 @@ export function focusNote(editors: PaneEditors, pane: number): void {
     const { phase, isEarly } = session.status.get()
     if (phase === 'missing') return 'failed'
     const view = editors.viewOf(pane)
+    if (drawingModeOf(session) === 'drawing') {
+      tries += 1
+      // At the first try, the page before is still there.
+      return (tries > 1 && focusDrawing()) || tries >= focusTriesMax ? 'over' : 'waiting'
+    }
     if (view === null || isEarly || isVimLoading(view)) return 'waiting'
     // In a narrow window the list is in front of the editor.
     if (!isVisible(view) || view.dom.closest('[inert]') !== null) {
@@ -34,6 +41,14 @@ export function focusNote(editors: PaneEditors, pane: number): void {
   }
   keysWaitUntil(check, { yields: true })
   editors.whenVisible(pane, () => queueMicrotask(advance))
+}
+
+/** While the drawing's editor loads, its place takes the focus. */
+function focusDrawing(): boolean {
+  const place = document.querySelector<HTMLElement>('.workspace-pane.is-active .drawing-pane')
+  const target = place?.querySelector<HTMLElement>('.excalidraw') ?? place
+  target?.focus()
+  return target === document.activeElement
 }
 
 /**

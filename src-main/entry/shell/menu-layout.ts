@@ -69,7 +69,7 @@ function fileMenu(isMac: boolean): Submenu {
   return menu(
     'file',
     tIn('menu', 'File'),
-    ['note.new', 'template.new', 'quick-note'],
+    ['note.new', 'template.new', 'drawing.new', 'quick-note'],
     isMac ? ['tab.new', 'tab.close', 'close-window'] : ['tab.new', 'tab.close'],
     [
       menu(

@@ -2,6 +2,7 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { AddedFile, FileInfo } from '../../../src-shared/ipc/files.ts'
+import { localTimeOf } from '../../../src-shared/time/local-time.ts'
 import { attempt, type WindowBridge, whenConnected } from '../../bridge/bridge.ts'
 import { createLinkLookup } from '../../bridge/link-lookup.ts'
 import { base64Of, type NamedBytes, uploadBatchBytes } from '../../bridge/upload.ts'
@@ -77,7 +78,13 @@ export function nameOf({ path }: Pick<FileInfo, 'path'>): string {
   return escapeBidi(path.slice(path.lastIndexOf('/') + 1))
 }
 
-async function upload(
+/** A picture from the clipboard is named by the current time. `ending` has its dot. */
+export function pastedPictureName(ending: string): string {
+  const { date, time } = localTimeOf(new Date())
+  return `picture-${date}-${time.replaceAll(':', '')}${ending}`
+}
+
+export async function upload(
   bridge: Pick<WindowBridge, 'call'>,
   note: NoteId,
   file: NamedBytes,

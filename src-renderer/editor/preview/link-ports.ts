@@ -16,8 +16,8 @@ export interface LinkPorts {
   openNote(link: NoteLink, view: EditorView, event: MouseEvent | KeyboardEvent): void
   /** False while unknown. Call `requestRedraw` when an answer changes. */
   isMissing(link: NoteLink, state: EditorState): boolean
-  /** An inline widget with the note's content. Null: the embed is drawn as a link. */
-  embed(link: NoteLink, state: EditorState): WidgetType | null
+  /** An inline widget with the note's content. Null: the embed is drawn as a link. `label` may size a drawing. */
+  embed(link: NoteLink, state: EditorState, label: string): WidgetType | null
   copyBlockLink(id: string, view: EditorView): void
   /** Without `#`. */
   searchTag(tag: string, view: EditorView): void

@@ -92,7 +92,7 @@ export function isMissing(state: EditorState, link: MarkdownLink): boolean {
 
 function drawNoteEmbed(link: MarkdownLink, draw: InlineDraw): boolean {
   if (!isNoteLink(link) || draw.mode === 'source') return false
-  const widget = draw.state.facet(linkPorts).embed(asNoteLink(link), draw.state)
+  const widget = draw.state.facet(linkPorts).embed(asNoteLink(link), draw.state, link.label ?? '')
   if (widget === null) return false
   if (draw.isRevealed(link.from, link.to)) {
     draw.mark(link.from, link.to, 'md-link is-source')

@@ -9,11 +9,10 @@ import { isBase, isPdf } from '../../../src-shared/files/media.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { AddedFile } from '../../../src-shared/ipc/files.ts'
-import { localTimeOf } from '../../../src-shared/time/local-time.ts'
 import type { NamedBytes } from '../../bridge/upload.ts'
 import { linkWords } from '../../editor/media/embed-switch.ts'
 import { fileInsertion } from '../../editor/media/file-insertion.ts'
-import type { FilesView } from '../../editor/media/file-store.ts'
+import { type FilesView, pastedPictureName } from '../../editor/media/file-store.ts'
 import { element, PropsWidget } from '../../editor/preview/widgets.ts'
 import type { NoteSession } from '../../session/session.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
@@ -99,9 +98,7 @@ function onlyNames(text: string, files: readonly File[]): boolean {
 /** Every clipboard picture is named `image.png`, so this names it by the current time. */
 function named(file: File): File {
   if (!/^image\.\w+$/.test(file.name)) return file
-  const { date, time } = localTimeOf(new Date())
-  const name = `picture-${date}-${time.replaceAll(':', '')}${file.name.slice(5)}`
-  return new File([file], name, { type: file.type })
+  return new File([file], pastedPictureName(file.name.slice(5)), { type: file.type })
 }
 
 /** Resolves when every file is linked or has failed. Returns all error messages as one text, or null. */

@@ -4,6 +4,7 @@ import { errorMessage } from '../../bridge/bridge.ts'
 import type { CommandTable } from '../../commands/commands.ts'
 import { embedderOf } from '../../editor/media/embedded-files.ts'
 import { basePrinter } from '../../editor/preview/bases.ts'
+import { drawingPainter } from '../../editor/preview/drawings.ts'
 import { titleOf } from '../../notes/browse.ts'
 import { listed } from '../../ui/number-format.ts'
 import { isInPdf } from '../../workspace/command-needs.ts'
@@ -36,6 +37,7 @@ export function commands(services: Services): CommandTable {
           bridge,
           notices,
           embedderOf: (file) => embedderOf(session.state, file),
+          paintDrawing: session.state.facet(drawingPainter),
           printBase: session.state.facet(basePrinter),
         }),
       )

@@ -1,10 +1,13 @@
 /** A note as a page of its own, with its title, properties, pictures and embedded notes: what is printed and saved. */
+
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { isDrawing } from '../../../src-shared/drawings/layout.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { fileNameOf } from '../../../src-shared/markdown/paths.ts'
 import { type FileEmbedder, fragmentOf } from '../../editor/media/file-embedder.ts'
 import type { PrintBase } from '../../editor/preview/bases.ts'
+import { type PaintDrawing, placeDrawing } from '../../editor/preview/drawings.ts'
 import { renderMarkdown } from '../../editor/preview/render-markdown.ts'
 import { element } from '../../editor/preview/widgets.ts'
 import { propertyList } from '../../editor/properties/property-list.ts'
@@ -23,6 +26,7 @@ export interface PagePorts {
   findNote(from: NoteId, link: MarkdownLink): Promise<NoteText | null>
   embedderOf(file: FileInfo): FileEmbedder | undefined
   readonly printBase: PrintBase | undefined
+  readonly paintDrawing: PaintDrawing | undefined
   fileAt(path: string): Promise<FileInfo | null>
   /** An address for an `img`; null if the picture cannot be read. */
   pictureSource(file: FileInfo): Promise<string | null>
@@ -65,6 +69,9 @@ export async function notePage(note: NoteText, title: string, ports: PagePorts):
     return file?.type.startsWith('image/') ? picture(file, { alt, width: null }) : null
   }
 
+  const drawingOf = async ({ id, text }: NoteText): Promise<HTMLElement | null> =>
+    (isDrawing(text) && ports.paintDrawing?.(text, id, true)) || null
+
   /** `above` are the texts that embed this one. */
   const render = async ({ id, text }: NoteText, above: readonly string[]): Promise<HTMLElement> => {
     const embed = async (requested: Embed): Promise<Node | null> => {
@@ -85,6 +92,8 @@ export async function notePage(note: NoteText, title: string, ports: PagePorts):
         return null
       const other = await ports.findNote(id, link)
       if (other === null || [...above, text].includes(other.text)) return null
+      const drawing = await drawingOf(other)
+      if (drawing !== null) return placeDrawing(drawing, link.label ?? '')
       const inner = await render(other, [...above, text])
       inner.classList.add('page-embed')
       return inner
@@ -103,6 +112,9 @@ export async function notePage(note: NoteText, title: string, ports: PagePorts):
     return rendered.element
   }
 
+  const drawing = await drawingOf(note)
+  if (drawing !== null)
+    return { element: element('div', 'rendered', [element('h1', '', title), drawing]), missing }
   const page = await render(note, [])
   const first = page.firstElementChild
   const isTitled = first?.tagName === 'H1' || first?.textContent?.trim() === title

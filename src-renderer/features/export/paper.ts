@@ -8,6 +8,7 @@ import { anchoredText } from '../../../src-shared/links/anchors.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import type { Exported, WindowBridge } from '../../bridge/bridge.ts'
 import { base64Of } from '../../bridge/upload.ts'
+import { meansDrawing } from '../../editor/preview/drawings.ts'
 import type { Notices } from '../../ui/announce.ts'
 import { listed } from '../../ui/number-format.ts'
 import { mountSheet, printSheet } from '../../ui/print-sheet.ts'
@@ -18,7 +19,7 @@ import './page-views.css'
 
 export type PaperFormat = 'print' | 'pdf' | 'html'
 
-interface PaperPorts extends Pick<PagePorts, 'embedderOf' | 'printBase'> {
+interface PaperPorts extends Pick<PagePorts, 'embedderOf' | 'printBase' | 'paintDrawing'> {
   readonly bridge: Pick<WindowBridge, 'call' | 'filesAt' | 'readFile' | 'saveHtml' | 'savePdf'>
   readonly notices: Notices
 }
@@ -27,7 +28,10 @@ interface PaperPorts extends Pick<PagePorts, 'embedderOf' | 'printBase'> {
 const inlinedBytesMax = 100 * 1024 * 1024
 const namedMax = 3
 
-function pagePorts({ bridge, embedderOf, printBase }: PaperPorts, format: PaperFormat): PagePorts {
+function pagePorts(
+  { bridge, embedderOf, printBase, paintDrawing }: PaperPorts,
+  format: PaperFormat,
+): PagePorts {
   let inlined = 0
   const inline = async (file: FileInfo): Promise<string | null> => {
     if (inlined + file.size > inlinedBytesMax) return null
@@ -40,6 +44,7 @@ function pagePorts({ bridge, embedderOf, printBase }: PaperPorts, format: PaperF
       (await bridge.call('files/look', { note, links: [link] }))[0] ?? null,
     embedderOf,
     printBase,
+    paintDrawing,
     fileAt: async (path) => (await bridge.call('files/info', { path })).file,
     findNote: (from, link) => findNote(bridge, from, link),
     pictureSource: async (file) => (format === 'html' ? inline(file) : bridge.filesAt + file.hash),
@@ -55,7 +60,9 @@ async function findNote(
   const id = path === '' ? from : (await bridge.call('links/resolve', { from, links }))[0]?.id
   const text = id === undefined ? null : await bridge.call('links/text', { id })
   if (id === undefined || text === null) return null
-  const part = anchoredText(text, { heading, block })
+  const part = meansDrawing(text, { heading, block })
+    ? text
+    : anchoredText(text, { heading, block })
   return part === null ? null : { id, text: part }
 }
 

@@ -124,10 +124,11 @@ function WholeText({ note, session, version, isRendered }: WholeTextProps) {
   const text = useText(note, version.rev)
   const context = useMemo(
     (): VersionContext => ({
+      note,
       ownTitle: () => ownTitleOf(session.state) ?? null,
       pictureUrl: (link) => pictureUrl(session.state, link),
     }),
-    [session],
+    [note, session],
   )
   if (text === null) return null
   if (!text.ok) return <p className="history-hint">{text.error}</p>

@@ -1,4 +1,6 @@
 import { useLayoutEffect, useRef } from 'react'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { isDrawing } from '../../../src-shared/drawings/layout.ts'
 import { fileLinkOf } from '../../../src-shared/files/links.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { renderMarkdown } from '../../editor/preview/render-markdown.ts'
@@ -6,6 +8,7 @@ import { propertyList } from '../../editor/properties/property-list.ts'
 import { element } from '../../markdown/element.ts'
 import type { Embed } from '../../markdown/rendering.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
+import { usePaintDrawing } from '../../workspace/drawing-mode.ts'
 import { withTitleHeading } from './title-heading.ts'
 import { VersionText } from './version-text.tsx'
 
@@ -14,6 +17,7 @@ export const renderedLengthMax = 100_000
 
 /** What a version needs of its note. */
 export interface VersionContext {
+  readonly note: NoteId
   /** Null: the text's first line is the title. */
   ownTitle(): string | null
   /** Null: the link names no picture that can be shown. */
@@ -28,7 +32,8 @@ interface RenderedVersionProps {
 /** A version as in the reading view, but only to look at: its boxes and links do nothing. */
 export function RenderedVersion({ context, text }: RenderedVersionProps) {
   if (text.trim() === '') return <p className="history-hint">{t('This version is empty.')}</p>
-  if (text.length <= renderedLengthMax) return <Page context={context} text={text} />
+  if (text.length <= renderedLengthMax || isDrawing(text))
+    return <Page context={context} text={text} />
   return (
     <>
       <p className="history-hint">
@@ -41,7 +46,17 @@ export function RenderedVersion({ context, text }: RenderedVersionProps) {
 
 function Page({ context, text }: RenderedVersionProps) {
   const container = useRef<HTMLElement>(null)
+  const paint = usePaintDrawing()
   useLayoutEffect(() => {
+    if (isDrawing(text)) {
+      let isCurrent = true
+      void paint(text, context.note, false).then(
+        (drawing) => isCurrent && container.current?.replaceChildren(drawing),
+      )
+      return () => {
+        isCurrent = false
+      }
+    }
     const { element: page } = renderMarkdown(withTitleHeading(text, context.ownTitle()), {
       address: (anchor, address) => {
         anchor.title = escapeBidi(address)
@@ -50,7 +65,8 @@ function Page({ context, text }: RenderedVersionProps) {
     })
     page.prepend(...propertyList(text))
     container.current?.replaceChildren(page)
-  }, [context, text])
+    return undefined
+  }, [context, text, paint])
   return (
     <section
       ref={container}

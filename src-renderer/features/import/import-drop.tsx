@@ -53,6 +53,13 @@ function dropTargetOf(event: DragEvent, view: EditorView | null) {
   return { files, imported, at }
 }
 
+/** A drawing takes a picture that is dropped on it. */
+function isForDrawing({ target, dataTransfer }: DragEvent): boolean {
+  const files = [...(dataTransfer?.items ?? [])].filter(({ kind }) => kind === 'file')
+  const isOnDrawing = target instanceof Element && target.closest('[data-takes-pictures]') !== null
+  return isOnDrawing && files.every(({ type }) => type.startsWith('image/'))
+}
+
 function listenForDrops(
   setOver: (isOver: boolean) => void,
   onDrop: (event: DragEvent, items: DataTransferItemList) => void,
@@ -61,7 +68,7 @@ function listenForDrops(
     if (event.dataTransfer?.types.includes('Files') !== true) return
     event.preventDefault()
     event.dataTransfer.dropEffect = 'copy'
-    setOver(true)
+    setOver(!isForDrawing(event))
   }
   const leave = (event: DragEvent): void => {
     if (event.relatedTarget === null) setOver(false)
@@ -69,7 +76,7 @@ function listenForDrops(
   // Runs in the capture phase: otherwise the editor would paste the files' text into the open note.
   const drop = (event: DragEvent): void => {
     setOver(false)
-    if (event.dataTransfer?.types.includes('Files') !== true) return
+    if (event.dataTransfer?.types.includes('Files') !== true || isForDrawing(event)) return
     event.preventDefault()
     event.stopPropagation()
     onDrop(event, event.dataTransfer.items)

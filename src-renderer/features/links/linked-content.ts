@@ -17,6 +17,7 @@ import {
   hasFileEnding,
 } from '../../editor/media/embedded-files.ts'
 import { baseDrawer } from '../../editor/preview/bases.ts'
+import { drawingPainter, meansDrawing, placeDrawing } from '../../editor/preview/drawings.ts'
 import { addressItems, noteLinkItems } from '../../editor/preview/link-items.ts'
 import { asNoteLink } from '../../editor/preview/link-targets.ts'
 import { renderMarkdown } from '../../editor/preview/render-markdown.ts'
@@ -42,6 +43,8 @@ export interface ContentPorts {
 export interface EmbedTarget {
   readonly target: LinkedNote
   readonly anchor: Anchor
+  /** What follows the embed's name. It may give a drawing its width and side. */
+  readonly label?: string
 }
 
 export interface LinkedContent {
@@ -57,7 +60,7 @@ export function keyOf(id: NoteId | null, { heading, block }: Anchor): string {
 export function linkedContent(
   ports: ContentPorts,
   view: EditorView,
-  { target, anchor }: EmbedTarget,
+  { target, anchor, label = '' }: EmbedTarget,
   outer: readonly string[],
 ): LinkedContent {
   const name = [target.title || t('Untitled'), ...(anchor.heading?.split('#') ?? [])].join(' › ')
@@ -69,10 +72,19 @@ export function linkedContent(
   let visible: string | null | undefined
   let inner: Inner | null = null
   const unfollow = ports.store.followText(target.id, (text) => {
-    const part = text === null ? null : partOf(text, { target, anchor })
+    const paint = text !== null && meansDrawing(text, anchor) && view.state.facet(drawingPainter)
+    const part = text === null || paint ? text : partOf(text, { target, anchor })
     if (part === visible) return
     visible = part
     inner?.destroy()
+    if (paint && part !== null) {
+      return void paint(part, target.id, false).then((picture) => {
+        if (visible !== part) return
+        onFollow(picture, (event) => ports.following.open(target.id, whole, event))
+        body.replaceChildren(placeDrawing(picture, label))
+        view.requestMeasure()
+      })
+    }
     inner = innerPorts(ports, view, target.id, chain)
     if (part === null || part.trim() === '')
       body.replaceChildren(remark(emptyMessage(part, anchor)))
@@ -147,7 +159,12 @@ function innerPorts(
     const target = await store.resolve(from, asNoteLink(link)).catch(unlessLost)
     const isFull = chain.length > embedDepthMax || nested.length >= nestedEmbedsMax
     if (!target || isDestroyed || isFull || chain.includes(keyOf(target.id, link))) return null
-    const content = linkedContent(ports, view, { target, anchor: link }, chain)
+    const content = linkedContent(
+      ports,
+      view,
+      { target, anchor: link, label: link.label ?? '' },
+      chain,
+    )
     nested.push(content)
     return element('div', 'note-embed', [content.element])
   }

@@ -24,7 +24,9 @@ export class NoteEmbed extends WidgetType {
 
   override eq(other: NoteEmbed): boolean {
     return (
-      other.#key === this.#key && other.#embedTarget.target.title === this.#embedTarget.target.title
+      other.#key === this.#key &&
+      other.#embedTarget.label === this.#embedTarget.label &&
+      other.#embedTarget.target.title === this.#embedTarget.target.title
     )
   }
 

@@ -75,12 +75,12 @@ export function noteLinks(
     linkPorts.of({
       openNote: (link, view, event) => following.follow(noteOf(view.state), link, event),
       isMissing: (link, state) => link.name !== '' && store.target(noteOf(state), link) === null,
-      embed: (link, state) => {
+      embed: (link, state, label) => {
         const from = noteOf(state)
         const target = store.target(from, link)
         // A note that embeds all of itself would never end.
         if (!target || (target.id === from && (link.heading ?? link.block) === null)) return null
-        return new NoteEmbed(content, { target, anchor: link, within: from })
+        return new NoteEmbed(content, { target, anchor: link, label, within: from })
       },
       copyBlockLink: (block, view) => {
         const id = noteOf(view.state)

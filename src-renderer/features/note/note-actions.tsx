@@ -1,4 +1,4 @@
-import { Ellipsis, History, Paperclip, Pin, Trash2, Type } from 'lucide-react'
+import { Ellipsis, FileCode, History, Paperclip, Pin, Trash2, Type } from 'lucide-react'
 import type { MouseEvent } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { CommandId } from '../../../src-shared/ipc/commands.ts'
@@ -9,9 +9,11 @@ import { useOrganize } from '../../notes/organize.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { MenuButton } from '../../ui/menu-button.tsx'
 import type { MenuItem } from '../../ui/menu-items.ts'
-import { useSelected } from '../../ui/store.ts'
+import { useSelected, useStore } from '../../ui/store.ts'
 import { isTouch } from '../../ui/touch.ts'
+import { useDrawingMode } from '../../workspace/drawing-mode.ts'
 import { isHandheld, useLayout } from '../../workspace/layout-store.ts'
+import { usePane } from '../../workspace/workspace.ts'
 import { ModeButton, useIsReading } from './mode-button.tsx'
 import { SavedButton } from './saved-button.tsx'
 
@@ -59,6 +61,7 @@ export function NoteActions({ note }: { readonly note: NoteSummary }) {
   // There the badge needs the room, and the bar above the keyboard has these.
   const isTight = useSelected(useLayout(), isHandheld)
   const cannotWrite = useIsReading() ? t('Leave the reading view to edit this note.') : blocked
+  const mode = useDrawingMode(useStore(usePane().session))
   const itemsOf = (groups: Groups): readonly MenuItem[] =>
     groups.flatMap((group, at) =>
       group
@@ -74,7 +77,7 @@ export function NoteActions({ note }: { readonly note: NoteSummary }) {
   return (
     <div className="note-actions">
       <SavedButton key={note.id} note={note} />
-      {note.trashed || isTight ? null : (
+      {note.trashed || isTight || mode === 'drawing' ? null : (
         <>
           <MenuButton label={t('Format')} blocked={cannotWrite} items={() => itemsOf(formats)}>
             <Type size={17} aria-hidden />
@@ -89,7 +92,16 @@ export function NoteActions({ note }: { readonly note: NoteSummary }) {
           </IconButton>
         </>
       )}
-      <ModeButton keys={keysOf('view.reading')} />
+      {mode === 'drawing' ? null : <ModeButton keys={keysOf('view.reading')} />}
+      {mode === 'text' ? null : (
+        <IconButton
+          label={t('Show Markdown')}
+          pressed={mode === 'markdown'}
+          {...button('view.source')}
+        >
+          <FileCode size={17} aria-hidden />
+        </IconButton>
+      )}
       {has('note.history') ? (
         <IconButton className="is-spare" label={t('Version history')} {...button('note.history')}>
           <History size={17} aria-hidden />

@@ -19,7 +19,7 @@ import { TagsField } from './tags-field.tsx'
 import { TitleField } from './title-field.tsx'
 import './note-heading.css'
 
-interface NoteHeadingProps {
+export interface NoteHeadingProps {
   readonly session: NoteSession
   /** Undefined for a draft. */
   readonly note: NoteSummary | undefined
@@ -28,41 +28,47 @@ interface NoteHeadingProps {
 
 /** The note's details and its title, above the text. The details come first, because the title may be the text's first line. */
 export function NoteHeading({ session, note, isWritable }: NoteHeadingProps) {
-  const { run } = useCommands()
   const view = useStore(usePane().editor)
-  const isEarly = useSelected(session.status, (status) => status.isEarly)
   // The editor of the previous note is there for one more render.
   const head = useMemo(() => (view?.state === session.state ? headOf(view) : null), [view, session])
   useLayoutEffect(() => head?.measure(), [head])
   if (view === null || head === null) return null
   return createPortal(
     <>
-      <div className="note-details">
-        {isEarly ? <span className="note-edited">{t('Loading your notes…')}</span> : null}
-        {note === undefined ? null : (
-          <>
-            <NoteIcon note={note} isWritable={isWritable} />
-            <Edited note={note} session={session} />
-            {note.notebook === null ? null : (
-              <button
-                type="button"
-                className="note-notebook"
-                disabled={!isWritable}
-                title={t('In {notebook}. Click to move to another notebook.', {
-                  notebook: escapeBidi(note.notebook),
-                })}
-                onClick={() => run('note.notebook')}
-              >
-                <Book size={13} aria-hidden /> <span>{escapeBidi(tightPath(note.notebook))}</span>
-              </button>
-            )}
-            <TagsField note={note} isWritable={isWritable} />
-          </>
-        )}
-      </div>
+      <NoteDetails session={session} note={note} isWritable={isWritable} />
       <TitleField session={session} note={note} isWritable={isWritable} view={view} head={head} />
     </>,
     head.dom,
+  )
+}
+
+export function NoteDetails({ session, note, isWritable }: NoteHeadingProps) {
+  const { run } = useCommands()
+  const isEarly = useSelected(session.status, (status) => status.isEarly)
+  return (
+    <div className="note-details">
+      {isEarly ? <span className="note-edited">{t('Loading your notes…')}</span> : null}
+      {note === undefined ? null : (
+        <>
+          <NoteIcon note={note} isWritable={isWritable} />
+          <Edited note={note} session={session} />
+          {note.notebook === null ? null : (
+            <button
+              type="button"
+              className="note-notebook"
+              disabled={!isWritable}
+              title={t('In {notebook}. Click to move to another notebook.', {
+                notebook: escapeBidi(note.notebook),
+              })}
+              onClick={() => run('note.notebook')}
+            >
+              <Book size={13} aria-hidden /> <span>{escapeBidi(tightPath(note.notebook))}</span>
+            </button>
+          )}
+          <TagsField note={note} isWritable={isWritable} />
+        </>
+      )}
+    </div>
   )
 }
 

@@ -1,4 +1,5 @@
 import { RotateCcw } from 'lucide-react'
+import { Fragment } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { attempt, useBridge } from '../../bridge/bridge.ts'
@@ -12,10 +13,12 @@ import { useNotices } from '../../ui/announce.ts'
 import { Button, classes } from '../../ui/button.tsx'
 import { keysWaitFor } from '../../ui/held-keys/held-keys.ts'
 import { useSelected, useStore } from '../../ui/store.ts'
+import { useDrawingMode } from '../../workspace/drawing-mode.ts'
 import { type PageProps, Slot } from '../../workspace/feature.tsx'
 import { useRouter } from '../../workspace/router.ts'
 import { useTrash } from '../../workspace/trash.ts'
 import { usePane, useWorkspace } from '../../workspace/workspace.ts'
+import { DrawingHeading } from './drawing-heading.tsx'
 import { NoteActions } from './note-actions.tsx'
 import { NoteEditor } from './note-editor.tsx'
 import { NoteHeading } from './note-heading.tsx'
@@ -36,6 +39,7 @@ function OpenNote({ before, session }: NotePaneProps & { readonly session: NoteS
   const note = useSelected(useNoteStore(), ({ byId }) => byId.get(current ?? ''))
   const phase = useSelected(session.status, (status) => status.phase)
   const isEarly = useSelected(session.status, (status) => status.isEarly)
+  const isDrawing = useDrawingMode(session) === 'drawing'
   if (phase === 'missing') {
     return <NoNote message={t('This note was deleted on another device.')} before={before} />
   }
@@ -48,11 +52,18 @@ function OpenNote({ before, session }: NotePaneProps & { readonly session: NoteS
         {note === undefined ? <Unlisted session={session} /> : <NoteActions note={note} />}
       </header>
       <NoteStrip session={session} note={note} />
-      <div className="note-body">
-        <NoteEditor session={session} isWritable={isWritable} />
-        <NoteHeading session={session} note={note} isWritable={isWritable} />
-        <Slot name="besideText" />
-      </div>
+      {isDrawing ? (
+        <Fragment key={session.author}>
+          <DrawingHeading session={session} note={note} isWritable={isWritable} />
+          <Slot name="drawing" session={session} isWritable={isWritable} />
+        </Fragment>
+      ) : (
+        <div className="note-body">
+          <NoteEditor session={session} isWritable={isWritable} />
+          <NoteHeading session={session} note={note} isWritable={isWritable} />
+          <Slot name="besideText" />
+        </div>
+      )}
       {note === undefined ? null : <Slot key={note.id} name="belowText" note={note} />}
       <div className="note-footer">
         <div className="note-footer-start">

@@ -7,12 +7,10 @@ import {
   useRef,
   useState,
 } from 'react'
-import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { titleLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { derivedTitle, onOneLine } from '../../../src-shared/notes/title.ts'
-import { errorMessage, useBridge } from '../../bridge/bridge.ts'
 import {
   focusTextStart,
   type NoteHead,
@@ -21,14 +19,13 @@ import {
 } from '../../editor/title/note-head.ts'
 import { titleDisplayOf, titleLineWords } from '../../editor/title/title-display.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
-import { announceRename } from '../../notes/rename-notice.ts'
 import type { NoteSession } from '../../session/session.ts'
-import { useNotices } from '../../ui/announce.ts'
 import { classes } from '../../ui/button.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { useSelected, useStore } from '../../ui/store.ts'
 import { usePane } from '../../workspace/workspace.ts'
 import { useIsReading } from './mode-button.tsx'
+import { useRename } from './use-rename.ts'
 
 interface TitleFieldProps {
   readonly session: NoteSession
@@ -50,8 +47,7 @@ function isInLastRow(field: HTMLTextAreaElement): boolean {
  * note takes its title from, it edits that line.
  */
 export function TitleField({ session, note: listed, isWritable, view, head }: TitleFieldProps) {
-  const bridge = useBridge()
-  const notices = useNotices()
+  const rename = useRename()
   const { request } = usePane()
   const isRequested = useStore(request) === 'note.title'
   const field = useRef<HTMLTextAreaElement>(null)
@@ -114,26 +110,8 @@ export function TitleField({ session, note: listed, isWritable, view, head }: Ti
       session.change((state) => state.update({ changes, userEvent: 'input.replace' }))
       return
     }
-    // A note's first title is no news, unless it changed links.
-    const isNews = (note?.title ?? '') !== ''
-    try {
-      const error = await session.retitle(requested, (renamed) => {
-        if (session.id === null || (!isNews && renamed.updated.length === 0)) return
-        announceRename(
-          bridge,
-          notices,
-          session.id,
-          requested === '' ? t('Title removed.') : t('Renamed to “{title}”.', { title: requested }),
-          renamed,
-          requested === '' ? [session.id] : [],
-        )
-      })
-      if (error === null) return
-      notices.notify(errorText(error))
-      setTyped((since) => since ?? requested) // so that the user can shorten it or retry
-    } catch (error) {
-      notices.notify(errorMessage(error))
-    }
+    const isRejected = await rename(session, note?.title ?? '', requested)
+    if (isRejected) setTyped((since) => since ?? requested) // so that the user can shorten it or retry
   }
   // A shortcut can open another note while the field has the focus, and a removed field gets no blur.
   const saveIfFocused = useEffectEvent(() => isFocused && void save())

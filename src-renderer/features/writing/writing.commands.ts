@@ -20,7 +20,9 @@ import { toggleReading, toggleSource } from '../../editor/preview/mode-switch.ts
 import { addProperty } from '../../editor/properties/properties.ts'
 import { asOneUndoStep, redoWithGroups, undoWithGroups } from '../../session/undo-groups.ts'
 import { runWhen } from '../../ui/held-keys/held-keys.ts'
-import { isInPdf } from '../../workspace/command-needs.ts'
+import { isTouch } from '../../ui/touch.ts'
+import { isInDrawing, isInPdf } from '../../workspace/command-needs.ts'
+import { drawingModeOf, toggleDrawing } from '../../workspace/drawing-mode.ts'
 import type { Services } from '../../workspace/services.ts'
 
 /** The commands that edit, format and fold the open note. */
@@ -37,15 +39,28 @@ export function commands({ workspace, notices }: Services): CommandTable {
     )
   }
   // On macOS a text field gets these keys only through the menu, also where no note is open.
-  const alsoInField = (name: string, command: (view: EditorView) => unknown): Command => ({
-    run: () => (isInField() ? document.execCommand(name) : inEditor(command)()),
+  const alsoInField = (name: 'undo' | 'redo', command: (view: EditorView) => unknown): Command => ({
+    run: () => {
+      if (isInField()) document.execCommand(name)
+      else if (isInDrawing(workspace)) workspace.request.set(`edit.${name}`)
+      else inEditor(command)()
+    },
     needsNothing: isInField,
   })
+  const switchSource = (): void => {
+    const session = workspace.editors.session.get()
+    if (session === null || drawingModeOf(session) === 'text') return inEditor(toggleSource)()
+    toggleDrawing(session)
+    if (!isTouch()) workspace.focus()
+  }
   return {
     'edit.undo': alsoInField('undo', undoWithGroups),
     'edit.redo': alsoInField('redo', redoWithGroups),
     'find.here': {
-      run: () => (isInPdf() ? workspace.request.set('find.here') : inEditor(openSearchPanel)()),
+      run: () =>
+        isInPdf() || isInDrawing(workspace)
+          ? workspace.request.set('find.here')
+          : inEditor(openSearchPanel)(),
       label: () => (isInPdf() ? t('Find in this PDF') : t('Find in this note')),
       needsNothing: isInPdf,
     },
@@ -54,7 +69,7 @@ export function commands({ workspace, notices }: Services): CommandTable {
     'line.down': inEditor(asOneUndoStep(moveDown)),
     'link.follow': inEditor((view) => followAtCursor(view, new KeyboardEvent('keydown'))),
     'view.reading': inEditor(toggleReading),
-    'view.source': inEditor(toggleSource),
+    'view.source': switchSource,
     'format.bold': inEditor(toggleMark('**')),
     'format.italic': inEditor(toggleMark('*')),
     'format.link': inEditor(makeLink),

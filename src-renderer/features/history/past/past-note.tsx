@@ -77,6 +77,7 @@ function OldText({ index, note, isRendered }: OldTextProps) {
   const ownTitle = note.titleDerived && !note.hasFileName ? null : note.title
   const context = useMemo(
     (): VersionContext => ({
+      note: id,
       ownTitle: () => ownTitle,
       pictureUrl: async (link) => {
         if (isExternalAddress(link)) return null

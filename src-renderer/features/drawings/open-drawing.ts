@@ -1,0 +1,180 @@
+/** A drawing while it is edited: saves the user's changes into the note's session, and shows those of others. */
+import type { EditorState } from '@codemirror/state'
+import { CaptureUpdateAction, hashElementsVersion } from '@excalidraw/excalidraw'
+import type { ExcalidrawElement } from '@excalidraw/excalidraw/element/types'
+import type { BinaryFileData, ExcalidrawImperativeAPI } from '@excalidraw/excalidraw/types'
+import type { Drawing } from '../../../src-shared/drawings/read.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { decodePercents } from '../../../src-shared/markdown/destination.ts'
+import { attempt } from '../../bridge/bridge.ts'
+import { pastedPictureName, upload } from '../../editor/media/file-store.ts'
+import type { NoteSession } from '../../session/session.ts'
+import type { DrawingPorts } from './drawing-ports.ts'
+import { backgroundOf, restored } from './library/elements.ts'
+import { SceneDraft, type Screen } from './scene-draft.ts'
+import { replacingText } from './text-change.ts'
+
+/** A change is saved after so long, or when the gesture ends. The badge allows an edit a second before it says "Not saved yet". */
+const saveAfterMs = 500
+/** Also if the gesture goes on. */
+const gestureMsMax = 5_000
+/** Between two attempts to attach a picture. */
+const retryMs = 2_000
+
+interface EditorScreen extends Screen {
+  readonly elements: readonly ExcalidrawElement[]
+}
+
+export interface Opened {
+  readonly session: NoteSession
+  /** What the editor has loaded. */
+  readonly text: string
+  readonly drawing: Drawing
+  /** Called with each later version of the drawing, or with null if that is unreadable. */
+  onShown(text: string, drawing: Drawing | null): void
+}
+
+/** Call when the editor has loaded the drawing. Returns a function that saves and stops. */
+export function followDrawing(
+  api: ExcalidrawImperativeAPI,
+  { session, text, drawing, onShown }: Opened,
+  { bridge, sessions, notices, additions, unsaved }: DrawingPorts,
+): () => void {
+  // Kept, because the editor has dropped its elements by the time that it is closed.
+  let screen = screenOf(api)
+  const draft = new SceneDraft(text, drawing, screen)
+  /** The files that need no attachment, or are getting one. */
+  const stored = new Set(Object.keys(drawing.files))
+  let savedMark = markOf(screen)
+  let changedAt: number | null = null
+  let timer: ReturnType<typeof setTimeout> | undefined
+  /** The text may differ from the screen. */
+  let isBehind = session.state.doc.toString() !== text
+  let isOpen = true
+
+  const write = (state: EditorState) => {
+    const saved = draft.save(state.doc.toString(), screen)
+    if (saved.ok) return replacingText(state, saved.value)
+    void keepCopy(saved.error)
+    return state.update()
+  }
+  const keepCopy = async (body: string): Promise<void> => {
+    const title = t('Recovered drawing')
+    const created = await attempt(bridge.call('notes/create', { title, body }))
+    const kept = t(
+      'This note was changed elsewhere and is no readable drawing now. Your version is in “{title}”.',
+      { title },
+    )
+    notices.notify(created.ok ? kept : created.error)
+  }
+  const save = (): Promise<void> => {
+    changedAt = null
+    savedMark = markOf(screen)
+    const saving = sessions.change(session, write)
+    unsaved.set(save, false)
+    return saving
+  }
+  const show = (): void => {
+    isBehind = false
+    const text = session.state.doc.toString()
+    const read = draft.follow(text, screen, restored, (elements, shown) => {
+      const background = backgroundOf(shown)
+      if (elements !== screen.elements || background !== screen.background) {
+        api.updateScene({
+          elements: elements as readonly ExcalidrawElement[],
+          appState: { viewBackgroundColor: background },
+          captureUpdate: CaptureUpdateAction.NEVER,
+        })
+      }
+      screen = { elements: api.getSceneElementsIncludingDeleted(), background }
+      savedMark = markOf(screen)
+      for (const id of Object.keys(shown.files)) stored.add(id)
+      return screen
+    })
+    onShown(text, read)
+  }
+  /** Runs outside the editor's and the session's own updates. */
+  const advance = (): void => {
+    // The editor empties itself a moment before it is closed here.
+    if (api.getSceneElementsIncludingDeleted().length === 0 && screen.elements.length > 0) return
+    const { cursorButton, newElement, multiElement, editingTextElement } = api.getAppState()
+    const isPressed = cursorButton === 'down'
+    screen = screenOf(api)
+    noticeChange()
+    if (changedAt !== null) {
+      const left = changedAt + (isPressed ? gestureMsMax : saveAfterMs) - performance.now()
+      if (left > 0) return advanceIn(left)
+      void save()
+    }
+    if (isBehind && !isPressed && (newElement ?? multiElement ?? editingTextElement) === null)
+      show()
+  }
+  const advanceIn = (ms: number): void => {
+    clearTimeout(timer)
+    timer = setTimeout(advance, ms)
+  }
+  const noticeChange = (): void => {
+    if (changedAt !== null || markOf(screen) === savedMark) return
+    changedAt = performance.now()
+    unsaved.set(save, true)
+  }
+  const attach = async (file: BinaryFileData, isRetry = false): Promise<void> => {
+    const added = await upload(bridge, session.id ?? '', asFile(file))
+    if (added.ok) {
+      draft.embeds.set(file.id, { kind: 'link', link: decodePercents(added.value.link) })
+      return save()
+    }
+    if (!isRetry)
+      notices.notify(
+        t('The picture isn’t saved yet. Keep the drawing open while Quire tries again. {reason}', {
+          reason: added.error,
+        }),
+      )
+    if (!isOpen) return
+    await new Promise((resolve) => setTimeout(resolve, retryMs))
+    return attach(file, true)
+  }
+
+  const stops = [
+    api.onChange((elements, { viewBackgroundColor }, files) => {
+      screen = { elements, background: viewBackgroundColor }
+      for (const file of Object.values(files)) {
+        if (stored.has(file.id) || draft.embeds.has(file.id)) continue
+        stored.add(file.id)
+        const adding: Promise<unknown> = attach(file).finally(() => additions.delete(adding))
+        additions.set(adding, session)
+      }
+      noticeChange()
+      if (changedAt !== null || isBehind) advanceIn(0)
+    }),
+    session.edits.subscribe(() => {
+      isBehind = true
+      advanceIn(0)
+    }),
+  ]
+  advanceIn(0)
+  return () => {
+    isOpen = false
+    for (const stop of stops) stop()
+    clearTimeout(timer)
+    if (markOf(screen) !== savedMark || changedAt !== null) void save()
+  }
+}
+
+function screenOf(api: ExcalidrawImperativeAPI): EditorScreen {
+  const background = api.getAppState().viewBackgroundColor
+  return { elements: api.getSceneElementsIncludingDeleted(), background }
+}
+
+function markOf({ elements, background }: EditorScreen): string {
+  return `${hashElementsVersion(elements)} ${background}`
+}
+
+function asFile({ dataURL, mimeType }: BinaryFileData): File {
+  const binary = atob(dataURL.slice(dataURL.indexOf(',') + 1))
+  const ending = /\/(?:x-)?(\w+)/.exec(mimeType)?.[1] ?? 'png'
+  return new File(
+    [Uint8Array.from(binary, (sign) => sign.charCodeAt(0))],
+    pastedPictureName(`.${ending}`),
+  )
+}

@@ -1,0 +1,55 @@
+/** Shows a drawing as a picture. This module loads Excalidraw. */
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import { typedTextOf } from '../../../src-shared/drawings/element.ts'
+import { type Drawing, readDrawing, readSceneFile } from '../../../src-shared/drawings/read.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { WindowBridge } from '../../bridge/bridge.ts'
+import { element } from '../../markdown/element.ts'
+import { type DrawnScene, drawnScene } from './library/pictures.ts'
+
+export interface Painted {
+  /** A note's text, or the JSON of a plain file if `note` is null. */
+  readonly text: string
+  readonly note: NoteId | null
+  readonly isDocument: boolean
+}
+
+type Ports = Pick<WindowBridge, 'call' | 'readFile' | 'subscribe'>
+
+/** Of the words that describe the picture, in UTF-16 units. */
+const altLengthMax = 300
+
+/** Fills `box`. A picture that is missing in it is filled in when it arrives. */
+export async function paint(box: HTMLElement, painted: Painted, bridge: Ports): Promise<void> {
+  const { text, note, isDocument } = painted
+  const read: Outcome<Drawing, unknown> = note === null ? readSceneFile(text) : readDrawing(text)
+  if (!read.ok) return remark(box, t('This drawing’s data is damaged.'))
+  if (read.value.elements.length === 0) return remark(box, t('This drawing is empty.'))
+  const drawn = await drawnScene(read.value, { bridge, note })
+  const words = read.value.elements.map(typedTextOf).join(' ').replace(/\s+/g, ' ').trim()
+  const alt =
+    words === '' ? t('Drawing') : t('Drawing: {words}', { words: words.slice(0, altLengthMax) })
+  const images =
+    isDocument || drawn.dark === null
+      ? [image(drawn, drawn.light, alt, '')]
+      : [
+          image(drawn, drawn.light, alt, 'md-only-light'),
+          image(drawn, drawn.dark, alt, 'md-only-dark'),
+        ]
+  await Promise.all(images.map((each) => each.decode()))
+  box.replaceChildren(...images)
+  if (!drawn.isPartial || isDocument) return
+  const unsubscribe = bridge.subscribe('files', () => {
+    unsubscribe()
+    if (box.isConnected) paint(box, painted, bridge).catch(() => undefined) // the last picture stays
+  })
+}
+
+function image({ width, height }: DrawnScene, src: string, alt: string, className: string) {
+  return Object.assign(new Image(width, height), { src, alt, className, draggable: false })
+}
+
+function remark(box: HTMLElement, message: string): void {
+  box.replaceChildren(element('span', 'drawing-remark', message))
+}

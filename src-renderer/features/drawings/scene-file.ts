@@ -1,0 +1,35 @@
+/** Plain `.excalidraw` files, which are attachments and are only read. */
+import { type EditorView, WidgetType } from '@codemirror/view'
+import type { WindowBridge } from '../../bridge/bridge.ts'
+import { element } from '../../markdown/element.ts'
+
+/** Empty, and so unreadable, if the bytes cannot be had. */
+export async function sceneFileText(bridge: WindowBridge, hash: string): Promise<string> {
+  const bytes = await bridge.readFile(hash).catch(() => null)
+  return bytes === null ? '' : new TextDecoder().decode(bytes)
+}
+
+export class SceneFileWidget extends WidgetType {
+  readonly #key: string
+  readonly #draw: () => Promise<HTMLElement>
+
+  /** The picture is drawn again only when `key` changes. */
+  constructor(key: string, draw: () => Promise<HTMLElement>) {
+    super()
+    this.#key = key
+    this.#draw = draw
+  }
+
+  override eq(other: SceneFileWidget): boolean {
+    return other.#key === this.#key
+  }
+
+  override toDOM(view: EditorView): HTMLElement {
+    const box = element('span', 'note-embed')
+    void this.#draw().then((picture) => {
+      box.append(picture)
+      view.requestMeasure()
+    })
+    return box
+  }
+}

@@ -1,0 +1,33 @@
+import { errorText } from '../../../src-shared/i18n/fields.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { errorMessage, useBridge } from '../../bridge/bridge.ts'
+import { announceRename } from '../../notes/rename-notice.ts'
+import type { NoteSession } from '../../session/session.ts'
+import { useNotices } from '../../ui/announce.ts'
+
+/** The function renames a note and says how it went. It resolves to true if the device has rejected the title. */
+export function useRename() {
+  const bridge = useBridge()
+  const notices = useNotices()
+  return async (session: NoteSession, before: string, title: string): Promise<boolean> => {
+    try {
+      const error = await session.retitle(title, (renamed) => {
+        // A note's first title is no news, unless it changed links.
+        if (session.id === null || (before === '' && renamed.updated.length === 0)) return
+        announceRename(
+          bridge,
+          notices,
+          session.id,
+          title === '' ? t('Title removed.') : t('Renamed to “{title}”.', { title }),
+          renamed,
+          title === '' ? [session.id] : [],
+        )
+      })
+      if (error !== null) notices.notify(errorText(error))
+      return error !== null
+    } catch (error) {
+      notices.notify(errorMessage(error))
+      return false
+    }
+  }
+}
