@@ -168,12 +168,18 @@ const rules: Readonly<Record<string, Rule>> = {
   'src-shared/i18n': { modules: [], packages: ['intl-messageformat'] },
   'src-shared/files': { modules: [...base, 'src-shared/markdown'], packages: [] },
   'src-shared/markdown': {
-    modules: base,
+    modules: [...base, 'src-shared/drawings/words.ts'],
     packages: ['@lezer/*', 'entities'],
   },
-  'src-shared/drawings': { modules: [...base, 'src-shared/markdown'], packages: ['lz-string'] },
+  'src-shared/drawings': { modules: base, packages: ['lz-string'] },
   'src-shared/notes': {
-    modules: [...base, 'src-shared/members', 'src-shared/files', 'src-shared/markdown'],
+    modules: [
+      ...base,
+      'src-shared/members',
+      'src-shared/files',
+      'src-shared/markdown',
+      'src-shared/drawings',
+    ],
     packages: ['@noble/hashes'],
   },
   // What runs on every member over the same log knows nothing of how one device edits and merges.
@@ -193,6 +199,7 @@ const rules: Readonly<Record<string, Rule>> = {
   'src-shared/merging': {
     modules: [
       ...base,
+      'src-shared/drawings',
       'src-shared/markdown',
       'src-shared/notes/replicated/splice.ts',
       'src-shared/notes/replicated/limits.ts',
@@ -259,6 +266,7 @@ const rules: Readonly<Record<string, Rule>> = {
     modules: [
       ...base,
       ...noteModel,
+      'src-shared/drawings',
       'src-shared/files',
       'src-shared/markdown',
       'src-shared/members',

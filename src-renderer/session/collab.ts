@@ -2,15 +2,18 @@
  * Tracks the editor's unconfirmed steps and rebases them over remote ones. It has the interface of `@codemirror/collab`, which
  * offers no way to take an equal replacement out of an unconfirmed step.
  */
+
 import {
   Annotation,
   type ChangeSet,
   type EditorState,
   type Extension,
   StateField,
+  type Text,
   Transaction,
 } from '@codemirror/state'
 import { mapOnce } from './equal-steps.ts'
+import { mergeOnce } from './scene-steps.ts'
 
 interface Step {
   readonly author: string
@@ -75,18 +78,30 @@ export function confirmSteps(state: EditorState, steps: readonly Step[]): boolea
   return true
 }
 
-/** A step with our author id confirms the oldest unconfirmed step. Any other step changes the text. */
-export function receiveUpdates(state: EditorState, steps: readonly Step[]): Transaction {
+/**
+ * A step with our author id confirms the oldest unconfirmed step. Any other step changes the text. `base` is the text without
+ * the unconfirmed steps.
+ */
+export function receiveUpdates(
+  state: EditorState,
+  steps: readonly Step[],
+  base: Text,
+): Transaction {
   let { author, version, unconfirmed, confirmed } = current(state.field(synced))
   let changes = state.changes()
+  let next = base
   for (const step of steps) {
+    let text = next
+    if (unconfirmed.length > 0) next = step.changes.apply(text)
     if (step.author === author && unconfirmed.length > 0) {
       unconfirmed = unconfirmed.slice(1)
       continue
     }
     let over = step.changes
     unconfirmed = unconfirmed.flatMap((waiting) => {
-      const { local, remote } = mapOnce(waiting.changes, over)
+      const { local, remote } =
+        mergeOnce(text, waiting.changes, over) ?? mapOnce(waiting.changes, over)
+      text = waiting.changes.apply(text)
       over = remote
       return local.empty ? [] : [{ author, changes: local }]
     })

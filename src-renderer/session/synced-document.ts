@@ -85,9 +85,10 @@ export class SyncedDocument {
       doc = changes.apply(doc)
       received.push({ author: step.author, changes })
     }
+    const base = this.#base
     this.#base = doc
     if (confirmSteps(this.state, received)) this.#onReceived()
-    else this.#dispatch(receiveUpdates(this.state, received))
+    else this.#dispatch(receiveUpdates(this.state, received, base))
     return true
   }
 
@@ -98,8 +99,11 @@ export class SyncedDocument {
   resyncByDiff(version: number, text: Text, counts: readonly number[]): void {
     const steps = sendableUpdates(this.state)
     const { arrived, changes } = resynchronize(this.#base, this.unconfirmed, counts, text)
-    if (arrived > 0) this.#dispatch(receiveUpdates(this.state, steps.slice(0, arrived)))
-    if (!changes.empty) this.#dispatch(receiveUpdates(this.state, [{ changes, author: '' }]))
+    const received = [
+      ...steps.slice(0, arrived),
+      ...(changes.empty ? [] : [{ changes, author: '' }]),
+    ]
+    if (received.length > 0) this.#dispatch(receiveUpdates(this.state, received, this.#base))
     this.#base = text
     this.version = version
   }

@@ -87,7 +87,7 @@ export function parseDrawing(text: string): Outcome<StoredDrawing, Unreadable> {
 }
 
 /** The Markdown and the sections of `text` around a scene. */
-export function withScene(text: string, scene: Scene): StoredDrawing {
+function withScene(text: string, scene: Scene): StoredDrawing {
   const layout = layoutOf(text)
   const lineEnd = /\r\n?|\n/.exec(text)?.[0] ?? '\n'
   const typed = new Map(scene.elements.map((each) => [each.id, withLf(typedTextOf(each))]))
@@ -99,7 +99,7 @@ export function withScene(text: string, scene: Scene): StoredDrawing {
   const hasScene = layout.scene.from < text.length
   const hasSections = layout.sections.from < text.length
   return {
-    head: hasSections ? text.slice(0, layout.sections.from) : text + dataHeading(text, lineEnd),
+    head: hasSections ? text.slice(0, layout.sections.from) : text + firstHeading(text, lineEnd),
     elements: resolved(scene.elements, sections),
     fields: scene.fields,
     sections: { ...sections, texts: unclaimed(sections.texts), links: unclaimed(sections.links) },
@@ -110,7 +110,7 @@ export function withScene(text: string, scene: Scene): StoredDrawing {
   }
 }
 
-function dataHeading(text: string, lineEnd: string): string {
+function firstHeading(text: string, lineEnd: string): string {
   return `${/[\r\n]$/.test(text) ? '' : lineEnd}${lineEnd}# Excalidraw Data${lineEnd}${lineEnd}`
 }
 
@@ -188,11 +188,15 @@ function versionsOfText(
 
 /** Always in the layout with one element on each line. */
 export function printDrawing(drawing: StoredDrawing): string {
-  const { head, opening, tail, lineEnd } = drawing
-  const data = `${printSections(sectionsOf(drawing))}${opening}\`\`\`json\n${printScene(drawing)}\n\`\`\``
-  const joined = (text: string) => (/^[^\r\n]/.test(text) ? lineEnd + text : text)
-  const above = /[^\r\n]$/.test(head) ? head + lineEnd : head
-  return above + (lineEnd === '\n' ? data : data.replaceAll('\n', lineEnd)) + joined(tail)
+  const { head, tail, lineEnd } = drawing
+  return head + printData(drawing) + (/^[^\r\n]/.test(tail) ? lineEnd : '') + tail
+}
+
+/** The sections and the scene. */
+export function printData(drawing: StoredDrawing): string {
+  const fence = ['```json', printScene(drawing), '```'].join('\n')
+  const data = printSections(sectionsOf(drawing)) + drawing.opening + fence
+  return drawing.lineEnd === '\n' ? data : data.replaceAll('\n', drawing.lineEnd)
 }
 
 function sectionsOf({ elements, sections, listed }: StoredDrawing): Sections {

@@ -2,6 +2,7 @@
  * Parses a whole text at once, outside the editor. Lezer takes quadratic time on some machine-made texts. The editor shows those
  * as plain text, but here every link must be found, so they are parsed in chunks instead.
  */
+
 import type { Tree } from '@lezer/common'
 import {
   parser as commonMark,
@@ -9,6 +10,7 @@ import {
   type MarkdownConfig,
   type MarkdownParser,
 } from '@lezer/markdown'
+import { withInertDrawingData } from '../drawings/words.ts'
 import { dialect } from './dialect.ts'
 import type { Read } from './span.ts'
 import { matchAt } from './syntax/matching.ts'
@@ -47,7 +49,7 @@ const withoutInline: MarkdownConfig = {
 }
 
 function parseWith(parser: MarkdownParser, text: string): Tree {
-  const started = parser.startParse(normalized(text))
+  const started = parser.startParse(normalized(withInertDrawingData(text)))
   const read: Read = (from, to) => text.slice(from, to)
   const parse = parseWhole(read, text.length, [], () => started)
   for (;;) {

@@ -1,7 +1,10 @@
 /** Three-way merge of Markdown text. The rules are in README.md. */
+
+import { isDrawing } from '../drawings/layout.ts'
 import { withBothVersions } from './check/both-versions.ts'
 import { withDoublesListed } from './check/doubles.ts'
 import { faultsIn } from './check/faults.ts'
+import { mergeDrawing } from './drawings/merge-drawing.ts'
 import { withHalfTyped } from './half-typed.ts'
 import { mergeLines } from './merge-lines.ts'
 import type { MergedText } from './merged-text.ts'
@@ -18,9 +21,14 @@ import { areAllDifferent, changed, mapThree, type Three } from './three.ts'
  * other side.
  */
 export function merge(base: string, committed: string, ours: string): MergedText {
-  if (committed === base || committed === ours) return { text: ours, conflicts: [] }
-  if (ours === base) return { text: committed, conflicts: [] }
-  return withProperties([base, committed, ours], (bodies) => withHalfTyped(bodies, mergeBody))
+  const texts = [base, committed, ours] as const
+  const isByElement = areAllDifferent(texts) && (isDrawing(committed) || isDrawing(ours))
+  return isByElement ? mergeDrawing(texts, mergeMarkdown) : mergeMarkdown(texts)
+}
+
+function mergeMarkdown(texts: Three<string>): MergedText {
+  if (!areAllDifferent(texts)) return { text: changed(texts), conflicts: [] }
+  return withProperties(texts, (bodies) => withHalfTyped(bodies, mergeBody))
 }
 
 function mergeBody(texts: Three<string>): MergedText {

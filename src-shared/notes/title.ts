@@ -1,4 +1,7 @@
 /** Derives a note's title and preview. Reads only the start of the text, because a note may have a million lines. */
+
+import { isDrawing } from '../drawings/layout.ts'
+import { withoutDrawingData } from '../drawings/words.ts'
 import { withoutBaseFences } from '../markdown/base-fences.ts'
 import { applyEdits, spansBefore } from '../markdown/edits.ts'
 import { type FrontMatter, frontMatterOf, textUnder } from '../markdown/front-matter.ts'
@@ -35,7 +38,8 @@ export function headOf({ title, body, origin }: Pick<Note, 'title' | 'body' | 'o
  * The title of a note without an explicit one: the front matter's `title`, else the imported file's name (links refer to it),
  * else the first line with words, without markup. "" if there is none.
  */
-export function derivedTitle(text: string, path: string | null = null): string {
+export function derivedTitle(source: string, path: string | null = null): string {
+  const text = scannedWords(source)
   const matter = frontMatterOf(text)
   const named = namedTitle(matter, path)
   if (named !== null) return named
@@ -54,8 +58,14 @@ export function preview(text: string, title: string | null, path: string | null 
   return readHead(text, title, path).preview
 }
 
+/** Of a drawing, the start of what a person wrote. */
+function scannedWords(text: string): string {
+  return isDrawing(text) ? withoutDrawingData(text.slice(0, 2 * scanLengthMax)) : text
+}
+
 /** The YAML of a view is no part of the preview. */
-function readHead(text: string, given: string | null, path: string | null): Head {
+function readHead(source: string, given: string | null, path: string | null): Head {
+  const text = scannedWords(source)
   const head = headOfWords(text, given, path)
   const scanned = text.slice(0, scanLengthMax)
   const words = withoutBaseFences(scanned)
@@ -74,7 +84,8 @@ function headOfWords(text: string, given: string | null, path: string | null): H
     words = onOneLine(first.words === title ? plain.slice(first.end) : plain)
     if (words.length > previewLengthMax) break
   }
-  if (words === '' && matter !== null) words = onOneLine(propertyPreview(matter, previewLengthMax))
+  if (words === '' && matter !== null && !isDrawing(text))
+    words = onOneLine(propertyPreview(matter, previewLengthMax))
   return { title: title ?? '', preview: cut(words, previewLengthMax) }
 }
 

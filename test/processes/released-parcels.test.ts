@@ -1,6 +1,16 @@
 /** Carrying beside the first release that carries, and after an update from it. */
+
 import { expect, test } from 'vitest'
 import { create, edit, get, send, versionsOf } from '../features/upgrade/observe.ts'
+import {
+  adding,
+  drawingOf,
+  label,
+  namesIn,
+  shape,
+  stroke,
+  textsIn,
+} from '../shared/drawings/scenes.ts'
 import { onlyWithin, separable } from '../support/circles.ts'
 import { type HeadlessDevice, startGroup, until } from '../support/headless-device.ts'
 import { atOnce, isCarried, reunited, shows, textOn, votersOf } from '../support/meetings.ts'
@@ -104,4 +114,29 @@ test.concurrent('a device of 7250330 and a current one carry each other’s edit
   }
   expect(await reunited(group)).toEqual({ [id]: expected })
   expect((await get(desktop, `/v1/notes/${id}/receipts`)).receipts).toEqual([])
+
+  // Two devices draw apart. The release merges its own edit as text, and then one that it only carries.
+  const sketch = await create(desktop, { body: drawingOf([shape('house'), label('name', 'Home')]) })
+  const drawn = ['house', 'name']
+  for (const author of [tablet, laptop]) {
+    await reunited(group)
+    await onlyWithin(group, home, [laptop, tablet])
+    for (const device of [desktop, author]) {
+      const [line, word] = ['line', 'word'].map((name) => `${name}${drawn.length}`)
+      const added = [stroke(line), label(word, `From ${device.name}`)]
+      await edit(device, sketch, (text) => adding(text, ...added), atOnce)
+      drawn.push(line, word)
+    }
+    if (author === laptop) await isCarried(laptop, sketch, tablet)
+    const notes = await reunited(group, [...home, tablet])
+    expect(namesIn(notes[sketch]).sort()).toEqual(drawn.toSorted())
+  }
+  const texts = textsIn((await reunited(group))[sketch])
+  expect(texts.sort()).toEqual([
+    'From Desktop',
+    'From Desktop',
+    'From Laptop',
+    'From Tablet',
+    'Home',
+  ])
 })

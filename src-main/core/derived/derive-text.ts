@@ -1,5 +1,7 @@
 /** Everything that is derived from one text, from one parse. */
+
 import { utf8Length } from '../../../src-shared/base/utf8.ts'
+import { withoutDrawingData } from '../../../src-shared/drawings/words.ts'
 import {
   aliasesOf,
   detached,
@@ -19,7 +21,7 @@ import { openTasksOf, type TextTask } from './note-tasks.ts'
  * Increment it whenever the data derived from a text may change, also through a change in the Markdown dialect, in titles or in a
  * library. Stored results are then dropped. test/core/derived/rules.test.ts notices most such changes.
  */
-export const rulesVersion = 6
+export const rulesVersion = 7
 
 /** In UTF-16 units. A longer text gets no signature: it would match nearly every query, and be slow to compute. */
 export const signedLengthMax = 256 * 1024
@@ -62,7 +64,8 @@ export function deriveText(text: string): ParsedText {
   const links = linksOf(text, parse)
   const info = textInfoOf(text, parse, links)
   const fileLinks = fileLinksIn(text, links)
-  const isSigned = text.length <= signedLengthMax
+  const searched = withoutDrawingData(text)
+  const isSigned = searched.length <= signedLengthMax
   const facts = {
     ...info,
     ...detached({
@@ -75,11 +78,12 @@ export function deriveText(text: string): ParsedText {
   }
   if (!isSigned) return { facts, signed: null, fileLinks }
   const memo = new TextMemo()
-  const plain = memo.plainText(text, parse)
+  const parseSearched = searched === text ? parse : parseOnce()
+  const plain = memo.plainText(searched, parseSearched)
   const signed = {
-    words: signatureOf(plain === text ? [text] : [text, plain]).join('\n'),
-    markup: memo.markup(text),
-    hasOpenTask: info.hasOpenTasks && memo.hasOpenTask(text, parse),
+    words: signatureOf(plain === searched ? [searched] : [searched, plain]).join('\n'),
+    markup: memo.markup(searched),
+    hasOpenTask: info.hasOpenTasks && memo.hasOpenTask(searched, parseSearched),
   }
   return { facts, signed, fileLinks }
 }

@@ -1,4 +1,5 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { withoutDrawingData } from '../../../src-shared/drawings/words.ts'
 import { noteFileName } from '../../../src-shared/links/note-names.ts'
 import { fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
 import type { Searchable } from '../../../src-shared/notes/query.ts'
@@ -105,7 +106,7 @@ export class Row implements Searchable {
 
   with(source: KeyedText): this {
     this.#source = source
-    this.text = source.text
+    this.text = withoutDrawingData(source.text)
     return this
   }
 

@@ -1,5 +1,7 @@
 /** Reverts an old change in the current text [H6] [H7]. */
+
 import { diff } from '../../../src-shared/merging/diff.ts'
+import { sharesScene } from '../../../src-shared/merging/drawings/live-scenes.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
 import {
   type Changes,
@@ -27,12 +29,14 @@ export function reverted(
   const made = composed(before, change)
   const after = splice(before, made)
   const since = composed(after, later)
-  const undoing = replacementsOf(after, invert(made, removedBy(before, made)))
+  const back = invert(made, removedBy(before, made))
+  const undoing = replacementsOf(after, back)
   const kept = replacementsOf(after, since)
   const now = splice(after, since)
-  if (overlap(after, undoing, kept)) {
+  const isOverlapping = overlap(after, undoing, kept)
+  if (isOverlapping || sharesScene(after, back, since)) {
     // Today's text is `ours`, whose value of a property wins.
-    return { changes: diff(now, merge(after, before, now).text), isOverlapping: true }
+    return { changes: diff(now, merge(after, before, now).text), isOverlapping }
   }
   return { changes: shifted(undoing, kept, now.length), isOverlapping: false }
 }

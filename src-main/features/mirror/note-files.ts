@@ -1,4 +1,5 @@
 /** Reads the text that another program saved, and merges it into its note. */
+
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { copyString } from '../../../src-shared/notes/evicted-text.ts'
 import { tooLong } from '../../../src-shared/notes/file-path.ts'
@@ -8,6 +9,7 @@ import { withOriginalLinks } from '../../core/note-files/export-links.ts'
 import type { MarkdownText } from '../../core/note-files/markdown-file.ts'
 import type { FileToMatch } from '../../logic/matching/match-files.ts'
 import { sha256 } from '../../storage/contents/content-file.ts'
+import { chooseDrawingBase, withoutScene } from './drawing-base.ts'
 import { type FoundFile, MirrorError, partsOf, timeStepMs } from './folder.ts'
 import { chooseBase } from './merge-base.ts'
 import type { Base } from './record-codec.ts'
@@ -160,11 +162,13 @@ async function seenBy(
   if (same !== undefined && (same === last || same.stamp === saved.stamp))
     return { ...same, isUnsure: false }
   const text = withOriginalLinks(saved.text, (same ?? last).links)
-  const { index, isUnsure } = chooseBase(entries, text, isLatest && !isOlderThan(last))
-  const base = entries[index] ?? last
+  const mayUndo = isLatest && !isOlderThan(last)
+  const chosen = chooseDrawingBase(entries, text, mayUndo) ?? chooseBase(entries, text, mayUndo)
+  const base = entries[chosen.index] ?? last
   // One text may have been written twice, with other paths in its links.
   const { links } = entries.findLast((entry) => entry.text === base.text) ?? base
-  return { text: base.text, links, isUnsure: isUnsure || isOlderThan(base) }
+  const isUnsure = chosen.isUnsure || isOlderThan(base)
+  return { text: isUnsure ? withoutScene(base.text, text) : base.text, links, isUnsure }
 }
 
 /** For a note that the mirror has no text of. Merging from the empty text keeps all words. */

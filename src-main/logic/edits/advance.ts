@@ -2,8 +2,10 @@
  * Brings a document up to date with the applied note. It relies on the note, not on responses to proposals: after any loss,
  * duplicate or snapshot, the note still records which of this device's commands were applied.
  */
+
 import { assert } from '../../../src-shared/base/assert.ts'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import { isDrawing } from '../../../src-shared/drawings/layout.ts'
 import { type TextStep, unknownAuthor } from '../../../src-shared/ipc/steps.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import type {
@@ -87,7 +89,7 @@ function areSmall(changes: readonly Changes[], { body }: Note): boolean {
 /** From this length on, a merge may cause a noticeable delay. UTF-16 units. */
 export const longTextLength = 20_000
 
-/** Whether offline edits of a long text must be merged with remote changes. `advance` may then take seconds. */
+/** Whether offline edits of a long text, or any of a long drawing, must be merged with remote changes. `advance` may then take seconds. */
 export function mergesLong(
   document: Document,
   note: Note,
@@ -100,7 +102,7 @@ export function mergesLong(
     return !isBehind && followedLength(document, pending.carried, note) >= longTextLength
   }
   if (Math.max(pending.baseText.length, note.body.length) < longTextLength) return false
-  const upTo = Math.max(before, offlineUpTo)
+  const upTo = isDrawing(note.body) ? Number.POSITIVE_INFINITY : Math.max(before, offlineUpTo)
   const isOffline = pending.commands.some(({ kind, seq }) => kind === 'note.change' && seq <= upTo)
   if (!isOffline || note.rev <= pending.base) return false
   return pathTo(note, pending.base, received)?.every((change) => change.client === client) !== true

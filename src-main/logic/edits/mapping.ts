@@ -1,6 +1,7 @@
 /** Transforms two concurrent changes of one text, so that each applies after the other. */
 
 import { isLineStart } from '../../../src-shared/merging/diff.ts'
+import { mergeLiveScenes } from '../../../src-shared/merging/drawings/live-scenes.ts'
 import {
   type Changes,
   insertedBy,
@@ -19,9 +20,11 @@ export interface Mapped {
 
 /**
  * Maps by characters. If both insert at one position, the local insertion comes first, because it continues text typed here.
- * Identical replacements are applied once: two users who tick the same box get one tick.
+ * Identical replacements are applied once: two users who tick the same box get one tick. Two edits of a scene are merged.
  */
 export function mapBoth(text: string, local: Changes, foreign: Changes): Mapped {
+  const merged = mergeLiveScenes(text, local, foreign)
+  if (merged !== null) return merged
   const equal = equalReplacements(text, local, foreign)
   const [mine, theirs] =
     equal.size === 0

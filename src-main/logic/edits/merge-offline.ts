@@ -1,6 +1,7 @@
 /** Merges this device's offline edits, as one edit, with remote changes: by words and whole segments (see merging/). */
 
 import { diff } from '../../../src-shared/merging/diff.ts'
+import { sharesScene } from '../../../src-shared/merging/drawings/live-scenes.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
 import type { MergedText } from '../../../src-shared/merging/merged-text.ts'
 import type {
@@ -94,7 +95,7 @@ export function rebaseOnRemote(
   return { commands: rebased, foreign, offlineMerges }
 }
 
-/** Mapping a live edit by characters would garble a view, or leave a rewritten name behind in the place of a deleted link. */
+/** Mapping a live edit by characters would garble a view or a scene, or leave a rewritten name behind in the place of a deleted link. */
 function needsMerge(
   commands: readonly NoteCommand[],
   { text, foreign, offlineUpTo, rewrites }: RemoteChange,
@@ -103,7 +104,7 @@ function needsMerge(
   const [first, ...rest] = edits.map(({ changes }) => changes)
   if (first === undefined || edits.every(({ seq }) => seq <= offlineUpTo)) return false
   const local = composeAll([first, ...rest])
-  if (garblesBase(text, local, foreign)) return true
+  if (sharesScene(text, local, foreign) || garblesBase(text, local, foreign)) return true
   if (rewrites.length === 0 || !collide(local, foreign)) return false
   const texts: Texts = [text, splice(text, foreign), splice(text, local)]
   return followingRewrites(texts, rewrites) !== texts

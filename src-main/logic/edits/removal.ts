@@ -1,5 +1,8 @@
 /** Records the text that a change removed as a conflict, because its writer may not have seen that text. */
+
 import { countsOf } from '../../../src-shared/base/collections.ts'
+import { isDrawing, layoutOf } from '../../../src-shared/drawings/layout.ts'
+import { parseDrawing } from '../../../src-shared/drawings/stored.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { diffLines } from '../../../src-shared/merging/diff.ts'
 import type { MergedFrom } from '../../../src-shared/notes/replicated/command.ts'
@@ -19,8 +22,15 @@ export function isRemoval({ base, changes }: MergedFrom): boolean {
   return base === 0 && changes?.length === 0
 }
 
-/** The runs of lines that lose a word, with their ranges in `after`. */
+/** The runs of lines that lose a word, with their ranges in `after`. Lines put back into a readable scene would garble it. */
 export function removedPassages(before: string, after: string): readonly RemovedPassage[] {
+  if (!isDrawing(after) || !parseDrawing(after).ok || layoutOf(after).data.from === after.length)
+    return removedLines(before, after)
+  const markdownOf = (text: string) => text.slice(0, layoutOf(text).sections.from)
+  return removedLines(markdownOf(before), markdownOf(after))
+}
+
+function removedLines(before: string, after: string): readonly RemovedPassage[] {
   const wordsOf = (text: string) => text.match(/[\p{L}\p{N}\p{Extended_Pictographic}]+/gu) ?? []
   return diffLines(before, after).flatMap(({ from, to, otherFrom, otherTo }) => {
     const theirs = before.slice(from, to)

@@ -1,4 +1,6 @@
-import { diffLines } from '../../../src-shared/merging/diff.ts'
+import { isDrawing } from '../../../src-shared/drawings/layout.ts'
+import { diff, diffLines } from '../../../src-shared/merging/diff.ts'
+import { merge } from '../../../src-shared/merging/merge.ts'
 import {
   type Changes,
   normalize,
@@ -13,9 +15,13 @@ export interface Union {
 
 /**
  * Combines two texts that have no known base: where they differ, their lines and then mine. No line is dropped, because a
- * deletion on one side cannot be distinguished from an addition on the other.
+ * deletion on one side cannot be distinguished from an addition on the other. Drawings get the elements of both.
  */
 export function union(theirs: string, mine: string): Union {
+  if (isDrawing(theirs) || isDrawing(mine)) {
+    const { text } = merge('', theirs, mine)
+    return { fromTheirs: diff(theirs, text), fromMine: diff(mine, text) }
+  }
   const fromTheirs: Section[] = []
   const fromMine: Section[] = []
   let at = 0

@@ -1,4 +1,7 @@
 /** Decides whether one text is an edited version of another. The weaker the other evidence, the more similar the texts must be. */
+import { typedTextOf } from '../../../src-shared/drawings/element.ts'
+import { isDrawing } from '../../../src-shared/drawings/layout.ts'
+import { parseDrawing } from '../../../src-shared/drawings/stored.ts'
 import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
 import { countWords, distance, surplus, totalOf, type WordCounts } from './words.ts'
 
@@ -50,7 +53,13 @@ export function differsBy(one: WordCounts, other: WordCounts): number {
   return total === 0 ? 1 : distance(one, other) / total
 }
 
+/** A drawing is known by its elements: all drawings share their Markdown, and a compressed scene differs after each save. */
 function bodyOf(text: string): string {
+  const drawing = isDrawing(text) ? parseDrawing(text) : null
+  if (drawing?.ok) {
+    const lines = drawing.value.elements.map((each) => `${each.id} ${typedTextOf(each)}`)
+    return lines.join('\n').slice(0, scanLengthMax)
+  }
   const from = frontMatterOf(text)?.end ?? 0
   return text.slice(from, from + scanLengthMax)
 }

@@ -1,5 +1,6 @@
 /** Finds mentions: text that names a note without linking to it. */
 
+import { dataPartsOf } from '../../../src-shared/drawings/words.ts'
 import { parseMarkdown } from '../../../src-shared/markdown/parse.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { isInside } from '../../../src-shared/markdown/syntax-nodes.ts'
@@ -37,7 +38,9 @@ export function mentionsIn(text: string, pattern: RegExp): readonly Span[] {
   const tree = parseMarkdown(text)
   const isProse = (at: number, side: 1 | -1): boolean =>
     !isInside(tree.resolveInner(at, side), notProse)
-  return spans.filter(({ from, to }) => isProse(from, 1) && isProse(to, -1))
+  const data = dataPartsOf(text)
+  const isData = ({ from, to }: Span) => data.some((part) => from < part.to && part.from < to)
+  return spans.filter((span) => isProse(span.from, 1) && isProse(span.to, -1) && !isData(span))
 }
 
 /** In a table, the bar before a label must be escaped. */

@@ -1,9 +1,12 @@
 import { syntaxTree } from '@codemirror/language'
 import type { EditorState, Text } from '@codemirror/state'
 import { timeSlices } from '../../../src-shared/base/time-slices.ts'
+import { drawingStartLengthMax, isDrawing } from '../../../src-shared/drawings/layout.ts'
+import { withoutDrawingData } from '../../../src-shared/drawings/words.ts'
 import { withoutBaseFences } from '../../../src-shared/markdown/base-fences.ts'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
 import { markupOf, plainTextOf } from '../../../src-shared/markdown/plain-text.ts'
+import { textOf } from '../../session/difference.ts'
 
 export interface Counts {
   readonly words: number
@@ -58,7 +61,8 @@ export async function countDocument(doc: Text, signal: AbortSignal): Promise<Cou
     if (!signal.aborted) counted.set(part, total)
     return total
   }
-  const total = await count(doc)
+  const isDrawn = isDrawing(doc.sliceString(0, drawingStartLengthMax))
+  const total = await count(isDrawn ? textOf(withoutDrawingData(doc.toString())) : doc)
   return signal.aborted ? null : total
 }
 

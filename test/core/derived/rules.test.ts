@@ -16,6 +16,7 @@ const samples = [
   '> [!note]- Callout\n> quoted #nested/tag #123 a#b\n\n| a | b |\n|---|--:|\n| [[x\\|y]] | 2 |\n\n***\n\n```js\n- [ ] [[code]]\n```\n\n    indented\n\n$$\nmath\n$$\n\n<div>\nhtml\n</div>',
   'Résumé cafe\u0301 STRASSE Straße İı donʼt it’s snake_case 3.14 日本語のがくせい กับข้าว 한국어 שָׁלוֹם Ёж 😀\r\nnext',
   '---\n"Sources:":\n  - "[[Atlas]]"\ntitle: Maps # old\naliases:\u00a0[Charts]\n---\n',
+  '---\nexcalidraw-plugin: parsed\n---\n# Text Elements\nSee [[Map]] ^a1234567\n\n# Drawing\n```json\n{"elements":[]}\n```\n',
 ]
 
 const fingerprintOf = (data: string | Uint8Array) =>
@@ -32,8 +33,8 @@ test('`rulesVersion` changes whenever sample texts give other results', () => {
   const nodes = JSON.stringify([dialect], ['defineNodes', 'parseInline', 'parseBlock', 'name'])
   const trees = samples.map((text) => String(parseMarkdown(text)))
   expect([rulesVersion, fingerprintOf(JSON.stringify([results, nodes, trees]))]).toEqual([
-    6,
-    '68b08b66ab986c73',
+    7,
+    'e1f27b8c1df5eba2',
   ])
 })
 

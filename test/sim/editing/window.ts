@@ -1,4 +1,4 @@
-import { ChangeSet, EditorState } from '@codemirror/state'
+import { ChangeSet, EditorState, type Text } from '@codemirror/state'
 import type { Document } from '../../../src-main/logic/edits/document.ts'
 import { missedSince, push } from '../../../src-main/logic/edits/window-steps.ts'
 import {
@@ -15,6 +15,8 @@ export class Window {
   readonly noteId: string
   readonly #startVersion: number
   #state: EditorState
+  /** The text without the unconfirmed steps. */
+  #base: Text
 
   constructor(id: string, document: Document) {
     this.noteId = document.noteId
@@ -23,6 +25,7 @@ export class Window {
       doc: document.text,
       extensions: [EditorState.lineSeparator.of('\n'), collab(id)],
     })
+    this.#base = this.#state.doc
   }
 
   get text(): string {
@@ -73,6 +76,7 @@ export class Window {
       author,
       changes: ChangeSet.fromJSON(changes as Changes),
     }))
-    this.#state = receiveUpdates(this.#state, received).state
+    this.#state = receiveUpdates(this.#state, received, this.#base).state
+    for (const { changes } of received) this.#base = changes.apply(this.#base)
   }
 }

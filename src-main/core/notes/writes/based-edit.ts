@@ -1,5 +1,6 @@
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import { fitsInBytes } from '../../../../src-shared/base/utf8.ts'
+import { isDrawing } from '../../../../src-shared/drawings/layout.ts'
 import { userError } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { scriptAuthor } from '../../../../src-shared/ipc/steps.ts'
@@ -80,7 +81,8 @@ export function planChanges(
   // Mapping costs by the changes; only a merge reads the whole text.
   const mapped = since === null ? [] : [changes, ...since.changes]
   const weight = mapped.reduce((sum, each) => sum + weightOf(each), 0)
-  const isMerged = since !== null && (since.kind === 'apart' || since.rewrites.length > 0)
+  const isMerged =
+    since !== null && (since.kind === 'apart' || since.rewrites.length > 0 || isDrawing(base))
   const length = isMerged ? weight + base.length : weight
   return ok({ work: rebased, args: [document.text, changes, since], length, finish: pushed })
 }

@@ -1,5 +1,7 @@
 /** Finds the newest version of a note that contained words which were deleted since. */
+
 import type { Slice } from '../../../../src-shared/base/time-slices.ts'
+import { withBlankDrawingData, withoutDrawingData } from '../../../../src-shared/drawings/words.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import {
   type DeletedQuery,
@@ -38,7 +40,7 @@ export async function lastHeld(
   query: DeletedQuery,
   { slice, isCanceled }: Pace,
 ): Promise<Held | null> {
-  const today = document?.text ?? history.note.body
+  const today = withoutDrawingData(document?.text ?? history.note.body)
   if (findPhrase(query, today) !== null) return null
   const areWordsGone = query.words.length > 1 && findWords(query, today) === null
   let byWords: Held | null = null
@@ -65,7 +67,7 @@ function find(
   ) as [number, number]
   const start = head === 0 ? 0 : text.lastIndexOf('\n', head) + 1
   const end = text.indexOf('\n', text.length - tail)
-  const found = search(text.slice(start, end < 0 ? undefined : end))
+  const found = search(withBlankDrawingData(text).slice(start, end < 0 ? undefined : end))
   return found && { rev, text, match: { from: start + found.from, to: start + found.to } }
 }
 

@@ -1,8 +1,10 @@
 /** Puts a passage that a search for deleted text has found back into its note. */
+
 import type { Clock } from '../../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import { sleep, timeSlices } from '../../../../src-shared/base/time-slices.ts'
+import { withoutDrawingData } from '../../../../src-shared/drawings/words.ts'
 import { userError } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
@@ -57,7 +59,8 @@ export async function putBack(
   }
   const edit = offloaded(offload, (now) => {
     const oldest = oldestShownRev(now.note ?? history.note, now)
-    if (held.rev < oldest || findPhrase(query, now.text) !== null) return fail(nothingToPutBack)
+    const isBack = findPhrase(query, withoutDrawingData(now.text)) !== null
+    if (held.rev < oldest || isBack) return fail(nothingToPutBack)
     const args = deletionAround(held, history, now, oldest)
     return ok({
       work: reinsertion,

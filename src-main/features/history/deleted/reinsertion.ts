@@ -1,10 +1,14 @@
 /** Computes the edit that reinserts a deleted passage into the current text [H9]. */
+
+import { layoutOf } from '../../../../src-shared/drawings/layout.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
+import { diff } from '../../../../src-shared/merging/diff.ts'
 import { type Changes, splice } from '../../../../src-shared/notes/replicated/splice.ts'
 import { mapRange } from '../../../logic/edits/map-range.ts'
 import { firstItemAt, firstNumberAt, numberingFrom } from '../list-numbers.ts'
 import { changesOf, composed, type Replacement, replacementsOf } from '../replacements.ts'
 import { returningRows } from './returning-rows.ts'
+import { returningText } from './returning-texts.ts'
 
 interface Insertion {
   readonly at: number
@@ -33,6 +37,12 @@ export function reinsertion(
   const after = splice(old, made)
   const since = composed(after, later)
   const today = splice(after, since)
+  const drawing = returningText(old, match, today)
+  if (drawing !== null) {
+    const { text, insert } = drawing
+    const from = Math.max(0, text.indexOf(insert, layoutOf(text).sections.from))
+    return { insert, changes: diff(today, text), range: { from, to: from + insert.length } }
+  }
   const first = replacementsOf(old, made)
   const second = replacementsOf(after, since)
   const place = (at: number): number => mapped(mapped(at, first), second)

@@ -3,6 +3,7 @@ import { firstWhere } from '../../../../src-shared/base/collections.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { ok } from '../../../../src-shared/base/outcome.ts'
 import type { Slice } from '../../../../src-shared/base/time-slices.ts'
+import { withoutDrawingData } from '../../../../src-shared/drawings/words.ts'
 import type { SearchHit } from '../../../../src-shared/ipc/contract.ts'
 import { isUnknown, type Moment } from '../../../../src-shared/ipc/past.ts'
 import { noteFileName } from '../../../../src-shared/links/note-names.ts'
@@ -138,5 +139,11 @@ async function searchable(
   const text = state === undefined || isUnknown(row.history) ? null : await past.text(state)
   if (state === undefined || text === null) return null
   const fileName = noteFileName(state, row.title)
-  return { ...row, text, fileName, tags: tagsOf(row), memo: new TextMemo() }
+  return {
+    ...row,
+    text: withoutDrawingData(text),
+    fileName,
+    tags: tagsOf(row),
+    memo: new TextMemo(),
+  }
 }
