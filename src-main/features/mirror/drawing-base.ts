@@ -48,9 +48,11 @@ export function chooseDrawingBase(
   // Among the versions with that scene, the Markdown decides.
   const end = texts.findIndex((each, at) => at > seen && dataOf(each) !== dataOf(texts[seen]))
   const same = texts.slice(seen, end < 0 ? undefined : end)
+  // A save with another scene has not returned to an earlier text, though its Markdown may be the same.
+  const mark = dataOf({ text: saved }) === dataOf(texts[seen]) ? '' : '\nscene'
   const { index, isUnsure } = chooseBase(
     same.map((each) => ({ ...each, text: withoutDrawingData(each.text) })),
-    withoutDrawingData(saved),
+    withoutDrawingData(saved) + mark,
     mayUndo && end < 0,
   )
   return { index: seen + index, isUnsure }

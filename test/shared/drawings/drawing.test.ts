@@ -91,6 +91,11 @@ test('the sections win over the scene', () => {
   expect(elementIn(old, 'box')?.link).toBe('[[Map]]')
 })
 
+test('a formatter’s empty lines change no text', () => {
+  const text = pluginFile(elements, { files }).replace(/^(?:#.*|%%|```)$/gm, '\n$&\n')
+  expect(read(text)).toEqual(read(pluginFile(elements, { files })))
+})
+
 test('a link’s label is shown, and its source is edited', () => {
   const text = pluginFile([label('see', 'trip', { rawText: '[[Plan|trip]]' })])
   expect(elementIn(text, 'see')).toMatchObject({ text: 'trip', originalText: '[[Plan|trip]]' })
