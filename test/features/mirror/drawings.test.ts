@@ -33,7 +33,12 @@ beforeEach(async () => {
 
 test('saves in a row are taken byte for byte', async () => {
   const retyped = label('day', 'Never', { version: 4 })
-  const scenes = [[...start, stroke('one')], [retyped, stroke('one'), stroke('two')], [retyped], start]
+  const scenes = [
+    [...start, stroke('one')],
+    [retyped, stroke('one'), stroke('two')],
+    [retyped],
+    start,
+  ]
   for (const saved of scenes.map((elements) => pluginFile(elements))) {
     await save(saved)
     expect([text(), device.conflicts(id), device.ids()]).toEqual([saved, [], [id]])
@@ -74,7 +79,9 @@ test('a text that Quire changed can be corrected in the file, and one that was n
 test('notes that Quire added above the scene stay when the file gets a stroke', async () => {
   await put(pluginFile(start, { markdown: 'Ask Ann about the tent\n' }))
   await save(pluginFile([...start, stroke('one')]))
-  expect(text()).toBe(pluginFile([...start, stroke('one')], { markdown: 'Ask Ann about the tent\n' }))
+  expect(text()).toBe(
+    pluginFile([...start, stroke('one')], { markdown: 'Ask Ann about the tent\n' }),
+  )
 })
 
 test('a file that breaks off while Quire draws takes no element away', async () => {
