@@ -1,4 +1,4 @@
-import { expect } from '@playwright/test'
+import { expect, type Locator } from '@playwright/test'
 import { appVersion } from '../../src-main/app/version.ts'
 import { leftBehind } from '../../src-main/features/pairing/inviting.ts'
 import { upgradeMessage } from '../../src-main/features/upgrade/upgrade-notice.ts'
@@ -12,11 +12,15 @@ test('adding a device by code reports a wrong code and asks about its existing n
   page,
   device,
 }) => {
+  const colors: string[] = []
+  const colorOf = (text: Locator) => text.evaluate((each) => getComputedStyle(each).color)
   await device.add({ body: 'hello' })
   device.proxy.responses['devices/nearby'] = () => [nearbyPi]
   await device.proxy.setStatus(groups.allHere)
   device.proxy.responses['devices/add'] = async (request) => {
     if (request.code !== '1234567890') {
+      const dialog = page.getByRole('dialog')
+      colors.push(await colorOf(dialog.getByRole('status').getByText('Connecting…')))
       return { ok: false, error: { kind: 'wrong-code', message: 'Not that code.' } }
     }
     if (!request.bring)
@@ -30,6 +34,8 @@ test('adding a device by code reports a wrong code and asks about its existing n
   await page.keyboard.type('000 000')
   await page.keyboard.press('Enter')
   await expect(page.getByText('Not that code.')).toBeVisible()
+  colors.push(await colorOf(page.getByText('Not that code.')))
+  expect(new Set(colors).size, 'only the refusal looks like an error').toBe(2)
   await page.keyboard.type('12345 67890') // as after a code was used up
   await page.keyboard.press('Enter')
   await page.getByRole('button', { name: 'Add and merge notes' }).click()
@@ -55,6 +61,17 @@ test('each device’s card shows its version, and none while it is unknown', asy
   await device.proxy.setStatus(groups.fourDevices)
   await expect(page.locator('.member-card')).toHaveCount(4)
   await expect(versions).toHaveCount(0)
+})
+
+test('only a device that has others offers to leave the group', async ({ page, device }) => {
+  await device.add({ body: 'hello' })
+  await page.goto(device.open)
+  await page.getByRole('button', { name: 'Manage devices' }).click()
+  const leave = page.getByRole('button', { name: 'Leave the group…' })
+  await expect(page.locator('.member-card')).toHaveCount(1)
+  await expect(leave).toHaveCount(0)
+  await device.proxy.setStatus(groups.allHere)
+  await expect(leave).toBeVisible()
 })
 
 test('a fourth device is shown as a non-voting copy that is up to date', async ({

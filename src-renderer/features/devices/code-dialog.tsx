@@ -83,7 +83,11 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
         <div className="dialog-body">
           <p>{t('Enter the code shown on that device.')}</p>
           <CodeField value={code} isBusy={isConnecting} onChange={setCode} />
-          <p className="code-problem" role="status" aria-live="polite">
+          <p
+            className={isConnecting ? 'code-status' : 'code-status is-problem'}
+            role="status"
+            aria-live="polite"
+          >
             {isConnecting ? t('Connecting…') : (step.problem ?? '')}
           </p>
         </div>

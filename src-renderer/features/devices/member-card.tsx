@@ -103,12 +103,16 @@ export function MemberCard({ member }: { readonly member: MemberStatus }) {
         >
           <Pencil size={16} aria-hidden />
         </IconButton>
-        <IconButton
-          label={member.isSelf ? t('Leave the group…') : t('Remove {name}…', { name: member.name })}
-          onClick={() => setState('removing')}
-        >
-          {member.isSelf ? <LogOut size={16} aria-hidden /> : <Trash2 size={16} aria-hidden />}
-        </IconButton>
+        {isAlone ? null : (
+          <IconButton
+            label={
+              member.isSelf ? t('Leave the group…') : t('Remove {name}…', { name: member.name })
+            }
+            onClick={() => setState('removing')}
+          >
+            {member.isSelf ? <LogOut size={16} aria-hidden /> : <Trash2 size={16} aria-hidden />}
+          </IconButton>
+        )}
       </div>
       {state === 'removing' ? (
         <RemoveDialog member={member} blocked={blocked} onClose={() => setState('idle')} />
