@@ -4,6 +4,7 @@ import { decodePercents } from '../../src-shared/markdown/destination.ts'
 import { decodeEntities } from '../../src-shared/markdown/entities.ts'
 import { htmlLinksIn, htmlTagsIn } from '../../src-shared/markdown/html.ts'
 import { linksOf, type MarkdownLink } from '../../src-shared/markdown/links.ts'
+import { sizedLabel } from '../../src-shared/markdown/picture-size.ts'
 
 export interface FoundLink {
   readonly from: number
@@ -17,21 +18,13 @@ export interface FoundLink {
   readonly isEmbedded: boolean
 }
 
-/** `words|300`, `300` and `300x200`, as Obsidian writes a width. In a table the bar is escaped. */
-const size = /(?:^|\\?\|)\s*(\d{1,5})(?:x\d{1,5})?$/
-
 export function foundLink(link: MarkdownLink): FoundLink {
   const { from, to, kind, isEmbed, isExternal, path, destination } = link
-  const label = link.label ?? ''
-  // In `![2024](a.png)` the number is the picture's description.
-  const sized =
-    kind === 'wiki' || (kind !== 'html' && label.includes('|')) ? size.exec(label) : null
   return {
     from,
     to,
     link: isExternal ? path : kind === 'wiki' ? `[[${destination}]]` : destination,
-    alt: label.slice(0, sized?.index),
-    width: sized === null ? null : Number(sized[1]),
+    ...sizedLabel(link),
     isEmbedded: isEmbed,
   }
 }

@@ -22,7 +22,10 @@ export interface FileInfo {
 }
 
 /** The picture that stands for a note in the list. */
-export type Thumbnail = Pick<FileInfo, 'hash' | 'type'>
+export interface Thumbnail extends Pick<FileInfo, 'hash' | 'type'> {
+  /** The note's next pictures, in case this one is as small as an icon: the device does not know their sizes. */
+  readonly others?: readonly Thumbnail[]
+}
 
 /** A file and the notes that link to it, including trashed notes. */
 export interface ListedFile extends FileInfo {

@@ -5,18 +5,19 @@ import { linksOn } from '../app/support/operations.ts'
 import { command } from './state-actions.ts'
 import { test } from './support/device-fixture.ts'
 
-const dot =
-  '<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"><path d="M0 0h9v9z"/></svg>'
+const square = (size: number) =>
+  `<svg xmlns="http://www.w3.org/2000/svg" width="${size}" height="${size}"><path d="M0 0h9v9z"/></svg>`
 
 test('rows are grouped by date and have thumbnails; reverse order and compact rows are remembered', async ({
   page,
   device,
 }) => {
-  await device.attach('dot.svg', dot)
+  await device.attach('dot.svg', square(33))
+  await device.attach('icon.svg', square(32))
   const [fresh] = await device.addAll([
     { body: 'Fresh\n![](https://example.invalid/a.png)', updatedAt: '2999-01-01T00:00:00.000Z' },
-    { body: 'Old\n![](dot.svg)', updatedAt: '2020-06-01T00:00:00.000Z' },
-    { body: 'Kept', pinned: true },
+    { body: 'Old\n![](icon.svg) ![](dot.svg)', updatedAt: '2020-06-01T00:00:00.000Z' },
+    { body: 'Kept\n![](icon.svg)', pinned: true },
   ])
   await page.goto(device.open)
   const list = page.getByRole('listbox')
@@ -24,7 +25,7 @@ test('rows are grouped by date and have thumbnails; reverse order and compact ro
   const headings = list.locator('.note-list-heading')
   await expect(headings).toHaveText(['Pinned', 'Today', '2020'])
   const old = list.getByRole('group', { name: '2020' }).getByRole('option')
-  await expect(old.locator('img')).toHaveJSProperty('naturalWidth', 9)
+  await expect(old.locator('img')).toHaveJSProperty('naturalWidth', 33)
   await expect(list.locator('img')).toHaveCount(1)
   await device.changeElsewhere(fresh, 5, 5, '\n![](dot.svg)')
   await expect(list.locator('img')).toHaveCount(2)

@@ -127,12 +127,19 @@ export class FileApi {
     return [...new Set(attachments.links.filesOf(note))].map((file) => attachments.info(file))
   }
 
-  /** Loads no text. */
+  /** Reads the texts of the notes that have pictures, and does not keep them. */
   async thumbnails(notes: readonly NoteId[]): Promise<readonly (Thumbnail | null)[]> {
     const member = await this.#parts()
-    return notes.map((id) =>
-      thumbnailOf(member.attachments, id, member.documents.get(id)?.text, homeIn(member, id)),
-    )
+    const thumbnails: (Thumbnail | null)[] = []
+    for (const id of notes) {
+      const text = async (): Promise<string> => {
+        await turn()
+        return (await member.derived.texts.read(id))?.text ?? ''
+      }
+      const note = { id, home: homeIn(member, id), draft: member.documents.get(id)?.text, text }
+      thumbnails.push(await thumbnailOf(member.attachments, note))
+    }
+    return thumbnails
   }
 
   async list({ note, unused }: ListFiles): Promise<readonly ListedFile[]> {

@@ -1,7 +1,7 @@
 /** Tells icons from pictures, so that dark mode can show them without the light backing that pictures get. */
 
-/** An icon is at most this wide and this high, in CSS pixels. */
-export const iconSizeMax = 32
+import { iconSizeMax } from '../../../src-shared/markdown/picture-size.ts'
+
 /** Average brightness, of 255, up to which a drawing would be lost on a dark page. */
 export const inkBrightnessMax = 96
 const sampleSize = 24

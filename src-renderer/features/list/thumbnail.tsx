@@ -4,6 +4,7 @@ import type { FirstRow } from '../../../src-shared/ipc/contract.ts'
 import type { Thumbnail as Picture } from '../../../src-shared/ipc/files.ts'
 import { useBridge, type WindowBridge, whenConnected } from '../../bridge/bridge.ts'
 import { createLinkLookup, type LinkLookup } from '../../bridge/link-lookup.ts'
+import { isIconSize } from '../../editor/media/inline-icons.ts'
 import { createService } from '../../ui/service.ts'
 
 interface NoteVersion {
@@ -27,7 +28,11 @@ export function createThumbnails(bridge: WindowBridge): Thumbnails {
     (_, notes) => bridge.call('files/thumbnails', { ids: notes.map(({ id }) => id) }),
   )
   bridge.subscribe('files', lookup.outdate)
-  whenConnected(bridge, lookup.outdate)
+  whenConnected(bridge, () => {
+    // A picture may have failed only for lack of a connection.
+    fitness.clear()
+    lookup.outdate()
+  })
   return lookup
 }
 
@@ -35,24 +40,38 @@ const [useThumbnails, provideThumbnails] = createService<Thumbnails>()
 
 export { provideThumbnails }
 
-/** The note's first attached picture, if it has one. */
+/** The note's first attached picture that is no icon, if it has one. */
 export function Thumbnail({ note }: { readonly note: FirstRow }) {
   const { filesAt } = useBridge()
-  const picture = usePicture(note)
-  const [broken, setBroken] = useState<Picture | null>(null)
-  if (picture === null || picture === broken) return null
+  const picture = useFirstFit(usePicture(note), filesAt)
+  if (picture === null) return null
   const url = filesAt + picture.hash
   if (picture.type === 'image/gif') return <Still key={url} url={url} />
-  return (
-    <img
-      className="note-row-thumbnail"
-      src={url}
-      alt=""
-      decoding="async"
-      draggable={false}
-      onError={() => setBroken(picture)}
-    />
-  )
+  return <img className="note-row-thumbnail" src={url} alt="" decoding="async" draggable={false} />
+}
+
+/** By hash: whether the picture loads and is larger than an icon. */
+const fitness = new Map<string, boolean>()
+
+/** Loads the pictures in turn, until one is fit. */
+function useFirstFit(first: Picture | null, filesAt: string): Picture | null {
+  const [, setChecked] = useState<object>()
+  const pictures = first === null ? [] : [first, ...(first.others ?? [])]
+  const picture = pictures.find(({ hash }) => fitness.get(hash) !== false) ?? null
+  const unchecked = picture === null || fitness.has(picture.hash) ? null : picture.hash
+  useEffect(() => {
+    if (unchecked === null) return
+    const image = new Image()
+    const done = (isFit: boolean): void => {
+      if (fitness.size >= cachedMax) fitness.clear()
+      fitness.set(unchecked, isFit)
+      setChecked({})
+    }
+    image.onload = () => done(!isIconSize(image.naturalWidth, image.naturalHeight))
+    image.onerror = () => done(false)
+    image.src = filesAt + unchecked
+  }, [unchecked, filesAt])
+  return unchecked === null ? picture : null
 }
 
 function usePicture({ id, rev, updatedAt }: FirstRow): Picture | null {

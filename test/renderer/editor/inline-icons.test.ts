@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import {
-  iconSizeMax,
   inkBrightnessMax,
   isDarkInk,
   isIconSize,
 } from '../../../src-renderer/editor/media/inline-icons.ts'
+import { iconSizeMax } from '../../../src-shared/markdown/picture-size.ts'
 
 test('an icon is small in both directions', () => {
   expect(isIconSize(iconSizeMax, iconSizeMax)).toBe(true)
