@@ -117,7 +117,7 @@ test('invalid YAML stays as source until it is fixed and the cursor leaves it', 
   await note.becomes('---\nby: hand\n---\nText')
 })
 
-test('chips, sidebar and search show own and property tags as one set', async ({
+test('chips, sidebar and search show own and property tags as one set, and each tag once', async ({
   page,
   device,
 }, info) => {
@@ -125,6 +125,9 @@ test('chips, sidebar and search show own and property tags as one set', async ({
   await device.add({ body: 'Soup', tags: ['food'], age: 1 })
   await page.goto(device.open)
   const sidebar = page.getByRole('navigation', { name: 'Notes' })
+  await expect(page.locator('.properties')).toContainText(/home.*Garden.*urgent/)
+  await expect(page.locator('.tag-name')).toHaveCount(0)
+  await page.getByRole('button', { name: /^Properties/ }).click()
   await expect(page.getByRole('button', { name: /^Remove tag / })).toHaveCount(3)
   for (const name of [/^home/, /^Garden/, /^urgent/])
     await expect(sidebar.getByRole('button', { name })).toHaveCount(1)

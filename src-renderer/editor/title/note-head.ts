@@ -1,9 +1,9 @@
 /** The scrolling header above the text, with the note's details and title field, and the keys that move the focus there. */
-import { type Extension, Prec } from '@codemirror/state'
+import { type EditorState, type Extension, Prec } from '@codemirror/state'
 import { type Command, EditorView, keymap, ViewPlugin } from '@codemirror/view'
 import { createStore, type Store } from '../../ui/store.ts'
 import { element } from '../preview/widgets.ts'
-import { panelOf } from '../properties/properties-state.ts'
+import { panelOf, propertiesField } from '../properties/properties-state.ts'
 import {
   ownTitleOf,
   setOwnTitle,
@@ -19,6 +19,8 @@ export interface NoteHead {
   readonly dom: HTMLElement
   /** What the field shows. Null while the first line is drawn as the title. */
   readonly title: Store<string | null>
+  /** The front matter while the panel shows its rows; otherwise "". */
+  readonly shownProperties: Store<string>
   /** Call after filling `dom`, so that the text has its place before the editor scrolls. */
   measure(): void
 }
@@ -31,7 +33,15 @@ function shownTitle(display: TitleDisplay): string | null {
 const plugin = ViewPlugin.define((view) => {
   const { scrollDOM } = view
   const dom = element('div', 'note-head')
-  const title = createStore(shownTitle(titleDisplayOf(view.state)))
+  const title = createStore<string | null>(null)
+  const shownProperties = createStore('')
+  const follow = (state: EditorState): void => {
+    const display = titleDisplayOf(state)
+    title.set(shownTitle(display))
+    dom.classList.toggle('is-above-heading', display.kind === 'field' && !!display.isAboveHeading)
+    shownProperties.set(state.field(propertiesField).isFolded ? '' : (panelOf(state)?.source ?? ''))
+  }
+  follow(view.state)
   let height = 0
   const measure = (): void => {
     const before = height
@@ -49,8 +59,9 @@ const plugin = ViewPlugin.define((view) => {
   return {
     dom,
     title,
+    shownProperties,
     measure,
-    update: ({ state }) => title.set(shownTitle(titleDisplayOf(state))),
+    update: ({ state }) => follow(state),
     destroy: () => {
       resizes.disconnect()
       dom.remove()

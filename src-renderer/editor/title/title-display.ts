@@ -20,7 +20,12 @@ export const blankLinesMax = 8
 
 export type TitleDisplay =
   /** The field shows the title, or offers to add one if the text does not begin with one. */
-  | { readonly kind: 'field'; readonly title: string }
+  | {
+      readonly kind: 'field'
+      readonly title: string
+      /** The text begins with another title, a heading of level 1. That one is the large one. */
+      readonly isAboveHeading?: boolean
+    }
   /** The line is drawn as the title, and the field is not. */
   | { readonly kind: 'line'; readonly line: Span }
   /** The field stands in for the line. `words` is set if the note takes its title from them. */
@@ -95,7 +100,10 @@ export function titleDisplayOf(state: EditorState): TitleDisplay {
   const text = first.text.slice(mark.length).trimEnd()
   if (otherBlock.test(first.text) || tableRule.test(below)) return field
   if (named === null && mark === '' && text.length > titleLineLengthMax) return field
-  if (named !== null && !repeats(text, named)) return field
+  if (named !== null && !repeats(text, named)) {
+    const isHeading = mark === '' ? text !== '' && /^ {0,3}=+\s*$/.test(below) : mark.trim() === '#'
+    return { ...field, isAboveHeading: isHeading }
+  }
 
   const line = { from: first.from, to: first.to }
   const last = next !== null && mark === '' && underline.test(below) ? next : first

@@ -6,7 +6,7 @@ import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { unknownAuthor } from '../../../src-shared/ipc/steps.ts'
 import { useNameOf, useStatusStore } from '../../bridge/status.ts'
 import { useCommands } from '../../commands/commands.ts'
-import { headOf } from '../../editor/title/note-head.ts'
+import { headOf, type NoteHead } from '../../editor/title/note-head.ts'
 import { tightPath } from '../../notes/sidebar-tree.ts'
 import { usePresence } from '../../session/presence-store.ts'
 import type { NoteSession } from '../../session/session.ts'
@@ -35,14 +35,19 @@ export function NoteHeading({ session, note, isWritable }: NoteHeadingProps) {
   if (view === null || head === null) return null
   return createPortal(
     <>
-      <NoteDetails session={session} note={note} isWritable={isWritable} />
+      <NoteDetails session={session} note={note} isWritable={isWritable} head={head} />
       <TitleField session={session} note={note} isWritable={isWritable} view={view} head={head} />
     </>,
     head.dom,
   )
 }
 
-export function NoteDetails({ session, note, isWritable }: NoteHeadingProps) {
+export function NoteDetails({
+  session,
+  note,
+  isWritable,
+  head = null,
+}: NoteHeadingProps & { readonly head?: NoteHead | null }) {
   const { run } = useCommands()
   const isEarly = useSelected(session.status, (status) => status.isEarly)
   return (
@@ -65,7 +70,7 @@ export function NoteDetails({ session, note, isWritable }: NoteHeadingProps) {
               <Book size={13} aria-hidden /> <span>{escapeBidi(tightPath(note.notebook))}</span>
             </button>
           )}
-          <TagsField note={note} isWritable={isWritable} />
+          <TagsField note={note} isWritable={isWritable} head={head} />
         </>
       )}
     </div>

@@ -5,15 +5,18 @@ import {
   useEffect,
   useId,
   useLayoutEffect,
+  useMemo,
   useRef,
   useState,
 } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { tagLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
-import { isSameName } from '../../../src-shared/notes/scope.ts'
+import { hasName, isSameName } from '../../../src-shared/notes/scope.ts'
+import { propertyTagsOf } from '../../../src-shared/notes/tags-property.ts'
+import type { NoteHead } from '../../editor/title/note-head.ts'
 import { sidebarCountsOf } from '../../notes/browse.ts'
 import { classes } from '../../ui/button.tsx'
-import { useSelected, useStore } from '../../ui/store.ts'
+import { createStore, useSelected, useStore } from '../../ui/store.ts'
 import type { NoteFieldProps } from './note-icon.tsx'
 import './tags-field.css'
 import { useBrowse } from '../../notes/browse-store.ts'
@@ -23,8 +26,20 @@ import { escapeBidi } from '../../ui/number-format.ts'
 import { useRouter } from '../../workspace/router.ts'
 import { usePane } from '../../workspace/workspace.ts'
 
-/** The note's tags with remove buttons, and an input that suggests the tags of other notes. */
-export function TagsField({ note, isWritable }: NoteFieldProps) {
+/** Where the note is not shown as text. */
+const noProperties = createStore('')
+
+/** The note's tags with remove buttons, and an input that suggests the tags of other notes. Those that the properties panel shows are left out. */
+export function TagsField({
+  note,
+  isWritable,
+  head,
+}: NoteFieldProps & { readonly head: NoteHead | null }) {
+  const properties = useStore(head?.shownProperties ?? noProperties)
+  const tags = useMemo(() => {
+    const inPanel = propertyTagsOf(properties)
+    return note.tags.filter((tag) => !hasName(inPanel, tag))
+  }, [note.tags, properties])
   const notices = useNotices()
   const store = useNoteStore()
   const browse = useBrowse()
@@ -34,7 +49,7 @@ export function TagsField({ note, isWritable }: NoteFieldProps) {
   const [isAdding, setAdding] = useState(false)
   const [isAll, setAll] = useState(false)
   const list = useRef<HTMLUListElement>(null)
-  const { fitting, spare } = useFitting(list, note.tags)
+  const { fitting, spare } = useFitting(list, tags)
   const edit = async (add: readonly string[], remove: readonly string[]): Promise<void> => {
     notices.report(await store.edit({ id: note.id, tags: { add, remove } }), [note.id])
   }
@@ -49,7 +64,7 @@ export function TagsField({ note, isWritable }: NoteFieldProps) {
       style={{ '--spare': `${isAll ? 0 : spare}px` } as CSSProperties}
     >
       <ul className="tags-list" aria-label={t('Tags')} ref={list}>
-        {note.tags.map((tag, at) => (
+        {tags.map((tag, at) => (
           <li key={tag} className="tag" inert={!isAll && at >= fitting}>
             <button
               type="button"
@@ -73,7 +88,7 @@ export function TagsField({ note, isWritable }: NoteFieldProps) {
           </li>
         ))}
       </ul>
-      {fitting >= note.tags.length && !isAll ? null : (
+      {fitting >= tags.length && !isAll ? null : (
         <button
           type="button"
           className="tag-add"
@@ -81,7 +96,7 @@ export function TagsField({ note, isWritable }: NoteFieldProps) {
           title={isAll ? t('Show fewer tags') : t('Show all tags')}
           onClick={() => setAll(!isAll)}
         >
-          {isAll ? t('Less') : `+${note.tags.length - fitting}`}
+          {isAll ? t('Less') : `+${tags.length - fitting}`}
         </button>
       )}
       {!isWritable ? null : isAdding ? (
