@@ -179,6 +179,26 @@ test('a selection across cells empties them, and arrows follow wrapped lines', a
   expect(await note.text()).toBe(emptied)
 })
 
+test('a table is sorted by a column in one undo step, and only a wide one leaves the text’s column', async ({
+  page,
+  note,
+}) => {
+  await page.setViewportSize({ width: 1900, height: 800 })
+  const prices = (...rows: string[]) => lines('Prices', '', '| Item | Cost |', '| - | - |', ...rows)
+  const wide = lines('', '', `|${' Heading |'.repeat(11)}`, `|${' - |'.repeat(11)}`)
+  await note.open(prices('| tea | 10 |', '| gift |', '| jam | 9.5 |') + wide)
+  await cell(page, 'Cost').click({ button: 'right' })
+  await page.getByRole('menuitem', { name: 'Sort ascending' }).click()
+  await note.becomes(prices('| jam | 9.5 |', '| tea | 10 |', '| gift |') + wide)
+  await press(page, 'ControlOrMeta+z')
+  await note.becomes(prices('| tea | 10 |', '| gift |', '| jam | 9.5 |') + wide)
+
+  const text = (await page.locator('.cm-line').first().boundingBox())!
+  expect((await page.locator('.grid').first().boundingBox())?.x).toBeCloseTo(text.x, 0)
+  expect((await page.locator('.grid').last().boundingBox())?.x).toBeLessThan(text.x)
+  await expect(page.locator('.grid').last()).toBeInViewport({ ratio: 0.99 })
+})
+
 test('a wide table scrolls to the cursor, and a long one is a grid to its end', async ({
   page,
   note,

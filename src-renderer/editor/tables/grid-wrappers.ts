@@ -30,6 +30,7 @@ function containerStyle({ doc }: Table, table: SyntaxNode): { class: string; sty
   const containers: SyntaxNode[] = []
   for (let node = table.parent; node !== null; node = node.parent) containers.unshift(node)
   const classes = new Set(['grid-box'])
+  if (table.parent?.type.isTop) classes.add('is-top-level')
   const styles: string[] = []
   let indent = 0
   for (const node of containers) {

@@ -14,6 +14,7 @@ import {
   deleteRow,
   moveColumn,
   moveRow,
+  sortRows,
   type TableOperation,
 } from './table-edits.ts'
 import { addressAt, cellOf, rowOf } from './table-model.ts'
@@ -52,7 +53,7 @@ const deleteTable: StateCommand = asOneUndoStep(({ state, dispatch }) => {
 
 export interface TableCommand {
   readonly label: string
-  readonly group: 'row' | 'column' | 'alignment' | 'table'
+  readonly group: 'row' | 'column' | 'alignment' | 'sort' | 'table'
   /** In CodeMirror's syntax. `Table-` stands for Alt-Shift, and for Control-Shift on macOS, where Option types characters. */
   readonly key: string | null
   readonly run: StateCommand
@@ -81,6 +82,8 @@ export const tableCommands: readonly TableCommand[] = [
   entry('alignment', t('Align left'), 'Table-l', alignColumn('left')),
   entry('alignment', t('Align center'), 'Table-c', alignColumn('center')),
   entry('alignment', t('Align right'), 'Table-r', alignColumn('right')),
+  entry('sort', t('Sort ascending'), null, sortRows(1)),
+  entry('sort', t('Sort descending'), null, sortRows(-1)),
   { group: 'table', label: t('Delete table'), key: null, run: deleteTable },
 ]
 

@@ -4,6 +4,7 @@
  */
 import { ChangeSet, type ChangeSpec } from '@codemirror/state'
 import { lineEndOf } from '../changes.ts'
+import { sortedCells } from './cell-order.ts'
 import {
   type Alignment,
   type CellAddress,
@@ -143,6 +144,23 @@ export function moveRow(step: 1 | -1): TableOperation {
     const other = row + step
     if (other < 0 || other >= table.rowCount) return null
     return swapRows(table, row, other, { row: other, column })
+  }
+}
+
+/** Sorts the rows below the header by the cursor's column. The cursor follows its row. */
+export function sortRows(direction: 1 | -1): TableOperation {
+  return (table, { row, column }) => {
+    const rows = allRows(table).slice(2)
+    const cells = rows.map(({ cells }) => cells[column])
+    const order = sortedCells(
+      cells.map((cell) => (cell ? textOf(table, cell) : '')),
+      direction,
+    )
+    const changes = rows.flatMap(({ start, to }, at) => {
+      const moved = rows[order[at] ?? at] as Row
+      return order[at] === at ? [] : { from: start, to, insert: rowText(table, moved) }
+    })
+    return edit(table, changes, { row: order.indexOf(row - 1) + 1, column })
   }
 }
 

@@ -54,7 +54,7 @@ const handles = scopedPlugin((view, signal) => {
     element('div', 'grid-frame'),
     button('grid-handle is-row', t('Row options'), (at) => openMenu(view, at, 'row', 'table')),
     button('grid-handle is-column', t('Column options'), (at) =>
-      openMenu(view, at, 'column', 'alignment'),
+      openMenu(view, at, 'column', 'alignment', 'sort'),
     ),
     button('grid-add is-row', t('Add row'), () => appendRow(view)),
     button('grid-add is-column', t('Add column'), () => appendColumn(view)),

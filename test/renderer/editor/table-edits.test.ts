@@ -11,6 +11,7 @@ import {
   fillCells,
   moveColumn,
   moveRow,
+  sortRows,
   type TableOperation,
 } from '../../../src-renderer/editor/tables/table-edits.ts'
 import {
@@ -101,6 +102,61 @@ test('any sequence of operations gives the expected cells, and leaves the text a
     seed: 1,
     numRuns: 600,
   })
+})
+
+test.each([
+  ['-12', '−3', '0.25', '.5', '**9**', '10', '$1,200.50', '99503', '978870'],
+  ['-€5', '0,5 kg', '2,25', '12 %', '1.200', '1.200,5'],
+  ['2025-12-31', '2026-1-5', '2026-01-15 09:30', '2026-01-15 10:00'],
+  ['15/03/2025', '25/05/2025', '05/01/2026'],
+  ['12/5/2024', '1/15/2026', '2/1/2026'],
+  ['31.12.2025', '1.2.2026', '2.2.2026'],
+  ['1.2.3', '1.9.1', '1.10.0'],
+  ['Äpfel', '[[Zoo\\|banana]]', 'Part 2', 'part 10'],
+])('cells from %s on are sorted by what they show, with empty ones last', (...sorted) => {
+  const mixed = [...sorted.slice(1).reverse(), sorted[0]].toSpliced(1, 0, '')
+  const table = tableOf(`| a |\n| - |\n| ${mixed.join(' |\n| ')} |`)
+  const column = (direction: 1 | -1) =>
+    gridOf(sortRows(direction)(table, { row: 0, column: 0 })!.table).flat()
+  expect(column(1)).toEqual(['a', ...sorted, ''])
+  expect(column(-1)).toEqual(['a', ...sorted.toReversed(), ''])
+})
+
+test.each([1, -1] as const)(
+  'a text among numbers comes after them, in direction %i',
+  (direction) => {
+    const sorted = sortRows(direction)(tableOf('| a |\n| - |\n| n/a |\n| 1 |'), {
+      row: 0,
+      column: 0,
+    })
+    expect(gridOf(sorted!.table).flat()).toEqual(['a', '1', 'n/a'])
+  },
+)
+
+test('sorting only reorders whole rows, keeps equal ones in order, and the cursor follows its row', () => {
+  const cell = fc.constantFrom('', '1', '2', '10', 'tea', 'Tea', '`x\\|y`', '- a')
+  const rows = fc.array(fc.array(cell, { minLength: 1, maxLength: 3 }), { maxLength: 8 })
+  const holds = (cells: string[][], prefix: string, end: string, direction: 1 | -1, at: number) => {
+    const body = cells.map((row) => `${prefix}| ${row.join(' |')} |`)
+    const head = ['Before', '', `${prefix}| a | b |`, `${prefix}| - | - |`]
+    const table = tableOf([...head, ...body, '', 'After'].join(end))
+    const address = { row: at % table.rowCount, column: at % 2 }
+    const done = sortRows(direction)(table, address)!
+    const text = done.table.doc.toString()
+    const lines = text.split(end)
+    expect([lines.slice(0, 4), lines.slice(-2)]).toEqual([head, ['', 'After']])
+    expect(lines.slice(4, -2).sort()).toEqual(body.sort())
+    expect(gridOf(tableOf(text))[done.address.row]).toEqual(gridOf(table)[address.row])
+    expect(sortRows(direction)(done.table, done.address)?.changes.empty).toBe(true)
+  }
+  const ends = fc.constantFrom('\n', '\r\n')
+  fc.assert(
+    fc.property(rows, fc.constantFrom('', '> '), ends, fc.constantFrom(1, -1), fc.nat(), holds),
+    {
+      seed: Number(process.env.SEED ?? 1),
+      numRuns: Number(process.env.RUNS ?? 150),
+    },
+  )
 })
 
 test('adding a column only inserts, so what another device types stays in its cell', () => {
