@@ -245,6 +245,40 @@ test('a card moves by mouse, keyboard and menu, keeps the focus, and its empty c
   await expect.poll(() => device.text(-1)).toContain('status: Planned')
 })
 
+test('a board uses the pane, and a column’s New adds cards in place', async ({
+  page,
+  device,
+  note,
+}) => {
+  await page.setViewportSize({ width: 1900, height: 900 })
+  await device.addAll(library)
+  await note.open(shelf(['type: board', 'order: [file.name]', 'groupBy: status']))
+  const lane = page.getByRole('group', { name: 'Planned', exact: true })
+  const title = lane.getByLabel('Title of the new card')
+  await expect(page.getByRole('button', { name: 'Add column' })).toBeInViewport({ ratio: 1 })
+  const text = (await page.locator('.cm-line').first().boundingBox())!
+  expect((await page.locator('.rows-board').boundingBox())?.x).toBeLessThan(text.x)
+
+  const before = await note.text()
+  await lane.getByRole('button', { name: 'New note in “Planned”' }).click()
+  await page.keyboard.type('Orlando\nPersuasion\nUlysses')
+  await press(page, 'ArrowLeft', 'Home', 'Delete')
+  await expect(lane.getByRole('article')).toHaveText([/Middlemarch/, /Orlando/, /Persuasion/])
+  await expect(title).toBeFocused()
+  await expect(title).toHaveValue('lysses')
+  await expectAccessible(page)
+  device.proxy.responses['notes/create'] = () => ({
+    ok: false,
+    error: { kind: 'stopped', message: 'The disk is full.' },
+  })
+  await press(page, 'Enter')
+  await expect(notice(page)).toContainText('The disk is full.')
+  await expect(title).toHaveValue('lysses')
+  await press(page, 'Escape')
+  await expect(title).toHaveCount(0)
+  expect(await note.text()).toBe(before)
+})
+
 test('a card’s links work as in a note, and its image from the web waits to be asked for', async ({
   page,
   device,

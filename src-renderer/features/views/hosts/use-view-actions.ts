@@ -1,4 +1,5 @@
 import { useMemo, useRef } from 'react'
+import { errorText } from '../../../../src-shared/i18n/fields.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { frontMatterOf } from '../../../../src-shared/markdown/front-matter.ts'
 import { setProperty } from '../../../../src-shared/properties/set-property.ts'
@@ -16,8 +17,11 @@ import {
   type ViewChange,
 } from '../../../../src-shared/views/editing/view-changes.ts'
 import { isSameData } from '../../../../src-shared/views/editing/yaml-data.ts'
+import { shortened } from '../../../../src-shared/views/faults.ts'
 import { errorMessage, useBridge } from '../../../bridge/bridge.ts'
-import { useNotices } from '../../../ui/announce.ts'
+import { useNoteStore } from '../../../notes/notes-store.ts'
+import { undoOfAdding } from '../../../notes/undo-edits.ts'
+import { undoAction, useNotices } from '../../../ui/announce.ts'
 import { keysWaitFor } from '../../../ui/held-keys/held-keys.ts'
 import { useWorkspace } from '../../../workspace/workspace.ts'
 import type { ViewActions } from '../layouts/view-actions.ts'
@@ -35,6 +39,7 @@ export interface FrameActions extends ViewActions {
 export function useViewActions(view: View, index: number, writer: BaseWriter | null): FrameActions {
   const bridge = useBridge()
   const notices = useNotices()
+  const store = useNoteStore()
   const workspace = useWorkspace()
   const latest = useRef({ view, index, writer })
   latest.current = { view, index, writer }
@@ -59,9 +64,10 @@ export function useViewActions(view: View, index: number, writer: BaseWriter | n
       changeView((fields) => setColumns(change(columnsIn(fields, shown)))(fields))
     }
     let isCreating = false
-    const create = async (...[group]: Parameters<ViewActions['newNote']>): Promise<boolean> => {
+    /** A note that the view shows in this group. `anchor`: where its title goes. */
+    const draftIn = async (...[group]: Parameters<ViewActions['newNote']>) => {
       const { request, result } = latest.current.view
-      if (request === null) return false
+      if (request === null) return null
       const asked = { ...request, group: group && JSON.stringify(group.value) }
       const { body: plain, notebook, isGroupGone } = await bridge.call('views/draft', asked)
       const property = result?.groupBy?.property ?? null
@@ -71,12 +77,27 @@ export function useViewActions(view: View, index: number, writer: BaseWriter | n
           ? null
           : setProperty(plain, property, { kind: 'set', value })
       const body = set?.ok ? set.value.text : plain
-      workspace.openDraft(notebook === null ? null : { notebook })
-      if (body === '') return true
       // The first line below the properties becomes the title.
       const start = frontMatterOf(body)?.end ?? 0
       const anchor = start + body.slice(start).search(/\n|$/)
-      workspace.editors.session.get()?.prefill(body, anchor)
+      return { body, anchor, notebook }
+    }
+    const create = async (...[group]: Parameters<ViewActions['newNote']>): Promise<boolean> => {
+      const draft = await draftIn(group)
+      if (draft === null) return false
+      const { body, anchor, notebook } = draft
+      workspace.openDraft(notebook === null ? null : { notebook })
+      if (body !== '') workspace.editors.session.get()?.prefill(body, anchor)
+      return true
+    }
+    const add: ViewActions['addNote'] = async (group, title) => {
+      const draft = await draftIn(group)
+      if (draft === null) return false
+      const body = draft.body.slice(0, draft.anchor) + title + draft.body.slice(draft.anchor)
+      const created = await bridge.call('notes/create', { body, notebook: draft.notebook })
+      if (!created.ok) return notices.report(errorText(created.error))
+      const undo = undoAction(await undoOfAdding(store, [created.value.id]))
+      notices.notify(t('Added “{name}”.', { name: shortened(title) }), undo)
       return true
     }
     return {
@@ -101,6 +122,8 @@ export function useViewActions(view: View, index: number, writer: BaseWriter | n
       groupBy: (id) => changeView(setGroup(id === null ? null : { id, direction: 'ASC' })),
       orderGroups: (values) => changeView(setGroupOrder(values)),
       summarize: (id, name) => changeView(setSummary(id, name)),
+      addNote: (group, title) =>
+        add(group, title).catch((error: unknown) => notices.report(errorMessage(error))),
       newNote: (group) => {
         if (isCreating) return // a double click makes one note
         isCreating = true
@@ -113,5 +136,5 @@ export function useViewActions(view: View, index: number, writer: BaseWriter | n
         )
       },
     }
-  }, [bridge, notices, workspace])
+  }, [bridge, notices, store, workspace])
 }

@@ -1,10 +1,11 @@
-import { Ellipsis, Plus } from 'lucide-react'
+import { Ellipsis } from 'lucide-react'
 import { type PointerEvent, useCallback, useRef } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
-import { Button, IconButton } from '../../../ui/button.tsx'
+import { IconButton } from '../../../ui/button.tsx'
 import { whereForLink } from '../../../workspace/open-options.ts'
 import { useCellPorts } from '../cells/cell-ports.ts'
 import { rowKey } from '../cells/cell-text.ts'
+import { Adder } from './adder.tsx'
 import { CardContent } from './card.tsx'
 import { groupName } from './group-line.tsx'
 import { LaneHead } from './lane-controls.tsx'
@@ -112,18 +113,18 @@ export function BoardLane(props: BoardLaneProps) {
           })}
         </ul>
       </div>
-      <Button
-        variant="quiet"
+      <Adder
         className="lane-new"
+        fieldLabel={t('Title of the new card')}
+        count={cards.length}
         aria-label={t('New note in “{group}”', { group: name })}
         blocked={actions === null ? t('This view can’t be changed here.') : null}
         tabIndex={cursor === cards.length ? 0 : -1}
         onFocus={() => board.moveCursor({ lane: at, card: cards.length })}
-        onClick={() => actions?.newNote(lane)}
+        add={(title) => actions?.addNote(lane, title) ?? false}
       >
-        <Plus size={14} aria-hidden />
         {t('New')}
-      </Button>
+      </Adder>
     </div>
   )
 }

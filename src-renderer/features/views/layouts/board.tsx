@@ -25,9 +25,13 @@ import type { LayoutProps } from './layout-props.ts'
 import { isMenuKey, linkItems, openingItems, showSections } from './row-menu.ts'
 import { type BoardPosition, useBoard } from './use-board.ts'
 import { useNoteItems } from './use-note-items.tsx'
+import { useWantedWidth } from './use-wanted-width.ts'
 import './board.css'
 
 const pageCards = 5
+/** In CSS pixels: a comfortable lane with its gap, and the button that adds one. */
+const laneWidth = 240
+const adderWidth = 130
 
 export function Board(props: LayoutProps) {
   const { view, result, writes } = props
@@ -41,6 +45,7 @@ export function Board(props: LayoutProps) {
   const helpId = useId()
   const [asked, setAsked] = useState(lanesShownMax)
   const shown = Math.max(asked, cursor.lane + 1)
+  useWantedWidth(element, lanes.length * laneWidth + (board.canAdd ? adderWidth : 0))
 
   const stop = () => element.current?.querySelector<HTMLElement>('.lane [tabindex="0"]') ?? null
   // Read before React changes the page: a card that moves to another lane is a new element.
@@ -56,7 +61,7 @@ export function Board(props: LayoutProps) {
     if (
       isElsewhere ||
       wanted.contains(activeElement) ||
-      activeElement?.matches('.lane-cards, .lane-head *')
+      activeElement?.matches('.lane-cards, .lane-head *, input')
     )
       return
     wanted.focus({ preventScroll: true })
@@ -116,7 +121,8 @@ export function Board(props: LayoutProps) {
     const row = board.rowAt(cursor)
     const step = key === 'ArrowRight' ? 1 : key === 'ArrowLeft' ? -1 : 0
     const down = rowForKey(key, cursor.card, (cards[cursor.lane]?.length ?? 0) + 1, pageCards)
-    if (target.closest('.lane') === null || target.closest('.lane-head') !== null) return false
+    if (target.closest('.lane') === null || target.closest('.lane-head, input') !== null)
+      return false
     if (key === 'Enter' && target.matches('.card')) {
       if (row !== undefined) ports.open(row.target, whereFor(event))
     } else if (isMenuKey(event) || (key === ' ' && target.matches('.card')))

@@ -75,5 +75,5 @@ export function useColumnWidths({ columns, rows, summaries }: ViewResult) {
       const others = [...old].filter(([each]) => each !== id)
       return new Map(px === null ? others : [...others, [id, { px, stored: width }]])
     })
-  return { widths, preview }
+  return { widths, preview, isResizing: current.length > 0 }
 }

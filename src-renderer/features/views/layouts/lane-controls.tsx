@@ -1,9 +1,10 @@
-import { Ellipsis, Plus } from 'lucide-react'
-import { type MouseEvent, type PointerEvent, useEffect, useRef, useState } from 'react'
+import { Ellipsis } from 'lucide-react'
+import type { MouseEvent, PointerEvent } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { useNotices } from '../../../ui/announce.ts'
-import { Button, classes, IconButton } from '../../../ui/button.tsx'
+import { classes, IconButton } from '../../../ui/button.tsx'
 import { formatNumber } from '../../../ui/number-format.ts'
+import { Adder } from './adder.tsx'
 import { dragCard } from './card-drag.ts'
 import { GroupValue, groupName } from './group-line.tsx'
 import type { Lane } from './lanes.ts'
@@ -73,47 +74,16 @@ export function LaneHead({ board, at, hold }: LaneHeadProps) {
   )
 }
 
-/** A button that turns into a field for the new lane's value. The field stays for the next one. */
 export function LaneAdder({ board }: { readonly board: BoardModel }) {
   const notices = useNotices()
-  const [text, setText] = useState<string | null>(null)
-  const box = useRef<HTMLDivElement>(null)
-  const isOpen = text !== null
-  const count = board.lanes.length
-  useEffect(() => {
-    if (isOpen && count > 0) box.current?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
-  }, [isOpen, count])
-  const add = (): boolean => !text?.trim() || notices.report(board.addLane(text.trim()))
   return (
-    <div ref={box} className="lane-adder">
-      {text === null ? null : (
-        <input
-          // biome-ignore lint/a11y/noAutofocus: the user has just asked for the field
-          autoFocus
-          aria-label={t('Column name')}
-          placeholder={t('Column name')}
-          dir="auto"
-          value={text}
-          onChange={({ target }) => setText(target.value)}
-          onBlur={({ relatedTarget }) => {
-            if (!document.hasFocus()) return
-            if (!box.current?.contains(relatedTarget)) add()
-            setText(null)
-          }}
-          onKeyDown={(event) => {
-            if (event.nativeEvent.isComposing) return
-            if (event.key === 'Escape') box.current?.querySelector('button')?.focus()
-            else if (event.key !== 'Enter') return
-            else if (add()) setText('')
-            event.preventDefault()
-            event.stopPropagation()
-          }}
-        />
-      )}
-      <Button variant="quiet" tabIndex={isOpen ? -1 : undefined} onClick={() => setText('')}>
-        <Plus size={14} aria-hidden />
-        {t('Add column')}
-      </Button>
-    </div>
+    <Adder
+      className="lane-adder"
+      fieldLabel={t('Column name')}
+      count={board.lanes.length}
+      add={(value) => notices.report(board.addLane(value))}
+    >
+      {t('Add column')}
+    </Adder>
   )
 }

@@ -10,9 +10,11 @@ import { RowCells, SummaryCells } from './table-cells.tsx'
 import { HeadCells } from './table-head.tsx'
 import { useTableInput } from './table-input.ts'
 import { useGrid } from './use-grid.ts'
+import { useWantedWidth } from './use-wanted-width.ts'
 import './table.css'
 
 const textLines = { short: 1, medium: 2, tall: 4, extra: 7 }
+const scrollBarWidth = 16
 
 export function Table(props: LayoutProps) {
   const { view, result, actions, writes } = props
@@ -22,7 +24,12 @@ export function Table(props: LayoutProps) {
   const grid = useGrid({ view, result, perLine: null, rowHeight: 22 * lines + 11 })
   const editing = useCellEditing(view, writes)
   const input = useTableInput(grid, props, editing)
-  const { widths, preview } = useColumnWidths(result)
+  const { widths, preview, isResizing } = useColumnWidths(result)
+  // The edge that is dragged must stay under the pointer.
+  useWantedWidth(
+    grid.props.ref,
+    isResizing ? 0 : widths.reduce((sum, { most }) => sum + most, scrollBarWidth),
+  )
 
   const cellsOf = (line: Line, at: number): ReactNode => {
     const shared = {

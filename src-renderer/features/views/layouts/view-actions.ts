@@ -17,4 +17,6 @@ export interface ViewActions {
   summarize(columnId: string, name: string | null): void
   /** The group need not have rows. */
   newNote(group?: Pick<ViewGroup, 'value' | 'written'>): void
+  /** Like `newNote`, but the note is made at once and not opened. False if it failed, which the user is told. */
+  addNote(group: Pick<ViewGroup, 'value' | 'written'>, title: string): Promise<boolean>
 }
