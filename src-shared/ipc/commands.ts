@@ -111,6 +111,7 @@ export const commands = [
   ofNote('note', 'note.origin', msg('Where did this come from?'), 'CmdOrCtrl+Shift+Y'),
   ofNote('note', 'note.review', msg('Review conflicts…')),
   ofNote('note', 'note.title', msg('Rename this note'), 'F2', { keys: 'if-possible' }),
+  ofText('note', 'heading.rename', msg('Rename this heading…')),
   ofNote('note', 'note.tags', msg('Edit tags')),
   ofNote('note', 'note.property', msg('Add property'), 'CmdOrCtrl+;'),
   ofNote('note', 'note.notebook', msg('Move to a notebook…')),

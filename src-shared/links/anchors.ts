@@ -3,7 +3,7 @@
 import { frontMatterOf } from '../markdown/front-matter.ts'
 import { parseMarkdown } from '../markdown/parse.ts'
 import type { Span } from '../markdown/span.ts'
-import { blockIdsOf, headingsOf } from '../markdown/structure.ts'
+import { blockIdsOf, type Heading, headingsOf } from '../markdown/structure.ts'
 import { folded } from '../notes/scope.ts'
 
 export interface Anchor {
@@ -19,22 +19,44 @@ export function headingKey(text: string): string {
 /** The first heading that fits, and the end of its section. `A#B` is B below A. */
 export function findSection(text: string, chain: string): (Span & { readonly end: number }) | null {
   const headings = headingsOf(text)
-  const find = (parts: readonly string[]) => {
-    let found: (Span & { readonly end: number }) | null = null
-    for (const key of parts.map(headingKey)) {
-      const start: number = found?.to ?? 0
-      const limit: number = found?.end ?? text.length
-      const heading = headings.find(
-        (each) => each.from >= start && each.from < limit && headingKey(each.text) === key,
+  const index = followChain(headings, chain)?.at(-1)?.index ?? -1
+  const heading = headings[index]
+  if (heading === undefined) return null
+  const end = headings[sectionEnd(headings, index)]?.from ?? text.length
+  return { from: heading.from, to: heading.to, end }
+}
+
+interface ChainPart {
+  readonly written: string
+  /** Of the heading that it means. */
+  readonly index: number
+}
+
+/** Null if a part of the chain means no heading. */
+export function followChain(headings: readonly Heading[], chain: string): ChainPart[] | null {
+  const follow = (parts: readonly string[]): ChainPart[] | null => {
+    const found: ChainPart[] = []
+    for (const written of parts) {
+      const key = headingKey(written)
+      const above = found.at(-1)?.index ?? -1
+      const end = sectionEnd(headings, above)
+      const index = headings.findIndex(
+        ({ text }, at) => at > above && at < end && headingKey(text) === key,
       )
-      if (heading === undefined) return null
-      const next = headings.find(({ from, level }) => from > heading.from && level <= heading.level)
-      found = { from: heading.from, to: heading.to, end: next?.from ?? text.length }
+      if (index < 0) return null
+      found.push({ written, index })
     }
-    return found
+    return found.length === 0 ? null : found
   }
   // The heading may itself hold a number sign.
-  return find(chain.split('#').filter((part) => part.trim() !== '')) ?? find([chain])
+  return follow(chain.split('#').filter((part) => part.trim() !== '')) ?? follow([chain])
+}
+
+/** The index of the first heading behind the section. -1 stands for the whole note. */
+function sectionEnd(headings: readonly Heading[], index: number): number {
+  const own = headings[index]?.level ?? 0
+  const next = headings.findIndex(({ level }, at) => at > index && level <= own)
+  return next < 0 ? headings.length : next
 }
 
 /** The paragraph, item, list, quote or table that has this block id. */

@@ -87,6 +87,10 @@ const cases: { readonly [Id in CommandId]?: Case } = {
   'find.deleted': { place: /^field/ },
   'note.clip': { place: /^field Web address/ },
   'note.title': { place: /^field Title/ },
+  'heading.rename': {
+    prepare: (page) => page.keyboard.type('\n## Tools'),
+    place: /^field Heading/,
+  },
   'note.tags': { place: /^field New tag/ },
   'note.property': { place: /^field/ },
   'tab.close': { prepare: inSecondTab, place: /^note Plan$/ },

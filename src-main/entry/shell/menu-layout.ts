@@ -173,7 +173,7 @@ function formatMenu(): Submenu {
     tIn('menu', 'Format'),
     marks,
     [
-      menu('heading', tIn('menu', 'Heading'), headings),
+      menu('heading', tIn('menu', 'Heading'), headings, ['heading.rename']),
       menu('list', tIn('menu', 'List'), lists, ['format.task']),
       ...blocks,
     ],

@@ -23,6 +23,7 @@ import type { ConditionWaiter } from '../../logic/scheduling/condition-waiter.ts
 import type { Offload } from '../../logic/scheduling/offload.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import type { BacklinkPorts } from './backlinks.ts'
+import { HeadingRenames } from './renaming/heading-renames.ts'
 import { NoteRenames } from './renaming/note-renames.ts'
 import { RenameJournal } from './renaming/rename-journal.ts'
 import { RenameRunner, type RenamesPorts } from './renaming/rename-runner.ts'
@@ -34,6 +35,7 @@ export interface Links extends BacklinkPorts, Pick<RenamesPorts, 'write' | 'isFi
   readonly renames: NoteRenames
   readonly titles: TypedTitles
   readonly tags: TagRenames
+  readonly headings: HeadingRenames
   /** For `Writes`, which every local creation goes through: a new note may take a former name that links still use. */
   watchCreation(): Created
   /** Resolves when the rename in progress is saved or refused. */
@@ -116,6 +118,7 @@ export function createLinks(member: LinksPorts): Links {
     isFile,
     renames,
     tags: new TagRenames(ports, runner),
+    headings: new HeadingRenames(ports, runner, renames),
     titles: new TypedTitles(ports, renames),
     watchCreation: () => watchCreation(ports, runner),
     settled: () => runner.settled(),

@@ -7,6 +7,7 @@ import type { Feature } from '../../workspace/feature.tsx'
 import { provideLinkActions } from '../../workspace/link-actions.ts'
 import type { Services } from '../../workspace/services.ts'
 import { BacklinksButtons, BacklinksPanel } from './backlinks.tsx'
+import { headingRename } from './heading-rename.ts'
 import { confirmAddress } from './link-dialog.tsx'
 import { noteLinks } from './note-links.ts'
 
@@ -31,9 +32,10 @@ export function linksFeature(services: Services): Feature {
       if (isTouch()) layout.reveal('list')
     },
   })
+  const heading = headingRename(services)
   return {
-    commands: { 'go.backlinks': toggleBacklinks },
-    editor,
+    commands: { 'go.backlinks': toggleBacklinks, 'heading.rename': heading.run },
+    editor: [editor, heading.editor],
     providers: [provideLinkActions(actions)],
     slots: {
       belowText: Backlinks,

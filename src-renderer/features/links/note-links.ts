@@ -116,7 +116,7 @@ export function noteLinks(
 }
 
 /** Resolves when the device has all that was typed into the note. */
-async function sent(sessions: NoteLinksPorts['sessions'], id: NoteId): Promise<void> {
+export async function sent(sessions: NoteLinksPorts['sessions'], id: NoteId): Promise<void> {
   // The editor calls during an update, before the session has counted the last keystroke.
   await Promise.resolve()
   const isSent = () => !sessions.unconfirmed().some((session) => session.id === id)

@@ -56,6 +56,11 @@ const nameQuery = z.strictObject({
 })
 const ofProperty = z.strictObject({ name: linkName, except: id.nullable() })
 const newName = oneNote.extend({ name: titleSchema.nullable() })
+const headingWords = string.max(paragraphLengthMax)
+const newHeading = oneNote.extend({
+  heading: z.strictObject({ words: headingWords, twins: count }),
+  words: headingWords,
+})
 const undoToken = z.strictObject({ undo: string.max(64) })
 
 const linksOf = async (device: NotesDevice) => (await device.member()).links
@@ -138,6 +143,11 @@ export const linkOperations = [
       const isApplied = results.every((result) => !result.ok || result.value.state === 'applied')
       return { id, updated, state: isApplied ? undefined : ('saved' as const) }
     },
+  }),
+  guest.fallible('links/rename-heading', newHeading, async (request, device) => {
+    const { headings, titles } = await linksOf(device)
+    await titles.left(request.id)
+    return headings.rename(request)
   }),
   // The cursor has left the line that the note takes its title from. If that was changed, this is a rename.
   guest.fallible('links/title-left', oneNote, async ({ id }, device) =>

@@ -83,6 +83,14 @@ export class NoteRenames {
     })
   }
 
+  /** Returns the token for `undo`. */
+  keepUndo(undo: () => Promise<Result>): string {
+    const token = this.#ports.newToken()
+    this.#undos.set(token, undo)
+    for (const old of [...this.#undos.keys()].slice(0, -undosMax)) this.#undos.delete(old)
+    return token
+  }
+
   undo(token: string): Promise<Result> {
     const undo = this.#undos.get(token)
     this.#undos.delete(token)
@@ -102,10 +110,7 @@ export class NoteRenames {
     const preferred = undoing(plan.repairs)
     this.#latest = reverse.every(isMove) ? { reverse, preferred } : null
     const back = options.undo ?? this.change.bind(this)
-    const token = this.#ports.newToken()
-    this.#undos.set(token, () => back(reverse, { preferred }))
-    for (const old of [...this.#undos.keys()].slice(0, -undosMax)) this.#undos.delete(old)
-    return ok({ updated: updated.value, undo: token })
+    return ok({ updated: updated.value, undo: this.keepUndo(() => back(reverse, { preferred })) })
   }
 }
 

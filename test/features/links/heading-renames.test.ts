@@ -1,0 +1,148 @@
+/** Renaming a heading: on a device, and its invariant (src-main/features/links/README.md) on random notes. */
+import fc from 'fast-check'
+import { afterAll, expect, test } from 'vitest'
+import { linkEdits, planHeading } from '../../../src-main/features/links/renaming/heading-plan.ts'
+import { followChain } from '../../../src-shared/links/anchors.ts'
+import { namedHeadingsOf } from '../../../src-shared/links/heading-names.ts'
+import { applyEdits } from '../../../src-shared/markdown/edits.ts'
+import { linksOf } from '../../../src-shared/markdown/links.ts'
+import { headingsOf } from '../../../src-shared/markdown/structure.ts'
+import { applied, errorOf, Household, value, wait } from '../../app/support/devices.ts'
+import { linksOn, run } from '../../app/support/operations.ts'
+
+const house = new Household()
+afterAll(() => house.close())
+
+const create = async (device, body) => applied(await device.notes.create({ body }, wait)).id
+const rename = (device, id, from, words) =>
+  run(device, 'links/rename-heading', { id, heading: { words: from, twins: 0 }, words })
+
+test('links of every form follow a heading, others stay, and one undo restores them as written', async () => {
+  const device = await house.start('Laptop')
+  const { text, undo } = linksOn(device)
+  const own = (tools: string) => `Garden\n## ${tools} ^t\n### Old\n[[#${tools}]]\n## Seeds`
+  const garden = await create(device, own('Hand tools'))
+  await create(device, 'Shop\n## Hand tools')
+  const others = '\n[[Shop#Hand tools]] [[Garden#Seeds]] [[Garden#^t]] `[[Garden#Hand tools]]`'
+  const lines = [
+    [
+      "---\nsee: '[[Garden#Hand tools]]'\n---\nHome",
+      "---\nsee: '[[Garden#Ann''s shed]]'\n---\nHome",
+    ],
+    ['![[garden#HAND TOOLS!]]', "![[garden#Ann's shed]]"],
+    ['[[Garden#Hand tools#Old|old]]', "[[Garden#Ann's shed#Old|old]]"],
+    ['[Hand tools](Garden.md#Hand%20tools)', "[Ann's shed](Garden.md#Ann's%20shed)"],
+    ['[x](Garden.md#hand-tools)', '[x](Garden.md#anns-shed)'],
+    [`[x](quire-note:${garden}#hand-tools)`, `[x](quire-note:${garden}#anns-shed)`],
+  ]
+  const [before, after] = [0, 1].map((side) => lines.map((line) => line[side]).join('\n') + others)
+  const home = await create(device, before)
+  const byId = await create(device, `Index\n[x](quire-note:${garden}#hand-tools)`)
+  const dateOf = async () => (await device.notes.all()).find(({ id }) => id === home).updatedAt
+  const date = await dateOf()
+
+  const renamed = value(await rename(device, garden, 'Hand tools', "Ann's shed"))
+  expect(renamed.updated.toSorted()).toEqual([garden, home, byId].sort())
+  expect([await text(garden), await text(home)]).toEqual([own("Ann's shed"), after])
+  expect(await dateOf()).toBe(date)
+  await device.notes.appendText(home, "[[Garden#Ann's shed]]", wait)
+  value(await undo(renamed.undo))
+  expect(await text(garden)).toBe(own('Hand tools'))
+  expect(await text(home)).toBe(`${before}\n[[Garden#Hand tools]]`)
+
+  const refusals = [
+    ['Hand tools', 'seeds'],
+    ['Hand tools', 'a\nb'],
+    ['Hand tools', ''],
+    ['Gone', 'x'],
+  ]
+  const kinds = []
+  for (const [from, to] of refusals)
+    kinds.push(errorOf(await rename(device, garden, from, to)).kind)
+  expect(kinds).toEqual(['name-taken', 'does-not-fit', 'does-not-fit', 'not-now'])
+  expect(await text(home)).toBe(`${before}\n[[Garden#Hand tools]]`)
+
+  const plan = await create(device, '# Plan\ntext')
+  const list = await create(device, 'List\n[[Plan]] [[Plan#Plan]]')
+  const titled = value(await rename(device, plan, 'Plan', 'Budget'))
+  expect(await text(list)).toBe('List\n[[Budget]] [[Budget#Budget]]')
+  value(await undo(titled.undo))
+  expect([await text(plan), await text(list)]).toEqual([
+    '# Plan\ntext',
+    'List\n[[Plan]] [[Plan#Plan]]',
+  ])
+})
+
+test('every link keeps its heading, and nothing else changes, unless the rename is refused', () => {
+  const words = fc.constantFrom(
+    'Notes',
+    'notes',
+    'To do',
+    'C# (new)',
+    '**Bold** `a|b`',
+    '50% "Été"',
+    '计划',
+    '$5 [x]',
+    '🙂',
+  )
+  const heading = fc.tuple(
+    fc.constantFrom('# _', '## _ ##', '> ### _', '_\n---', '## _ ^id'),
+    words,
+  )
+  const form = fc.constantFrom(
+    '[[#_]]',
+    '![[#_|x]]',
+    '[x](#_)',
+    '[x](<#_>)',
+    '| [[#_\\|x]] |\n| - |',
+  )
+  const scenario = fc.record({
+    headings: fc.array(heading, { minLength: 1, maxLength: 5 }),
+    links: fc.array(fc.tuple(form, fc.array(fc.nat(), { minLength: 1, maxLength: 2 })), {
+      minLength: 1,
+      maxLength: 5,
+    }),
+    end: fc.constantFrom('\n', '\r\n'),
+    index: fc.nat(),
+    words,
+  })
+  const reached = (text: string) =>
+    linksOf(text).map(({ heading }) => followChain(headingsOf(text), heading ?? '')?.at(-1)?.index)
+  let updates = 0
+  const holds = ({ headings, links, end, index, words }) => {
+    const blocks = headings.map(([shape, text]) => shape.split('_').join(text))
+    const named = namedHeadingsOf(blocks.join('\n\n'))
+    const linkLines = links.map(([shape, chain]) => {
+      const parts = chain.map((at) => named[at % named.length].text.replace(/[#|[\]()$"%]/g, ' '))
+      const written = parts.join('#')
+      return shape.replace('_', shape.includes('(#') ? written.replaceAll(' ', '%20') : written)
+    })
+    const text = [...blocks, ...linkLines, 'The end'].join('\n\n').replaceAll('\n', end)
+    const at = index % named.length
+    const plan = value(planHeading(text, named[at].name, words))
+    const edits = linkEdits(text, plan, () => true)
+    if (!edits.ok) {
+      const isTaken = plan.after.some(
+        (other, each) => each !== at && followChain([other], plan.after[at].text),
+      )
+      expect(isTaken).toBe(true)
+      return
+    }
+    updates += edits.value.length
+    const after = applyEdits(text, [plan.edit, ...edits.value])
+    const expected = blocks.with(at, headings[at][0].split('_').join(words))
+    const start = expected.join('\n\n').replaceAll('\n', end)
+    expect(after.slice(0, start.length)).toBe(start)
+    const withoutChains = (rest: string) => rest.replace(/#.*?(?=\]\]|\\?\|x|>?\)\r?$)/gm, '')
+    expect(withoutChains(after.slice(start.length))).toBe(
+      withoutChains(text.slice(blocks.join('\n\n').replaceAll('\n', end).length)),
+    )
+    const now = reached(after)
+    expect(now).toEqual(reached(text).map((was, each) => was ?? now[each]))
+  }
+  fc.assert(fc.property(scenario, holds), {
+    seed: Number(process.env.SEED ?? 1),
+    numRuns: Number(process.env.RUNS ?? 200),
+  })
+  expect(updates).toBeGreaterThan(0)
+})
