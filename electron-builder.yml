@@ -64,6 +64,8 @@ mac:
     NSBonjourServices: [_quire._tcp]
     # App Nap would delay a leader's heartbeats.
     NSAppSleepDisabled: true
+    # A reminder stays on the screen, with its buttons.
+    NSUserNotificationAlertStyle: alert
 win:
   target: nsis
 nsis:

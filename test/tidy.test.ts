@@ -493,6 +493,7 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-main/storage/disk/json-file.ts',
       'src-main/features/import/reader/start-process.ts',
       'src-main/storage/host/busy-retry.ts',
+      'src-main/storage/host/system-clock.ts',
       'src-main/storage/host/system-random.ts',
       'src-main/network/identity/vault.ts',
       'src-main/entry/operations/window-handlers.ts',

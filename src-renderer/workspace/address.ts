@@ -1,4 +1,4 @@
-import { freshPage, noteHash, noteInHash } from '../../src-shared/ipc/note-address.ts'
+import { freshPage, noteHash, noteInHash, offsetInHash } from '../../src-shared/ipc/note-address.ts'
 import { isOwnEntry } from '../ui/history-depth.ts'
 import { isTouch } from '../ui/touch.ts'
 import { isHandheld } from './layout-store.ts'
@@ -12,10 +12,15 @@ export function followAddress({ router, workspace, browse, layout }: Services): 
   const go = (focus?: 'text'): void => {
     const isFresh = location.hash === freshPage
     const id = noteInHash(location.hash)
+    const offset = offsetInHash(location.hash)
     if (id === null && !isFresh) return
     layout.showNotes('main')
     if (id === null) router.newNote()
-    else router.open(id, focus)
+    else if (offset === null) router.open(id, focus)
+    else {
+      router.openAt(id, { at: { offset } })
+      write() // a reload must not move the cursor again
+    }
   }
   const write = (): void => {
     const isInList = isHandheld(layout.get()) && layout.get().pane !== 'main'

@@ -18,6 +18,7 @@ import { encodeConfChangeV2 } from '../../src-main/consensus/raft/wire/conf-chan
 import { writeApiFile } from '../../src-main/entry/serve/api-file.ts'
 import { publishChannel } from '../../src-main/entry/serve/private-channel.ts'
 import { SettingsFile } from '../../src-main/entry/shell/desktop-settings.ts'
+import { reminderFile } from '../../src-main/entry/shell/reminder-file.ts'
 import { encodeChecked } from '../../src-main/features/backup/checked-json.ts'
 import { ensureCertificates } from '../../src-main/network/certificates/certificates.ts'
 import { fileVault } from '../../src-main/network/identity/vault.ts'
@@ -400,6 +401,13 @@ const kept: Record<string, (dir: string, name: string, version: number) => Promi
     settings.change({ colours: 'dark' })
     expect(settings.isNewer).toBe(true)
     expect(settings.get().colours).toBe('dark')
+    expect(planted.isUnchanged()).toBe(true)
+  },
+  'reminders.json': async (dir, name, version) => {
+    const planted = plant(dir, name, version)
+    const file = reminderFile(dir)
+    expect(file.get().since).toBeNull()
+    file.change({ since: '2027-05-01T09:30' })
     expect(planted.isUnchanged()).toBe(true)
   },
   'quire.tabs': async (_, name, version) => {

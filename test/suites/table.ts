@@ -39,6 +39,8 @@ export const quick = [
   'entry/shell/picking.test.ts',
   'entry/shell/platforms.test.ts',
   'entry/shell/relaunch.test.ts',
+  'entry/shell/reminder-notifications.test.ts',
+  'entry/shell/reminder-schedule.test.ts',
   'entry/shell/window-options.test.ts',
   // Short runs of the simulators.
   'sim/short-runs.test.ts',

@@ -12,6 +12,8 @@ export interface ClosingState {
   readonly others: number
   /** The global shortcut for quick notes is enabled. It works only while Quire runs. */
   readonly hasKeys: boolean
+  /** A task will remind, which it does only while Quire runs. */
+  readonly hasReminders: boolean
   /** Edits that no other device of the group has yet. */
   readonly unsent: number
   /** Says which devices they wait for. */
@@ -22,22 +24,18 @@ type Unsent = Pick<ClosingState, 'unsent' | 'unsentDetail'>
 export type GroupState = Unsent & Pick<ClosingState, 'others'>
 
 /** Whether to ask the user, once, if Quire should keep running. Asked only if it has work to do in the background. */
-export function shouldAskToKeepRunning({ keepsRunning, others, hasKeys }: ClosingState): boolean {
-  return keepsRunning === 'ask' && (others > 0 || hasKeys)
+export function shouldAskToKeepRunning(state: ClosingState): boolean {
+  const { keepsRunning, others, hasKeys, hasReminders } = state
+  return keepsRunning === 'ask' && (others > 0 || hasKeys || hasReminders)
 }
 
 /** What closing the last window does, or the question to ask the user while the window is still open. */
 export function closingOf(state: ClosingState): Closing | Question<Closing> {
-  const { keepsRunning, hasTray, others, unsent, unsentDetail } = state
+  const { keepsRunning, hasTray, unsent, unsentDetail } = state
   const away = hasTray ? 'hide' : 'minimise'
   if (keepsRunning === 'yes') return away
   if (!shouldAskToKeepRunning(state)) return unsent === 0 ? 'quit' : quitQuestion(state)
-  const reason =
-    others > 0
-      ? t('Your devices sync only while Quire is running. You can change this in Settings.')
-      : t(
-          'The quick note shortcut works only while Quire is running. You can change this in Settings.',
-        )
+  const reason = reasonToRun(state)
   return {
     message: unsent === 0 ? t('Keep Quire running when its window is closed?') : unsentText(unsent),
     detail: unsent === 0 ? reason : `${unsentDetail}\n\n${reason}`,
@@ -49,6 +47,16 @@ export function closingOf(state: ClosingState): Closing | Question<Closing> {
     usual: away,
     cancel: 'stay',
   }
+}
+
+function reasonToRun({ others, hasReminders }: ClosingState): string {
+  if (others > 0)
+    return t('Your devices sync only while Quire is running. You can change this in Settings.')
+  if (hasReminders)
+    return t('Reminders appear only while Quire is running. You can change this in Settings.')
+  return t(
+    'The quick note shortcut works only while Quire is running. You can change this in Settings.',
+  )
 }
 
 /** Asked before quitting if some edits are only on this device. */

@@ -1,10 +1,9 @@
-import { readFileSync, renameSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { z } from 'zod'
 import { isLanguage, type LanguageSetting } from '../../../src-shared/i18n/languages.ts'
 import { isCommandId } from '../../../src-shared/ipc/commands.ts'
 import type { ChangedShortcuts } from '../../../src-shared/ipc/desktop.ts'
-import { decodeJsonFile, encodeJsonFile, type JsonFile } from '../../storage/disk/json-file.ts'
+import type { JsonFile } from '../../storage/disk/json-file.ts'
+import { ProfileFile } from './profile-file.ts'
 import { type Placement, parsePlacement } from './window-options.ts'
 
 export const colorsSchema = z.enum(['system', 'light', 'dark'])
@@ -69,41 +68,12 @@ const file: JsonFile<DesktopSettings> = {
   schema,
 }
 
-export class SettingsFile {
-  /** A later release wrote the file. It stays unchanged, and changes last until the app quits. */
-  readonly isNewer: boolean
-  readonly #path: string
-  #settings: DesktopSettings
+export class SettingsFile extends ProfileFile<DesktopSettings> {
+  /** Chromium's profile. */
+  readonly folder: string
 
   constructor(folder: string) {
-    this.#path = join(folder, file.path)
-    const stored = decodeJsonFile(file, read(this.#path))
-    this.#settings = stored.ok ? stored.value : defaultSettings
-    this.isNewer = !stored.ok && stored.error.kind === 'newer'
-  }
-
-  get(): DesktopSettings {
-    return this.#settings
-  }
-
-  /** A failed write (a full disk, for example) is not fatal: the setting then lasts until the app quits. */
-  change(part: Partial<DesktopSettings>): void {
-    this.#settings = { ...this.#settings, ...part }
-    if (this.isNewer) return
-    const fresh = `${this.#path}.new`
-    try {
-      writeFileSync(fresh, encodeJsonFile(file, this.#settings), { mode: 0o600 })
-      renameSync(fresh, this.#path)
-    } catch (error) {
-      process.stderr.write(`Quire could not save its settings: ${String(error)}\n`)
-    }
-  }
-}
-
-function read(path: string): Uint8Array {
-  try {
-    return readFileSync(path)
-  } catch {
-    return new Uint8Array() // missing or unreadable: use the defaults
+    super(folder, file, defaultSettings)
+    this.folder = folder
   }
 }

@@ -11,6 +11,7 @@ import { isOpenedAtLogin } from './login-item.ts'
 import { prepareSession } from './pages.ts'
 import { Preferences } from './preferences.ts'
 import { showQuestion } from './question.ts'
+import type { ReminderSchedule } from './reminder-schedule.ts'
 import { isTrayVisible, TrayIcon } from './tray.ts'
 import { Windows } from './windows.ts'
 
@@ -40,6 +41,7 @@ export class DesktopApp {
   readonly #windows: Windows
   readonly #preferences: Preferences
   #tray: TrayIcon | null = null
+  #reminders: ReminderSchedule | null = null
   #link: DeviceLink | null = null
   #linked: (link: DeviceLink) => void = () => undefined
   readonly #flushing = new Flushing()
@@ -137,6 +139,14 @@ export class DesktopApp {
     })
     this.#tray.setStatus(await link.device.status())
     await link.importInbox()
+    const { startReminders } = await import('./reminders.ts')
+    if (this.#ending !== null) return
+    this.#reminders = startReminders({
+      device: link.device,
+      windows: this.#windows,
+      profile: this.#ports.settings.folder,
+      icon: join(this.#ports.built, 'icons/icon.png'),
+    })
   }
 
   async #openWindows(request: StartRequest): Promise<void> {
@@ -215,6 +225,7 @@ export class DesktopApp {
 
   async #endOnce(): Promise<void> {
     globalShortcut.unregisterAll()
+    this.#reminders?.stop()
     this.#windows.closeAll()
     // A hung disk must not keep a windowless process alive. All edits shown as saved are already durable.
     await Promise.race([this.#link?.close(), wait(closeMsMax, null, { ref: false })])
@@ -231,7 +242,8 @@ export class DesktopApp {
     if (platform === 'darwin') return true
     const { keepsRunning, quickNoteKeys: hasKeys } = this.#ports.settings.get()
     const hasTray = await isTrayVisible(platform)
-    const state = { ...(await this.#groupState()), keepsRunning, hasKeys, hasTray }
+    const hasReminders = keepsRunning === 'ask' && (await this.#reminders?.hasUpcoming()) === true
+    const state = { ...(await this.#groupState()), keepsRunning, hasKeys, hasTray, hasReminders }
     const closing = closingOf(state)
     const choice = typeof closing === 'string' ? closing : await showQuestion(closing, window)
     if (choice === 'stay') return false

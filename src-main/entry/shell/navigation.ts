@@ -4,8 +4,8 @@ import { freshPage, noteHash, noteInHash } from '../../../src-shared/ipc/note-ad
 import { windowOrigin } from './channels.ts'
 
 /** The URL that opens this note; with null, the page restores its last note. */
-export function addressOf(note: NoteId | null): string {
-  return `${windowOrigin}/${noteHash(note)}`
+export function addressOf(note: NoteId | null, offset?: number): string {
+  return `${windowOrigin}/${noteHash(note, offset)}`
 }
 
 export const quickNoteAddress = `${windowOrigin}/${freshPage}`

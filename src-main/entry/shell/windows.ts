@@ -34,6 +34,8 @@ const readyMsMax = 10_000
 
 interface Opening {
   readonly note?: NoteId | null
+  /** Of the cursor in that note. */
+  readonly offset?: number | undefined
   readonly isMinimized?: boolean
 }
 
@@ -86,12 +88,13 @@ export class Windows {
   }
 
   /** Restores the saved windows. The front window opens `note`, if given. */
-  open({ note = null, isMinimized = false }: Opening = {}): void {
+  open({ note = null, offset, isMinimized = false }: Opening = {}): void {
     const remembered = this.#ports.remembered()
     const screens = screen.getAllDisplays().map((display) => display.workArea)
     for (const placement of remembered.length > 0 ? remembered : [null]) {
       const isFront = placement === (remembered.at(-1) ?? null)
-      const address = addressOf((isFront ? note : null) ?? placement?.note ?? null)
+      const address =
+        isFront && note !== null ? addressOf(note, offset) : addressOf(placement?.note ?? null)
       const window = this.#make(
         placement && boundsOn(screens, placement.bounds),
         address,
@@ -114,11 +117,11 @@ export class Windows {
   }
 
   /** Opens the note in the front window. */
-  showNote(note: NoteId): void {
+  showNote(note: NoteId, offset?: number): void {
     const window = this.#main
-    if (window === null) return this.open({ note })
+    if (window === null) return this.open({ note, offset })
     // Only the fragment changes, which Electron may report as a failed load.
-    window.webContents.loadURL(addressOf(note)).catch(() => undefined)
+    window.webContents.loadURL(addressOf(note, offset)).catch(() => undefined)
     bringToFront(window)
   }
 

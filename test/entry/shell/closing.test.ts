@@ -5,6 +5,7 @@ const usual: ClosingState = {
   keepsRunning: 'ask',
   hasTray: true,
   hasKeys: false,
+  hasReminders: false,
   others: 1,
   unsent: 0,
   unsentDetail: 'They wait for Desktop.',
@@ -20,6 +21,7 @@ test('a lone device quits with its last window, and a group member asks once whe
   expect(choices({ others: 0 })).toBe('quit')
   expect(choices({})).toEqual(['quit', 'stay', 'hide'])
   expect(choices({ others: 0, hasKeys: true })).toEqual(['quit', 'stay', 'hide'])
+  expect(choices({ others: 0, hasReminders: true })).toEqual(['quit', 'stay', 'hide'])
   expect(choices({ keepsRunning: 'yes' })).toBe('hide')
   expect(choices({ keepsRunning: 'no' })).toBe('quit')
 })

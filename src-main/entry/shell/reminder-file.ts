@@ -1,0 +1,19 @@
+import { z } from 'zod'
+import { isLocalMinute } from '../../../src-shared/time/local-time.ts'
+import type { JsonFile } from '../../storage/disk/json-file.ts'
+import { ProfileFile } from './profile-file.ts'
+import type { ReminderState } from './reminder-schedule.ts'
+
+const file: JsonFile<ReminderState> = {
+  path: 'reminders.json',
+  version: 1,
+  schema: z.object({
+    since: z.string().refine(isLocalMinute).nullable(),
+    shown: z.array(z.string()),
+  }),
+}
+
+/** Without the file, reminders count from now on. */
+export function reminderFile(profile: string): ProfileFile<ReminderState> {
+  return new ProfileFile(profile, file, { since: null, shown: [] })
+}

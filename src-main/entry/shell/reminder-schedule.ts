@@ -1,0 +1,166 @@
+/** Decides when a task reminds. It compares times as the wall clock shows them, so a change of zone or of the clocks loses and repeats none. */
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { ListedTask } from '../../../src-shared/ipc/daily.ts'
+import { addDays, localMinuteOf } from '../../../src-shared/time/local-time.ts'
+
+export interface ReminderState {
+  /** Earlier reminders are over, as YYYY-MM-DDTHH:mm. Null: Quire has never looked for any. */
+  readonly since: string | null
+  /** The recent reminders that were shown, each as its time and its note. */
+  readonly shown: readonly string[]
+}
+
+export interface SchedulePorts {
+  readonly clock: Pick<Clock, 'wall' | 'after'>
+  readonly stored: { get(): ReminderState; change(state: ReminderState): void }
+  /** The open tasks that have a reminder. */
+  list(): Promise<readonly ListedTask[]>
+  /** Returns what takes the reminder away again. `latest` gives the task with its present place in the note. */
+  show(latest: () => ListedTask): () => void
+  showSummary(tasks: readonly ListedTask[]): void
+  failed(error: unknown): void
+}
+
+/** More reminders than this at one time become one summary. */
+export const separateRemindersMax = 3
+/** A task that arrives late, as from another device after a sleep, still reminds for this many minutes of running. */
+export const lateMinutesMax = 10
+/** After a start, a sleep or an edit, other devices get this long to say that a task is done. */
+export const settleMs = 3_000
+/** Time zones differ by less, so a reminder that is further away cannot come again on a journey. */
+const rememberedDays = 2
+const minuteMs = 60_000
+
+interface Raised {
+  task: ListedTask
+  withdraw(): void
+}
+
+export class ReminderSchedule {
+  readonly #ports: SchedulePorts
+  /** The time at each of the last minutes in which Quire ran. */
+  #minutes: readonly string[]
+  #shown: ReadonlySet<string>
+  #tasks: readonly ListedTask[] = []
+  #isOutdated = true
+  readonly #raised = new Set<Raised>()
+  #checking: Promise<void> = Promise.resolve()
+  #cancelTick: () => void = () => undefined
+  #cancelSettling: () => void = () => undefined
+  #isStopped = false
+
+  constructor(ports: SchedulePorts) {
+    this.#ports = ports
+    const { since, shown } = ports.stored.get()
+    this.#minutes = [since ?? this.#now()]
+    this.#shown = new Set(shown)
+    this.woke()
+  }
+
+  /** Timers may have stood still, and the clock may have been set. */
+  woke(): void {
+    this.#tickAfter(settleMs)
+  }
+
+  /** Only a reminder on the screen needs a look before the next minute. */
+  notesChanged(ids: readonly NoteId[]): void {
+    this.#isOutdated = true
+    if (![...this.#raised].some(({ task }) => ids.includes(task.noteId))) return
+    this.#cancelSettling()
+    this.#cancelSettling = this.#ports.clock.after(settleMs, () => void this.#check())
+  }
+
+  async hasUpcoming(): Promise<boolean> {
+    await this.#check()
+    const now = this.#now()
+    return this.#tasks.some((task) => timeOf(task) > now)
+  }
+
+  stop(): void {
+    this.#isStopped = true
+    this.#cancelTick()
+    this.#cancelSettling()
+    this.#save()
+  }
+
+  #now(): string {
+    return localMinuteOf(new Date(this.#ports.clock.wall()))
+  }
+
+  get #since(): string {
+    return this.#minutes.reduce((a, b) => (a < b ? a : b))
+  }
+
+  #tickAfter(ms: number): void {
+    this.#cancelTick()
+    if (this.#isStopped) return
+    const { clock } = this.#ports
+    this.#cancelTick = clock.after(ms, () => {
+      this.#tickAfter(minuteMs - (Date.parse(clock.wall()) % minuteMs))
+      void this.#check()
+    })
+  }
+
+  #check(): Promise<void> {
+    this.#checking = this.#checking.then(() => this.#checkOnce()).catch(this.#ports.failed)
+    return this.#checking
+  }
+
+  async #checkOnce(): Promise<void> {
+    if (this.#isOutdated && !this.#isStopped) await this.#load()
+    if (this.#isStopped) return
+    const now = this.#now()
+    const since = this.#since
+    const due = this.#tasks
+      .filter((task) => timeOf(task) >= since && timeOf(task) <= now)
+      .filter((task) => !this.#shown.has(idOf(task)))
+    if (now !== this.#minutes.at(-1))
+      this.#minutes = [...this.#minutes, now].slice(-lateMinutesMax - 1)
+    const first = addDays(this.#since.slice(0, 10), -rememberedDays)
+    const end = addDays(now.slice(0, 10), rememberedDays + 1)
+    this.#shown = new Set([...this.#shown, ...due.map(idOf)].filter((id) => id > first && id < end))
+    const isOtherHour = this.#ports.stored.get().since?.slice(0, 13) !== this.#since.slice(0, 13)
+    if (due.length > 0 || isOtherHour) this.#save()
+    if (due.length > separateRemindersMax) this.#ports.showSummary(due)
+    else for (const task of due) this.#raise(task)
+  }
+
+  async #load(): Promise<void> {
+    this.#isOutdated = false
+    try {
+      this.#tasks = await this.#ports.list()
+    } catch (error) {
+      this.#isOutdated = true
+      throw error
+    }
+    for (const raised of this.#raised) {
+      const { noteId, key } = raised.task
+      const task = this.#tasks.find((each) => each.noteId === noteId && each.key === key)
+      if (task !== undefined) raised.task = task
+      else {
+        this.#raised.delete(raised)
+        raised.withdraw()
+      }
+    }
+  }
+
+  #raise(task: ListedTask): void {
+    const raised: Raised = { task, withdraw: () => undefined }
+    raised.withdraw = this.#ports.show(() => raised.task)
+    this.#raised.add(raised)
+  }
+
+  #save(): void {
+    this.#ports.stored.change({ since: this.#since, shown: [...this.#shown] })
+  }
+}
+
+function timeOf({ remindAt }: ListedTask): string {
+  return remindAt ?? ''
+}
+
+/** Without the task's words, so that rewording it does not remind again. */
+function idOf(task: ListedTask): string {
+  return `${timeOf(task)} ${task.noteId}`
+}

@@ -1,0 +1,80 @@
+/** Connects the reminders' schedule with the device, the notifications and the windows. They run in the main process, so they need no window. */
+import { powerMonitor } from 'electron'
+import { errorText } from '../../../src-shared/i18n/fields.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { type ListedTask, tasksLimitMax } from '../../../src-shared/ipc/daily.ts'
+import { minutesAfter } from '../../../src-shared/time/local-time.ts'
+import type { Device } from '../../app/device/open-device.ts'
+import { systemClock } from '../../storage/host/system-clock.ts'
+import { handlers } from '../operations/window-handlers.ts'
+import { notice, showQuestion } from './question.ts'
+import { reminderFile } from './reminder-file.ts'
+import { type ReminderChoice, ReminderNotifications } from './reminder-notifications.ts'
+import { ReminderSchedule } from './reminder-schedule.ts'
+import type { Windows } from './windows.ts'
+
+export interface RemindersPorts {
+  readonly device: Device
+  readonly windows: Windows
+  /** The folder of Chromium's profile. */
+  readonly profile: string
+  readonly icon: string
+}
+
+const laterMinutes = 60
+/** The device takes reminders for one more window. */
+const caller = 'reminders'
+
+export function startReminders({
+  device,
+  windows,
+  profile,
+  icon,
+}: RemindersPorts): ReminderSchedule {
+  const calls = handlers(device)
+  const notifications = new ReminderNotifications({
+    platform: process.platform,
+    icon,
+    // Without a parent, a question does not block the note that is being written.
+    ask: (question, signal) => showQuestion(question, null, signal),
+  })
+  const act = async (task: ListedTask, choice: ReminderChoice): Promise<void> => {
+    const { noteId: id, key, offset } = task
+    if (choice === 'open') return windows.showNote(id, offset)
+    const written = await (choice === 'done'
+      ? calls['tasks/tick']({ id, key, done: true }, caller)
+      : calls['tasks/postpone']({ id, key, until: minutesAfter(new Date(), laterMinutes) }, caller))
+    if (!written.ok) await reportUnchanged(written.error)
+  }
+  const reportUnchanged = (error: unknown) =>
+    showQuestion(notice(t('Couldn’t change the task'), errorText(error)), windows.front)
+  const request = { by: 'due', limit: tasksLimitMax, withoutArchived: true, remindsOnly: true }
+  const schedule = new ReminderSchedule({
+    clock: { after: systemClock.after, wall: wallInPresentZone },
+    stored: reminderFile(profile),
+    list: async () => (await calls['tasks/list'](request, caller)).tasks,
+    show: (latest) =>
+      notifications.show(latest(), (choice) => void act(latest(), choice).catch(reportUnchanged)),
+    showSummary: (tasks) =>
+      notifications.showSummary(tasks, () => {
+        if (windows.all.length > 0) windows.bringToFront()
+        windows.run('go.tasks')
+      }),
+    failed: (error) => device.log.warn(`shell: reminders: ${String(error)}`),
+  })
+  device.subscribe(
+    ({ name, event }) =>
+      schedule.notesChanged(
+        name === 'notes' ? [...event.changed.map(({ id }) => id), ...event.gone] : [],
+      ),
+    ['notes', 'device'],
+  )
+  powerMonitor.on('resume', () => schedule.woke())
+  return schedule
+}
+
+/** Node keeps the zone in which it started, and asks the system again only when `TZ` is set or deleted. */
+function wallInPresentZone(): string {
+  if (process.env.TZ === undefined) delete process.env.TZ
+  return systemClock.wall()
+}
