@@ -39,7 +39,7 @@ jobs:
         if: runner.os == 'Linux'
         run: |
           sudo apt-get update -qq
-          sudo apt-get install -y -qq --no-install-recommends dbus gnome-keyring imagemagick libglib2.0-bin libsecret-tools openbox poppler-utils x11-utils xdotool xvfb
+          sudo apt-get install -y -qq --no-install-recommends dbus dunst gnome-keyring imagemagick libglib2.0-bin libnotify4 libsecret-tools openbox poppler-utils x11-utils xdotool xvfb
           # Ubuntu forbids the user namespaces that Chromium's sandbox needs.
           sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: npm test

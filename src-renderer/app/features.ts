@@ -4,6 +4,7 @@ import { writingTools } from '../editor/writing-tools.ts'
 import { activityFeature } from '../features/activity/feature.ts'
 import { attachmentsFeature } from '../features/attachments/feature.tsx'
 import { backupFeature } from '../features/backup/feature.ts'
+import { openDay } from '../features/daily/daily-actions.ts'
 import { dailyFeature } from '../features/daily/feature.tsx'
 import { devicesFeature } from '../features/devices/feature.ts'
 import { drawingsFeature, sceneFileViewer } from '../features/drawings/feature.tsx'
@@ -18,7 +19,7 @@ import { noteFeature } from '../features/note/feature.ts'
 import { outlineFeature } from '../features/outline/feature.ts'
 import { pdfViewer } from '../features/pdf/viewer.tsx'
 import { settingsFeature } from '../features/settings/feature.tsx'
-import { tasksFeature } from '../features/tasks/feature.ts'
+import { tasksFeature } from '../features/tasks/feature.tsx'
 import { baseViewer, viewsFeature } from '../features/views/feature.tsx'
 import { keyboardBarFeature } from '../features/writing/feature.tsx'
 import { isTouch } from '../ui/touch.ts'
@@ -62,7 +63,7 @@ export function createFeatures(services: Services): readonly Feature[] {
     drawingsFeature(services),
     outlineFeature,
     graphFeature,
-    tasksFeature,
+    tasksFeature((date, where) => openDay(services, date, where)),
     dailyFeature(services),
     ...unlessPhone(() => [
       importFeature(services, attach),

@@ -70,6 +70,11 @@ export function monthName(at: number): string {
   return format(at, styles.month)
 }
 
+/** A day of the calendar, as YYYY-MM-DD. It is the same day in every time zone. */
+export function formatDay(date: string, style: keyof typeof dayStyles): string {
+  return format(Date.parse(`${date}T00:00Z`), dayStyles[style])
+}
+
 export function sameDay(a: number, b: number): boolean {
   return new Date(a).toDateString() === new Date(b).toDateString()
 }
@@ -81,6 +86,14 @@ const styles = {
   month: { month: 'long' },
   clock: { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' },
   exact: { dateStyle: 'full', timeStyle: 'medium', hourCycle: 'h23' },
+} as const satisfies Record<string, Intl.DateTimeFormatOptions>
+
+const dayStyles = {
+  weekday: { ...styles.weekday, timeZone: 'UTC' },
+  day: { ...styles.day, timeZone: 'UTC' },
+  dayOfYear: { ...styles.dayOfYear, timeZone: 'UTC' },
+  monthOfYear: { month: 'long', year: 'numeric', timeZone: 'UTC' },
+  fullDay: { dateStyle: 'full', timeZone: 'UTC' },
 } as const satisfies Record<string, Intl.DateTimeFormatOptions>
 
 /** Cached, because creating a formatter takes longer than rendering a row of the list. */

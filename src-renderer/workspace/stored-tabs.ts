@@ -16,8 +16,8 @@ import {
 } from './tabs.ts'
 
 const tabsKey = 'quire.tabs'
-/** 2 added the pages of files and of the activity. Those of 1 are read unchanged. */
-const tabsVersion = 2
+/** 2 added the pages of files and of the activity, and 3 the calendar. Earlier ones are read unchanged. */
+const tabsVersion = 3
 /** Releases without tabs stored the open note here. */
 const lastNoteKey = 'quire.note'
 /** The note for which a window of its own is being opened. */
@@ -151,7 +151,8 @@ function parseTab(value: unknown): Tab {
 
 function parsePage(value: unknown): Page {
   const { kind, id, around, place, path, page, zoom, view } = fieldsOf(value)
-  if (kind === 'tasks' || kind === 'files' || kind === 'activity') return { kind }
+  if (kind === 'tasks' || kind === 'calendar' || kind === 'files' || kind === 'activity')
+    return { kind }
   if (kind === 'graph') return { kind, around: isId(around) ? around : null }
   if (kind === 'file' && typeof path === 'string' && path !== '') {
     const isZoom = zoom === 'page-width' || (typeof zoom === 'number' && zoom > 0)

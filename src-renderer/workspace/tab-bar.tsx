@@ -130,6 +130,8 @@ export function pageTitle(page: Page, { byId, first, phase }: NotesStoreState): 
     }
     case 'tasks':
       return t('Tasks')
+    case 'calendar':
+      return t('Calendar')
     case 'files':
       return t('Attachments')
     case 'file':

@@ -33,6 +33,7 @@ export function commands({ workspace, layout, router }: Services): CommandTable 
         workspace.canGo(tab(), 1) ? null : t('There is nothing to go forward to.'),
     },
     'go.tasks': inMain(() => workspace.open({ kind: 'tasks' })),
+    'go.calendar': inMain(() => workspace.open({ kind: 'calendar' })),
     'files.list': inMain(() => workspace.open({ kind: 'files' })),
     'go.activity': inMain(() => workspace.open({ kind: 'activity' })),
     'go.graph': inMain(() => workspace.open({ kind: 'graph', around: null })),

@@ -25,6 +25,7 @@ export type Page =
   | { readonly kind: 'note'; readonly id: NoteId; readonly place?: SavedPosition }
   | { readonly kind: 'draft'; readonly draft: number }
   | { readonly kind: 'tasks' }
+  | { readonly kind: 'calendar' }
   | { readonly kind: 'files' }
   | FilePage
   | { readonly kind: 'activity' }

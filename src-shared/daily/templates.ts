@@ -3,6 +3,7 @@ import type { Edit } from '../markdown/edits.ts'
 import { foreignFrontMatterOf, frontMatterOf, linesOfField } from '../markdown/front-matter.ts'
 import { folded } from '../notes/scope.ts'
 import { formatLocalTime } from '../time/format-time.ts'
+import { isDate } from '../time/local-time.ts'
 import { slot, substituteValues, type Value } from './substitute-values.ts'
 import { commandsIn, type TemplateValues } from './templater.ts'
 
@@ -19,6 +20,11 @@ export function isTemplate({ notebook, trashed }: Filed): boolean {
 /** Vaults also keep theirs in folders such as `_templates` or `99 Templater`. Those can be used, but count as notes. */
 export function isOfferedAsTemplate({ notebook, trashed }: Filed): boolean {
   return !trashed && notebook !== null && /templat/i.test(notebook)
+}
+
+/** A note whose title is a date. */
+export function isDailyNote(note: Filed & { readonly title: string }): boolean {
+  return isDate(note.title) && !note.trashed && !isTemplate(note)
 }
 
 export function isDailyTemplate(note: Filed & { readonly title: string }): boolean {

@@ -159,6 +159,7 @@ export const commands = [
   ofText('format', 'format.table-view', msg('Insert table view')),
   ofText('format', 'format.cards-view', msg('Insert card view')),
   ofText('format', 'format.board-view', msg('Insert board view')),
+  ofText('format', 'format.calendar-view', msg('Insert calendar view')),
   ofText('format', 'format.divider', msg('Divider')),
   ofText('format', 'format.task', msg('Toggle checkbox'), 'CmdOrCtrl+Enter', { keys: 'editor' }),
   ofNote('format', 'link.follow', msg('Open the link at the cursor'), 'Alt+Enter', {
@@ -189,6 +190,7 @@ export const commands = [
   ofNote('view', 'go.backlinks', msg('Show or hide backlinks'), 'CmdOrCtrl+Shift+B'),
   ofNote('view', 'go.neighbours', msg('Graph of this note')),
   entry('view', 'go.graph', msg('Graph of all notes')),
+  entry('view', 'go.calendar', msg('Show calendar')),
   entry('view', 'go.tasks', msg('Show tasks')),
   entry('view', 'show.all', msg('Show all notes')),
   entry('view', 'show.pinned', msg('Show pinned notes')),

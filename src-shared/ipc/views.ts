@@ -58,6 +58,20 @@ export interface ViewColumn {
   readonly width: number | null
 }
 
+/** A value that places a row in a calendar. */
+export interface ViewDate {
+  /** As in `ViewColumn`. */
+  readonly property: string | null
+  readonly cell: Cell
+  /** YYYY-MM-DD. Null: the value is no date. */
+  readonly day: string | null
+}
+
+export interface ViewDates {
+  readonly start: ViewDate
+  readonly end: ViewDate | null
+}
+
 export interface ViewRow {
   readonly path: string
   readonly name: string
@@ -66,6 +80,8 @@ export interface ViewRow {
   readonly cells: readonly Cell[]
   /** The value of the view's `image` column, as an image or a `#hex` color. */
   readonly image: Extract<Cell, { kind: 'image' }> | string | null
+  /** Only in a calendar, whose groups are the days of `start`. */
+  readonly dates?: ViewDates
 }
 
 /** A column's summary. `name` is as in the view: `Sum`, or one of the base's own. */
@@ -95,7 +111,7 @@ export interface ViewProblem extends Translatable<'message'> {
   readonly expression: { readonly text: string; readonly at: number } | null
 }
 
-export type Layout = 'table' | 'cards' | 'list' | 'board'
+export type Layout = 'table' | 'cards' | 'list' | 'board' | 'calendar'
 
 export interface ViewOptions {
   readonly rowHeight: 'short' | 'medium' | 'tall' | 'extra'

@@ -47,3 +47,21 @@ export const dayMs = 86_400_000
 export function addDays(date: string, days: number): string {
   return new Date(Date.parse(`${date}T00:00:00Z`) + days * dayMs).toISOString().slice(0, 10)
 }
+
+export function daysBetween(from: string, to: string): number {
+  return (Date.parse(`${to}T00:00:00Z`) - Date.parse(`${from}T00:00:00Z`)) / dayMs
+}
+
+/** A day that the other month lacks becomes its last. */
+export function addMonths(date: string, months: number): string {
+  const moved = new Date(`${date}T00:00:00Z`)
+  const day = moved.getUTCDate()
+  moved.setUTCMonth(moved.getUTCMonth() + months + 1, 0)
+  moved.setUTCDate(Math.min(day, moved.getUTCDate()))
+  return moved.toISOString().slice(0, 10)
+}
+
+/** 0 is Sunday. */
+export function weekdayOf(date: string): number {
+  return new Date(`${date}T00:00:00Z`).getUTCDay()
+}

@@ -37,6 +37,8 @@ export interface View {
   readonly columns: readonly ColumnName[]
   readonly sort: readonly Sort[]
   readonly groupBy: Sort | null
+  /** Of a calendar: the start, and the end if it has one. Otherwise none. */
+  readonly dates: readonly ColumnName[]
   readonly limit: number | null
   /** By the column's id. */
   readonly summaries: ReadonlyMap<string, Source>
@@ -208,7 +210,7 @@ class Reader {
   #view(node: Node): View {
     const entries = this.#entries(node)
     const type = textOf(entries.get('type')) || 'table'
-    const layout = oneOf(type, ['table', 'cards', 'list', 'board'])
+    const layout = layoutOf(type)
     const offset = node?.range[0] ?? 0
     const order = this.#items(entries.get('order')).filter((each) => textOf(each) !== '')
     const showsOnlyPictures = layout === 'cards' && entries.has('order') && entries.has('image')
@@ -225,6 +227,7 @@ class Reader {
       columns: order.length > 0 ? order.map(columnName) : fallback,
       sort: this.#items(entries.get('sort')).flatMap((each) => this.#sort(each) ?? []),
       groupBy: this.#sort(entries.get('groupBy')),
+      dates: layout === 'calendar' ? datesOf(entries, offset) : [],
       limit: limit > 0 ? limit : null,
       summaries: this.#sources(entries.get('summaries'), columnId),
       widths: new Map(sizes.map(([key, size]) => [columnId(key), within(size, 24, 2_000)])),
@@ -236,6 +239,21 @@ class Reader {
       },
     }
   }
+}
+
+/** Obsidian's plugin TaskNotes has a calendar of the same kind. */
+export function layoutOf(type: string): Layout {
+  if (type === 'tasknotesMiniCalendar') return 'calendar'
+  return oneOf(type, ['table', 'cards', 'list', 'board', 'calendar'])
+}
+
+/** `dateProperty` is that plugin's name for the start. */
+function datesOf(entries: Entries, offset: number): readonly ColumnName[] {
+  const [given, end] = [['startDate', 'dateProperty'], ['endDate']].map((keys) =>
+    keys.map((key) => entries.get(key)).find((node) => textOf(node) !== ''),
+  )
+  const start = given ? columnName(given) : { key: 'date', id: 'note.date', offset }
+  return end && columnName(end).id !== start.id ? [start, columnName(end)] : [start]
 }
 
 export function optionsOf(entries: Entries = new Map()): ViewOptions {

@@ -187,7 +187,7 @@ function insertMenu(): Submenu {
     'insert',
     tIn('menu', 'Insert'),
     ['format.table', 'format.divider', 'template.insert'],
-    ['format.table-view', 'format.cards-view', 'format.board-view'],
+    ['format.table-view', 'format.cards-view', 'format.board-view', 'format.calendar-view'],
   )
 }
 
@@ -235,7 +235,7 @@ function goMenu(): Submenu {
     tIn('menu', 'Go'),
     ['go.back', 'go.forward'],
     ['note.switch', 'link.follow'],
-    ['go.today', 'go.day-before', 'go.day-after'],
+    ['go.today', 'go.day-before', 'go.day-after', 'go.calendar'],
     ['show.all', 'show.pinned', 'show.archive', 'show.trash'],
     ['go.tasks', 'files.list', menu('graph', tIn('menu', 'Graph'), ['go.neighbours', 'go.graph'])],
   )

@@ -31,7 +31,7 @@ export class ReminderNotifications {
     const choices = [
       [t('Open'), 'open'],
       [tIn('task', 'Done'), 'done'],
-      [t('Later'), 'later'],
+      [tIn('task', 'Later'), 'later'],
     ] as const
     const body = [timeText(task), task.noteTitle].filter(Boolean).join(' · ')
     const withdrawn = new AbortController()
@@ -103,7 +103,11 @@ export class ReminderNotifications {
     const { platform, icon } = this.#ports
     const own = platform === 'linux' ? { icon, body: withoutMarkup(body) } : { body }
     const notification = new Notification({ ...content, ...own, timeoutType: 'never' })
-    notification.on('click', () => clicked())
+    notification.on('click', () => {
+      // Some daemons leave it on the screen, and after this event Electron can no longer close it.
+      notification.close()
+      clicked()
+    })
     notification.on('failed', () => instead())
     notification.show()
     return notification

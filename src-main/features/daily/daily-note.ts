@@ -6,8 +6,8 @@ import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import {
   type Filled,
   fillTemplate,
+  isDailyNote,
   isDailyTemplate,
-  isTemplate,
 } from '../../../src-shared/daily/templates.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import type { DailyNote } from '../../../src-shared/ipc/daily.ts'
@@ -65,7 +65,7 @@ export async function openDailyNote(
 
   const notes = view.all()
   // An imported vault has daily notes with other ids.
-  const named = first(notes.filter((note) => isNamedAfter(note, date)))
+  const named = first(notes.filter((note) => note.title === date && isDailyNote(note)))
   if (named !== undefined) return ok({ id: named.id, date, state: 'found', written: null })
   const template = first(notes.filter(isDailyTemplate))
   const text =
@@ -82,10 +82,6 @@ export async function openDailyNote(
   const opened = { id, date, state, written: written.value } as const
   const hasHints = state === 'created' && (hints.cursor !== null || hints.skipped > 0)
   return ok(hasHints ? { ...opened, template: hints } : opened)
-}
-
-function isNamedAfter(note: NoteSummary, date: string): boolean {
-  return note.title === date && !note.trashed && !isTemplate(note)
 }
 
 /** The same choice on every device. */

@@ -87,7 +87,7 @@ export class Views {
     const self = request.this
     if (self !== undefined && 'note' in self && this.#ports.notes.note(self.note) === null)
       return fail(noSuchNote)
-    const view = await this.#evaluate(request)
+    const view = await this.#evaluate(request, 'script')
     const result = await this.#finish(plainView(view))
     if (result.ok) return ok(result.value)
     const { index, views } = view.head
@@ -144,12 +144,12 @@ export class Views {
     return view
   }
 
-  #evaluate(request: ViewRequest): Promise<OpenView> {
+  #evaluate(request: ViewRequest, reader: 'window' | 'script' = 'window'): Promise<OpenView> {
     const vault = this.#catalog
     const given = request.this
     const self = given && ('note' in given ? vault.note(given.note) : vault.attachment(given.file))
     const now = fromEpoch(Date.parse(this.#ports.now()))
-    return this.#finish(openView(request, { vault, self: self ?? null, now }))
+    return this.#finish(openView(request, { vault, self: self ?? null, now }, reader))
   }
 
   async #finish<Result>(work: Work<Result>): Promise<Result> {

@@ -32,6 +32,7 @@ export interface Plan {
   readonly sort: readonly SortColumn[]
   readonly groupBy: SortColumn | null
   readonly image: Column | null
+  readonly dates: readonly Column[]
   /** Of columns and summaries. Their functions throw them. */
   readonly faults: readonly Fault[]
 }
@@ -94,6 +95,7 @@ export function planView(base: Base, view: View): Plan {
     sort: view.sort.filter(exists).map(column),
     groupBy: view.groupBy && column(view.groupBy),
     image: image === null ? null : column({ key: image, id: image, offset: view.offset }),
+    dates: view.dates.map(column),
     faults: [...faults],
   }
 }

@@ -2,6 +2,7 @@
 import type { ViewColumn, ViewRequest, ViewResult, ViewRow } from '../../../src-shared/ipc/views.ts'
 import { type Base, type ColumnName, optionsOf, readBase } from '../../../src-shared/views/base.ts'
 import { Fault } from '../../../src-shared/views/faults.ts'
+import { datesOf, groupedByDay } from './calendar.ts'
 import { cellOf, mapRows, pictureOf, writtenForm } from './cells.ts'
 import { findView, noSuchView, type Plan, planView } from './plan.ts'
 import { problemOf } from './problems.ts'
@@ -41,6 +42,7 @@ const nothing: ViewResult = {
 export function* openView(
   { source, view: wanted, search }: Omit<ViewRequest, 'this'>,
   environment: Environment,
+  reader: 'window' | 'script' = 'window',
 ): Work<OpenView> {
   const { vault } = environment
   let head = nothing
@@ -55,7 +57,8 @@ export function* openView(
     const sort = view.sort.map(({ id, isDescending }) => ({ id, isDescending }))
     head = { ...head, layout: view.layout, options: view.options, sort }
     head = { ...head, summaryNames: [...base.summaries.keys()] }
-    const plan = planView(base, view)
+    const planned = planView(base, view)
+    const plan = reader === 'window' ? groupedByDay(planned) : planned
     const run = new Run(environment, plan.faults)
     const selection = yield* select(plan, run, search)
     const describe = (name: ColumnName) =>
@@ -64,7 +67,7 @@ export function* openView(
       plan.summaries.map(
         (each, at) => each && { name: each.name, value: cellOf(vault, summaries[at] ?? null) },
       )
-    const groupBy = view.groupBy && describe(view.groupBy)
+    const groupBy = plan.groupBy && describe(plan.groupBy)
     let end = 0
     const groups = selection.groups.map((group) => {
       const written = groupBy?.property === null ? undefined : writtenForm(group.value)
@@ -94,22 +97,24 @@ function failed(source: string, head: ViewResult, error: unknown): ViewResult {
 export function* pageOf(view: OpenView, offset: number, limit: number): Work<ViewResult> {
   const { source, environment, head, found } = view
   if (found === null) return head
-  const { columns, image } = found.plan
+  const { columns, image, dates } = found.plan
   const run = new Run(environment, found.faults)
   const files = found.selection.files.slice(offset, offset + limit)
   try {
-    const all = image === null ? columns : [...columns, image]
+    const all = [...columns, ...(image === null ? [] : [image]), ...dates]
     const rows = yield* mapRows(run, all, files, (file, values): ViewRow => {
       const { path, name, target } = file
       const cells = columns.map(({ id }, at) =>
         cellOf(environment.vault, id === 'file.name' ? file : (values[at] ?? null)),
       )
+      const placed = datesOf(environment.vault, dates, values.slice(all.length - dates.length))
       return {
         path,
         name,
         target,
         cells,
-        image: pictureOf(run.scope, values[columns.length] ?? null),
+        image: image && pictureOf(run.scope, values[columns.length] ?? null),
+        ...(placed && { dates: placed }),
       }
     })
     return { ...head, rows, problems: run.faults.map((fault) => problemOf(source, fault)) }

@@ -10,6 +10,7 @@ import { type ErrorMessage, errorMessage, type WindowBridge } from '../../bridge
 import type { Notices } from '../../ui/announce.ts'
 import { keysWaitFor } from '../../ui/held-keys/held-keys.ts'
 import { isTouch } from '../../ui/touch.ts'
+import type { Where } from '../../workspace/open-options.ts'
 import type { Services } from '../../workspace/services.ts'
 import { neighborDay } from './neighbor-day.ts'
 import { templateInsertion } from './template-insertion.ts'
@@ -19,16 +20,31 @@ export type DailyPorts = Pick<Services, 'bridge' | 'notices' | 'store' | 'router
 /** The offset is cut down to the length of the text. */
 const atEnd = { offset: Number.MAX_SAFE_INTEGER, startsLine: true }
 
-export function openToday({ bridge, notices, router, workspace }: DailyPorts): void {
+export function openToday(ports: DailyPorts): void {
+  openDay(ports, localTimeOf(new Date()).date, 'here')
+}
+
+/** Creates the day's note if there is none. */
+export function openDay(
+  { bridge, notices, router, workspace }: DailyPorts,
+  date: string,
+  where: Where,
+): void {
   opening(notices, async () => {
+    const now = localTimeOf(new Date())
     const current = workspace.editors.session.get()?.id
-    const opened = await bridge.call('daily/open', localTimeOf(new Date()))
+    const opened = await bridge.call('daily/open', { date, time: now.time })
     if (!opened.ok) return errorText(opened.error)
     const { id, state, template } = opened.value
     const focus = state === 'created' || !isTouch()
-    router.openAt(id, { at: id === current ? undefined : placeIn(template), focus })
+    router.openAt(id, { at: id === current ? undefined : placeIn(template), focus, where })
     notifySkipped(notices, template?.skipped ?? 0)
-    if (state === 'restored') notices.notify(t('Restored today’s note from Trash.'))
+    if (state === 'restored')
+      notices.notify(
+        date === now.date
+          ? t('Restored today’s note from Trash.')
+          : t('Restored the daily note from Trash.'),
+      )
     return null
   })
 }

@@ -1,4 +1,4 @@
-import { CalendarDays, ListChecks, Paperclip, Waypoints } from 'lucide-react'
+import { CalendarCheck, CalendarDays, ListChecks, Paperclip, Waypoints } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { useCommands } from '../../commands/commands.ts'
@@ -9,7 +9,8 @@ import { SidebarRow } from './sidebar-row.tsx'
 
 /** The entries that open something in the main pane. The command also names a hidden entry in storage. */
 export const pageRows = [
-  { label: t('Today'), icon: CalendarDays, command: 'go.today', page: null },
+  { label: t('Today'), icon: CalendarCheck, command: 'go.today', page: null },
+  { label: t('Calendar'), icon: CalendarDays, command: 'go.calendar', page: { kind: 'calendar' } },
   { label: t('Tasks'), icon: ListChecks, command: 'go.tasks', page: { kind: 'tasks' } },
   {
     label: t('Graph'),

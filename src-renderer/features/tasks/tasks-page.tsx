@@ -1,44 +1,23 @@
 import { type KeyboardEvent, type ReactNode, useRef, useState } from 'react'
-import { currentLocale, t } from '../../../src-shared/i18n/translate.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import type { ListedTask } from '../../../src-shared/ipc/daily.ts'
 import { localTimeOf } from '../../../src-shared/time/local-time.ts'
-import { useReadOnlyReason } from '../../bridge/status.ts'
-import { useNotices } from '../../ui/announce.ts'
-import { classes, ShowMore } from '../../ui/button.tsx'
+import { ShowMore } from '../../ui/button.tsx'
 import { useFocusIn, useHeldEntries } from '../../ui/held-entries.ts'
-import { escapeBidi } from '../../ui/number-format.ts'
 import { richText } from '../../ui/rich-text.tsx'
 import { Segments } from '../../ui/segments.tsx'
 import { useStore } from '../../ui/store.ts'
 import { createStoredChoice } from '../../ui/stored.ts'
 import { useNow } from '../../ui/time.ts'
 import { displayTitle, OpenButton } from '../../workspace/open-button.tsx'
-import { whereFor } from '../../workspace/open-options.ts'
-import { useRouter } from '../../workspace/router.ts'
-import { groupTasks, type Period, periodOf, taskId } from './task-groups.ts'
-import { type Tasks, useTasks } from './use-tasks.ts'
+import { groupTasks, type Period, taskId } from './task-groups.ts'
+import { periodLabels, TaskRow } from './task-row.tsx'
+import { useTasks } from './use-tasks.ts'
 import './tasks.css'
 
 /** How many tasks are listed at first, and added by "Show more". */
 const pageSize = 300
 const grouping = createStoredChoice('quire.tasks-by', ['note', 'due'])
-
-const periodLabels: Readonly<Record<Period, string>> = {
-  overdue: t('Overdue'),
-  today: t('Today'),
-  tomorrow: t('Tomorrow'),
-  week: t('Next 7 days'),
-  later: t('Later'),
-  none: t('No date'),
-}
-
-const dateLocale = currentLocale() === 'en' ? 'en-GB' : currentLocale()
-const dayFormat = new Intl.DateTimeFormat(dateLocale, {
-  weekday: 'short',
-  day: 'numeric',
-  month: 'short',
-})
-const yearFormat = new Intl.DateTimeFormat(dateLocale, { dateStyle: 'medium' })
 
 /** The open tasks of all notes that are not archived. Up and Down go from task to task, Space ticks, Enter opens the note. */
 export function TasksPage({ before }: { readonly before: ReactNode }) {
@@ -117,58 +96,6 @@ export function TasksPage({ before }: { readonly before: ReactNode }) {
       </div>
     </>
   )
-}
-
-interface TaskRowProps {
-  readonly task: ListedTask
-  readonly tasks: Tasks
-  readonly today: string
-  readonly namesNote: boolean
-}
-
-function TaskRow({ task, tasks, today, namesNote }: TaskRowProps) {
-  const readOnlyReason = useReadOnlyReason()
-  const notices = useNotices()
-  const router = useRouter()
-  const { noteId, text, due } = task
-  const isDone = tasks.isDone(task)
-  const at = { offset: task.offset }
-  const isLate = !isDone && periodOf(due, today) === 'overdue'
-  return (
-    <li className={classes('task', isDone && 'is-done')} data-entry={taskId(task)}>
-      <label className="task-box">
-        <input
-          type="checkbox"
-          aria-label={escapeBidi(text)}
-          checked={isDone}
-          onChange={() => notices.report(readOnlyReason) && void tasks.tick(task, !isDone)}
-          onKeyDown={(event) => {
-            if (event.key !== 'Enter') return
-            event.preventDefault()
-            router.openAt(noteId, { at, where: whereFor(event) })
-          }}
-        />
-      </label>
-      <OpenButton id={noteId} at={at} className="task-text">
-        <span>{escapeBidi(text)}</span>
-        {namesNote ? <small>{displayTitle(task.noteTitle)}</small> : null}
-      </OpenButton>
-      {due === null ? null : (
-        <time className={classes('task-due', isLate && 'is-late')} dateTime={due} title={due}>
-          {isLate && !namesNote
-            ? t('Overdue, {date}', { date: formatDate(due, today) })
-            : formatDate(due, today)}
-        </time>
-      )}
-    </li>
-  )
-}
-
-function formatDate(date: string, today: string): string {
-  const period = periodOf(date, today)
-  if (period === 'today' || period === 'tomorrow') return periodLabels[period]
-  const isThisYear = date.slice(0, 4) === today.slice(0, 4)
-  return (isThisYear ? dayFormat : yearFormat).format(new Date(`${date}T12:00`))
 }
 
 function moveByKey(event: KeyboardEvent<HTMLElement>): void {

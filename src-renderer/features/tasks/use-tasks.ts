@@ -18,6 +18,8 @@ export interface Tasks {
   readonly more: number
   isDone(task: ListedTask): boolean
   tick(task: ListedTask, done: boolean): Promise<void>
+  /** `shown`: `until` in words. */
+  postpone(task: ListedTask, until: string, shown: string): Promise<void>
 }
 
 export function useTasks(request: TasksRequest): Tasks {
@@ -55,6 +57,12 @@ export function useTasks(request: TasksRequest): Tasks {
     total: data?.total ?? 0,
     more: data === null ? 0 : data.total - data.tasks.length,
     isDone: (task) => pending.get(taskId(task))?.done ?? !open.has(taskId(task)),
+    postpone: async ({ noteId: id, key }, until, shown) => {
+      const error = await errorMessageOf(bridge.call('tasks/postpone', { id, key, until }))
+      if (!notices.report(error, [id])) return
+      notices.notify(t('Reminder: {time}', { time: shown }))
+      await refresh('tasks/list')
+    },
     tick: async (task, done) => {
       if (!notices.report(await write(task, done), [task.noteId])) return
       const undo = undoAction(() => write(task, !done))

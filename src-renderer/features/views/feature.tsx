@@ -1,4 +1,4 @@
-import { Kanban, LayoutGrid, Table2 } from 'lucide-react'
+import { CalendarDays, Kanban, LayoutGrid, Table2 } from 'lucide-react'
 import { lazy, Suspense } from 'react'
 import { isBase } from '../../../src-shared/files/media.ts'
 import { msg } from '../../../src-shared/i18n/translate.ts'
@@ -50,6 +50,7 @@ export function viewsFeature({ bridge, workspace }: Services): Feature {
       'format.table-view': inserting('table'),
       'format.cards-view': inserting('cards'),
       'format.board-view': inserting('board'),
+      'format.calendar-view': inserting('calendar'),
     },
     editor: [
       baseFences,
@@ -70,6 +71,12 @@ export function viewsFeature({ bridge, workspace }: Services): Feature {
           icon: Kanban,
           run: insertView('board'),
           also: `${also} kanban`,
+        },
+        {
+          label: msg('Calendar view'),
+          icon: CalendarDays,
+          run: insertView('calendar'),
+          also: `${also} month date`,
         },
       ]),
     ],

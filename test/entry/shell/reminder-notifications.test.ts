@@ -18,6 +18,7 @@ vi.mock('electron', async () => {
       super()
       this.options = options
     }
+    close = vi.fn()
     show = () => system.shown.push(this)
   }
   return { Notification }

@@ -55,8 +55,8 @@ export function finish(work) {
 /** A base is given as YAML, or as data. */
 const yamlOf = (base) => (typeof base === 'string' ? base : JSON.stringify(base))
 
-export const open = (environment, base, more = {}) =>
-  finish(openView({ source: yamlOf(base), ...more }, environment))
+export const open = (environment, base, more = {}, reader: 'window' | 'script' = 'window') =>
+  finish(openView({ source: yamlOf(base), ...more }, environment, reader))
 
 /** As the window gets it. */
 export const shown = (environment, base, more = {}) =>
@@ -64,7 +64,7 @@ export const shown = (environment, base, more = {}) =>
 
 /** As the API gives it. */
 export const plain = (environment, base, more = {}) =>
-  finish(plainView(open(environment, base, more)))
+  finish(plainView(open(environment, base, more, 'script')))
 
 /** The value of an expression for the vault's first file, or `{ problem }`. */
 export function evaluate(environment, expression: string) {

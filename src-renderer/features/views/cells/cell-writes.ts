@@ -20,6 +20,8 @@ export interface Write extends CellChange {
   readonly draft: Draft | null
   /** The value that the user saw and means to replace. The notice tells if it was another. */
   readonly seen?: readonly string[]
+  /** It follows from the write before it, as an end does from a start, so the notice does not count it. */
+  readonly isImplied?: boolean
 }
 
 export interface Unsaved {
@@ -185,9 +187,9 @@ export function createCellWrites(ports: CellWritesPorts): CellWrites {
   const announce = (saved: readonly Saved[]): void => {
     const [first] = saved
     if (first === undefined) return
-    const count = saved.length
+    const count = saved.filter(({ edit }) => !edit.isImplied).length
     const done =
-      count === 1
+      count <= 1
         ? first.edit.done
         : t('Changed {count, plural, one {# cell} other {# cells}}.', { count })
     notices.notify(

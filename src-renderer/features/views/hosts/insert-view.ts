@@ -12,7 +12,7 @@ import { fenceIdAt } from './fence-ids.ts'
 /** Newly inserted fences, whose view has yet to guide the user through its filter and columns. */
 export const newFences = new Set<number>()
 
-type NewLayout = 'table' | 'cards' | 'board'
+type NewLayout = 'table' | 'cards' | 'board' | 'calendar'
 
 /** All notes, without the attachments. */
 function fenceOf(layout: NewLayout, name: string): string {
@@ -26,6 +26,7 @@ function fenceOf(layout: NewLayout, name: string): string {
     `  - type: ${layout}`,
     `    name: ${name}`,
     ...(layout === 'board' ? grouping : []),
+    ...(layout === 'calendar' ? ['    startDate: note.date'] : []),
     '    order:',
     '      - file.name',
     ...(layout === 'table' ? ['      - file.folder'] : []),
@@ -53,7 +54,12 @@ function awaitPanel(view: EditorView, fence: number): void {
 export function insertView(layout: NewLayout): Command {
   return (view) => {
     const { state } = view
-    const name = { table: t('Table'), cards: t('Cards'), board: t('Board') }[layout]
+    const name = {
+      table: t('Table'),
+      cards: t('Cards'),
+      board: t('Board'),
+      calendar: t('Calendar'),
+    }[layout]
     // The note would take its title from the YAML.
     const before = state.sliceDoc(0, state.selection.main.to)
     const heading =

@@ -10,6 +10,26 @@ interface CardDrag {
   drop(lane: number): void
 }
 
+/** Makes a copy of the card, which follows the pointer. */
+export function liftCard(card: HTMLElement, press: PointerEvent) {
+  const { left, top, width } = card.getBoundingClientRect()
+  const copy = card.cloneNode(true) as HTMLElement
+  copy.classList.add('is-dragged')
+  copy.inert = true
+  copy.style.width = `${width}px`
+  document.body.append(copy)
+  card.dataset.lifted = ''
+  return {
+    move: (x: number, y: number): void => {
+      copy.style.translate = `${left + x - press.clientX}px ${top + y - press.clientY}px`
+    },
+    end: (): void => {
+      copy.remove()
+      delete card.dataset.lifted
+    },
+  }
+}
+
 /** A copy of the card, or of a lane's heading, follows the pointer, and the lane under it is marked. */
 export function dragCard(
   press: PointerEvent,
@@ -19,13 +39,7 @@ export function dragCard(
   if (press.pointerType === 'touch') return
   dragFrom(press, () => {
     const release = hold()
-    const { left, top, width } = card.getBoundingClientRect()
-    const copy = card.cloneNode(true) as HTMLElement
-    copy.classList.add('is-dragged')
-    copy.inert = true
-    copy.style.width = `${width}px`
-    document.body.append(copy)
-    card.dataset.lifted = ''
+    const lifted = liftCard(card, press)
     const lanes = [...board.querySelectorAll<HTMLElement>('.lane')]
     let target = -1
     const mark = (lane: number): void => {
@@ -34,7 +48,7 @@ export function dragCard(
     }
     return {
       move: (x, y) => {
-        copy.style.translate = `${left + x - press.clientX}px ${top + y - press.clientY}px`
+        lifted.move(x, y)
         const area = board.getBoundingClientRect()
         if (y < area.top || y > area.bottom) return mark(-1)
         scrollNearEdge(board, x)
@@ -47,8 +61,7 @@ export function dragCard(
       end: (isDropped) => {
         if (isDropped && target >= 0) drop(target)
         mark(-1)
-        copy.remove()
-        delete card.dataset.lifted
+        lifted.end()
         release()
       },
     }

@@ -7,6 +7,7 @@ import { provideCellPorts, useNewCellPorts } from '../cells/cell-ports.ts'
 import { useCellWrites } from '../cells/use-cell-writes.ts'
 import type { View } from '../use-view.ts'
 import { Board } from './board.tsx'
+import { Calendar } from './calendar.tsx'
 import { Cards, List } from './item-grid.tsx'
 import { Table } from './table.tsx'
 import type { ViewActions } from './view-actions.ts'
@@ -20,7 +21,7 @@ export interface ViewBodyProps {
   readonly actions: ViewActions | null
 }
 
-const layouts = { table: Table, cards: Cards, list: List, board: Board }
+const layouts = { table: Table, cards: Cards, list: List, board: Board, calendar: Calendar }
 
 function isInField({ target }: SyntheticEvent): boolean {
   return (target as Element).matches('input, textarea')

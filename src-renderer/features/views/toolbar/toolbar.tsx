@@ -1,7 +1,17 @@
-import { ArrowDownUp, ChevronDown, Columns3, Layers2, ListFilter, Plus, Search } from 'lucide-react'
+import {
+  ArrowDownUp,
+  CalendarDays,
+  ChevronDown,
+  Columns3,
+  Layers2,
+  ListFilter,
+  Plus,
+  Search,
+} from 'lucide-react'
 import { type MouseEvent, type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
 import { t, tIn } from '../../../../src-shared/i18n/translate.ts'
 import type { ViewRequest, ViewResult } from '../../../../src-shared/ipc/views.ts'
+import { layoutOf } from '../../../../src-shared/views/base.ts'
 import { countFilters } from '../../../../src-shared/views/editing/filter-tree.ts'
 import { groupIn, sortIn, viewsIn } from '../../../../src-shared/views/editing/view-changes.ts'
 import { fieldsIn, readData } from '../../../../src-shared/views/editing/yaml-data.ts'
@@ -12,7 +22,7 @@ import { FilterPanel } from './filter-panel.tsx'
 import { PanelButton } from './panel.tsx'
 import { PropertiesPanel } from './properties-panel.tsx'
 import { GroupPanel, SortPanel } from './sort-panel.tsx'
-import { ImageSetting } from './view-settings.tsx'
+import { DateSettings, ImageSetting } from './view-settings.tsx'
 import { iconOf, ViewsPanel } from './views-panel.tsx'
 import './toolbar.css'
 
@@ -44,7 +54,7 @@ interface ToolbarProps extends ToolbarPorts {
   readonly onSearch: (search: string) => void
 }
 
-type PanelName = 'views' | 'sort' | 'group' | 'filter' | 'properties'
+type PanelName = 'views' | 'sort' | 'group' | 'dates' | 'filter' | 'properties'
 
 const searchLengthMax = 200
 
@@ -52,6 +62,7 @@ const searchLengthMax = 200
 const guidance: Readonly<Partial<Record<PanelName, { question: string; next: PanelName | null }>>> =
   {
     group: { question: t('Which property makes the board’s columns?'), next: 'filter' },
+    dates: { question: t('Which property has the date?'), next: 'filter' },
     filter: { question: t('Which notes should this view show?'), next: 'properties' },
     properties: { question: t('Which properties should it show?'), next: null },
   }
@@ -91,12 +102,13 @@ export function Toolbar(props: ToolbarProps) {
   const [isGuided, setGuided] = useState(false)
   const [isSearching, setSearching] = useState(false)
   const searchButton = useRef<HTMLButtonElement>(null)
-  const isBoard = view?.type === 'board'
+  const layout = layoutOf(String(view?.type))
+  const firstPanel = layout === 'board' ? 'group' : layout === 'calendar' ? 'dates' : 'filter'
   useEffect(() => {
     if (takeIsNew?.() !== true) return
     setGuided(true)
-    setOpen(isBoard ? 'group' : 'filter')
-  }, [takeIsNew, isBoard])
+    setOpen(firstPanel)
+  }, [takeIsNew, firstPanel])
   const isAnyOpen = open !== null
   useEffect(() => (isAnyOpen ? onPanelOpen?.() : undefined), [isAnyOpen, onPanelOpen])
 
@@ -176,12 +188,20 @@ export function Toolbar(props: ToolbarProps) {
               count={sortIn(editing.view).length}
               {...panel('sort', <SortPanel {...editing} />)}
             />
-            <PanelButton
-              label={tIn('verb', 'Group')}
-              icon={Layers2}
-              count={groupIn(editing.view) === null ? 0 : 1}
-              {...panel('group', <GroupPanel {...editing} />)}
-            />
+            {layout === 'calendar' ? (
+              <PanelButton
+                label={t('Date')}
+                icon={CalendarDays}
+                {...panel('dates', <DateSettings {...editing} />)}
+              />
+            ) : (
+              <PanelButton
+                label={tIn('verb', 'Group')}
+                icon={Layers2}
+                count={groupIn(editing.view) === null ? 0 : 1}
+                {...panel('group', <GroupPanel {...editing} />)}
+              />
+            )}
             <PanelButton
               label={t('Filter')}
               icon={ListFilter}

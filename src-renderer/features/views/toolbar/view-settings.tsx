@@ -16,6 +16,7 @@ const layouts: Readonly<Record<Layout, string>> = {
   cards: t('Cards'),
   list: t('List'),
   board: t('Board'),
+  calendar: t('Calendar'),
 }
 
 /** The layout of a view, that layout's options, and the limit. */
@@ -27,6 +28,8 @@ export function ViewSettings(props: PanelProps) {
   const setLayout = (layout: string): void =>
     void actions.changeView((before) => {
       const next = setOption('type', layout)(before)
+      if (layout === 'calendar' && !next.startDate && !next.dateProperty)
+        return setOption('startDate', likelyDate(choices))(next)
       if (layout !== 'board' || groupIn(next) !== null) return next
       return setGroup({ id: 'note.status', direction: 'ASC' })(next)
     })
@@ -51,7 +54,9 @@ export function ViewSettings(props: PanelProps) {
           />
         </Setting>
       ) : null}
-      {shared === null ? null : type === 'list' ? (
+      {shared === null ? null : result?.layout === 'calendar' ? (
+        <DateSettings {...props} />
+      ) : type === 'list' ? (
         <ListOptions {...shared} />
       ) : type === 'cards' || type === 'board' ? (
         <CardOptions {...shared} />
@@ -66,6 +71,41 @@ export function ViewSettings(props: PanelProps) {
           placeholder={t('No limit')}
           value={String(view.limit ?? '')}
           onCommit={setLimit}
+        />
+      </Setting>
+    </>
+  )
+}
+
+/** The property with dates that most notes have. */
+function likelyDate({ all }: Choices): string {
+  const dated = all.find(({ id, type }) => id.startsWith('note.') && type.startsWith('date'))
+  return dated?.id ?? 'note.date'
+}
+
+/** The properties that place a calendar's cards. */
+export function DateSettings(props: PanelProps) {
+  const { view, actions } = props
+  const choices = useChoices(props)
+  const setting = (key: string) => (id: string) =>
+    actions.changeView(setOption(key, id || undefined))
+  return (
+    <>
+      <Setting label={t('Date')}>
+        <PropertySelect
+          label={t('Date')}
+          choices={choices}
+          value={idOf(view.startDate || view.dateProperty || 'date')}
+          onChange={setting('startDate')}
+        />
+      </Setting>
+      <Setting label={t('End date')}>
+        <PropertySelect
+          label={t('End date')}
+          choices={choices}
+          value={view.endDate ? idOf(view.endDate) : ''}
+          first={{ id: '', title: t('No end date') }}
+          onChange={setting('endDate')}
         />
       </Setting>
     </>

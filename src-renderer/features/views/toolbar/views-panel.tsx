@@ -1,5 +1,6 @@
 import {
   ArrowUpToLine,
+  CalendarDays,
   Check,
   ChevronLeft,
   Code,
@@ -14,6 +15,7 @@ import {
 } from 'lucide-react'
 import { useState } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
+import { layoutOf } from '../../../../src-shared/views/base.ts'
 import {
   freeName,
   insertView,
@@ -31,7 +33,14 @@ import type { PanelProps } from './panel-props.ts'
 import { ViewSettings } from './view-settings.tsx'
 
 export function iconOf(type: string | undefined): LucideIcon {
-  return type === 'cards' ? LayoutGrid : type === 'list' ? List : type === 'board' ? Kanban : Table2
+  const icons = {
+    table: Table2,
+    cards: LayoutGrid,
+    list: List,
+    board: Kanban,
+    calendar: CalendarDays,
+  }
+  return icons[layoutOf(type ?? 'table')]
 }
 
 interface ViewsPanelProps {

@@ -1,0 +1,149 @@
+import { NotebookPen, Plus } from 'lucide-react'
+import { type MouseEvent, type ReactNode, useMemo, useState } from 'react'
+import { pushTo } from '../../../src-shared/base/collections.ts'
+import { isDailyNote } from '../../../src-shared/daily/templates.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { type ListedTask, tasksLimitMax } from '../../../src-shared/ipc/daily.ts'
+import { useNoteStore } from '../../notes/notes-store.ts'
+import { Button, classes, IconButton, ShowMore } from '../../ui/button.tsx'
+import { dayEntriesMax, MonthGrid, MoreInDay } from '../../ui/month-grid.tsx'
+import { escapeBidi } from '../../ui/number-format.ts'
+import { useStore } from '../../ui/store.ts'
+import { formatDay } from '../../ui/time.ts'
+import { useMonth } from '../../ui/use-month.ts'
+import { type Where, whereFor } from '../../workspace/open-options.ts'
+import { taskId } from './task-groups.ts'
+import { TaskRow } from './task-row.tsx'
+import { type Tasks, useTasks } from './use-tasks.ts'
+
+export interface CalendarPageProps {
+  readonly before: ReactNode
+  /** Opens the day's note, and creates it if there is none. */
+  openDay(date: string, where: Where): void
+}
+
+/** How many tasks of a day are listed at first, and added by "Show more". */
+const pageSize = 100
+
+/** A month with its daily notes and its due tasks, and below it the chosen day. */
+export function CalendarPage({ before, openDay }: CalendarPageProps) {
+  const month = useMonth('daily notes')
+  const { days, selected, today } = month
+  const { byId } = useStore(useNoteStore())
+  const noted = useMemo(
+    () => new Set([...byId.values()].filter(isDailyNote).map(({ title }) => title)),
+    [byId],
+  )
+  const tasks = useTasks({
+    by: 'due',
+    limit: tasksLimitMax,
+    withoutArchived: true,
+    days: { first: days[0] ?? today, last: days.at(-1) ?? today },
+  })
+  const byDay = new Map<string | null, ListedTask[]>()
+  for (const task of tasks.rows ?? []) pushTo(byDay, task.due, task)
+  const openOn = (day: string) => byDay.get(day)?.filter((task) => !tasks.isDone(task)) ?? []
+  const labelFor = (day: string) => (noted.has(day) ? t('Open daily note') : t('Create daily note'))
+  const opening = (day: string) => (event: MouseEvent) => openDay(day, whereFor(event))
+  const describe = (day: string): readonly string[] => {
+    const count = openOn(day).length
+    return [
+      ...(noted.has(day) ? [t('Daily note')] : []),
+      ...(count > 0
+        ? [t('{count, plural, one {# open task} other {# open tasks}}', { count })]
+        : []),
+    ]
+  }
+  return (
+    <>
+      <header className="pane-bar page-bar">
+        {before}
+        <div className="page-title">
+          <h2>{t('Calendar')}</h2>
+          <span>{t('Daily notes and due tasks')}</span>
+        </div>
+      </header>
+      <div className="page-scroll calendar">
+        <MonthGrid
+          month={month}
+          describe={describe}
+          onActivate={(day, event) => openDay(day, whereFor(event))}
+        >
+          {(day) => (
+            <>
+              <IconButton
+                label={labelFor(day)}
+                className={noted.has(day) ? '' : 'is-offer'}
+                tabIndex={-1}
+                onClick={opening(day)}
+              >
+                {noted.has(day) ? (
+                  <NotebookPen size={14} aria-hidden />
+                ) : (
+                  <Plus size={14} aria-hidden />
+                )}
+              </IconButton>
+              <DayEntries tasks={openOn(day)} isLate={day < today} />
+            </>
+          )}
+        </MonthGrid>
+        <section className="month-list">
+          <div className="month-list-head">
+            <h3>{formatDay(selected, 'fullDay')}</h3>
+            <Button onClick={opening(selected)}>{labelFor(selected)}</Button>
+          </div>
+          <DayTasks key={selected} rows={byDay.get(selected) ?? []} tasks={tasks} today={today} />
+        </section>
+      </div>
+    </>
+  )
+}
+
+function DayEntries({
+  tasks,
+  isLate,
+}: {
+  readonly tasks: readonly ListedTask[]
+  readonly isLate: boolean
+}) {
+  const shown = tasks.slice(0, tasks.length > dayEntriesMax ? dayEntriesMax - 1 : dayEntriesMax)
+  return (
+    <>
+      {shown.map((task) => (
+        <span
+          key={taskId(task)}
+          className={classes('month-entry', isLate && 'is-late')}
+          title={escapeBidi(task.text)}
+        >
+          {task.dueTime === null ? null : <time>{task.dueTime} </time>}
+          {escapeBidi(task.text)}
+        </span>
+      ))}
+      <MoreInDay count={tasks.length - shown.length} />
+    </>
+  )
+}
+
+interface DayTasksProps {
+  readonly rows: readonly ListedTask[]
+  readonly tasks: Tasks
+  readonly today: string
+}
+
+function DayTasks({ rows, tasks, today }: DayTasksProps) {
+  const [limit, setLimit] = useState(pageSize)
+  if (rows.length === 0)
+    return tasks.rows === null ? null : (
+      <p className="calendar-empty">{t('No tasks are due on this day.')}</p>
+    )
+  return (
+    <>
+      <ul>
+        {rows.slice(0, limit).map((task) => (
+          <TaskRow key={taskId(task)} task={task} tasks={tasks} today={today} namesNote />
+        ))}
+      </ul>
+      <ShowMore count={rows.length - limit} onClick={() => setLimit(limit + pageSize)} />
+    </>
+  )
+}
