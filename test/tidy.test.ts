@@ -248,7 +248,13 @@ const rules: Readonly<Record<string, Rule>> = {
   'src-shared/members': { modules: base, packages: [] },
   'src-shared/html': { modules: [], packages: ['turndown'] },
   'src-shared/ipc': {
-    modules: [...base, 'src-shared/notes', 'src-shared/members', 'src-shared/files'],
+    modules: [
+      ...base,
+      'src-shared/notes',
+      'src-shared/members',
+      'src-shared/files',
+      'src-shared/time/local-time.ts',
+    ],
     packages: ['zod'],
   },
   [scheduling]: { modules: base, packages: [] },
@@ -553,7 +559,10 @@ const rules: Readonly<Record<string, Rule>> = {
   },
   'src-renderer/phone': { modules: ['src-shared', 'src-renderer'], packages: windowPackages },
   'src-renderer/phone/service-worker': { modules: ['src-shared'], packages: [] },
-  'src-renderer/ui': { modules: base, packages: windowPackages },
+  'src-renderer/ui': {
+    modules: [...base, 'src-shared/time/local-time.ts'],
+    packages: windowPackages,
+  },
   ...windowRules,
 }
 

@@ -1,5 +1,5 @@
 /** Reminders as the system's notifications. Linux gives Electron no buttons, so a click on one asks what to do. */
-import { Notification, type NotificationConstructorOptions } from 'electron'
+import { type NativeImage, Notification, type NotificationConstructorOptions } from 'electron'
 import { currentLocale, t, tIn } from '../../../src-shared/i18n/translate.ts'
 import type { ListedTask } from '../../../src-shared/ipc/daily.ts'
 import { localTimeOf } from '../../../src-shared/time/local-time.ts'
@@ -10,7 +10,7 @@ export type ReminderChoice = 'open' | 'done' | 'later'
 export interface NotificationPorts {
   readonly platform: string
   /** For Linux; other systems show the app's own. */
-  readonly icon: string
+  icon(): NativeImage
   ask<Choice extends string>(question: Question<Choice>, signal?: AbortSignal): Promise<Choice>
 }
 
@@ -52,7 +52,8 @@ export class ReminderNotifications {
       if (choice !== 'close') chosen(choice)
     }
     const actions = choices.map(([text]) => ({ type: 'button' as const, text }))
-    const notification = this.#notify({ title: task.text, body, actions }, ask, ask)
+    const hint = this.#ports.platform === 'linux' ? `\n${t('Click for Open, Done or Later.')}` : ''
+    const notification = this.#notify({ title: task.text, body: body + hint, actions }, ask, ask)
     // Older versions of Electron give the index only as the second argument.
     notification?.on('action', ({ actionIndex }, index) => {
       const choice = choices[actionIndex ?? index]?.[1]
@@ -101,7 +102,7 @@ export class ReminderNotifications {
       return null
     }
     const { platform, icon } = this.#ports
-    const own = platform === 'linux' ? { icon, body: withoutMarkup(body) } : { body }
+    const own = platform === 'linux' ? { icon: icon(), body: withoutMarkup(body) } : { body }
     const notification = new Notification({ ...content, ...own, timeoutType: 'never' })
     notification.on('click', () => {
       // Some daemons leave it on the screen, and after this event Electron can no longer close it.

@@ -1,5 +1,5 @@
 /** Connects the reminders' schedule with the device, the notifications and the windows. They run in the main process, so they need no window. */
-import { powerMonitor } from 'electron'
+import { nativeImage, powerMonitor } from 'electron'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { type ListedTask, tasksLimitMax } from '../../../src-shared/ipc/daily.ts'
@@ -22,6 +22,8 @@ export interface RemindersPorts {
 }
 
 const laterMinutes = 60
+/** Some daemons show an icon as large as it is. */
+const iconPixels = 64
 /** The device takes reminders for one more window. */
 const caller = 'reminders'
 
@@ -34,7 +36,7 @@ export function startReminders({
   const calls = handlers(device)
   const notifications = new ReminderNotifications({
     platform: process.platform,
-    icon,
+    icon: () => nativeImage.createFromPath(icon).resize({ width: iconPixels }),
     // Without a parent, a question does not block the note that is being written.
     ask: (question, signal) => showQuestion(question, null, signal),
   })

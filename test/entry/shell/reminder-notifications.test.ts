@@ -31,7 +31,7 @@ function remind(platform: string) {
   const asked: string[][] = []
   const notifications = new ReminderNotifications({
     platform,
-    icon: '',
+    icon: vi.fn(),
     ask: async ({ choices }) => {
       asked.push(choices.map(([label]) => label))
       return choices[1][1]

@@ -40,7 +40,7 @@ test('without a window, missed reminders notify, and are done, postponed and ope
   machine,
 }) => {
   const missing = ['dbus-daemon', 'dunst'].find((program) => !isOnPath(program))
-  test.skip(missing !== undefined, `${missing} is not installed`)
+  test.info().skip(missing !== undefined, `${missing} is not installed`)
   const dunst = await startDaemon(machine)
   const displayed = (count: number) =>
     until(`${count} notifications`, async () => (await dunst('count', 'displayed')) === `${count}`)
