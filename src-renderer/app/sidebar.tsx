@@ -78,4 +78,9 @@ export function Sidebar() {
   )
 }
 
-const importCommands = ['files.import-folder', 'files.import-files', 'files.undo-import'] as const
+const importCommands = [
+  'files.import-folder',
+  'files.import-files',
+  'note.clip',
+  'files.undo-import',
+] as const

@@ -50,6 +50,7 @@ test('a web page is clipped into the selected notebook; a refusal is explained, 
     })
     await expect(dialog).toBeHidden()
     await expect(page).toHaveTitle(/The frozen harbor/)
+    await expect(page.locator('.cm-content:focus')).toBeVisible()
     await expect(page.getByRole('img', { name: 'Ice', exact: true })).toBeVisible()
     expect(await device.api.notes.all()).toMatchObject([
       { title: 'The frozen harbor', notebook: 'Reading' },

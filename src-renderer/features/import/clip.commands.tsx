@@ -8,11 +8,14 @@ import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions, type DialogProps, first } from '../../ui/dialog.tsx'
 import type { Services } from '../../workspace/services.ts'
 import '../../ui/name-dialog.css'
+import './clip.css'
 
 export function commands(services: Services): CommandTable {
-  const clip = (url: string) => clipAndOpen(services, url)
   return {
-    'note.clip': () => services.dialogs.open((props) => <ClipDialog {...props} clip={clip} />),
+    'note.clip': () =>
+      services.dialogs.open(({ onClose }) => (
+        <ClipDialog onClose={onClose} clip={(url) => clipAndOpen(services, url, onClose)} />
+      )),
   }
 }
 
@@ -20,16 +23,18 @@ export function commands(services: Services): CommandTable {
 async function clipAndOpen(
   { bridge, browse, layout, router, notices }: Services,
   url: string,
+  closeDialog: () => void,
 ): Promise<string | null> {
   const { filter } = browse.get()
   const notebook = filter.kind === 'notebook' ? filter.notebook : null
   const clipped = await bridge.call('clips/create', { url, notebook })
   if (!clipped.ok) return errorText(clipped.error)
   const { id, skipped } = clipped.value
+  closeDialog()
   if (notebook === null) browse.show({ kind: 'all' })
   browse.search('')
   layout.showNotes('main')
-  router.open(id)
+  router.open(id, 'text')
   if (skipped > 0)
     notices.notify(
       t(
@@ -59,7 +64,6 @@ function ClipDialog({ clip, onClose }: ClipProps) {
     const error = await clip(url).catch(errorMessage)
     setClipping(false)
     setProblem(error)
-    if (error === null) onClose()
   }
   return (
     <Dialog title={t('Clip a web page')} onClose={onClose}>
@@ -82,12 +86,17 @@ function ClipDialog({ clip, onClose }: ClipProps) {
               onChange={(event) => setTyped(event.target.value)}
             />
           </label>
-          <p role="status">
-            {isClipping
-              ? t('Downloading the page and its images…')
-              : t('Quire downloads the page and saves its article as a note, with its images.')}
-          </p>
-          {problem === null ? null : <p role="alert">{problem}</p>}
+          {problem === null ? (
+            <p key="status" className="clip-state" role="status">
+              {isClipping
+                ? t('Downloading the page and its images…')
+                : t('Quire downloads the page and saves its article as a note, with its images.')}
+            </p>
+          ) : (
+            <p key="problem" className="clip-state" role="alert">
+              {problem}
+            </p>
+          )}
         </div>
         <DialogActions>
           <Button onClick={onClose}>{t('Cancel')}</Button>
