@@ -47,7 +47,7 @@ export function linkDestination(url: string): string {
 /** Markdown as the words of a link: on one line, and with no bracket that would end it. */
 export function linkLabel(markdown: string): string {
   const line = markdown.replace(/\s+/g, ' ').trim()
-  const tokens = /\\.|`[^`]*`|!\[(?:\\.|[^\]\\])*\]\([^)]*\)|[[\]]/g
+  const tokens = /\\.|`[^`]*`|!\[(?:\\.|[^\]\\])*\]\([^)]*\)|[[\]]|\\$/g
   return line.replace(tokens, (match) => (match.length === 1 ? `\\${match}` : match))
 }
 

@@ -220,18 +220,6 @@ function normalizeLists(root: HtmlElement): void {
   }
 }
 
-/** Directly before a link, an exclamation mark would make it a picture. */
-function escapeExclamations(root: HtmlElement): void {
-  for (const link of selectAll(root, 'a')) {
-    const before = link.previousSibling
-    if (before?.nodeType !== 3 || !before.textContent?.endsWith('!')) continue
-    before.textContent = before.textContent.slice(0, -1)
-    const mark = link.ownerDocument.createTextNode('!')
-    link.parentNode?.insertBefore(mark, link)
-    replaceByMarkdown(mark, '\\!')
-  }
-}
-
 export function normalize(root: HtmlElement): void {
   convertFormulas(root)
   inlineClassRules(root)
@@ -245,5 +233,4 @@ export function normalize(root: HtmlElement): void {
   mergeEmphasis(root)
   convertCheckboxes(root)
   normalizeLists(root)
-  escapeExclamations(root)
 }

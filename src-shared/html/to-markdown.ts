@@ -30,6 +30,8 @@ export const spanMax = 100
 const lineBreak = '\ufdd0'
 const withoutBreaks = (text: string): string => text.replaceAll(lineBreak, '')
 const oneLine = (text: string): string => withoutBreaks(text).replace(/\s+/g, ' ').trim()
+// Marks the start of a link until the end, because an exclamation mark before it would make it a picture.
+const linkStart = '\ufdd2'
 
 type Replacement = (content: string, element: HtmlElement) => string
 
@@ -60,7 +62,7 @@ function link(content: string, element: HtmlElement): string {
   const label = linkLabel(oneLine(content.replace(/^#{1,6} /gm, '')))
   if (label === '') return ''
   if (label === href && /^https?:\/\//.test(href)) return href
-  return `[${label}](${linkDestination(href)})`
+  return `${linkStart}[${label}](${linkDestination(href)})`
 }
 
 function image(_: string, element: HtmlElement): string {
@@ -74,7 +76,7 @@ function embedded(content: string, element: HtmlElement): string {
     element.getAttribute('src') ?? element.querySelector('source')?.getAttribute('src') ?? ''
   if (source === '') return content
   const label = element.getAttribute('title') || (source.startsWith('data:') ? 'Media' : source)
-  return `[${linkLabel(escapeMarkdown(label))}](${linkDestination(source)})`
+  return `${linkStart}[${linkLabel(escapeMarkdown(label))}](${linkDestination(source)})`
 }
 
 const cellTexts = new WeakMap<HtmlElement, string>()
@@ -213,6 +215,8 @@ export function elementToMarkdown(root: HtmlElement): string {
     .replace(/\n{3,}/g, '\n\n')
     .replace(/(- \[[ x]\] ) +/g, '$1')
     .replaceAll('\ufdd1', '')
+    .replaceAll(`!${linkStart}`, '\\!')
+    .replaceAll(linkStart, '')
     .trim()
 }
 

@@ -81,6 +81,7 @@ function articleIn(root: HtmlElement, url: string | null): Outcome<Article, Mess
   const heading = content.querySelector('h2')
   if (heading && wordsOf(heading) === title) remove(heading)
   resolveLinks(content, base)
+  escapeOpenBrackets(content)
   const frontMatter = frontMatterFor({
     source,
     author: found.byline ?? '',
@@ -103,6 +104,30 @@ function resolveLinks(content: HtmlElement, base: string | undefined): void {
     if (url !== null && /^(https?|mailto|tel):$/.test(url.protocol))
       element.setAttribute(attribute, url.href)
     else element.removeAttribute(attribute)
+  }
+}
+
+function isLeftOpen(text: string): boolean {
+  let depth = 0
+  for (const [bracket] of text.matchAll(/[[\]]/g))
+    depth = Math.max(0, depth + (bracket === '[' ? 1 : -1))
+  return depth > 0 || text.endsWith(']')
+}
+
+/** The converter escapes each text by itself, so `[1]` and a following `(see below)` would become a link. */
+function escapeOpenBrackets(element: HtmlElement): void {
+  // It escapes the words of a link as a whole, and code needs no escaping.
+  if (element.hasAttribute('href') || /^(CODE|PRE|SAMP)$/.test(element.nodeName)) return
+  for (let node = element.firstChild, next = node; node; node = next) {
+    next = node.nextSibling
+    if (node.nodeType === 1) escapeOpenBrackets(node as HtmlElement)
+    if (node.nodeType !== 3 || !isLeftOpen(node.textContent ?? '')) continue
+    for (const piece of node.textContent?.match(/\[|[^[]+/g) ?? []) {
+      const part = element.ownerDocument.createTextNode(piece)
+      element.insertBefore(part, node)
+      if (piece === '[') replaceByMarkdown(part, '\\[')
+    }
+    remove(node)
   }
 }
 

@@ -85,9 +85,11 @@ function fileNameFor({ name, type }: OpenedPicture): string {
 
 /** `links`: the attachment for each address. Any other picture becomes a link, so that the note never offers to load it. */
 export function textOf({ parts }: Article, links: ReadonlyMap<string, string>): string {
-  const written = parts.map((part) =>
-    typeof part === 'string' ? part : pictureAsMarkdown(part, links.get(part.address)),
-  )
+  const written = parts
+    .map((part) =>
+      typeof part === 'string' ? part : pictureAsMarkdown(part, links.get(part.address)),
+    )
+    .filter((text) => text !== '')
   // An exclamation mark before a link would make it a picture again.
   return written
     .map((text, at) => (written[at + 1]?.startsWith('[') ? text.replace(/!$/, '\\!') : text))

@@ -80,6 +80,7 @@ test.each([
     '<p>See <a href="../ice">this</a>, <a href="#n1">1</a> and <a href="file:///notes">that</a> for all that is known about it.</p>',
     `See [this](https://news.invalid/ice), [1](${url}#n1) and that for`,
   ],
+  ['brackets as text', '<p><span>[1]</span>(see) and a[0] + 1</p>', '\\[1](see) and a[0] + 1'],
   ['words that a style keeps apart', '<p>1<span style="margin-left:4px">2</span></p>', '1 2'],
   ['text that claims to be converted', '<p data-quire-markdown="![](a.png)">Plain</p>', 'Plain'],
 ])('a clip keeps %s', (_, content, markdown) => {
@@ -87,7 +88,12 @@ test.each([
 })
 
 test('an exclamation mark before a link does not make it a picture', () => {
-  expect(htmlToMarkdown('Look!<a href="a.png">here</a>')).toBe('Look\\![here](a.png)')
+  for (const before of ['Look!', '<span>Look!</span>'])
+    expect(htmlToMarkdown(`${before}<a href="a.png">here</a>`)).toBe('Look\\![here](a.png)')
+})
+
+test('a backslash at the end of a description does not swallow its bracket', () => {
+  expect(htmlToMarkdown('<img src="a.png" alt="C:\\ ">')).toBe('![C:\\\\](a.png)')
 })
 
 test.each([
