@@ -1,4 +1,5 @@
 import type { SyntaxNode, Tree } from '@lezer/common'
+import type { ViewLanguage } from '../../src-shared/ipc/views.ts'
 import type { Definitions, MarkdownLink } from '../../src-shared/markdown/links.ts'
 
 /** A picture, file or note that the text embeds. */
@@ -21,8 +22,8 @@ export interface RenderPorts {
   tag?(element: HTMLElement, name: string): void
   /** Null, or no such port: the embed is shown as a link. Nothing is ever loaded without this port. */
   embed?(embed: Embed): Node | null | Promise<Node | null>
-  /** The views of a `base` fence with this YAML. Undefined, or no such port: the fence is shown as code. */
-  base?(source: string): Node | undefined
+  /** The views of a `base` or `dataview` fence. Undefined, or no such port: the fence is shown as code. */
+  base?(source: string, language: ViewLanguage): Node | undefined
   /** Leaves formulas, diagrams and HTML blocks as source, for a caller that cannot wait. */
   readonly isImmediate?: boolean
   /** For paper and files: folded parts are open, diagrams are light, and footnotes link to their text. */

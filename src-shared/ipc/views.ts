@@ -7,6 +7,9 @@ import type { Translatable } from '../i18n/fields.ts'
 export const baseLengthMax = 100_000
 export const rowsPerRequestMax = 500
 
+export const viewLanguages = ['base', 'dataview'] as const
+export type ViewLanguage = (typeof viewLanguages)[number]
+
 /** A note or an attachment. */
 export type Target =
   | { readonly kind: 'note'; readonly id: NoteId }
@@ -37,6 +40,8 @@ export type Cell =
   | { readonly kind: 'icon'; readonly name: string }
   /** Not sanitized. */
   | { readonly kind: 'html'; readonly html: string }
+  /** A text with inline Markdown. */
+  | { readonly kind: 'markdown'; readonly text: string }
   | { readonly kind: 'object'; readonly entries: readonly (readonly [string, Cell])[] }
   | ({ readonly kind: 'error'; readonly message: string } & Translatable<'message'>)
 
@@ -75,7 +80,12 @@ export interface ViewDates {
 export interface ViewRow {
   readonly path: string
   readonly name: string
-  readonly target: Target
+  /** Null: a group of a Dataview query, which has no path or name either. */
+  readonly target: Target | null
+  /** In a Dataview query, where a note may have several rows. */
+  readonly key?: string
+  /** The row is a task, with its text and its note as cells. `key` is for `tasks/tick`, and `status` is what the box holds. */
+  readonly task?: { readonly key: string; readonly status: string }
   /** One for each column. That of `file.name` is a link. */
   readonly cells: readonly Cell[]
   /** The value of the view's `image` column, as an image or a `#hex` color. */
@@ -130,8 +140,10 @@ export interface ViewOptions {
 }
 
 export interface ViewRequest {
-  /** The base's YAML. */
+  /** The base's YAML, or a Dataview query. */
   readonly source: string
+  /** Default: `base`. */
+  readonly language?: ViewLanguage | undefined
   /** A view's name or position. Default: the first. */
   readonly view?: string | number | undefined
   /** What `this` means: the embedding note, or the `FileInfo` path of a base that is open alone. */

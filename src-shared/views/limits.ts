@@ -28,3 +28,5 @@ export const rowStepsMax = 2_000_000
 export const viewStepsMax = (fileCount: number): number => 10_000_000 + 1_000 * fileCount
 /** Of all the cells of one response, in the units of `valueSizeMax`. */
 export const resultSizeMax = 8_000_000
+/** Of the rows that a Dataview query makes from tasks or with `FLATTEN`. */
+export const queryRowsMax = 100_000

@@ -158,6 +158,7 @@ export const slow = [
   'shared/merging/tables.test.ts',
   'logic/edits/rewrites.test.ts',
   'logic/evaluator/any-expression.test.ts',
+  'logic/evaluator/dataview/any-query.test.ts',
   'shared/views/editing/rewrite.test.ts',
   'storage/host/directory-lock.test.ts',
   'storage/wal/corruption-detection.test.ts',

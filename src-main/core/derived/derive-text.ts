@@ -14,14 +14,17 @@ import { linksOf } from '../../../src-shared/markdown/links.ts'
 import { parseOnce } from '../../../src-shared/markdown/parse.ts'
 import { fileLinksIn } from '../../../src-shared/notes/evicted-text.ts'
 import { TextMemo } from '../../../src-shared/notes/text-memo.ts'
+import { type InlineField, inlineFieldsOf } from '../../logic/evaluator/dataview/inline-fields.ts'
+import type { QueriedTask } from '../../logic/evaluator/dataview/queried-task.ts'
 import { signatureOf } from '../../logic/text/signature.ts'
+import { allTasksOf } from './all-tasks.ts'
 import { openTasksOf, type TextTask } from './note-tasks.ts'
 
 /**
  * Increment it whenever the data derived from a text may change, also through a change in the Markdown dialect, in titles or in a
  * library. Stored results are then dropped. test/core/derived/rules.test.ts notices most such changes.
  */
-export const rulesVersion = 7
+export const rulesVersion = 8
 
 /** In UTF-16 units. A longer text gets no signature: it would match nearly every query, and be slow to compute. */
 export const signedLengthMax = 256 * 1024
@@ -36,6 +39,9 @@ export interface TextFacts extends TextInfo {
   readonly extraBytes: number
   /** The open tasks. Null: the text is too long to have them listed in advance. */
   readonly tasks: readonly TextTask[] | null
+  /** Also those that are done. Null as for `tasks`. */
+  readonly allTasks: readonly QueriedTask[] | null
+  readonly fields: readonly InlineField[]
 }
 
 interface SignedText {
@@ -74,6 +80,8 @@ export function deriveText(text: string): ParsedText {
       embeds: packedLinks(links.filter(({ isEmbed }) => isEmbed)),
       extraBytes: utf8Length(text) - text.length,
       tasks: !info.hasOpenTasks ? [] : isSigned ? openTasksOf(text, parse) : null,
+      allTasks: isSigned ? allTasksOf(text, parse) : null,
+      fields: inlineFieldsOf(text, parse),
     }),
   }
   if (!isSigned) return { facts, signed: null, fileLinks }

@@ -47,7 +47,10 @@ export function postponeEdits(text: string, key: string, until: string): readonl
  * their number, their heading, their parents and the task before them. If any of these changes, so does the key: a tick then fails, which is
  * better than ticking the wrong line.
  */
-function keyedTasks(text: string, parse: Parse): readonly (Task & { readonly key: string })[] {
+export function keyedTasks(
+  text: string,
+  parse: Parse,
+): readonly (Task & { readonly key: string })[] {
   const tasks = tasksOf(text, parse)
   const totals = countsOf(tasks.map((task) => task.text))
   const seen = new Map<string, number>()

@@ -48,6 +48,8 @@ const noFacts: TextFacts = {
   aliases: none,
   frontMatter: '',
   tasks: none,
+  allTasks: none,
+  fields: none,
   embeds: none,
   extraBytes: 0,
   hasBase: false,

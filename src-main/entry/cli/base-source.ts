@@ -1,10 +1,10 @@
-/** Finds the base that `quire view` is asked for. */
+/** Finds the base or the query that `quire view` is asked for. */
 import { createReadStream, statSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { fromUtf8 } from '../../../src-shared/base/utf8.ts'
 import { isBase } from '../../../src-shared/files/media.ts'
 import { baseLengthMax } from '../../../src-shared/ipc/views.ts'
-import { baseFencesIn } from '../../../src-shared/markdown/base-fences.ts'
+import { baseFencesIn, viewFencesIn } from '../../../src-shared/markdown/base-fences.ts'
 import { decodePercents } from '../../../src-shared/markdown/destination.ts'
 import type { ApiClient } from '../serve/api-client.ts'
 import { CommandError, type Context } from './command.ts'
@@ -29,6 +29,14 @@ export async function findBase(api: ApiClient, name: string): Promise<FoundBase>
   if (embed !== undefined)
     return { source: await readAttachment(api, embed.path, id), view: embed.view, this: id }
   if (fence === undefined) throw new CommandError(`${quoted(title)} has no view.`)
+  return { source: fence.yaml, this: id }
+}
+
+/** The first Dataview query of a note. */
+export async function findQuery(api: ApiClient, name: string): Promise<FoundBase> {
+  const { id, title, body } = await readNote(api, (await findNote(api, name)).id)
+  const fence = viewFencesIn(body).find(({ language }) => language === 'dataview')
+  if (fence === undefined) throw new CommandError(`${quoted(title)} has no Dataview query.`)
   return { source: fence.yaml, this: id }
 }
 

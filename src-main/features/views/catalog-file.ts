@@ -11,6 +11,7 @@ import type { ReadNote } from '../../core/link-index/note-reader.ts'
 import { naturalKey } from '../../logic/evaluator/ordering.ts'
 import { readProperties } from '../../logic/evaluator/properties.ts'
 import {
+  type Annotations,
   type Link,
   linkNamed,
   type Marked,
@@ -20,6 +21,7 @@ import {
 
 const none: readonly never[] = []
 const noProperties: ObjectValue = { kind: 'object', entries: new Map() }
+const noAnnotations: Annotations = { fields: none, tasks: none, aliases: none, writtenTags: null }
 
 /** The base against which a file's links resolve. Files with the same base share it, and with it the cache of resolved links. */
 export interface LinkScope {
@@ -43,6 +45,7 @@ export class CatalogFile implements VaultFile {
   updatedAt = ''
   properties = noProperties
   tags: readonly Marked[] = none
+  annotations = noAnnotations
   #packedLinks: readonly string[] = none
   #packedEmbeds: readonly string[] = none
   #links: readonly Link[] | null = null
@@ -73,6 +76,13 @@ export class CatalogFile implements VaultFile {
     // The tags that are kept beside the text are shown and edited as those of the property.
     const listed = tagged([...facts.propertyTags, ...note.tags])
     const key = [...entries.keys()].find((name) => name.toLowerCase() === 'tags')
+    const isAllWritten = key !== undefined && listed.length === facts.propertyTags.length
+    this.annotations = {
+      fields: facts.fields,
+      tasks: facts.allTasks,
+      aliases: facts.aliases,
+      writtenTags: isAllWritten ? (entries.get(key) ?? null) : null,
+    }
     if (listed.length > 0) entries.set(key ?? 'tags', listed)
     this.properties = entries.size === 0 ? noProperties : { kind: 'object', entries }
     this.tags =

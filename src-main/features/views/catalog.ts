@@ -11,8 +11,10 @@ import {
   linkLengthMax,
   linkTo,
 } from '../../../src-shared/files/links.ts'
+import { detached } from '../../../src-shared/links/note-links.ts'
 import { splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
+import { allTasksOf } from '../../core/derived/all-tasks.ts'
 import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
 import { notePaths } from '../../core/link-index/note-paths.ts'
 import { exportFiles } from '../../core/note-files/export-files.ts'
@@ -74,6 +76,18 @@ export class Catalog implements Vault {
       this.#changed = null
     })
     return updated
+  }
+
+  /** The cache of derived data lacks the tasks of very long texts. */
+  async readMissingTasks(): Promise<void> {
+    const slice = this.#ports.slices()
+    for (const [id, file] of this.#notes) {
+      const { annotations } = file
+      if (annotations.tasks !== null) continue
+      const tasks = detached(allTasksOf((await this.#ports.notes.text(id)) ?? ''))
+      if (file.annotations === annotations) file.annotations = { ...annotations, tasks }
+      await slice()
+    }
   }
 
   resolve(link: Link): CatalogFile | null {

@@ -11,13 +11,22 @@ import type {
 } from '../../../src-shared/ipc/views.ts'
 import { shortened } from '../../../src-shared/views/faults.ts'
 import { type ApiError, failWith, noSuchNote } from '../../core/requests/errors.ts'
+import {
+  plainQuery,
+  queryPage,
+  type ShownQuery,
+  showQuery,
+} from '../../logic/evaluator/dataview/results.ts'
+import { runQuery } from '../../logic/evaluator/dataview/run-query.ts'
 import { fromEpoch } from '../../logic/evaluator/dates.ts'
 import { draftFor } from '../../logic/evaluator/draft.ts'
 import { type PlainView, plainView } from '../../logic/evaluator/plain-result.ts'
+import { noSuchView } from '../../logic/evaluator/plan.ts'
 import { describeProblem } from '../../logic/evaluator/problems.ts'
 import { commonType } from '../../logic/evaluator/properties.ts'
 import { type OpenView, openView, pageOf } from '../../logic/evaluator/result.ts'
 import type { Work } from '../../logic/evaluator/run.ts'
+import type { Environment } from '../../logic/evaluator/scope.ts'
 import type { Value } from '../../logic/evaluator/values.ts'
 import { Catalog, type CatalogPorts } from './catalog.ts'
 
@@ -34,10 +43,13 @@ const openMsMax = 60_000
 /** How many of a base's views an error names. */
 const namedViewsMax = 20
 
+type Kept<View> = Map<string, { readonly at: number; readonly view: Promise<View> }>
+
 export class Views {
   readonly #ports: ViewsPorts
   readonly #catalog: Catalog
-  readonly #open = new Map<string, { readonly at: number; readonly view: Promise<OpenView> }>()
+  readonly #open: Kept<OpenView> = new Map()
+  readonly #queries: Kept<ShownQuery> = new Map()
   #version = -1
 
   constructor(ports: ViewsPorts) {
@@ -45,13 +57,21 @@ export class Views {
     this.#catalog = new Catalog(ports)
   }
 
-  /** `locate`: the id of a note whose position is wanted. */
+  /** `locate`: the id of a note, or the key of a query's row, whose position is wanted. */
   async page(
     request: ViewRequest,
     offset: number,
     limit: number,
     locate?: string,
   ): Promise<ViewResult> {
+    if (request.language === 'dataview') {
+      const query = await this.#keptIn(this.#queries, request, async () =>
+        showQuery(await this.#query(request), this.#catalog),
+      )
+      const page = queryPage(query, this.#catalog, offset, limit)
+      if (locate === undefined) return page
+      return { ...page, located: query.rows.findIndex(({ key }) => key === locate) }
+    }
     const view = await this.#kept(request)
     const page = await this.#finish(pageOf(view, offset, limit))
     if (locate === undefined) return page
@@ -62,6 +82,8 @@ export class Views {
 
   /** The rows of these notes, whether or not the view lists them. A note that is in Trash or deleted has none. */
   async rows(request: ViewRequest, ids: readonly NoteId[]): Promise<readonly ViewRow[]> {
+    // A query's row may come from any of its clauses, so a note that it does not list has none.
+    if (request.language === 'dataview') return []
     const view = await this.#kept(request)
     if (view.found === null) return []
     const files = ids.flatMap((id) => this.#catalog.note(id) ?? [])
@@ -87,6 +109,13 @@ export class Views {
     const self = request.this
     if (self !== undefined && 'note' in self && this.#ports.notes.note(self.note) === null)
       return fail(noSuchNote)
+    if (request.language === 'dataview') {
+      if (request.view !== undefined)
+        return failWith('invalid-view', noSuchView(request.view).message)
+      const table = await this.#query(request)
+      if (!table.ok) return failWith('invalid-view', describeProblem(table.error))
+      return ok(plainQuery(table.value))
+    }
     const view = await this.#evaluate(request, 'script')
     const result = await this.#finish(plainView(view))
     if (result.ok) return ok(result.value)
@@ -126,30 +155,48 @@ export class Views {
   }
 
   #update({ source }: ViewRequest): Promise<void> {
-    return this.#catalog.update(/backlinks/i.test(source))
+    return this.#catalog.update(/backlinks|inlinks/i.test(source))
   }
 
-  async #kept(request: ViewRequest): Promise<OpenView> {
+  #kept(request: ViewRequest): Promise<OpenView> {
+    return this.#keptIn(this.#open, request, () => this.#evaluate(request))
+  }
+
+  async #keptIn<View>(
+    kept: Kept<View>,
+    request: ViewRequest,
+    evaluate: () => Promise<View>,
+  ): Promise<View> {
     await this.#update(request)
-    if (this.#version !== this.#catalog.version) this.#open.clear()
+    if (this.#version !== this.#catalog.version) {
+      this.#open.clear()
+      this.#queries.clear()
+    }
     this.#version = this.#catalog.version
     const key = JSON.stringify([request.source, request.view, request.this, request.search])
-    const known = this.#open.get(key)
+    const known = kept.get(key)
     const at = Date.parse(this.#ports.now())
     if (known !== undefined && Math.abs(at - known.at) < openMsMax) return known.view
-    const view = this.#evaluate(request)
-    this.#open.set(key, { at, view })
-    const [oldest = ''] = this.#open.keys()
-    if (this.#open.size > openViewsMax) this.#open.delete(oldest)
+    const view = evaluate()
+    kept.set(key, { at, view })
+    const [oldest = ''] = kept.keys()
+    if (kept.size > openViewsMax) kept.delete(oldest)
     return view
   }
 
   #evaluate(request: ViewRequest, reader: 'window' | 'script' = 'window'): Promise<OpenView> {
+    return this.#finish(openView(request, this.#environment(request), reader))
+  }
+
+  async #query(request: ViewRequest) {
+    if (/\btask\b/i.test(request.source)) await this.#catalog.readMissingTasks()
+    return this.#finish(runQuery(request.source, this.#environment(request)))
+  }
+
+  #environment({ this: given }: ViewRequest): Environment {
     const vault = this.#catalog
-    const given = request.this
     const self = given && ('note' in given ? vault.note(given.note) : vault.attachment(given.file))
-    const now = fromEpoch(Date.parse(this.#ports.now()))
-    return this.#finish(openView(request, { vault, self: self ?? null, now }, reader))
+    return { vault, self: self ?? null, now: fromEpoch(Date.parse(this.#ports.now())) }
   }
 
   async #finish<Result>(work: Work<Result>): Promise<Result> {

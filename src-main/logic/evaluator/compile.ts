@@ -177,18 +177,11 @@ export class Compiler {
   #call({ of, name, args }: Of<'call'>, context: Context): Evaluate {
     const overloads = overloadsOf(name, of === null)
     const rows = [...overloads.values()]
-    const params = { name: shortened(name), count: args.length }
+    const params = { name: shortened(name) }
     if (rows.length === 0)
       throw written(message('view.no-function', 'There is no function “{name}”.', params))
-    if (!rows.some(({ arity }) => args.length >= arity[0] && args.length <= arity[1])) {
-      throw written(
-        message(
-          'view.arguments',
-          '“{name}” can’t be called with {count, plural, one {# argument} other {# arguments}}.',
-          params,
-        ),
-      )
-    }
+    if (!rows.some(({ arity }) => args.length >= arity[0] && args.length <= arity[1]))
+      throw wrongArgumentCount(name, args.length)
     const receiver: Evaluate = of === null ? () => null : this.tree(of, context)
     const bound = [...context.bound, ...rows.flatMap((row) => ('binds' in row ? row.binds : []))]
     const compiled = args.map((arg, at) =>
@@ -206,6 +199,16 @@ export class Compiler {
       return apply(fallback, other ?? null, compiled, scope)
     }
   }
+}
+
+export function wrongArgumentCount(name: string, count: number): Fault {
+  return written(
+    message(
+      'view.arguments',
+      '“{name}” can’t be called with {count, plural, one {# argument} other {# arguments}}.',
+      { name: shortened(name), count },
+    ),
+  )
 }
 
 function apply(row: Row<Value>, self: Value, args: readonly Evaluate[], scope: Scope): Value {
@@ -262,7 +265,7 @@ function named(name: string, bound: readonly string[]): Evaluate {
   }
 }
 
-function negated(value: Value): Value {
+export function negated(value: Value): Value {
   if (value === null) return null
   if (typeof value === 'number') return 0 - value
   if (is(value, 'duration')) return scaled(value, -1)

@@ -8,7 +8,7 @@ import { attempt, Fault, overLimit, shortened } from '../../../src-shared/views/
 import { expressionDepthMax, expressionLengthMax } from '../../../src-shared/views/limits.ts'
 
 const operators = ['||', '&&', '==', '!=', '<', '<=', '>', '>=', '+', '-', '*', '/', '%'] as const
-type Operator = (typeof operators)[number]
+export type Operator = (typeof operators)[number]
 
 export type Expression = { readonly at: number } & (
   | { readonly kind: 'literal'; readonly value: null | boolean | number | string }
@@ -102,7 +102,7 @@ export const unknownClass: Text = message(
   { example: '\\p{Script=Han}' },
 )
 
-function unexpected(text: string, at: number): Fault {
+export function unexpected(text: string, at: number): Fault {
   const [found] = /^(?:[\p{L}\p{N}_]+|[=!<>&|*?^]+|\S)/u.exec(text.slice(at).trimStart()) ?? []
   const cause =
     found === undefined

@@ -37,9 +37,13 @@ export function calculate(operator: Arithmetic, a: Value, b: Value): Value {
     if (typeof b === 'number' && operator === '/')
       return checked({ kind: 'duration', months: a.months / b, ms: a.ms / b })
   }
+  throw wrongOperands(operator, a, b)
+}
+
+export function wrongOperands(operator: Arithmetic, a: Value, b: Value): Fault {
   const params = { operator, left: typeOf(a), right: typeOf(b) }
   const text = message('view.operator', '“{operator}” doesn’t work on {left} and {right}.', params)
-  throw new Fault('value', text)
+  return new Fault('value', text)
 }
 
 /** Joining the two would give `04.03.20241d`. With a space between them, they are a label. */

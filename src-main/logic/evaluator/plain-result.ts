@@ -16,7 +16,11 @@ export interface PlainView {
   readonly view: string
   readonly columns: readonly string[]
   readonly titles: readonly string[]
-  readonly rows: readonly { path: string; noteId: string | null; cells: Cells }[]
+  readonly rows: readonly (
+    | { path: string; noteId: string | null; cells: Cells; task?: string }
+    /** A group of a Dataview query. */
+    | { path: null; noteId: null; cells: Cells }
+  )[]
   /** Before the view's limit. */
   readonly total: number
   readonly groups: readonly { value: Json; count: number; summaries: Cells }[]

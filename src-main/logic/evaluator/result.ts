@@ -21,7 +21,7 @@ export interface OpenView {
   readonly found: { plan: Plan; selection: Selection; faults: readonly Fault[] } | null
 }
 
-const nothing: ViewResult = {
+export const emptyResult: ViewResult = {
   views: [],
   index: -1,
   layout: 'table',
@@ -45,7 +45,7 @@ export function* openView(
   reader: 'window' | 'script' = 'window',
 ): Work<OpenView> {
   const { vault } = environment
-  let head = nothing
+  let head = emptyResult
   try {
     const read = readBase(source)
     if (!read.ok) throw read.error

@@ -1,5 +1,7 @@
 /** The values that expressions work on, and the files that they see. */
 import type { Target } from '../../../src-shared/ipc/views.ts'
+import type { InlineField } from './dataview/inline-fields.ts'
+import type { QueriedTask } from './dataview/queried-task.ts'
 import type { Pattern } from './patterns.ts'
 
 /** `ms` is the wall-clock time, counted as if it were UTC. So a day always has 24 hours. */
@@ -45,6 +47,16 @@ export interface Image {
   readonly file: VaultFile | null
 }
 
+/** What Dataview queries see of a note, and bases do not. Each version of a note has an object of its own. */
+export interface Annotations {
+  readonly fields: readonly InlineField[]
+  /** Null: those of a very long text are read when a query needs them. */
+  readonly tasks: readonly QueriedTask[] | null
+  readonly aliases: readonly string[]
+  /** The property `tags` as it is written. Null: `properties` has more. */
+  readonly writtenTags: Value
+}
+
 /** A note or an attachment. Each has one such object, so files compare by identity. */
 export interface VaultFile {
   readonly kind: 'file'
@@ -68,6 +80,7 @@ export interface VaultFile {
   /** With the embeds. */
   readonly links: readonly Link[]
   readonly embeds: readonly Link[]
+  readonly annotations: Annotations
 }
 
 export interface Vault {

@@ -4,6 +4,7 @@ import { callouts } from './callouts.ts'
 import { code } from './code.ts'
 import { comments } from './comments.ts'
 import type { Construct } from './construct.ts'
+import { dataviewScripts } from './dataview-scripts.ts'
 import { diagrams } from './diagrams.ts'
 import { emphasis } from './emphasis.ts'
 import { escapes } from './escapes.ts'
@@ -29,6 +30,7 @@ export const constructs: readonly Construct[] = [
   escapes,
   diagrams,
   bases,
+  dataviewScripts,
   code,
   lists,
   tasks,

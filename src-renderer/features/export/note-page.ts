@@ -12,7 +12,7 @@ import { renderMarkdown } from '../../editor/preview/render-markdown.ts'
 import { element } from '../../editor/preview/widgets.ts'
 import { propertyList } from '../../editor/properties/property-list.ts'
 import { foundLink } from '../../markdown/file-links.ts'
-import type { Embed } from '../../markdown/rendering.ts'
+import type { Embed, RenderPorts } from '../../markdown/rendering.ts'
 
 export interface NoteText {
   readonly id: NoteId
@@ -99,9 +99,9 @@ export async function notePage(note: NoteText, title: string, ports: PagePorts):
       return inner
     }
     const views: Promise<void>[] = []
-    const base = (source: string): Node | undefined => {
+    const base: RenderPorts['base'] = (source, language) => {
       const place = element('div', '')
-      const view = ports.printBase?.(source, id, pictureAt)
+      const view = ports.printBase?.(source, id, pictureAt, language)
       if (view === undefined) return undefined
       views.push(view.then((printed) => place.append(printed)))
       return place

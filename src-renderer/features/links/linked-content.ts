@@ -199,7 +199,7 @@ function innerPorts(
         offerItems(event, addressItems(address, following.openAddress))
     },
     tag: (pill, name) => onFollow(pill, () => ports.showTag(name)),
-    base: (source) => view.state.facet(baseDrawer)?.(source, from),
+    base: (source, language) => view.state.facet(baseDrawer)?.(source, from, language),
     embed: (embed) =>
       embed.link !== null && isToNote(embed.link) ? embedNote(embed.link) : embedFile(embed),
     destroy: () => {

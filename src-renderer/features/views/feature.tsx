@@ -55,8 +55,8 @@ export function viewsFeature({ bridge, workspace }: Services): Feature {
     editor: [
       baseFences,
       fenceBlocks,
-      basePrinter.of(async (source, note, picture) =>
-        (await loadPrinting()).printedView(bridge, { source, note }, picture),
+      basePrinter.of(async (source, note, picture, language) =>
+        (await loadPrinting()).printedView(bridge, { source, language, note }, picture),
       ),
       slashEntries.of([
         { label: msg('Table view'), icon: Table2, run: insertView('table'), also },

@@ -58,6 +58,6 @@ export function underColumns(row: ViewRow, from: ViewResult, to: ViewResult): Vi
 export function missingNotes(shown: readonly ViewRow[], latest: readonly ViewRow[]): string[] {
   const keys = new Set(latest.map(rowKey))
   return shown.flatMap(({ target }) =>
-    target.kind === 'note' && !keys.has(target.id) ? target.id : [],
+    target?.kind === 'note' && !keys.has(target.id) ? target.id : [],
   )
 }

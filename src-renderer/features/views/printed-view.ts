@@ -14,6 +14,7 @@ import type { WindowBridge } from '../../bridge/bridge.ts'
 import type { PrintPicture } from '../../editor/media/file-embedder.ts'
 import { element } from '../../markdown/element.ts'
 import { cellHtml } from './cells/cell-html.ts'
+import { cellMarkdown } from './cells/cell-markdown.ts'
 import { cellText, isEmpty, isList } from './cells/cell-text.ts'
 import { withUsualTitles } from './column-titles.ts'
 import { summaryLabel } from './layouts/column-menu.ts'
@@ -30,7 +31,10 @@ interface Printing {
 
 export async function printedView(
   bridge: Pick<WindowBridge, 'call'>,
-  { note, ...base }: Pick<ViewRequest, 'source' | 'view'> & { readonly note: NoteId | null },
+  {
+    note,
+    ...base
+  }: Pick<ViewRequest, 'source' | 'language' | 'view'> & { readonly note: NoteId | null },
   picture: PrintPicture,
 ): Promise<HTMLElement> {
   const request = { ...base, this: note === null ? undefined : { note } }
@@ -60,8 +64,9 @@ export async function printedView(
     element(
       'div',
       'page-view-name',
-      element('b', '', view.views[view.index]?.name ?? ''),
-      ' ',
+      base.language === 'dataview'
+        ? []
+        : [element('b', '', view.views[view.index]?.name ?? ''), ' '],
       count,
     ),
     rows.length === 0 ? [] : element('div', `page-view-rows is-${view.layout}`, content),
@@ -148,6 +153,14 @@ function items({ view, draw }: Printing, rows: readonly ViewRow[]): HTMLElement 
       const cell = cells[at] ?? null
       return isEmpty(cell) ? [] : { column, value: draw(cell) }
     })
+  if (rows[0]?.task !== undefined) {
+    const tasks = rows.map(({ task, name, cells: [text = null] }) => {
+      const status = task?.status ?? ' '
+      const box = /[ x]/i.test(status) ? draw(status !== ' ') : `[${status}]`
+      return element('li', '', box, ' ', draw(text), ' ', element('small', '', name))
+    })
+    return element('ul', 'is-none', tasks)
+  }
   if (view.layout === 'list') {
     const lines = rows.map((row) =>
       element(
@@ -200,6 +213,7 @@ function drawCell(cell: Cell, picture: PrintPicture, pending: Promise<unknown>[]
   }
   if (cell.kind === 'tag') return `#${cell.name}`
   if (cell.kind === 'date') return element('time', '', cellText(cell))
+  if (cell.kind === 'markdown') return element('span', '', cellMarkdown(cell.text))
   if (cell.kind === 'html') return later(cellHtml(cell.html))
   const isPicture = cell.kind === 'image' && cell.target?.kind === 'file'
   return isPicture ? later(picture(cell.target.path)) : cellText(cell)

@@ -68,7 +68,9 @@ export function useView(request: ViewRequest): View {
       for (const unsubscribe of subscriptions) unsubscribe()
     }
   }, [bridge, pages, own])
-  const isTimed = /\b(?:now|today|relative|random) *\(/.test(request.source)
+  const timeCalls =
+    request.language === 'dataview' ? /\bdate\(/ : /\b(?:now|today|relative|random) *\(/
+  const isTimed = timeCalls.test(request.source)
   useEffect(() => {
     const timer = isTimed ? setInterval(pages.refresh, timedGapMs) : undefined
     return () => clearInterval(timer)

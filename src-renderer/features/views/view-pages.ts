@@ -79,11 +79,11 @@ function unlessEqual<T>(old: T | undefined, next: T): T {
 }
 
 function withPages(old: Loaded, request: ViewRequest, answers: Map<number, ViewResult>): Loaded {
-  const known = new Map(rowsIn(old.pages).map((row) => [row.path, row]))
+  const known = new Map(rowsIn(old.pages).map((row) => [rowKey(row), row]))
   const pages = new Map<number, readonly ViewRow[]>()
   let isSame = old.request === request && old.error === null && old.held === null
   for (const [page, answer] of answers) {
-    const rows = answer.rows.map((row) => unlessEqual(known.get(row.path), row))
+    const rows = answer.rows.map((row) => unlessEqual(known.get(rowKey(row)), row))
     const before = old.pages.get(page)
     isSame &&= before?.length === rows.length && rows.every((row, at) => row === before[at])
     pages.set(page, rows)

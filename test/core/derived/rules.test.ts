@@ -17,6 +17,7 @@ const samples = [
   'Résumé cafe\u0301 STRASSE Straße İı donʼt it’s snake_case 3.14 日本語のがくせい กับข้าว 한국어 שָׁלוֹם Ёж 😀\r\nnext',
   '---\n"Sources:":\n  - "[[Atlas]]"\ntitle: Maps # old\naliases:\u00a0[Charts]\n---\n',
   '---\nexcalidraw-plugin: parsed\n---\n# Text Elements\nSee [[Map]] ^a1234567\n\n# Drawing\n```json\n{"elements":[]}\n```\n',
+  '**Mood**:: calm\n- steps:: 9 `a:: b`\n\nA [key:: [[Link]]] (other:: 2)\n\n- [x] done #tag [own:: 1]\n  more',
 ]
 
 const fingerprintOf = (data: string | Uint8Array) =>
@@ -33,8 +34,8 @@ test('`rulesVersion` changes whenever sample texts give other results', () => {
   const nodes = JSON.stringify([dialect], ['defineNodes', 'parseInline', 'parseBlock', 'name'])
   const trees = samples.map((text) => String(parseMarkdown(text)))
   expect([rulesVersion, fingerprintOf(JSON.stringify([results, nodes, trees]))]).toEqual([
-    7,
-    'e1f27b8c1df5eba2',
+    8,
+    '39cad78f93994b32',
   ])
 })
 
@@ -52,6 +53,6 @@ test('`formatVersion` changes whenever a file is written differently', async () 
   const bytes = encodeSegment(shelf.cache.segments.all()[0])
   expect([formatVersion, fingerprintOf(bytes.subarray(bytes.indexOf(0x0a)))]).toEqual([
     3,
-    '8326f834948d6c00',
+    '23132e60a564266c',
   ])
 })

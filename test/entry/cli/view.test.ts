@@ -35,6 +35,8 @@ beforeAll(async () => {
     'Shelf.md':
       '> [!note]\n> ```base\n> filters: file == this\n> views:\n>   - order: [file.path]\n> ```\n![[Books.base]]',
     'Books.base': base,
+    'Query.md':
+      'least:: 0\n\n> ```dataview\n> TABLE WITHOUT ID file.name, price\n> WHERE price > this.least\n> ```',
     'Old/Note.md': '![](My%20films.base#By%20path) ![[Books.base]]',
     'Old/My films.base':
       'filters: file == this\nviews: [{name: A}, {name: By path, order: [file.path]}]',
@@ -57,6 +59,21 @@ test('a note’s name selects its first view, with the note as `this`', async ()
   expect((await view(['Ines'])).lines).toEqual(['file name\t=Price', 'Amber\t-2.5'])
   expect((await view(['Shelf'])).lines).toEqual(['file path', 'Shelf.md'])
   expect((await view(['Note'])).lines).toEqual(['file path', 'Old/Note.md'])
+})
+
+test('--language dataview takes a note’s first query, or one from standard input', async () => {
+  const language = ['--language', 'dataview']
+  expect((await view(['Query', ...language])).lines).toEqual(['file.name\tprice', '三体\t30'])
+  const stdin = 'LIST length(rows) GROUP BY price > 0 AS Dear LIMIT 2 WHERE Dear'
+  expect((await view(['-', '--csv', ...language], { stdin })).lines).toEqual([
+    'Dear,length(rows)',
+    'true,1',
+  ])
+  expect(await view(['Ines', ...language])).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining('has no Dataview query'),
+  })
+  expect((await view(['Query', '--language', 'sql'])).code).toBe(2)
 })
 
 test('a cell that fails is empty, and its note is named', async () => {

@@ -1,4 +1,6 @@
 /** A vault in memory, for the evaluator alone. Links find a file by its name or its path. */
+import { allTasksOf } from '../../../src-main/core/derived/all-tasks.ts'
+import { inlineFieldsOf } from '../../../src-main/logic/evaluator/dataview/inline-fields.ts'
 import { readDate } from '../../../src-main/logic/evaluator/dates.ts'
 import { naturalKey } from '../../../src-main/logic/evaluator/ordering.ts'
 import { plainView } from '../../../src-main/logic/evaluator/plain-result.ts'
@@ -28,6 +30,12 @@ export function environmentOf(texts: Record<string, string>, self?: string) {
     return Object.assign(file, {
       properties: { kind: 'object', entries: readProperties(text, file) },
       links: linksBy(/\[\[[^[\]]+\]\]/g),
+      annotations: {
+        fields: inlineFieldsOf(text),
+        tasks: allTasksOf(text),
+        aliases: [],
+        writtenTags: null,
+      },
       embeds: linksBy(/(?<=!)\[\[[^[\]]+\]\]/g),
     })
   })

@@ -1,5 +1,6 @@
+import { viewLanguages } from '../../../../src-shared/ipc/views.ts'
 import type { ApiResult } from '../../serve/api-client.ts'
-import { findBase, readLocal } from '../base-source.ts'
+import { findBase, findQuery, readLocal } from '../base-source.ts'
 import { type Command, type Context, usageError } from '../command.ts'
 import { withDevice } from '../connection.ts'
 import { alignedLines, csvLine, type GridCell } from '../grid-text.ts'
@@ -8,13 +9,18 @@ import { counted, printableField } from '../printable.ts'
 
 type Result = ApiResult<'POST /v1/views/query'>
 
-export const view: Command<{ view?: string; this?: string; csv?: boolean }> = {
+export const view: Command<{ language?: string; view?: string; this?: string; csv?: boolean }> = {
   usage: 'view <file>',
   summary: 'print a view over the properties of your notes',
   details:
-    'FILE is a .base file on this computer or among your attachments, or a note, for its first view; - reads standard input.',
-  examples: ['view Books.base', 'view Books.base --view Author --this "Jane Austen" --csv'],
+    'FILE is a .base file on this computer or among your attachments, or a note, for its first view; - reads standard input. With --language dataview, it is a file with a query, or a note, for its first query.',
+  examples: [
+    'view Books.base',
+    'view Books.base --view Author --this "Jane Austen" --csv',
+    'view "Reading list" --language dataview',
+  ],
   options: {
+    '--language <name>': 'base (the default) or dataview',
     '--view <name>': 'which of its views (default: the first)',
     '--this <note>': 'the note that “this” means in its filters',
     '--csv': 'print CSV for a spreadsheet',
@@ -22,13 +28,18 @@ export const view: Command<{ view?: string; this?: string; csv?: boolean }> = {
   async run(context, [file = ''], options) {
     const { out } = context
     if (options.csv && out.isJson) throw usageError('Choose either --csv or --json.')
+    const language = viewLanguages.find((each) => each === (options.language ?? 'base'))
+    if (language === undefined) throw usageError('--language is base or dataview.')
+    const find = language === 'base' ? findBase : findQuery
     const local = await readLocal(context, file)
     const result = await withDevice(context, async ({ api }) => {
-      const base = local === null ? await findBase(api, file) : { source: local }
+      const base = local === null ? await find(api, file) : { source: local }
       const self =
         options.this === undefined ? {} : { this: (await findNote(api, options.this)).id }
       const named = options.view === undefined ? {} : { view: options.view }
-      return api.call('POST /v1/views/query', {}, { ...base, ...self, ...named })
+      // A device of an earlier release refuses the field.
+      const other = language === 'base' ? {} : { language }
+      return api.call('POST /v1/views/query', {}, { ...base, ...self, ...named, ...other })
     })
     const { columns, titles, rows, problems } = result
     const isRead = out.isTerminal && !options.csv
@@ -38,7 +49,9 @@ export const view: Command<{ view?: string; this?: string; csv?: boolean }> = {
     else out.table(result, [titles, ...cells.map((row) => row.map(String))])
     for (const { message, line, column, path } of out.isJson ? [] : problems)
       out.notice(
-        printableField(`${path ?? 'Summary'}: ${message} (line ${line}, column ${column})`),
+        printableField(
+          `${path ?? (language === 'base' ? 'Summary' : 'Group')}: ${message} (line ${line}, column ${column})`,
+        ),
       )
   },
 }

@@ -9,15 +9,17 @@ import {
   strings,
 } from '../../../../src-shared/ipc/public-schema.ts'
 import { noteIdSchema } from '../../../../src-shared/ipc/schemas.ts'
-import { rowsPerRequestMax } from '../../../../src-shared/ipc/views.ts'
+import { rowsPerRequestMax, viewLanguages } from '../../../../src-shared/ipc/views.ts'
 import { queryLengthMax } from '../../../../src-shared/notes/query.ts'
 import type { NotesDevice } from '../../../app/guest/notes-device.ts'
 import { guest, route } from '../operation.ts'
 
 const count = int.min(0)
+const language = z.enum(viewLanguages)
 const request = z.strictObject({
   // Its limit is reported like any other fault of a base.
   source: string,
+  language: language.optional(),
   view: z.union([string, count]).optional(),
   this: z
     .union([z.strictObject({ note: noteIdSchema }), z.strictObject({ file: string })])
@@ -43,7 +45,12 @@ const plainView = object(() => {
     view: string,
     columns: strings,
     titles: strings,
-    rows: z.array(z.object({ path: string, noteId: stringOrNull, cells })),
+    rows: z.array(
+      z.union([
+        z.object({ path: string, noteId: stringOrNull, cells, task: string.optional() }),
+        z.object({ path: z.null(), noteId: z.null(), cells }),
+      ]),
+    ),
     total: int,
     groups: z.array(z.object({ value, count: int, summaries: cells })),
     summaries: cells,
@@ -67,11 +74,17 @@ export const viewOperations = [
     (await viewsOf(device)).properties(request),
   ),
   route('POST /v1/views/query', 'Evaluate a view over the properties of the notes', {
-    body: z.strictObject({ source: string, view: string.nullish(), this: noteIdSchema.nullish() }),
+    body: z.strictObject({
+      source: string,
+      language: language.nullish(),
+      view: string.nullish(),
+      this: noteIdSchema.nullish(),
+    }),
     output: plainView,
-    run: async ({ source, view, this: note }, device) =>
+    run: async ({ source, language, view, this: note }, device) =>
       (await viewsOf(device)).plain({
         source,
+        language: language ?? undefined,
         view: view ?? undefined,
         this: note ? { note } : undefined,
       }),

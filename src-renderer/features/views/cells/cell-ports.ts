@@ -14,7 +14,8 @@ import { useRouter } from '../../../workspace/router.ts'
 
 /** What the cells of one view need from the window. */
 export interface CellPorts extends Pick<LinkActions, 'openAddress' | 'showTag'> {
-  open(target: Target, where: Where): void
+  /** The row of a group has no target, and opens nothing. */
+  open(target: Target | null, where: Where): void
   readonly hasTabs: boolean
   /** `from` is the row's note. Without a target, the link's note is sought, and created if there is none. */
   follow(
@@ -37,10 +38,10 @@ export function useNewCellPorts(): CellPorts {
   const hasTabs = useCommands().has('tab.new')
   const [hosts, setHosts] = useState<ReadonlySet<string>>(new Set())
   return useMemo(() => {
-    const open: CellPorts['open'] = (target, where) =>
-      target.kind === 'note'
-        ? router.openAt(target.id, { where })
-        : router.openFile(target.path, { where })
+    const open: CellPorts['open'] = (target, where) => {
+      if (target?.kind === 'note') router.openAt(target.id, { where })
+      else if (target !== null) router.openFile(target.path, { where })
+    }
     const follow: CellPorts['follow'] = (from, link, target, event) => {
       const hasFragment = target?.kind === 'note' && (link?.heading ?? link?.block ?? null) !== null
       if (target !== null && !hasFragment) open(target, whereForLink(event))

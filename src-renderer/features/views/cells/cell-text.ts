@@ -3,6 +3,7 @@
 import { fieldText } from '../../../../src-shared/i18n/fields.ts'
 import { currentLocale, t } from '../../../../src-shared/i18n/translate.ts'
 import type { Cell, ViewRow } from '../../../../src-shared/ipc/views.ts'
+import { plainTextOf } from '../../../../src-shared/markdown/plain-text.ts'
 import { calendarDate, clockTime } from '../../../ui/time.ts'
 
 export function isList(cell: Cell): cell is readonly Cell[] {
@@ -14,7 +15,8 @@ export function isEmpty(cell: Cell): boolean {
 }
 
 /** Stays the same when a note is renamed or moved. */
-export function rowKey({ target }: ViewRow): string {
+export function rowKey({ target, key }: ViewRow): string {
+  if (key !== undefined || target === null) return key ?? ''
   return target.kind === 'note' ? target.id : `file:${target.path}`
 }
 
@@ -78,6 +80,8 @@ export function cellText(cell: Cell): string {
       return cell.source
     case 'html':
       return cell.html.replace(/<[^<>]*>/g, '')
+    case 'markdown':
+      return plainTextOf(cell.text)
     case 'object':
       return cell.entries.map(([name, value]) => `${name}: ${cellText(value)}`).join(', ')
     case 'error':

@@ -4,7 +4,7 @@
  */
 
 import { TriangleAlert } from 'lucide-react'
-import { type MouseEvent, type ReactNode, useEffect, useRef } from 'react'
+import { type MouseEvent, type ReactNode, useEffect, useLayoutEffect, useRef } from 'react'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { Cell, Target, ViewRow } from '../../../../src-shared/ipc/views.ts'
@@ -14,6 +14,7 @@ import { classes } from '../../../ui/button.tsx'
 import { cellHtml } from './cell-html.ts'
 import { CellIcon } from './cell-icon.tsx'
 import { CellImage } from './cell-image.tsx'
+import { cellMarkdown } from './cell-markdown.ts'
 import { useCellPorts } from './cell-ports.ts'
 import { cellText, isEmpty, isList } from './cell-text.ts'
 import { useHiddenChips } from './use-hidden-chips.ts'
@@ -26,7 +27,7 @@ export const shownLengthMax = 1_000
 const address = /^(?:https?:\/\/|mailto:)\S+$/i
 
 export function noteIn({ target }: ViewRow): NoteId | null {
-  return target.kind === 'note' ? target.id : null
+  return target?.kind === 'note' ? target.id : null
 }
 
 interface CellValueProps {
@@ -52,6 +53,8 @@ export function CellValue({ cell, from }: CellValueProps): ReactNode {
       return <CellIcon name={cell.name} />
     case 'html':
       return <Html html={cell.html} />
+    case 'markdown':
+      return <Markdown text={cell.text} from={from} />
     case 'error':
       return (
         <span className="cell-text cell-error" title={cellText(cell)}>
@@ -182,13 +185,7 @@ function Html({ html }: { readonly html: string }) {
     let isCurrent = true
     void cellHtml(html).then((fragment) => {
       for (const anchor of fragment.querySelectorAll<HTMLElement>('a[data-href]')) {
-        anchor.role = 'link'
-        anchor.className = 'cell-link'
-        anchor.dataset.action = t('Open “{name}”', { name: anchor.textContent.slice(0, 60) })
-        anchor.addEventListener('click', (event) => {
-          event.stopPropagation()
-          openAddress(anchor.dataset.href ?? '', event)
-        })
+        asLink(anchor, (event) => openAddress(anchor.dataset.href ?? '', event))
       }
       if (isCurrent) box.current?.replaceChildren(fragment)
     })
@@ -197,4 +194,31 @@ function Html({ html }: { readonly html: string }) {
     }
   }, [html, openAddress])
   return <span ref={box} className="cell-text cell-html" dir="auto" />
+}
+
+function Markdown({ text, from }: { readonly text: string; readonly from: NoteId | null }) {
+  const { follow, openAddress, showTag } = useCellPorts()
+  const box = useRef<HTMLSpanElement>(null)
+  useLayoutEffect(() => {
+    const links = new Map<HTMLElement, LinkProps['onFollow']>()
+    const nodes = cellMarkdown(text, {
+      link: (anchor, link) => links.set(anchor, (event) => follow(from, link, null, event)),
+      address: (anchor, address) => links.set(anchor, (event) => openAddress(address, event)),
+      tag: (pill, name) => links.set(pill, () => showTag(name)),
+    })
+    for (const [anchor, onFollow] of links) asLink(anchor, onFollow)
+    box.current?.replaceChildren(...nodes)
+  }, [text, from, follow, openAddress, showTag])
+  return <span ref={box} className="cell-text cell-markdown" dir="auto" />
+}
+
+/** Like `Link`, for an element that React has not made. */
+function asLink(anchor: HTMLElement, onFollow: LinkProps['onFollow']): void {
+  anchor.role = 'link'
+  anchor.className = 'cell-link'
+  anchor.dataset.action = t('Open “{name}”', { name: anchor.textContent.slice(0, 60) })
+  anchor.addEventListener('click', (event) => {
+    event.stopPropagation()
+    onFollow(event)
+  })
 }

@@ -56,7 +56,7 @@ export function useCellEditing({ hold }: View, writes: CellWrites): CellEditing 
 
   const editable: CellEditing['editable'] = (row, column, stored) => {
     const { property } = column
-    if (property === null || row.target.kind !== 'note') return null
+    if (property === null || row.target?.kind !== 'note') return null
     const { id } = row.target
     const key = cellKey(id, property)
     const waiting = writes.get().get(key)

@@ -1,10 +1,10 @@
-/** Where a `base` fence lies, and whether it shows as its view or as YAML. */
+/** Where a view's fence lies, and whether it shows as its view or as its source. */
 import { syntaxTree } from '@codemirror/language'
 import type { EditorState, Line, SelectionRange, Text } from '@codemirror/state'
 import type { SyntaxNode } from '@lezer/common'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { closestNode } from '../../../../src-shared/markdown/syntax-nodes.ts'
-import { isBaseFence } from '../../../editor/preview/bases.ts'
+import { isViewFence } from '../../../editor/preview/bases.ts'
 
 export interface Fence extends Span {
   readonly node: SyntaxNode
@@ -26,7 +26,7 @@ export function fenceAt(state: EditorState, at: number, tree = syntaxTree(state)
   const line = state.doc.lineAt(at)
   const mark = line.text.search(/```|~~~/)
   const node = mark < 0 ? null : closestNode(tree.resolveInner(line.from + mark, 1), 'FencedCode')
-  if (!node || !isBaseFence(node, (from, to) => state.sliceDoc(from, to))) return null
+  if (!node || !isViewFence(node, (from, to) => state.sliceDoc(from, to))) return null
   return { ...spanOf(state.doc, node), node }
 }
 

@@ -6,7 +6,7 @@ import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { closestNode } from '../../../../src-shared/markdown/syntax-nodes.ts'
 import { fenceEdits } from '../../../../src-shared/views/editing/fence-edits.ts'
-import { isBaseFence } from '../../../editor/preview/bases.ts'
+import { isViewFence } from '../../../editor/preview/bases.ts'
 import { codeOf } from '../../../editor/preview/code-text.ts'
 import { isLocked, modeOf, setMode } from '../../../editor/preview/mode.ts'
 import { undoWithGroups } from '../../../session/undo-groups.ts'
@@ -23,7 +23,7 @@ function find(state: EditorState, fence: number) {
   const tree = from === null ? null : ensureSyntaxTree(state, state.doc.length, parseMsMax)
   const node = tree && closestNode(tree.resolveInner(from ?? 0, 1), 'FencedCode')
   const read = (from: number, to: number) => state.sliceDoc(from, to)
-  if (!node || node.from !== from || !isBaseFence(node, read)) return null
+  if (!node || node.from !== from || !isViewFence(node, read)) return null
   return { from, to: node.to, source: codeOf(read, node) }
 }
 

@@ -13,6 +13,7 @@ import { useRouter } from '../../../workspace/router.ts'
 import { fenceWriter, revealAt, revealFence } from './fence-writer.ts'
 import { FileView } from './file-view.tsx'
 import { newFences } from './insert-view.ts'
+import { QueryFrame } from './query-frame.tsx'
 import type { Mount } from './view-element.ts'
 import { ViewFrame } from './view-frame.tsx'
 
@@ -76,7 +77,13 @@ const Mounted = memo(function Mounted({ mount }: { readonly mount: Mount }) {
       </FileView>
     )
   }
-  if (fence === null || !isEditable)
+  const showSource =
+    fence === null || !isEditable
+      ? undefined
+      : (line?: number, column?: number) => revealFence(editor, fence, line, column)
+  if (origin.language === 'dataview')
+    return <QueryFrame {...shared} source={origin.source} onShowSource={showSource} />
+  if (fence === null || showSource === undefined)
     return (
       <ViewFrame
         {...shared}
@@ -85,7 +92,6 @@ const Mounted = memo(function Mounted({ mount }: { readonly mount: Mount }) {
         memoryKey={`${note} ${fence ?? origin.source}`}
       />
     )
-  const showSource = (line?: number, column?: number) => revealFence(editor, fence, line, column)
   return (
     <ViewFrame
       {...shared}

@@ -4,6 +4,7 @@
  */
 import type { EditorView } from '@codemirror/view'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { ViewLanguage } from '../../../../src-shared/ipc/views.ts'
 import { createStore, type Store } from '../../../ui/store.ts'
 import { heightOf, rememberHeight } from './view-heights.ts'
 import './view-element.css'
@@ -14,11 +15,12 @@ export type Origin =
   | {
       readonly kind: 'fence'
       readonly source: string
+      readonly language: ViewLanguage
       readonly fence: number
       readonly isLocked: boolean
     }
   /** In the fence of an embedded note, which is not edited from here. */
-  | { readonly kind: 'quoted'; readonly source: string }
+  | { readonly kind: 'quoted'; readonly source: string; readonly language: ViewLanguage }
   /** `hasLink`: the link is in the editor's own text. */
   | {
       readonly kind: 'file'

@@ -15,7 +15,7 @@ import { Toolbar, type ToolbarPorts } from '../toolbar/toolbar.tsx'
 import { useView } from '../use-view.ts'
 import type { BaseWriter } from './base-writer.ts'
 import { useViewActions } from './use-view-actions.ts'
-import { Problem } from './view-problems.tsx'
+import { Problem, problemsShownMax } from './view-problems.tsx'
 import './view-frame.css'
 
 export interface ViewFrameProps extends ToolbarPorts {
@@ -37,7 +37,6 @@ export interface ViewFrameProps extends ToolbarPorts {
 /** The editor drops a view that has scrolled far away. */
 const chosenViews = new Map<string, number>()
 const chosenViewsMax = 500
-const problemsShownMax = 3
 
 /** A base: its toolbar, what is wrong with it, and the rows of one of its views. */
 export function ViewFrame(props: ViewFrameProps) {

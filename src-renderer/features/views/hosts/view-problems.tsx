@@ -3,6 +3,8 @@ import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { ViewProblem } from '../../../../src-shared/ipc/views.ts'
 import { Button, classes } from '../../../ui/button.tsx'
 
+export const problemsShownMax = 3
+
 /** How much of an expression is shown on each side of its fault, in UTF-16 units. */
 const contextMax = 120
 
@@ -26,10 +28,13 @@ interface ProblemProps {
   readonly isFailure?: boolean
   /** False: it lies nowhere in the YAML, like the name of a view that the base lacks. */
   readonly hasPosition?: boolean
+  /** What `onShowSource` does. */
+  readonly editLabel?: string
   readonly onShowSource: ((line: number, column: number) => void) | undefined
 }
 
-export function Problem({ problem, isFailure, hasPosition = true, onShowSource }: ProblemProps) {
+export function Problem(props: ProblemProps) {
+  const { problem, isFailure, hasPosition = true, editLabel = t('Edit YAML'), onShowSource } = props
   const { line, column, expression, path } = problem
   const place = t('Line {line}, column {column}', { line, column })
   return (
@@ -46,7 +51,7 @@ export function Problem({ problem, isFailure, hasPosition = true, onShowSource }
       {!hasPosition ? null : onShowSource === undefined ? (
         <span>{place}</span>
       ) : (
-        <Button variant="quiet" title={t('Edit YAML')} onClick={() => onShowSource(line, column)}>
+        <Button variant="quiet" title={editLabel} onClick={() => onShowSource(line, column)}>
           {place}
         </Button>
       )}

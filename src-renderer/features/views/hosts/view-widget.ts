@@ -1,6 +1,6 @@
 import type { Extension } from '@codemirror/state'
 import { Decoration, type EditorView, WidgetType } from '@codemirror/view'
-import { baseDrawer, isBaseFence } from '../../../editor/preview/bases.ts'
+import { baseDrawer, isViewFence, viewLanguageOf } from '../../../editor/preview/bases.ts'
 import { codeOf } from '../../../editor/preview/code-text.ts'
 import { construct } from '../../../editor/preview/construct.ts'
 import { isLocked } from '../../../editor/preview/mode.ts'
@@ -59,7 +59,8 @@ export class ViewWidget extends WidgetType {
 }
 
 function isSameView(one: Origin, other: Origin): boolean {
-  if (one.kind === 'fence' && other.kind === 'fence') return one.fence === other.fence
+  if (one.kind === 'fence' && other.kind === 'fence')
+    return one.fence === other.fence && one.language === other.language
   return (
     one.kind === 'file' &&
     other.kind === 'file' &&
@@ -68,7 +69,7 @@ function isSameView(one: Origin, other: Origin): boolean {
   )
 }
 
-/** Draws a `base` fence as its views: instead of the YAML, or below it while the cursor is inside. */
+/** Draws a `base` or `dataview` fence as its view: instead of the source, or below it while the cursor is inside. */
 export const baseFences: Extension = [
   fenceIds,
   construct.of({
@@ -79,7 +80,7 @@ export const baseFences: Extension = [
         node.parent?.type.isTop ||
         draw.mode === 'source' ||
         showsYaml(spanOf(draw.state.doc, node), revealingRanges(draw.state)) ||
-        !isBaseFence(node, draw.text)
+        !isViewFence(node, draw.text)
       )
         return
       draw.eachLine(node.from, node.from, ({ classes }) => {
@@ -87,10 +88,17 @@ export const baseFences: Extension = [
       })
     },
     block: (node, draw) => {
-      if (!isBaseFence(node, draw.text)) return
+      const language = viewLanguageOf(node, draw.text)
+      if (language === null) return
       const source = codeOf(draw.text, node)
       const fence = fenceIdAt(draw.state, node.from)
-      const origin = { kind: 'fence', source, fence, isLocked: isLocked(draw.state) } as const
+      const origin = {
+        kind: 'fence',
+        source,
+        language,
+        fence,
+        isLocked: isLocked(draw.state),
+      } as const
       const span = spanOf(draw.state.doc, node)
       const ranges = revealingRanges(draw.state)
       const isChosen = ranges.some((range) => isSelected(span, range))
@@ -101,5 +109,7 @@ export const baseFences: Extension = [
       return draw.add(below, draw.state.doc.lineAt(node.to).to)
     },
   }),
-  baseDrawer.of((source, note) => viewElement({ origin: { kind: 'quoted', source }, note }, null)),
+  baseDrawer.of((source, note, language) =>
+    viewElement({ origin: { kind: 'quoted', source, language }, note }, null),
+  ),
 ]

@@ -11,7 +11,7 @@ export interface DateChange extends CellChange {
 
 /** One of several dates cannot be moved, nor an attachment's. */
 export function canMove({ target, dates }: ViewRow): boolean {
-  return target.kind === 'note' && dates !== undefined && !isList(dates.start.cell)
+  return target?.kind === 'note' && dates !== undefined && !isList(dates.start.cell)
 }
 
 /** The start goes to `day`, and an end goes along by as many days. */

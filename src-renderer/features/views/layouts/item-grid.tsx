@@ -20,6 +20,7 @@ import type { LayoutProps } from './layout-props.ts'
 import type { Line } from './lines.ts'
 import { ListItemContent } from './list-item.tsx'
 import { isMenuKey, linkItems, openingItems, showSections } from './row-menu.ts'
+import { TaskItem, useTaskTicks } from './task-item.tsx'
 import { type Grid, useGrid } from './use-grid.ts'
 import { useNoteItems } from './use-note-items.tsx'
 
@@ -57,13 +58,18 @@ export function List(props: LayoutProps) {
   const { columns, options, groups } = result
   const rowHeight = 8 + 20 * (options.indentProperties ? columns.length : 1)
   const grid = useGrid({ view, result, perLine: 1, rowHeight })
+  const ticks = useTaskTicks(view)
   const numberOf = (index: number): number =>
     index + 1 - (groups.findLast(({ offset }) => offset <= index)?.offset ?? 0)
   return (
-    <ItemGrid {...props} grid={grid} perLine={1} className="list-entry">
-      {(row, index) => (
-        <ListItemContent row={row} columns={columns} options={options} number={numberOf(index)} />
-      )}
+    <ItemGrid {...props} grid={grid} perLine={1} className="list-entry" onTick={ticks.toggle}>
+      {(row, index) =>
+        row.task !== undefined ? (
+          <TaskItem row={row} ticks={ticks} />
+        ) : (
+          <ListItemContent row={row} columns={columns} options={options} number={numberOf(index)} />
+        )
+      }
     </ItemGrid>
   )
 }
@@ -73,10 +79,13 @@ interface ItemGridProps extends LayoutProps {
   readonly perLine: number
   /** Of an item. */
   readonly className: string
+  /** The space bar was pressed on a task. */
+  readonly onTick?: (row: ViewRow) => void
   readonly children: (row: ViewRow, index: number) => ReactNode
 }
 
-function ItemGrid({ view, result, actions, grid, perLine, className, children }: ItemGridProps) {
+function ItemGrid(props: ItemGridProps) {
+  const { view, result, actions, grid, perLine, className, onTick, children } = props
   const ports = useCellPorts()
   const noteItems = useNoteItems(view)
   const { cursor, row } = grid
@@ -89,6 +98,7 @@ function ItemGrid({ view, result, actions, grid, perLine, className, children }:
   const onKeyDown = (event: KeyboardEvent): void => {
     if (isMenuKey(event)) showMenu()
     else if (event.key === 'Enter' && row !== undefined) ports.open(row.target, whereFor(event))
+    else if (event.key === ' ' && row?.task !== undefined) onTick?.(row)
     else if (!grid.handleKey(event)) return
     event.preventDefault()
     event.stopPropagation()

@@ -28,6 +28,7 @@ export function showSections(
 }
 
 export function openingItems({ open, hasTabs }: CellPorts, { target }: ViewRow): MenuItem[] {
+  if (target === null) return []
   const here = { label: t('Open'), run: () => open(target, 'here') }
   if (!hasTabs) return [here]
   return [

@@ -72,10 +72,10 @@ export function useBoard(props: LayoutProps, element: RefObject<HTMLElement | nu
 
   const property = result.groupBy?.property ?? null
   const canMove = (row: ViewRow | undefined): row is ViewRow =>
-    property !== null && row?.target.kind === 'note'
+    property !== null && row?.target?.kind === 'note'
   const moveCard = async (row: ViewRow, to: number): Promise<void> => {
     const lane = lanes[to]
-    if (property === null || row.target.kind !== 'note' || lane?.written === undefined) return
+    if (property === null || row.target?.kind !== 'note' || lane?.written === undefined) return
     const isAlone = ([card, other]: readonly Card[]): boolean => {
       const only = other === undefined ? rowOf(card) : undefined
       return only !== undefined && rowKey(only) === rowKey(row)

@@ -61,7 +61,7 @@ export function useCalendar(
   const isMovable = (row: ViewRow): boolean => Boolean(result.groupBy?.property) && canMove(row)
   const moveCard = async (row: ViewRow, day: string): Promise<void> => {
     const { target, dates } = row
-    if (target.kind !== 'note' || dates === undefined) return
+    if (target?.kind !== 'note' || dates === undefined) return
     const changes = changesFor(dates, day)
     // A second move may bring the card back before the rows have shown the first.
     if (!isMoved(row) && dates.start.day === day) return

@@ -54,8 +54,9 @@ export function useNoteItems({ dismiss }: View): (row: ViewRow) => MenuItem[] {
     router.open(id)
     commands.run('note.title')
   }
-  return ({ target }) => {
-    if (target.kind !== 'note') return []
+  return ({ target, task }) => {
+    // On a task, these would seem to act on the task.
+    if (target?.kind !== 'note' || task !== undefined) return []
     const { id } = target
     const move = () => openRowDialog.set(<NotebookPicker ids={[id]} onClose={close} />)
     const remove = (): void => {

@@ -68,13 +68,13 @@ const guidance: Readonly<Partial<Record<PanelName, { question: string; next: Pan
   }
 
 /** Moving the focus on the press would fold a fence's YAML away, and the button with it from under the pointer. */
-function keepFocus(event: MouseEvent): void {
+export function keepFocus(event: MouseEvent): void {
   const isInText = document.activeElement?.classList.contains('cm-content') === true
   if (isInText && (event.target as Element).closest('input, .base-panel') === null)
     event.preventDefault()
 }
 
-function countText({ total, matching }: ViewResult): string {
+export function countText({ total, matching }: ViewResult): string {
   if (total < matching)
     return t('{total, number} of {count, plural, one {# result} other {# results}}', {
       total,

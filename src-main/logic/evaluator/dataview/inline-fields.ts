@@ -1,0 +1,95 @@
+/** Dataview's fields in a note's text: `key:: value` as a whole line, and `[key:: value]` or `(key:: value)` anywhere. */
+import { type Parse, parseMarkdown } from '../../../../src-shared/markdown/parse.ts'
+
+/** The value is as it is written. */
+export type InlineField = readonly [key: string, value: string]
+
+/** In UTF-16 units. What is longer is prose. */
+export const fieldKeyLengthMax = 200
+
+/** A task keeps its fields to itself. */
+const withoutFields = new Set([
+  'FrontMatter',
+  'FencedCode',
+  'CodeBlock',
+  'LongCode',
+  'MathBlock',
+  'Task',
+])
+
+/** The fields of the note, in the order of the text. */
+export function inlineFieldsOf(text: string, parse: Parse = parseMarkdown): InlineField[] {
+  if (!text.includes('::')) return []
+  const parts: string[] = []
+  let end = 0
+  parse(text).iterate({
+    enter: ({ name, type, from, to }) => {
+      if (!withoutFields.has(name)) return type.is('BlockContext')
+      parts.push(text.slice(end, from))
+      end = to
+      return false
+    },
+  })
+  return [...parts, text.slice(end)]
+    .flatMap((part) => part.split(/[\r\n]/))
+    .filter((line) => line.includes('::'))
+    .flatMap((line) => {
+      const fields = bracketedFieldsIn(line)
+      return fields.length > 0 ? fields : wholeLineField(line)
+    })
+}
+
+/** Of the same length, without inline code and escaped signs. */
+function masked(line: string): string {
+  return line.replace(/\\.|`[^`]*`/g, (hidden) => '\0'.repeat(hidden.length))
+}
+
+export function bracketedFieldsIn(line: string): InlineField[] {
+  if (!line.includes('::')) return []
+  const signs = masked(line)
+  const closings = closingsIn(signs)
+  const fields: InlineField[] = []
+  const opening = /[[(]([^[\]()]*?)::/g
+  for (let found = opening.exec(signs); found !== null; found = opening.exec(signs)) {
+    const to = closings.get(found.index)
+    const key = withoutEmphasis(line.slice(found.index + 1, opening.lastIndex - 2))
+    if (to === undefined || key === '') continue
+    fields.push([key, line.slice(opening.lastIndex, to).trim()])
+    opening.lastIndex = to
+  }
+  return fields
+}
+
+/** The offset of the closing bracket, by that of the opening one. */
+function closingsIn(line: string): ReadonlyMap<number, number> {
+  const closings = new Map<number, number>()
+  const square: number[] = []
+  const round: number[] = []
+  for (const { 0: sign, index } of line.matchAll(/[[\]()]/g)) {
+    const open = sign === '[' || sign === ']' ? square : round
+    if (sign === '[' || sign === '(') open.push(index)
+    else closings.set(open.pop() ?? -1, index)
+  }
+  return closings
+}
+
+/** The marks of quotes, lists and headings stand before the key. */
+const lineKey =
+  /^(?:[\s>]*\d+[.)]\s)?[^\p{L}\p{N}_]*([\p{L}\p{N}_][\p{L}\p{M}\p{N}\p{Extended_Pictographic}\s_/-]*)[*~]*\s*$/u
+
+function wholeLineField(line: string): InlineField[] {
+  const separator = masked(line).indexOf('::')
+  if (separator < 0 || separator > fieldKeyLengthMax) return []
+  const before = line.slice(0, separator)
+  const key = withoutEmphasis(lineKey.exec(before)?.[1] ?? '')
+  const after = line.slice(separator + 2).trimEnd()
+  // People hide a field in a comment.
+  const value = before.includes('%%') && after.endsWith('%%') ? after.slice(0, -2) : after
+  // In `**Key::** value`, the bold ends behind the colons.
+  const isStillBold = before.split('**').length === 2 && value.startsWith('**')
+  return key === '' ? [] : [[key, value.slice(isStillBold ? 2 : 0).trim()]]
+}
+
+function withoutEmphasis(key: string): string {
+  return key.length > fieldKeyLengthMax ? '' : key.trim().replace(/^(\*\*|__|\*)(.+)\1$/, '$2')
+}

@@ -1,0 +1,85 @@
+/** Finds the notes that `FROM` names. */
+import { folded } from '../../../../src-shared/base/fold.ts'
+import { fileNameOf } from '../../../../src-shared/markdown/paths.ts'
+import { isWithin } from '../equality.ts'
+import type { Expression } from '../expression.ts'
+import type { Run, Work } from '../run.ts'
+import type { Scope } from '../scope.ts'
+import { is, type VaultFile } from '../values.ts'
+import { linkIn } from './functions.ts'
+import { isNote } from './rows.ts'
+
+type Test = (file: VaultFile) => boolean
+
+/** In the order of their names. */
+export function* notesFrom(source: Expression | null, run: Run): Work<VaultFile[]> {
+  const { scope } = run
+  const test = source === null ? () => true : yield* testOf(source, run)
+  const notes: VaultFile[] = []
+  for (const file of scope.vault.files) {
+    if (run.isTurnOver) yield
+    scope.enter(file)
+    if (isNote(file) && test(file)) notes.push(file)
+  }
+  return notes
+}
+
+function* testOf(source: Expression, run: Run): Work<Test> {
+  if (source.kind === 'unary') {
+    const test = yield* testOf(source.of, run)
+    return (file) => !test(file)
+  }
+  if (source.kind === 'binary') {
+    const left = yield* testOf(source.left, run)
+    const right = yield* testOf(source.right, run)
+    if (source.operator === '&&') return (file) => left(file) && right(file)
+    return (file) => left(file) || right(file)
+  }
+  if (run.isTurnOver) yield
+  const scope = run.scope.enter(null)
+  const literal = source.kind === 'call' ? source.args[0] : source
+  const text = literal?.kind === 'literal' ? String(literal.value) : ''
+  if (source.kind !== 'call') return pathTest(text, scope)
+  if (source.name !== 'tag') return linkTest(text, source.name === 'outgoing', scope)
+  return ({ tags }) => {
+    scope.budget.spend(1 + tags.length * (1 + (text.length >> 5)))
+    return tags.some((tag) => isWithin(tag.text, text))
+  }
+}
+
+/** A vault that was imported into a notebook keeps the paths that its queries use. */
+function pathTest(written: string, { vault, budget }: Scope): Test {
+  const path = written.normalize().replace(/^\/|\/$/g, '')
+  const isInside = (folder: string | null): boolean =>
+    folder !== null && `${folder.normalize()}/`.startsWith(`${path}/`)
+  const isInFolder: Test = ({ folder, vaultFolder }) => isInside(folder) || isInside(vaultFolder)
+  const isNamed = (whole: string): boolean => [path, `${path}.md`].includes(whole.normalize())
+  const isTheNote: Test = (file) =>
+    isNamed(file.path) ||
+    (file.vaultFolder !== null &&
+      isNamed(`${file.vaultFolder}/${fileNameOf(file.path)}`.replace(/^\//, '')))
+  // For this search, and for the test of each file.
+  budget.spend(vault.files.length * 4)
+  if (path === '') return () => true
+  return vault.files.some(isInFolder) ? isInFolder : isTheNote
+}
+
+function linkTest(written: string, isOutgoing: boolean, scope: Scope): Test {
+  const { vault, budget } = scope
+  const link = linkIn(written, scope)
+  if (!is(link, 'link')) return () => false
+  const target = vault.resolve(link)
+  if (isOutgoing) {
+    const targets = new Set(budget.read(target?.links ?? []).map((each) => vault.resolve(each)))
+    budget.spend(vault.files.length)
+    return (file) => targets.has(file)
+  }
+  const name = folded(link.name)
+  return ({ links }) => {
+    budget.spend(1 + links.length)
+    // Notes may link to one that is not written yet.
+    return links.some((each) =>
+      target === null ? folded(each.name) === name : vault.resolve(each) === target,
+    )
+  }
+}

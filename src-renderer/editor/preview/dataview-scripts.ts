@@ -1,0 +1,47 @@
+/** What Quire does not run of Dataview stays code, and says so: `dataviewjs` fences, and inline queries such as `= this.x`. */
+import { Decoration } from '@codemirror/view'
+import type { SyntaxNode } from '@lezer/common'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { Read } from '../../../src-shared/markdown/span.ts'
+import { fenceLanguage } from './bases.ts'
+import { codeHtml } from './code.ts'
+import type { Construct } from './construct.ts'
+import { element, PropsWidget } from './widgets.ts'
+
+function isScript(node: SyntaxNode, read: Read): boolean {
+  return node.name === 'FencedCode' && fenceLanguage(node, read) === 'dataviewjs'
+}
+
+function notice(): HTMLElement {
+  const text = t('Quire doesn’t run JavaScript from notes, so this script is shown as code.')
+  return element('div', 'md-script-notice', text)
+}
+
+class Notice extends PropsWidget<object> {
+  override toDOM(): HTMLElement {
+    return notice()
+  }
+}
+
+const inlineQuery = /^`+(?:\$=|=\s*(?:this\.|\[\[|\w+\(this\.|date\())/
+/** Enough to tell an inline query, in UTF-16 units. */
+const queryStartLength = 40
+
+export const dataviewScripts: Construct = {
+  nodes: ['FencedCode', 'InlineCode'],
+  inline: ({ name, from, to }, draw) => {
+    if (name !== 'InlineCode') return
+    if (!inlineQuery.test(draw.text(from, Math.min(to, from + queryStartLength)))) return
+    const title = t('Quire doesn’t run Dataview’s inline queries.')
+    draw.add(Decoration.mark({ class: 'md-inline-query', attributes: { title } }), from, to)
+  },
+  block: (node, draw) => {
+    if (!isScript(node, draw.text)) return
+    const below = Decoration.widget({ widget: new Notice({}), block: true, side: 1 })
+    draw.add(below, draw.state.doc.lineAt(node.to).to)
+  },
+  html: (rendering, node) =>
+    isScript(node, rendering.read)
+      ? element('div', '', codeHtml(rendering, node), notice())
+      : undefined,
+}

@@ -1,0 +1,87 @@
+/** The tasks of a Dataview query in a list. A tick changes the task's own note. */
+import { useState } from 'react'
+import { t } from '../../../../src-shared/i18n/translate.ts'
+import type { ViewRow } from '../../../../src-shared/ipc/views.ts'
+import { type ErrorMessage, errorMessageOf, useBridge } from '../../../bridge/bridge.ts'
+import { undoAction, useNotices } from '../../../ui/announce.ts'
+import { classes } from '../../../ui/button.tsx'
+import { cellText, rowKey } from '../cells/cell-text.ts'
+import { CellValue, noteIn } from '../cells/cell-value.tsx'
+import type { View } from '../use-view.ts'
+
+interface Tick {
+  readonly done: boolean
+  /** A refresh that began after its write has arrived. */
+  readonly isSettled: boolean
+}
+
+export interface TaskTicks {
+  /** What the row's box holds. */
+  statusOf(row: ViewRow): string
+  toggle(row: ViewRow): void
+}
+
+/** A tick is drawn over its row until the rows have it. A row that is only held in place never gets it. */
+export function useTaskTicks({ refresh, isHeld }: View): TaskTicks {
+  const bridge = useBridge()
+  const notices = useNotices()
+  const [ticks, setTicks] = useState<ReadonlyMap<string, Tick>>(new Map())
+  if (!isHeld && [...ticks.values()].some(({ isSettled }) => isSettled))
+    setTicks(new Map([...ticks].filter(([, { isSettled }]) => !isSettled)))
+
+  const statusOf = (row: ViewRow): string => {
+    const tick = ticks.get(rowKey(row))
+    return tick === undefined ? (row.task?.status ?? ' ') : tick.done ? 'x' : ' '
+  }
+  const toggle = async (row: ViewRow): Promise<void> => {
+    const id = noteIn(row)
+    const key = row.task?.key
+    if (id === null || key === undefined) return
+    const write = async (done: boolean): Promise<ErrorMessage> => {
+      const tick = { done, isSettled: false }
+      setTicks((old) => new Map(old).set(rowKey(row), tick))
+      const error = await errorMessageOf(bridge.call('tasks/tick', { id, key, done }))
+      const settled = { done: error === null ? done : !done, isSettled: true }
+      void refresh().then(() =>
+        setTicks((old) =>
+          old.get(rowKey(row)) === tick ? new Map(old).set(rowKey(row), settled) : old,
+        ),
+      )
+      return error
+    }
+    const done = statusOf(row) === ' '
+    if (!notices.report(await write(done), [id])) return
+    const undo = undoAction(() => write(!done))
+    notices.notify(done ? t('Checked a task.') : t('Unchecked a task.'), undo, [id])
+  }
+  return { statusOf, toggle: (row) => void toggle(row) }
+}
+
+export function TaskItem({ row, ticks }: { readonly row: ViewRow; readonly ticks: TaskTicks }) {
+  const [text = null, note = null] = row.cells
+  const status = ticks.statusOf(row)
+  const isOther = !/[ x]/i.test(status)
+  return (
+    <>
+      {/* biome-ignore lint/a11y: the grid has the focus and the keys */}
+      <span
+        role="checkbox"
+        className="list-task-box"
+        aria-checked={status !== ' '}
+        aria-label={cellText(text) || t('Task')}
+        onClick={(event) => {
+          event.stopPropagation()
+          ticks.toggle(row)
+        }}
+      >
+        <span className={classes('cell-checkbox', status !== ' ' && !isOther && 'is-checked')}>
+          {isOther ? status : null}
+        </span>
+      </span>
+      <div className={classes('list-values list-task', /[x-]/i.test(status) && 'is-done')}>
+        <CellValue cell={text} from={noteIn(row)} />
+        <CellValue cell={note} from={noteIn(row)} />
+      </div>
+    </>
+  )
+}

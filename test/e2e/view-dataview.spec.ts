@@ -1,0 +1,78 @@
+/** Dataview queries in a note: they follow the notes, tick tasks, name their faults, and go on paper. */
+import { readFileSync } from 'node:fs'
+import { expect } from '@playwright/test'
+import { test } from './support/editor-page.ts'
+import { runCommand } from './support/open-note.ts'
+import { books } from './support/sample-books.ts'
+
+const fenced = (query: string, language = 'dataview') => `\`\`\`${language}\n${query}\n\`\`\``
+
+test('queries show live, are read-only but for their tasks, and are saved as HTML', async ({
+  editor,
+  page,
+  context,
+  device,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 1400 })
+  await device.addAll(books)
+  const errands = 'Errands\n\n- [ ] Return [[Dune]]\n- [ ] Water\n- [ ] Water\n- [x] Sweep\n'
+  await device.add({ body: errands })
+  const text = [
+    'Shelf',
+    fenced('TABLE year AS "Year" FROM #book\nWHERE year < 1970 SORT year'),
+    `> [!note]\n${fenced('LIST rows.file.link FROM #book GROUP BY status').replace(/^/gm, '> ')}`,
+    fenced('TASK WHERE !completed'),
+    fenced('LIST\nWHERE file.lists'),
+    fenced('dv.paragraph("ran")', 'dataviewjs'),
+    'The end',
+  ].join('\n\n')
+  await editor.open(text)
+  const queries = page.getByRole('group', { name: 'Dataview query' })
+  const table = queries.nth(0)
+  const tasks = queries.nth(2)
+  const bad = queries.nth(3)
+
+  await expect(table.getByRole('columnheader')).toHaveText(['Name', 'Year'])
+  await expect(table.getByRole('gridcell')).toHaveText(['Solaris', '1961', 'Dune', '1965'])
+  await expect(queries.nth(1).getByRole('gridcell').first()).toContainText('read: Dune')
+  await expect(page.locator('.md-script-notice')).toContainText('doesn’t run JavaScript')
+  await table.getByRole('gridcell', { name: '1961' }).click()
+  await page.keyboard.press('Delete')
+  await page.keyboard.type('7')
+  await expect(table.getByRole('gridcell', { name: '1961' })).toHaveAttribute(
+    'aria-readonly',
+    'true',
+  )
+
+  // The ticked row stays under the pointer, and its twin stays open.
+  await tasks.getByRole('checkbox', { name: 'Water' }).last().click()
+  await expect
+    .poll(() => device.text(books.length))
+    .toBe(errands.replace('[ ] Water\n- [x]', '[x] Water\n- [x]'))
+  await expect(tasks.locator('.base-count')).toHaveText('2 results')
+  await expect(tasks.getByRole('checkbox', { checked: true })).toHaveCount(1)
+  await page.keyboard.press('Space')
+  await expect.poll(() => device.text(books.length)).toBe(errands)
+  await expect(tasks.getByRole('checkbox', { checked: false })).toHaveCount(3)
+
+  await device.add({ body: '# Emma\n#book\n\nyear:: 1815' })
+  await expect(bad.locator('mark')).toHaveText('lists')
+  expect(await editor.saved()).toBe(text)
+  await bad.getByRole('button', { name: 'Line 2, column 12' }).click()
+  await expect(table.getByRole('gridcell').first()).toHaveText('Emma')
+  await page.keyboard.type('x')
+  await expect(bad.locator('.base-count')).toHaveText('0 results')
+
+  const downloading = page.waitForEvent('download')
+  await runCommand(page, 'Save as HTML')
+  const saved = await context.newPage()
+  await saved.setContent(readFileSync(await (await downloading).path(), 'utf8'))
+  const printed = saved.locator('.page-view')
+  await expect(printed.nth(0).getByRole('row').nth(1).getByRole('cell')).toHaveText([
+    'Emma',
+    '1815',
+  ])
+  await expect(printed.nth(2).getByRole('listitem').first()).toHaveText('☐ Return Dune Errands')
+  await expect(saved.locator('pre')).toHaveText('dv.paragraph("ran")')
+  await expect(saved.locator('.md-script-notice')).toBeVisible()
+})
