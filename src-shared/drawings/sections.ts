@@ -27,7 +27,7 @@ export type Embed =
   | { readonly kind: 'formula'; readonly latex: string }
   | { readonly kind: 'address'; readonly address: string }
 
-const textEnd = /(?:^|\s)\^(\S{8})[ \t]*(?:\n\n?|$)/g
+const textEnd = /(?:^|\s)\^(\S+)[ \t]*(?:\n\n?|$)/g
 const linkEntry = /^(\S{8}):[ \t]*(\S.*)$/gm
 /** A formula may span lines, but not the start of another entry. */
 const fileEntry =
@@ -67,7 +67,8 @@ function readTexts(source: string, typed: ReadonlyMap<string, string>) {
     const text = source.slice(end, Math.max(end, index))
     const known = typed.get(id)
     // `x ^2+y^2=10` in a text or a formula is no id.
-    if (known === undefined && (!mark.endsWith('\n\n') || hasHeading(text))) continue
+    if (known === undefined && (!isUsualId(id) || !mark.endsWith('\n\n') || hasHeading(text)))
+      continue
     // A formatter may have put empty lines between the entries.
     const isKnown = known !== undefined && text.trim() === known.trim()
     entries.push([id, isKnown ? known : text.replace(/^\n+/, '')])
@@ -80,17 +81,19 @@ function hasHeading(text: string): boolean {
   return text.search(sectionHeading) >= 0
 }
 
-/** A text that the plug-in would take for structure is kept in the scene alone. */
-export function canListText(id: string, text: string): boolean {
+/** A text that the plug-in or the reader would take for structure is kept in the scene alone. `ids` are those of the scene. */
+export function canListText(text: string, ids: ReadonlySet<string>): boolean {
   const structure = /(?:^|\s)\^.{8}[ \t]*$|# (?:Drawing|Excalidraw Data)[ \t]*$|```compressed-json/m
-  return isListedId(id) && isWellFormed(text) && !structure.test(text) && !hasHeading(text)
+  const hasId = [...text.matchAll(textEnd)].some(([, id = '']) => ids.has(id))
+  return text !== '' && isWellFormed(text) && !structure.test(text) && !hasHeading(text) && !hasId
 }
 
-export function canListLink(id: string, link: string): boolean {
-  return isListedId(id) && isWellFormed(link) && /^\S.*$/.test(link)
+export function canListLink(link: string): boolean {
+  return isWellFormed(link) && /^\S.*$/.test(link)
 }
 
-function isListedId(id: string): boolean {
+/** The plug-in reads no other id in a section. Scripts write others all the same. */
+export function isUsualId(id: string): boolean {
   return id.length === idLength && !/\s/.test(id)
 }
 

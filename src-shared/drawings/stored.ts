@@ -17,6 +17,7 @@ import {
   canListLink,
   canListText,
   type Entry,
+  isUsualId,
   printSections,
   readSections,
   type Section,
@@ -210,10 +211,10 @@ function sectionsOf({ elements, sections, listed }: StoredDrawing): Sections {
   }
   const texts = live
     .map((element): Entry => [element.id, withLf(typedTextOf(element))])
-    .filter(([id, text]) => text !== '' && canListText(id, text))
+    .filter(([id, text]) => (isUsualId(id) || places.has(id)) && canListText(text, ids))
   const links = live
     .map((element): Entry => [element.id, stringIn(element, 'link')])
-    .filter(([id, link]) => canListLink(id, link))
+    .filter(([id, link]) => isUsualId(id) && canListLink(link))
   return { ...sections, texts: filled(sections.texts, texts), links: filled(sections.links, links) }
 }
 

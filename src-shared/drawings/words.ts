@@ -2,9 +2,10 @@
 import { isDrawing, layoutOf, type Part, sectionHeading } from './layout.ts'
 
 /** The plug-in's warning, and its heading with the `%%` that may stand above it. */
-const preamble = /^==⚠.*|^(?:%%\s{1,20})?# Excalidraw Data[ \t]*$|^%%\s{1,20}$(?![\s\S])/gm
+const preamble =
+  /^==⚠.*EXCALIDRAW.*|^(?:%%\s{1,20})?# Excalidraw Data[ \t]*$|^%%\s{1,20}$(?![\s\S])/gm
 const sectionMarks = new RegExp(
-  String.raw`${sectionHeading.source}|(?:^| )\^\S{8}[ \t]*$`,
+  String.raw`${sectionHeading.source}|(?:^| )\^(?:\S{8}|[\w-]{4,})[ \t]*$`,
   sectionHeading.flags,
 )
 const entryMarks = new RegExp(String.raw`${sectionHeading.source}|^[\w-]+: `, sectionHeading.flags)
@@ -59,7 +60,8 @@ function replaced(text: string, by: (part: Part) => string): string {
 const code = /^[ \t]*(```|~~~)[\s\S]*?(?:^[ \t]*\1|(?= \^\S{8}[ \t]*$)|(?![\s\S]))/gm
 /** What begins a block that could reach over the following texts and entries. */
 const blockStart = /\$\$|%%|^[ \t]*<|^(?: {4}|\t)/gm
-const formula = /\$\$(?:(?![\r\n][\w-]+: (?:\$\$|\[\[))[\s\S])*?\$\$(?=[ \t]*$)/gm
+const formula =
+  /\$\$(?<=^[\w-]+:[ \t]*..)(?:(?![\r\n][\w-]+: (?:\$\$|\[\[))[\s\S])*?\$\$(?=[ \t]*$)/gm
 
 /**
  * For the Markdown parser, with every offset kept. The scene and the formulas become dots. Texts are not Markdown, so a mark in one

@@ -1,6 +1,9 @@
 /** Reviews of merges: both sides' text and the current text at each conflict, and the edit that a choice results in. */
+
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { isDrawing } from '../../../src-shared/drawings/layout.ts'
+import { parseDrawing } from '../../../src-shared/drawings/stored.ts'
 import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type {
@@ -158,9 +161,14 @@ export function withChoice(
   const isChosen = places !== undefined || as === 'mine' || as === 'theirs'
   const isText = record.kind === 'text' && isChosen
   const changes = isText ? chosen(history, document, record, places ?? as) : null
-  if (isText && changes === null) return fail(notKnown)
+  if (isText && (changes === null || breaksScene(document.text, changes))) return fail(notKnown)
   const resolved = resolve(document, { receipt: record.index, as, changes }, at)
   return resolved.ok ? ok(resolved.value) : fail(reviewedElsewhere)
+}
+
+/** The conflict may lie in a damaged scene that a readable one has replaced since. */
+function breaksScene(text: string, changes: Changes): boolean {
+  return isDrawing(text) && !parseDrawing(splice(text, changes)).ok && parseDrawing(text).ok
 }
 
 /** Null: the conflicts are unknown here, or their number differs from the number of choices. */

@@ -42,14 +42,14 @@ export function chooseDrawingBase(
   }
   // A program knows its own saves. But one that lacks their elements and has others is a second program.
   const isSecond = lacksElements && save.ids.some((id) => !known.has(id))
-  if (mayUndo && !isSecond && texts.slice(seen + 1).every(({ isRead }) => isRead)) {
-    while (dataOf(texts[seen]) !== dataOf(texts.at(-1))) seen++
-  }
+  const scenes = texts.map(({ text }) => dataOf(text))
+  if (mayUndo && !isSecond && texts.slice(seen + 1).every(({ isRead }) => isRead))
+    seen = scenes.findLastIndex((scene, at) => at === seen || scene !== scenes[at - 1])
   // Among the versions with that scene, the Markdown decides.
-  const end = texts.findIndex((each, at) => at > seen && dataOf(each) !== dataOf(texts[seen]))
+  const end = scenes.findIndex((scene, at) => at > seen && scene !== scenes[seen])
   const same = texts.slice(seen, end < 0 ? undefined : end)
   // A save with another scene has not returned to an earlier text, though its Markdown may be the same.
-  const mark = dataOf({ text: saved }) === dataOf(texts[seen]) ? '' : '\nscene'
+  const mark = dataOf(saved) === scenes[seen] ? '' : '\nscene'
   const { index, isUnsure } = chooseBase(
     same.map((each) => ({ ...each, text: withoutDrawingData(each.text) })),
     withoutDrawingData(saved) + mark,
@@ -58,8 +58,7 @@ export function chooseDrawingBase(
   return { index: seen + index, isUnsure }
 }
 
-function dataOf(seen: SeenText | undefined): string {
-  const text = seen?.text ?? ''
+function dataOf(text: string): string {
   const { from, to } = layoutOf(text).data
   return text.slice(from, to)
 }
@@ -82,6 +81,6 @@ function tracesOf(text: string): Traces | null {
 export function withoutScene(base: string, saved: string): string {
   if (!isDrawing(base) || tracesOf(saved) === null) return base
   const { data } = layoutOf(base)
-  const isSameScene = dataOf({ text: base }) === dataOf({ text: saved })
+  const isSameScene = dataOf(base) === dataOf(saved)
   return isSameScene ? base : base.slice(0, data.from) + base.slice(data.to)
 }

@@ -1,6 +1,9 @@
 /** A phone's engine with a real host, over TLS on loopback. */
+
 import { afterEach, expect, test } from 'vitest'
 import type { DialPorts } from '../../../src-main/features/guests/host-socket.ts'
+import { diff } from '../../../src-shared/merging/diff.ts'
+import { adding, namesIn, pluginFile, shape, stroke } from '../../shared/drawings/scenes.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import {
   confirmPhone,
@@ -26,9 +29,9 @@ const isSynced = ({ connection, isFirstSync, badges }) =>
   connection === 'connected' && !isFirstSync && Object.keys(badges).length === 0
 
 /** A host with one note, and its phone. */
-async function paired() {
+async function paired(body = groceries) {
   const host = await house.start('Laptop', undefined, servingPhones())
-  const { id } = applied(await host.notes.create({ body: groceries }, wait))
+  const { id } = applied(await host.notes.create({ body }, wait))
   const { origin, code, port } = await invitePhone(host)
   const online = dialPorts(await rootPemOf({ port }))
   const offline: DialPorts = {
@@ -62,6 +65,19 @@ async function paired() {
   )
   return { host, id, phone, restart }
 }
+
+test('what a phone draws without a network merges with its host’s strokes', async () => {
+  const { host, id, restart } = await paired(pluginFile([shape('box')]))
+  const phone = await restart('offline')
+  const { text, version } = value(await phone.call('notes/open', { id }))
+  const steps = [{ author: 'pane', changes: diff(text, adding(text, stroke('phone'))) }]
+  value(await phone.call('notes/push', { id, version, steps }))
+  const body = pluginFile([shape('box'), stroke('host')])
+  applied(await host.notes.putText(id, { body, baseRev: null }, wait))
+  await restart('online')
+  await until('the merge', async () => (await textOf(host, id)) !== body)
+  expect(namesIn(await textOf(host, id))).toEqual(['box', 'host', 'phone'])
+})
 
 test('without a network a phone writes, organizes and searches, and its host gets all of it later', async () => {
   const { host, id, restart } = await paired()

@@ -1,13 +1,14 @@
 /** An imported drawing, on real devices. */
 import { expect, test } from 'vitest'
-import { applied, value, wait } from '../../app/support/devices.ts'
-import { linksOn, run } from '../../app/support/operations.ts'
+import { applied, textOf, value, wait } from '../../app/support/devices.ts'
+import { linksOn, run, versionsOf } from '../../app/support/operations.ts'
 import {
   adding,
   elementIn,
   label,
   namesIn,
   pluginFile,
+  read,
   shape,
   stroke,
   textsIn,
@@ -39,6 +40,25 @@ test('its links and pictures count, and a rename reaches its elements', async (c
   value(await linksOn(device).rename(id, 'Route'))
   const { text } = await noteOn(device, 'Sketch')
   expect([textsIn(text), elementIn(text, 'box')?.link]).toEqual([['See [[Route]]'], '[[Route]]'])
+})
+
+test('a review can undo a save that broke off, but never damages a readable scene', async (context) => {
+  const device = await household(context).start('Laptop')
+  const base = pluginFile(start)
+  const reviewed = async (later: string | null) => {
+    const { id } = applied(await device.notes.create({ body: base }, wait))
+    const body = base.slice(0, -100)
+    const { rev } = applied(
+      await device.notes.mergeText(id, { base, body, listsRemoved: true }, wait),
+    )
+    if (later !== null)
+      applied(await device.notes.putText(id, { body: later, baseRev: null }, wait))
+    const { ok } = await versionsOf(device).resolve(id, { review: String(rev), as: 'theirs' }, wait)
+    return { ok, text: await textOf(device, id) }
+  }
+  expect(await reviewed(null)).toEqual({ ok: true, text: base })
+  const later = adding(base, stroke('line'))
+  expect(read((await reviewed(later)).text ?? '')).toEqual(read(later))
 })
 
 test('a second import and a device that joins each add their strokes', async (context) => {

@@ -96,6 +96,19 @@ test('a formatter’s empty lines change no text', () => {
   expect(read(text)).toEqual(read(pluginFile(elements, { files })))
 })
 
+test('texts that a script listed under shorter ids are read, and stay listed', () => {
+  const text = pluginFile([label('', 'One', { id: 'el1' }), label('', 'Two', { id: 'el2' })])
+  const written = adding(
+    text.replace('One', 'First'),
+    label('power', 'x ^2'),
+    label('odd', 'x ^el2'),
+  )
+  expect(textsIn(written)).toEqual(['First', 'Two', 'x ^2', 'x ^el2'])
+  expect(written).toContain(
+    'Elements\nFirst ^el1\n\nTwo ^el2\n\nx ^2 ^power___\n\n## Element Links',
+  )
+})
+
 test('a link’s label is shown, and its source is edited', () => {
   const text = pluginFile([label('see', 'trip', { rawText: '[[Plan|trip]]' })])
   expect(elementIn(text, 'see')).toMatchObject({ text: 'trip', originalText: '[[Plan|trip]]' })
@@ -238,9 +251,7 @@ test('any text that is typed is read back, and leaves the others alone', () => {
       expect(textsIn(text)).toEqual(['One', words, 'Three'])
       const { data } = layoutOf(text)
       expect(text.slice(data.from, data.to)).not.toMatch(/[`%]/)
-      expect(retyping(text, 'own', 'Two').replace('"version":3', '"version":1')).toContain(
-        'Two ^own_____\n',
-      )
+      expect(retyping(text, 'own', 'Two')).toContain('\nTwo ^own_____\n')
     }),
     { numRuns: Number(process.env.RUNS ?? 300) },
   )

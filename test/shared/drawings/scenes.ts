@@ -92,7 +92,7 @@ export function pluginFile(
     `${mark} ${name}\n${lines.map((line) => `${line}\n\n`).join('')}`
   return [
     '---\n\nexcalidraw-plugin: parsed\ntags: [excalidraw]\n\n---\n',
-    `==⚠  Switch to the drawing in the menu of this document. ⚠==\n\n${markdown}\n`,
+    `==⚠  Switch to EXCALIDRAW to see this document. ⚠==\n\n${markdown}\n`,
     isOld ? '' : '# Excalidraw Data\n\n',
     section('Text Elements', texts),
     links.length === 0 ? '' : section('Element Links', links),

@@ -17,8 +17,10 @@ export function returningText(
   const before = parseDrawing(old)
   const now = parseDrawing(today)
   if (!before.ok || !now.ok) return unchanged
-  const id = /\s\^(\S{8})[ \t]*$/m.exec(old.slice(match.from, sections.to))?.[1]
-  const element = before.value.elements.find((each) => each.id === id)
+  const words = old.slice(match.from, match.to).replace(/\r\n?/g, '\n')
+  const element = before.value.elements.find(
+    (each) => isLive(each) && typedTextOf(each).includes(words),
+  )
   if (element === undefined) return unchanged
   const live = new Map(now.value.elements.filter(isLive).map((each) => [each.id, each]))
   const successor = live.get(element.id)
