@@ -37,7 +37,7 @@ export interface Layout {
 const sceneStart =
   /^((?:%%\s{1,20})?##? Drawing[ \t]*[\r\n]\s{0,20})(?:```((?:compressed-)?json)[ \t]*(?:\r\n?|\n)|(?=\{"))/gm
 export const sectionHeading = /^##? (Text Elements|Element Links|Embedded [Ff]iles)[ \t]*$/gm
-export const dataHeading = /^# Excalidraw Data[ \t]*$/m
+const dataHeading = /^# Excalidraw Data[ \t]*$/m
 
 /** The last scene counts: a text in the drawing may quote the heading. */
 export function layoutOf(text: string): Layout {
