@@ -130,6 +130,7 @@ const windowRules = Object.fromEntries([
   windowRule('features/devices/phones', [...windowPackages, 'uqr']),
   windowRule('features/drawings', [...editorPackages, '@excalidraw/excalidraw']),
   windowRule('features/pdf', [...editorPackages, 'pdfjs-dist']),
+  windowRule('features/canvas', [...editorPackages, '@xyflow/react']),
   windowRule('features/graph', [...windowPackages, 'd3-force']),
 ])
 
@@ -244,6 +245,10 @@ const rules: Readonly<Record<string, Rule>> = {
   'src-shared/views': {
     modules: [...base, 'src-shared/ipc', 'src-shared/markdown'],
     packages: ['yaml'],
+  },
+  'src-shared/canvas': {
+    modules: ['src-shared/files', 'src-shared/markdown', 'src-shared/merging', 'src-shared/notes'],
+    packages: [],
   },
   'src-shared/members': { modules: base, packages: [] },
   'src-shared/html': { modules: [], packages: ['turndown'] },

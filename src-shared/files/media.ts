@@ -42,6 +42,10 @@ export function isBase({ path }: { readonly path: string }): boolean {
   return /\.base$/i.test(path)
 }
 
+export function isCanvas({ path }: { readonly path: string }): boolean {
+  return /\.canvas$/i.test(path)
+}
+
 /** Extensions of documents and media. No executables and no web pages. */
 const documents =
   /\.(?:pdf|txt|md|csv|tsv|rtf|docx?|xlsx?|pptx?|od[tspg]|pages|numbers|key|epub|png|jpe?g|gif|webp|avif|bmp|heic|tiff?|mp3|m4a|ogg|wav|flac|mp4|m4v|mov|webm|mkv)$/i

@@ -2,7 +2,7 @@
 import type { DeviceId } from '../base/ids.ts'
 import { labeled, numbered } from './choosing.ts'
 import type { ReplaceFile } from './command.ts'
-import type { FileTable } from './file.ts'
+import type { FileRecord, FileTable } from './file.ts'
 import { fileKey, type NamedFile, validatePath } from './file.ts'
 
 export interface Replacement {
@@ -50,6 +50,11 @@ export function isConflictCopy(copy: string, path: string): boolean {
   if (label === undefined) return false
   const at = path.lastIndexOf('/') + 1
   return `${start}${ending ?? ''}` === path.slice(0, at) + labeled(path.slice(at), label)
+}
+
+/** Whether this is a copy that a replacement has left in the trash. */
+export function isFormerContent({ state, path }: FileRecord): boolean {
+  return state === 'trashed' && path.includes(' (replaced ')
 }
 
 /** A free path for another content of this file: in its folder, unless that makes the path too long. */

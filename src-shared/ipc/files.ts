@@ -30,8 +30,14 @@ export interface Thumbnail extends Pick<FileInfo, 'hash' | 'type'> {
 /** A file and the notes that link to it, including trashed notes. */
 export interface ListedFile extends FileInfo {
   readonly notes: readonly NoteId[]
+  /** The paths of the canvases that show it or link to it. Absent: there are none. */
+  readonly canvases?: readonly string[]
   /** Only for a PDF outside the trash. */
   readonly search?: Searchability
+}
+
+export function isUnused({ notes, canvases }: ListedFile): boolean {
+  return notes.length === 0 && canvases === undefined
 }
 
 /** Why a PDF's text is missing. `scanned`: it has none. `failed`: the cause lies with this device, and is in its log. */
@@ -50,7 +56,7 @@ export type Searchability =
   | { readonly state: 'pending' | 'searchable' }
   | { readonly state: 'partial' | 'not-searchable'; readonly reason: UnreadReason }
 
-/** Where a search found its words in a PDF. */
+/** Where a search found its words in a PDF, or in a canvas, which is one page. */
 export interface FileHit {
   readonly path: string
   /** From 1. */
@@ -66,6 +72,8 @@ export interface AddedFile {
   /** Escaped for use as a Markdown link target. */
   readonly link: string
   readonly name: string
+  /** Within its import source, as a canvas names it. */
+  readonly path: string
   readonly type: string
 }
 

@@ -75,6 +75,7 @@ export const slow = [
   'app/stored-state.test.ts',
   'app/truncated-log.test.ts',
   'features/import/clip/clip.test.ts',
+  'core/attachments/offline-canvases.test.ts',
   'core/cluster/discovery/address-hints.test.ts',
   'core/cluster/discovery/member-addresses.test.ts',
   'core/cluster/membership.test.ts',

@@ -11,6 +11,10 @@ import { HistoryView } from '../../features/history/history-view.ts'
 import { LazyPast } from '../../features/history/past/load-past.ts'
 import { namesTag, withInlineTags } from '../../features/links/inline-tags.ts'
 import { createLinks, type Links } from '../../features/links/links.ts'
+import {
+  renameHeadingInCanvases,
+  renameInCanvases,
+} from '../../features/links/renaming/canvas-renames.ts'
 import { AllRenames } from '../../features/links/renaming/rename-all.ts'
 import { PdfTexts } from '../../features/pdf-text/pdf-texts.ts'
 import { BaseRenames } from '../../features/views/base-renames.ts'
@@ -86,6 +90,11 @@ export function createFeatureParts(parts: NoteParts) {
     withFilesOf: ({ text, origin }, ids) => attachments.withFilesOf(text, homeOfNote(origin), ids),
     inlineTags: (id) => links.index.get(id)?.text?.tags ?? [],
   })
+  const ofCanvases = {
+    attachments,
+    self: parts.self,
+    warn: (error: unknown) => log.warn(`app: a canvas keeps a former name: ${String(error)}`),
+  }
   const links: Links = createLinks({
     ...parts,
     disk,
@@ -94,7 +103,11 @@ export function createFeatureParts(parts: NoteParts) {
     attachments,
     derived,
     retagged: (id) => events.notes([id]),
-    renamed: (renaming) => baseRenames.followNotes(renaming),
+    renamed: async (renaming) => {
+      await baseRenames.followNotes(renaming)
+      await renameInCanvases(ofCanvases, renaming)
+    },
+    headingRenamed: (heading) => renameHeadingInCanvases(ofCanvases, heading),
   })
   const baseRenames: BaseRenames = new BaseRenames({
     links,

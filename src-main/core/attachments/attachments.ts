@@ -21,18 +21,20 @@ import type { NotesState } from '../../logic/replicated/state.ts'
 import type { Peers } from '../../network/transport/peer-requests.ts'
 import type { ByteSource, Content } from '../../storage/contents/contents.ts'
 import { type ApiError, failWith, notNow, type Result } from '../requests/errors.ts'
+import { Canvases } from './canvases.ts'
 import { Exchange, type ExchangePorts } from './carried/exchange.ts'
 import { addError, notCommitted } from './errors.ts'
 import type { FilesOut } from './exported-files.ts'
 import { Fetcher, type FetcherPorts } from './fetcher.ts'
 import { Holders } from './holders.ts'
+import { type BasedFile, mayMerge, withMerged } from './merged-contents.ts'
 import { Naming } from './naming.ts'
 import type { NamingPorts } from './naming-ports.ts'
 import { NoteLinks } from './note-links.ts'
 import { Purges, type PurgesPorts } from './purges.ts'
 
 export interface AttachmentsPorts
-  extends Omit<NamingPorts, 'state'>,
+  extends Omit<NamingPorts, 'state' | 'contents' | 'fetchNow'>,
     Omit<PurgesPorts, 'state'>,
     Pick<FetcherPorts, 'prefetched'>,
     Pick<ExchangePorts, 'isCutOff' | 'guests'> {
@@ -55,6 +57,7 @@ export class Attachments {
   readonly #ports: AttachmentsPorts
   readonly naming: Naming
   readonly links: NoteLinks
+  readonly canvases: Canvases
   readonly #fetcher: Fetcher
   readonly #holders: Holders
   readonly #purges: Purges
@@ -70,7 +73,16 @@ export class Attachments {
     const { state } = ports
     const records = () => state().files.values()
     const here = () => this.#here
-    this.naming = new Naming({ ...ports, changed: () => this.#namesChanged() })
+    this.naming = new Naming({
+      ...ports,
+      fetchNow: (hash) => this.fetchNow(hash),
+      changed: () => this.#namesChanged(),
+    })
+    this.canvases = new Canvases({
+      contents: ports.contents,
+      records: () => this.records(),
+      names: () => this.names,
+    })
     this.links = new NoteLinks(
       () => state().files.size > 0 || this.naming.hasPending,
       () => this.names,
@@ -343,13 +355,18 @@ export class Attachments {
 
   /**
    * Gives the file at this address new content, or adds it. Resolves when that is durable here. `baseHash` is the content that the
-   * writer started from, by default the one shown now; any other content that the name has by then is kept beside it.
+   * writer started from, by default the one shown now; any other content that the name has by then is kept beside it, unless both are
+   * canvases, which are merged. `hash` is that of `bytes` even then, so that the writer can go on from what it has written.
    */
   async replace(
     address: string,
     bytes: ByteSource,
     { baseHash = this.at(address)?.hash }: { readonly baseHash?: string } = {},
-  ): Result<{ readonly hash: string; readonly state: 'committed' | 'saved' }> {
+  ): Result<{
+    readonly hash: string
+    readonly state: 'committed' | 'saved'
+    readonly isMerged: boolean
+  }> {
     const error = this.#ports.proposalBlocker?.()
     if (error) return fail(error)
     const known = this.at(address) ?? this.#ports.state().files.get(folded(address))
@@ -360,18 +377,35 @@ export class Attachments {
       const { hash } = content
       const file = { source, path, ...content }
       // One at a time, so that each sees the one before it.
-      const saved = this.#replacing.then(() => {
+      const saved = this.#replacing.then(async () => {
         const shown = this.at(address)
         // After a crash the writer may know a name that this device has yet to apply again.
         const isAhead = known === undefined && baseHash !== undefined
-        if (shown === null && !isAhead) return this.naming.assignAll([file])
-        if (shown?.hash === hash && shown.state === 'active') return
-        return this.naming.replacements.add(file, baseHash ?? hash)
+        if (shown === null && !isAhead) {
+          await this.naming.assignAll([file])
+          return false
+        }
+        return this.#addReplacement({ file, baseHash: baseHash ?? hash }, shown)
       })
       this.#replacing = saved.catch(() => undefined)
-      await saved
-      return { hash, state: this.isCommitted(address) ? 'committed' : 'saved' } as const
+      const isMerged = await saved
+      return { hash, isMerged, state: this.isCommitted(address) ? 'committed' : 'saved' } as const
     })
+  }
+
+  /** True: it was merged with the content that is shown. */
+  async #addReplacement(based: BasedFile, shown: FileRecord | null): Promise<boolean> {
+    const active = shown?.state === 'active' ? shown : null
+    const add = async ({ file, baseHash }: BasedFile): Promise<void> => {
+      if (file.hash !== active?.hash) await this.naming.replacements.add(file, baseHash)
+    }
+    const { contents } = this.#ports
+    const isMerged =
+      active !== null &&
+      mayMerge(based, active) &&
+      (await withMerged(contents, based, active.hash, add))
+    if (!isMerged) await add(based)
+    return isMerged
   }
 
   /** The last new content of this file that the group has not committed, and why. */

@@ -4,6 +4,7 @@ import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import type { NotesState } from '../../logic/replicated/state.ts'
 import type { ConditionWaiter } from '../../logic/scheduling/condition-waiter.ts'
+import type { Contents } from '../../storage/contents/contents.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 
 /** Retry interval for an uncommitted name. Retrying is safe because the command is idempotent. */
@@ -15,6 +16,7 @@ export const namesPerCommand = 16
 export interface NamingPorts {
   /** The membership's directory, because names belong to one group. */
   readonly disk: Disk
+  readonly contents: Pick<Contents, 'read' | 'add' | 'named'>
   readonly clock: Clock
   readonly selfId: DeviceId
   readonly log: Log
@@ -28,6 +30,8 @@ export interface NamingPorts {
   isLed(): boolean
   /** Resolves to true once this device has applied all that the group had committed; false if it could not find out. */
   catchUp(): Promise<boolean>
+  /** Resolves when the bytes are here, or cannot be had now. */
+  fetchNow(hash: string): Promise<void>
   /** The directory may belong to another membership by now. */
   isClosed(): boolean
   propose(entry: Uint8Array): Outcome<void, unknown>

@@ -7,6 +7,7 @@ import {
   fileKey,
   type NamedFile,
 } from '../../../src-shared/files/file.ts'
+import { isCanvas } from '../../../src-shared/files/media.ts'
 import { hasRecordOf } from '../../../src-shared/files/replacing.ts'
 import { encodeCommand } from '../../logic/replicated/command-codec.ts'
 import {
@@ -101,8 +102,10 @@ export class Naming {
     return [...this.#pending.values()].flatMap(({ command }) => command.files)
   }
 
-  /** Whether a name for this content is still to come. */
+  /** Whether a name for this content is still to come, or a merge may need it. */
   needs(hash: string): boolean {
+    if (this.replacements.pending.some((each) => isCanvas(each.file) && each.baseHash === hash))
+      return true
     const open = [...this.#pending.values(), ...this.#settling, this.carried]
     return open.some(({ records }) => records.some((record) => record.hash === hash))
   }

@@ -17,23 +17,29 @@ import { makeDurableDir, removeForGood } from '../../storage/disk/durable.ts'
 import { memberOf, readJsonFileOrNull, writeJsonFile } from '../../storage/disk/json-file.ts'
 import { namesDir } from '../notes/stored-list.ts'
 import { waitsForGroup, waitsForUpdate } from './errors.ts'
+import { type BasedFile, mayMerge, withMerged } from './merged-contents.ts'
 import type { QueuePorts } from './naming-ports.ts'
 import { replacementFiles } from './stored-replacement.ts'
 
 interface Pending {
-  readonly storedAs: string
+  /** In the name of its file. */
+  readonly number: number
   readonly replacement: Replacement
   /** The file as this device shows it meanwhile. */
   readonly record: FileRecord
   /** The `changedAt` of the name's record when it was last looked at. */
   base: number | null
   proposedAt: number
+  isMerging: boolean
+  /** A content of the name with which it cannot be merged. */
+  unmergedHash: string | null
 }
 
 /**
  * New contents for existing names. Each is stored durably, and proposed until it is applied.
  *
  * [P5] The replacements of one name are committed one at a time, in the order in which they were saved, and each once.
+ * A canvas that the group has changed meanwhile is merged first, and the result takes its place on the disk before it is proposed.
  */
 export class Replacements {
   readonly #ports: QueuePorts
@@ -59,7 +65,7 @@ export class Replacements {
       this.#next = number + 1
       const file = memberOf(replacementFiles, number)
       const replacement = await readJsonFileOrNull(disk, file)
-      if (replacement !== null) this.#enqueue(file.path, replacement)
+      if (replacement !== null) this.#enqueue(number, replacement)
       else
         log.error(`files: ${file.path} cannot be read; the pending file replacement in it is lost`)
     }
@@ -127,10 +133,10 @@ export class Replacements {
     this.#lastMs = Math.max(Date.parse(clock.wall()), this.#lastMs + 1)
     const at = new Date(this.#lastMs).toISOString()
     const replacement = { client: selfId, at, file, baseHash }
-    const storedAs = memberOf(replacementFiles, this.#next++)
+    const number = this.#next++
     await makeDurableDir(disk, namesDir)
-    await writeJsonFile(disk, storedAs, replacement)
-    this.#enqueue(storedAs.path, replacement)
+    await writeJsonFile(disk, memberOf(replacementFiles, number), replacement)
+    this.#enqueue(number, replacement)
     this.tick()
   }
 
@@ -165,6 +171,7 @@ export class Replacements {
 
   #advance(key: string, queue: Pending[]): void {
     const { state, clock, applied, isLed, isUnnamed, propose, retryMs, changed } = this.#ports
+    if (queue[0]?.isMerging) return
     const { files } = state()
     const base = files.get(key)?.changedAt ?? 0
     for (let head = queue[0]; head !== undefined && head.base !== base; head = queue[0]) {
@@ -173,24 +180,64 @@ export class Replacements {
       if (!isCarriedOut(files, head.replacement)) break
       queue.shift()
       if (queue.length === 0) this.#queues.delete(key)
-      this.#spent.set(head.storedAs, applied())
+      this.#spent.set(memberOf(replacementFiles, head.number).path, applied())
       changed()
     }
     const [head] = queue
     if (head === undefined || clock.now() - head.proposedAt < retryMs) return
     if (!isLed() || membersBehind(state(), 3).length > 0 || isUnnamed(key)) return
     head.proposedAt = clock.now()
+    const present = files.get(key)
+    const isNews = present?.state === 'active' && present.hash !== head.unmergedHash
+    if (isNews && mayMerge(head.replacement, present)) return void this.#merge(key, queue, present)
     propose(encodeReplace(replaceCommand(files, head.replacement))) // rejected or lost: it is proposed again
   }
 
-  #enqueue(storedAs: string, replacement: Replacement): void {
-    const { client, at, file } = replacement
-    this.#lastMs = Math.max(this.#lastMs, Date.parse(at))
-    const changedAt = Number.POSITIVE_INFINITY
-    const record = { ...file, state: 'active', client, at, changedAt } as const
-    const queue = this.#queues.get(fileKey(file)) ?? []
-    queue.push({ storedAs, replacement, record, base: null, proposedAt: Number.NEGATIVE_INFINITY })
-    this.#queues.set(fileKey(file), queue)
+  /** Merges the head of the queue with the group's content. Whatever interrupts that, it is tried again after `retryMs`. */
+  async #merge(key: string, queue: Pending[], present: FileRecord): Promise<void> {
+    const { disk, contents, log, state, catchUp, fetchNow, isClosed, changed } = this.#ports
+    const head = queue[0] as Pending
+    const store = async (merged: BasedFile): Promise<void> => {
+      if (isClosed()) return
+      const replacement = { ...head.replacement, ...merged }
+      await writeJsonFile(disk, memberOf(replacementFiles, head.number), replacement)
+      queue[0] = pendingOf(head.number, replacement)
+      changed()
+    }
+    head.isMerging = true
+    try {
+      // After a start, the name may still have a content that is older than the writer's base.
+      if (!(await catchUp()) || state().files.get(key)?.changedAt !== present.changedAt) return
+      await fetchNow(present.hash)
+      if (isClosed() || (await withMerged(contents, head.replacement, present.hash, store))) return
+      head.unmergedHash = present.hash
+      head.proposedAt = Number.NEGATIVE_INFINITY
+    } catch (error) {
+      log.warn(`files: ${addressOf(present)} cannot be merged; will retry: ${String(error)}`)
+    } finally {
+      head.isMerging = false
+    }
+  }
+
+  #enqueue(number: number, replacement: Replacement): void {
+    const key = fileKey(replacement.file)
+    this.#lastMs = Math.max(this.#lastMs, Date.parse(replacement.at))
+    const queue = this.#queues.get(key) ?? []
+    queue.push(pendingOf(number, replacement))
+    this.#queues.set(key, queue)
     this.#ports.changed()
+  }
+}
+
+function pendingOf(number: number, replacement: Replacement): Pending {
+  const { client, at, file } = replacement
+  return {
+    number,
+    replacement,
+    record: { ...file, state: 'active', client, at, changedAt: Number.POSITIVE_INFINITY },
+    base: null,
+    proposedAt: Number.NEGATIVE_INFINITY,
+    isMerging: false,
+    unmergedHash: null,
   }
 }

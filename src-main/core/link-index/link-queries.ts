@@ -29,11 +29,11 @@ export function baseOf(index: LinkIndex, id: NoteId | null): LinkBase {
 
 export async function resolveLinks(
   index: LinkIndex,
-  from: NoteId | null,
+  from: NoteId | LinkBase | null,
   links: readonly LinkName[],
 ): Promise<readonly (LinkedNote | null)[]> {
   await index.named()
-  const base = baseOf(index, from)
+  const base = from === null || typeof from === 'string' ? baseOf(index, from) : from
   return links.map((link) => {
     const note = index.names.resolve(base, link)?.note
     return note === undefined ? null : { id: note.id, title: note.title }

@@ -1,12 +1,17 @@
 /** The parts of requests and public responses that several tables use. */
 
 import { z } from 'zod'
-import { fileBytesMax } from '../../../src-shared/files/file.ts'
+import { fileBytesMax, filePathLengthMax } from '../../../src-shared/files/file.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
 import { boolean, int, named, type Public, string } from '../../../src-shared/ipc/public-schema.ts'
 import { authorLengthMax, noteIdSchema } from '../../../src-shared/ipc/schemas.ts'
 
 export const oneNote = z.strictObject({ id: noteIdSchema })
+
+/** A `LinkOrigin`. */
+export const originSchema = noteIdSchema.or(
+  string.startsWith('file:').max(2 * filePathLengthMax + 6),
+)
 
 /** Names an upload or an import that spans several calls. */
 export const runSchema = z.string().min(1).max(authorLengthMax)

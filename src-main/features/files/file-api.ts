@@ -5,7 +5,13 @@ import { portableFileName } from '../../../src-shared/files/choosing.ts'
 import { addressOf, type FileRecord, validatePath } from '../../../src-shared/files/file.ts'
 import { linksIn, linkTo, rehomed } from '../../../src-shared/files/links.ts'
 import type { WindowId } from '../../../src-shared/ipc/contract.ts'
-import type { AddedFile, FileInfo, ListedFile, Thumbnail } from '../../../src-shared/ipc/files.ts'
+import {
+  type AddedFile,
+  type FileInfo,
+  isUnused,
+  type ListedFile,
+  type Thumbnail,
+} from '../../../src-shared/ipc/files.ts'
 import { isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import { portablePath } from '../../../src-shared/notes/file-names.ts'
 import { joinPath, nameOf } from '../../../src-shared/notes/file-path.ts'
@@ -50,7 +56,7 @@ export interface FileParts {
 export interface ListFiles {
   /** Only files that this note links to. */
   readonly note: NoteId | null
-  /** True: only files that no note links to. False: only linked files. Null: all. */
+  /** True: only files that no note or canvas links to. False: only linked files. Null: all. */
   readonly unused: boolean | null
 }
 
@@ -146,10 +152,15 @@ export class FileApi {
     const member = await this.#parts()
     const ids = member.view.all().map(({ id }) => id)
     const texts = linkingTexts(member, ids, (id) => homeIn(member, id))
-    return [...(await mentionsOf(member.attachments.records(), ids, texts))]
+    const mentions = await mentionsOf(member.attachments.records(), ids, texts)
+    const onCanvases = await member.attachments.canvases.uses()
+    return [...mentions]
       .filter(([, notes]) => note === null || notes.includes(note))
-      .filter(([, notes]) => unused === null || unused === (notes.length === 0))
-      .map(([record, notes]) => ({ ...member.attachments.info(record), notes }))
+      .map(([record, notes]) => {
+        const canvases = onCanvases.get(addressOf(record))
+        return { ...member.attachments.info(record), notes, ...(canvases && { canvases }) }
+      })
+      .filter((file) => unused === null || unused === isUnused(file))
       .sort((a, b) => (a.path < b.path ? -1 : 1))
   }
 
@@ -283,7 +294,12 @@ export class FileApi {
     )
     if (!added.ok) return added
     const written = nameOf(added.value.path)
-    return ok({ link: linkTo(written), name: written, type: added.value.type })
+    return ok({
+      link: linkTo(written),
+      name: written,
+      path: added.value.path,
+      type: added.value.type,
+    })
   }
 }
 

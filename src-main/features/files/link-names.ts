@@ -1,7 +1,8 @@
 /** How a note's text names attachments. */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
-import { type FileNames, type LinkHome, linkTo } from '../../../src-shared/files/links.ts'
+import { type FileNames, homeOf, type LinkHome, linkTo } from '../../../src-shared/files/links.ts'
+import { fileOfOrigin, type LinkOrigin } from '../../../src-shared/ipc/link-origin.ts'
 import { nameRanker, pathRank, searchForm } from '../../../src-shared/links/name-ranking.ts'
 import { wikiSpelling } from '../../../src-shared/markdown/wiki-spelling.ts'
 import { nameOf } from '../../../src-shared/notes/file-path.ts'
@@ -19,7 +20,10 @@ interface Parts {
 
 export const suggestedFilesMax = 12
 
-export function homeIn({ documents, machine }: Parts, id: NoteId): LinkHome {
+export function homeIn({ attachments, documents, machine }: Parts, id: LinkOrigin): LinkHome {
+  const path = fileOfOrigin(id)
+  const file = path === null ? null : attachments.at(path)
+  if (file !== null) return homeOf(file.source, file.path)
   const document = documents.get(id)
   const draft = document === undefined ? null : draftOfDocument(document)
   return homeOfNote((draft ?? machine.state.notes.get(id))?.origin ?? null)

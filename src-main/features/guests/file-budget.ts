@@ -1,6 +1,6 @@
 /** Which attachments a guest keeps the bytes of. */
 import type { FileRecord } from '../../../src-shared/files/file.ts'
-import { isBase, mediaKindOf } from '../../../src-shared/files/media.ts'
+import { isBase, isCanvas, mediaKindOf } from '../../../src-shared/files/media.ts'
 
 export interface FileBudget {
   /** Of the views and pictures that are fetched unasked. */
@@ -14,14 +14,17 @@ export const fileBudget: FileBudget = {
   openedBytesMax: 300 * 1024 * 1024,
 }
 
-/** The files of views, which do not work without them, and then the newest pictures. */
+/** The files of views and canvases, which do not work without them, and then the newest pictures. */
 export function prefetchedFiles(
   records: Iterable<FileRecord>,
   budget: FileBudget,
 ): readonly FileRecord[] {
   const active = newestFirst(records).filter(({ state }) => state === 'active')
   const pictures = active.filter(({ type }) => mediaKindOf(type) === 'picture')
-  return fitting([...active.filter(isBase), ...pictures], budget.prefetchedBytesMax)
+  return fitting(
+    [...active.filter(isBase), ...active.filter(isCanvas), ...pictures],
+    budget.prefetchedBytesMax,
+  )
 }
 
 /** The contents to drop. `held`: the records whose bytes are here. A content stays if any of its names must [V13]. */

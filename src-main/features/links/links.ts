@@ -44,7 +44,7 @@ export interface Links extends BacklinkPorts, Pick<RenamesPorts, 'write' | 'isFi
   start(emit: (event: LinksChanged) => void): void
 }
 
-export interface LinksPorts extends Pick<RenamesPorts, 'renamed'> {
+export interface LinksPorts extends Pick<RenamesPorts, 'renamed' | 'headingRenamed'> {
   readonly disk: Disk
   readonly clock: Clock
   readonly random: Random
@@ -83,6 +83,7 @@ export function createLinks(member: LinksPorts): Links {
     warn,
     isCommitted,
     renamed: member.renamed,
+    headingRenamed: member.headingRenamed,
     appliedIndex: () => machine.index,
     journal: new RenameJournal(disk),
     slices: () => timeSlices(clock, sliceMs, () => offload.pause()),

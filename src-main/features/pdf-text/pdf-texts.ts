@@ -1,10 +1,10 @@
 import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
 import { isPdf } from '../../../src-shared/files/media.ts'
 import type { FileInfo, Searchability } from '../../../src-shared/ipc/files.ts'
+import type { LinkPorts } from '../../core/attachments/linked-files.ts'
 import type { SearchedFiles } from '../../core/search/file-matches.ts'
 import type { Contents } from '../../storage/contents/contents.ts'
 import { type PdfLimits, pdfLimits } from './limits.ts'
-import type { LinkPorts } from './searched-pdfs.ts'
 import type { CachePorts, Pdf, TextCache } from './text-cache.ts'
 import { keepOnly } from './text-dir.ts'
 

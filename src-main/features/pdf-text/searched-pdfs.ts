@@ -1,21 +1,8 @@
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
-import type { FileNames } from '../../../src-shared/files/links.ts'
-import type { Note } from '../../../src-shared/notes/replicated/note.ts'
-import type { Attachments } from '../../core/attachments/attachments.ts'
-import type { Documents } from '../../core/notes/documents/documents.ts'
-import { homeOfNote } from '../../core/notes/note-home.ts'
+import { addressOf } from '../../../src-shared/files/file.ts'
+import { filesOf, type LinkPorts } from '../../core/attachments/linked-files.ts'
 import type { SearchedFile, SearchedFiles } from '../../core/search/file-matches.ts'
 import type { Pdf, TextCache } from './text-cache.ts'
 import { matcherFor } from './text-matches.ts'
-
-export interface LinkPorts {
-  readonly attachments: Pick<Attachments, 'records' | 'names' | 'links'>
-  readonly documents: Pick<Documents, 'pending'>
-}
-
-/** By document, which is replaced at each edit. */
-const pendingLinks = new WeakMap<object, { names: FileNames; files: readonly FileRecord[] }>()
 
 const withoutText: SearchedFile = { terms: async () => new Set(), bestPage: async () => null }
 
@@ -48,20 +35,4 @@ export function searchedPdfs(
       return found
     },
   }
-}
-
-/** With the edits that the group has not committed. */
-function filesOf(
-  { attachments, documents }: LinkPorts,
-  id: NoteId,
-  origin: () => Note['origin'],
-): readonly FileRecord[] {
-  const document = documents.pending(id) ?? null
-  if (document === null) return attachments.links.filesOf(id)
-  const { names } = attachments
-  const known = pendingLinks.get(document)
-  if (known?.names === names) return known.files
-  const files = [...names.usedBy(document.text, homeOfNote(origin()))]
-  pendingLinks.set(document, { names, files })
-  return files
 }

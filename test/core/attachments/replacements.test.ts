@@ -1,13 +1,17 @@
+import { setImmediate as turn } from 'node:timers/promises'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { Naming } from '../../../src-main/core/attachments/naming.ts'
 import { proposeAgainMs } from '../../../src-main/core/attachments/naming-ports.ts'
 import { applyEntry } from '../../../src-main/logic/replicated/apply-entry.ts'
 import { newState, putFile } from '../../../src-main/logic/replicated/state.ts'
+import { ok } from '../../../src-shared/base/outcome.ts'
+import { readCanvas } from '../../../src-shared/canvas/canvas.ts'
+import { canvasText, card } from '../../support/canvases.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import { quiet } from '../../support/replica-world.ts'
 
-const key = 'board.canvas'
+const key = 'board.png'
 const fileWith = (content: number) => ({
   source: '',
   path: key,
@@ -17,12 +21,12 @@ const fileWith = (content: number) => ({
 })
 
 /** Devices around one log. Each applies it at its own pace, and proposals arrive late, twice or never. */
-function newWorld() {
+function newWorld(first = fileWith(0), ports = {}) {
   const world = { log: [] as Uint8Array[], sent: [] as Uint8Array[], now: 0 }
   const clock = { now: () => world.now, wall: () => new Date(world.now).toISOString() }
   const newDevice = (selfId: string) => {
     const state = newState()
-    putFile(state, { ...fileWith(0), state: 'active', client: '9', at: '', changedAt: 1 })
+    putFile(state, { ...first, state: 'active', client: '9', at: '', changedAt: 1 })
     const device = {
       state,
       index: 1,
@@ -34,6 +38,8 @@ function newWorld() {
       async restart() {
         device.disk = device.disk.crash(() => false)
         const naming = new Naming({
+          ...ports,
+          catchUp: async () => device.index === world.log.length + 1,
           disk: device.disk,
           clock,
           selfId,
@@ -104,6 +110,55 @@ test('[F4] [P5] whatever is delayed, repeated or restarted, every saved content 
     },
   )
   await fc.assert(property, { seed: 44, numRuns: 300 })
+})
+
+test('[P5] [F6] whatever is delayed, repeated or restarted, the saves of a canvas merge, and no deleted card returns', async () => {
+  const property = fc.asyncProperty(
+    fc.array(step, { maxLength: 30, size: 'max' }),
+    async (steps) => {
+      const texts: string[] = []
+      const contentOf = (text: string) => {
+        const number = texts.includes(text) ? texts.indexOf(text) : texts.push(text) - 1
+        return { ...fileWith(number), path: 'board.canvas' }
+      }
+      const contents = {
+        read: async (hash: string) => Buffer.from(texts[Number(hash)]),
+        add: async (_: string, [bytes]) => ok(contentOf(Buffer.from(bytes).toString())),
+        named: () => undefined,
+      }
+      const first = contentOf(canvasText([]))
+      const { world, devices } = newWorld(first, { contents, fetchNow: async () => undefined })
+      const cardsOn = ({ hash }) => readCanvas(texts[Number(hash)]).nodes
+      const expected = new Set<string>()
+      for (const device of devices) await device.restart()
+      for (const [at, { action, device, number }] of steps.entries()) {
+        const { replacements, state } = devices[device]
+        if (action === 'save') {
+          const shown = replacements.latestAt(first.path) ?? state.files.get(first.path)
+          const cards = [...cardsOn(shown), card(`card ${at}`)]
+          expected.add(`card ${at}`)
+          if (number < 2 && cards.length > 1) expected.delete(cards.shift().id)
+          await replacements.add(contentOf(canvasText(cards)), shown.hash)
+        } else if (action !== 'commit') await devices[device][action]()
+        else if (world.sent.length > 0)
+          world.log.push(world.sent.at(-1 - (number % world.sent.length)))
+        if (number % 2 === 0) await turn()
+      }
+      for (let round = 0; devices.some(({ replacements }) => replacements.hasPending); round++) {
+        expect(round).toBeLessThan(10 * steps.length)
+        world.log.push(...world.sent.splice(0))
+        for (const device of devices) device.catchUp()
+        await turn()
+      }
+      devices[0].catchUp()
+      const active = [...devices[0].state.files.values()].filter(({ state }) => state === 'active')
+      expect(active.map((file) => new Set(cardsOn(file).map(({ id }) => id)))).toEqual([expected])
+    },
+  )
+  await fc.assert(property, {
+    seed: Number(process.env.SEED ?? 66),
+    numRuns: Number(process.env.RUNS ?? 60),
+  })
 })
 
 test('a replacement stops waiting when it is applied, although later entries are committed already', async () => {

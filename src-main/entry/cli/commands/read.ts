@@ -1,3 +1,4 @@
+import { isCanvas } from '../../../../src-shared/files/media.ts'
 import { searchSorts } from '../../../../src-shared/ipc/contract.ts'
 import type { ApiClient } from '../../serve/api-client.ts'
 import { type Command, type Context, parseLimit, usageError } from '../command.ts'
@@ -89,7 +90,8 @@ export const search: Command<SearchOptions> = {
 }
 
 function fileLine(hit: { path: string; page: number; excerpt: string }): string {
-  return hit.excerpt === '' ? hit.path : `${hit.path}, page ${hit.page}: ${hit.excerpt}`
+  const place = isCanvas(hit) ? hit.path : `${hit.path}, page ${hit.page}`
+  return hit.excerpt === '' ? hit.path : `${place}: ${hit.excerpt}`
 }
 
 export const show: Command<{ raw?: boolean }> = {

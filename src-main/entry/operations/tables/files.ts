@@ -2,15 +2,20 @@
 
 import { z } from 'zod'
 import { isNoteId } from '../../../../src-shared/base/ids.ts'
+import { canvasLengthMax, emptyCanvas, writeCanvas } from '../../../../src-shared/canvas/canvas.ts'
 import { fileBytesMax, filePathLengthMax } from '../../../../src-shared/files/file.ts'
 import { type FileInfo, unreadReasons } from '../../../../src-shared/ipc/files.ts'
 import { linksPerRequestMax } from '../../../../src-shared/ipc/links.ts'
 import { int, object, string, strings } from '../../../../src-shared/ipc/public-schema.ts'
 import { chosenNotesSchema, noteIdSchema as note } from '../../../../src-shared/ipc/schemas.ts'
-import { baseLengthMax } from '../../../../src-shared/ipc/views.ts'
 import { mergedBodyBytesMax } from '../../../../src-shared/notes/replicated/limits.ts'
 import type { NotesDevice } from '../../../app/guest/notes-device.ts'
-import { listOpenable, readText, replaceText } from '../../../core/attachments/text-files.ts'
+import {
+  addText,
+  listOpenable,
+  readText,
+  replaceText,
+} from '../../../core/attachments/text-files.ts'
 import type { Result } from '../../../core/requests/errors.ts'
 import type { ListFiles } from '../../../features/files/file-api.ts'
 import { linkToPage, suggestFiles } from '../../../features/files/link-names.ts'
@@ -22,6 +27,7 @@ import {
   chunk,
   file,
   fileFields,
+  originSchema,
   publicFile,
   runSchema as run,
   saved,
@@ -30,8 +36,16 @@ import {
 
 /** A link to a file, or the address of an image on the web. */
 const address = string.max(2 * filePathLengthMax)
-const fileChunk = z.strictObject({ run, note, name: string.max(filePathLengthMax), ...chunk })
-const noteLinks = z.strictObject({ note, links: z.array(address).max(linksPerRequestMax) })
+const fileChunk = z.strictObject({
+  run,
+  note: originSchema,
+  name: string.max(filePathLengthMax),
+  ...chunk,
+})
+const noteLinks = z.strictObject({
+  note: originSchema,
+  links: z.array(address).max(linksPerRequestMax),
+})
 const noteText = z.strictObject({ note, text: string.max(mergedBodyBytesMax) })
 const shownNotes = z.strictObject({ ids: z.array(note).max(linksPerRequestMax) })
 const exportedNotes = z.strictObject({ ids: chosenNotesSchema.shape.ids.nullable() })
@@ -40,7 +54,7 @@ const mark = namedFile.extend({ as: z.enum(['kept', 'trashed', 'purged']) })
 const filePage = namedFile.extend({ page: int.min(1) })
 const typedName = z.strictObject({ query: string.max(filePathLengthMax), from: note.nullable() })
 const newText = namedFile.extend({
-  text: string.max(baseLengthMax),
+  text: string.max(canvasLengthMax),
   baseHash: string.regex(/^[0-9a-f]{64}$/),
 })
 const linkingNote = parameter({ type: 'string' }, (id, name) =>
@@ -66,7 +80,14 @@ export const fileOperations = [
   route('GET /v1/files', 'List attachments', {
     params: { note: linkingNote, unused: flag },
     output: object(() => ({
-      files: z.array(z.object({ ...fileFields, notes: strings, search: searchability.optional() })),
+      files: z.array(
+        z.object({
+          ...fileFields,
+          notes: strings,
+          canvases: strings.optional(),
+          search: searchability.optional(),
+        }),
+      ),
     })),
     run: async (filter, device) => ({
       files: (await listed(device, filter)).map((each) => ({ ...each, ...publicFile(each) })),
@@ -90,6 +111,13 @@ export const fileOperations = [
   // Responds when the new content is durable here, also without a majority.
   guest.fallible('files/replace-text', newText, async (text, device) =>
     replaceText(await device.member(), text),
+  ),
+  // Responds with the path of an empty canvas that has this name or a similar one.
+  fallible(
+    'files/new-canvas',
+    z.strictObject({ name: string.max(filePathLengthMax) }),
+    async ({ name }, device) =>
+      addText(await device.member(), `${name}.canvas`, writeCanvas(emptyCanvas)),
   ),
   // Resolves each link to a file, in order; null where there is none.
   guest.call('files/look', noteLinks, ({ note, links }, { files }) =>

@@ -1,8 +1,9 @@
 /** Links and renames. All wait until the link index is current, and leave out the trash. */
 
 import { z } from 'zod'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import { isNoteId, type NoteId } from '../../../../src-shared/base/ids.ts'
 import { fail, ok } from '../../../../src-shared/base/outcome.ts'
+import type { LinkOrigin } from '../../../../src-shared/ipc/link-origin.ts'
 import {
   inlineTagsUndo,
   linkNameLengthMax,
@@ -24,14 +25,16 @@ import {
   tagCounts,
 } from '../../../core/link-index/link-queries.ts'
 import { noSuchNote, type Result } from '../../../core/requests/errors.ts'
+import { homeIn } from '../../../features/files/link-names.ts'
 import { findBacklinks, findMentions, withSentences } from '../../../features/links/backlinks.ts'
 import { exportLocations } from '../../../features/links/export-locations.ts'
 import { linkMention, nameBlock } from '../../../features/links/link-edits.ts'
 import { listLinks, noteLinks } from '../../../features/links/outgoing-links.ts'
+import { cardPaths } from '../../../features/links/renaming/canvas-renames.ts'
 import { usedPropertyNames, usedPropertyValues } from '../../../features/links/used-properties.ts'
 import { guest, nothing, route } from '../operation.ts'
 import { note, noteWrite } from '../parameters.ts'
-import { isPending, oneNote, saved } from '../shared-schemas.ts'
+import { isPending, oneNote, originSchema, saved } from '../shared-schemas.ts'
 
 const graphDepthMax = 3
 
@@ -39,8 +42,12 @@ const count = int.min(0)
 const linkName = string.max(linkNameLengthMax)
 const link = z.strictObject({ form: z.enum(['wiki', 'markdown']), name: linkName })
 const linksFrom = z.strictObject({
-  from: id.nullable(),
+  from: originSchema.nullable(),
   links: z.array(link).max(linksPerRequestMax),
+})
+const notesOnCanvas = z.strictObject({
+  from: originSchema,
+  ids: z.array(id).max(linksPerRequestMax),
 })
 const someNotes = oneNote.extend({ limit: count })
 const mention = oneNote.extend({ note: id, from: count, to: count, match: linkName })
@@ -65,11 +72,23 @@ const undoToken = z.strictObject({ undo: string.max(64) })
 
 const linksOf = async (device: NotesDevice) => (await device.member()).links
 const indexOf = async (device: NotesDevice) => (await linksOf(device)).index
+const baseOf = async (device: NotesDevice, from: LinkOrigin) => ({
+  id: '',
+  ...homeIn(await device.member(), from),
+})
 
 export const linkOperations = [
   // The note that each link leads to, in order. `from` null: a note that does not exist yet.
   guest.call('links/resolve', linksFrom, async ({ from, links }, device) =>
-    resolveLinks(await indexOf(device), from, links),
+    resolveLinks(
+      await indexOf(device),
+      from === null || isNoteId(from) ? from : await baseOf(device, from),
+      links,
+    ),
+  ),
+  // What a card of this canvas names each note by; null where there is no such note.
+  guest.call('links/card-paths', notesOnCanvas, async ({ from, ids }, device) =>
+    cardPaths(await indexOf(device), await baseOf(device, from), ids),
   ),
   guest.call('links/backlinks', someNotes, async (request, device) =>
     findBacklinks(await linksOf(device), request, withSentences),

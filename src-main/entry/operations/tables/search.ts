@@ -14,7 +14,9 @@ import {
 } from '../../../../src-shared/ipc/public-schema.ts'
 import { queryLengthMax } from '../../../../src-shared/notes/query.ts'
 import { notebookLengthMax, tagLengthMax } from '../../../../src-shared/notes/replicated/limits.ts'
+import type { NotesDevice } from '../../../app/guest/notes-device.ts'
 import { waitMsMax } from '../../../core/requests/wait.ts'
+import { withCanvases } from '../../../features/files/searched-canvases.ts'
 import { matchNotes, similarNotes } from '../note-lookup.ts'
 import { guest, route } from '../operation.ts'
 import { flag, integer, invalid, oneOf, parameter, required } from '../parameters.ts'
@@ -61,12 +63,17 @@ const fileHits = z.array(named('FileHit', () => ({ path: string, page: int, exce
 /** How long a search with `files` waits for PDFs that are not read yet, in ms. */
 const filesWaitMsDefault = 30_000
 
+async function searchedFiles(device: NotesDevice, waitMs: number) {
+  const member = await device.member()
+  return withCanvases(member, await member.pdfs.forSearch(waitMs))
+}
+
 export const searchOperations = [
   guest.call('notes/search', search, async ({ files, ...request }, device) =>
     device.notes.search({
       ...request,
       regex: await regexOf(request),
-      files: files ? await (await device.member()).pdfs.forSearch(0) : null,
+      files: files ? await searchedFiles(device, 0) : null,
     }),
   ),
   guest.call('notes/suggest', search.pick({ query: true, within: true }), (request, { notes }) =>
@@ -104,7 +111,7 @@ export const searchOperations = [
         isReversed: reverse ?? false,
         within: { kind: 'all' },
         isPatient: true,
-        files: files ? await (await device.member()).pdfs.forSearch(wait.ms) : null,
+        files: files ? await searchedFiles(device, wait.ms) : null,
       })
       const { view } = await device.member()
       const found = hits.slice(0, limit).flatMap(({ id, excerpt, files: inFiles = [] }) => {

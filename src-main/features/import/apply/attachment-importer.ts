@@ -7,6 +7,7 @@ import {
   sourceOf,
   validatePath,
 } from '../../../../src-shared/files/file.ts'
+import { isFormerContent } from '../../../../src-shared/files/replacing.ts'
 import { causeOf } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { folderOf } from '../../../../src-shared/notes/file-path.ts'
@@ -126,9 +127,10 @@ export class AttachmentImporter {
   }
 }
 
-function isFormer({ state, source, path, hash }: FileRecord, file: NamedFile): boolean {
+function isFormer(record: FileRecord, file: NamedFile): boolean {
+  const { source, path, hash } = record
   const isBeside = source === file.source && folderOf(path) === folderOf(file.path)
-  return hash === file.hash && state === 'trashed' && isBeside && path.includes(' (replaced ')
+  return hash === file.hash && isBeside && isFormerContent(record)
 }
 
 function badName(cause: string): Reason {

@@ -1,4 +1,5 @@
 /** Works out the edits that rename a heading, and those that keep the links to it working. Pure. */
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import { followChain } from '../../../../src-shared/links/anchors.ts'
 import {
@@ -11,6 +12,7 @@ import {
   destinationSource,
   labelSource,
 } from '../../../../src-shared/links/link-spelling.ts'
+import type { NameTable } from '../../../../src-shared/links/name-table.ts'
 import { anchorOf } from '../../../../src-shared/links/note-links.ts'
 import { fragmentStart } from '../../../../src-shared/markdown/destination.ts'
 import { applyEdits, disjointEdits, type Edit } from '../../../../src-shared/markdown/edits.ts'
@@ -27,6 +29,13 @@ export interface HeadingPlan {
   readonly before: readonly NamedHeading[]
   readonly after: readonly NamedHeading[]
   readonly index: number
+}
+
+export interface RenamedHeading {
+  readonly id: NoteId
+  readonly plan: HeadingPlan
+  /** After the rename. */
+  readonly names: NameTable
 }
 
 export function planHeading(

@@ -71,6 +71,8 @@ export class HeadingRenames {
         ? await write().then((written) => (written.ok ? ok({ updated: [] }) : written))
         : await this.#renames.change([{ id, text: after }], { write })
     if (!done.ok) return done
+    await this.#ports.index.named()
+    await this.#ports.headingRenamed({ id, plan, names: this.#ports.index.names })
     const back = detached({
       id,
       heading: plan.after[plan.index]?.name ?? heading,

@@ -17,6 +17,7 @@ import { notSaved } from '../../../core/notes/writes/write-errors.ts'
 import type { ApiError } from '../../../core/requests/errors.ts'
 import { draftOfDocument } from '../../../logic/edits/document.ts'
 import { DiskFailed } from '../../../storage/disk/disk.ts'
+import type { RenamedHeading } from './heading-plan.ts'
 import type { JournalEntry, RenameJournal } from './rename-journal.ts'
 import {
   filingOf,
@@ -54,6 +55,7 @@ export interface RenamesPorts extends PlanPorts {
   newToken(): string
   /** Notes have been renamed or moved, and the links in texts are updated. */
   renamed(renaming: Renaming): Promise<void>
+  headingRenamed(heading: RenamedHeading): Promise<void>
   warn(error: unknown): void
 }
 

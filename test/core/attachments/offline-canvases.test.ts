@@ -1,0 +1,63 @@
+import { afterEach, expect, test } from 'vitest'
+import type { Device } from '../../../src-main/app/device/open-device.ts'
+import { readText, replaceText } from '../../../src-main/core/attachments/text-files.ts'
+import { Household, until, value, wait } from '../../app/support/devices.ts'
+import { canvasText, card, nodeValues } from '../../support/canvases.ts'
+import { unassignedPort } from '../../support/tcp-proxy.ts'
+
+const household = new Household()
+afterEach(() => household.close())
+
+const path = 'Board.canvas'
+const board = (ids: string) => canvasText([...ids].map((id) => card(id)))
+const listed = (device: Device) => device.files.list({ note: null, unused: null })
+
+async function starterOf(name: string): Promise<() => Promise<Device>> {
+  const folder = await household.newDir()
+  const listen = { host: '127.0.0.1', port: await unassignedPort() }
+  return () => household.start(name, folder, { listen })
+}
+
+/** Waits until the device shows these cards, and returns the hash. */
+function shown(device: Device, ids: string): Promise<string> {
+  return until(`${path} has ${ids}`, async () => {
+    const file = await readText(await device.member(), path)
+    return file.kind === 'text' && nodeValues(file.text)?.toSorted().join('') === ids && file.hash
+  })
+}
+
+async function save(device: Device, before: string, after: string): Promise<void> {
+  const baseHash = await shown(device, before)
+  value(await replaceText(await device.member(), { path, text: board(after), baseHash }))
+}
+
+test('[P5] saves of a device that was away merge with the group’s, although their base was deleted', async () => {
+  const [startDesktop, startThinkPad, startLaptop] = await Promise.all(
+    ['Desktop', 'ThinkPad', 'Laptop'].map(starterOf),
+  )
+  const group = [await startDesktop(), await startThinkPad(), await startLaptop()]
+  for (const other of group.slice(1)) await household.pair(group[0], other)
+  await household.settled(group)
+  value(await group[0].files.put(path, [Buffer.from(board('a'))], wait))
+  for (const device of group) await shown(device, 'a')
+  for (const device of group.slice(0, 2)) await household.stop(device)
+
+  const laptop = group[2]
+  await until('nobody leads', async () => (await laptop.status()).cluster.leaderId === null)
+  await save(laptop, 'a', 'ab')
+  await save(laptop, 'ab', 'abc')
+  await household.stop(laptop)
+
+  const desktop = await startDesktop()
+  const thinkPad = await startThinkPad()
+  await save(desktop, 'a', 'ad')
+  const former = await until('it is replaced', async () =>
+    (await listed(desktop)).find((file) => file.isTrashed),
+  )
+  value(await desktop.files.mark(former.path, 'purged'))
+
+  for (const device of [await startLaptop(), desktop, thinkPad]) {
+    await shown(device, 'abcd')
+    expect((await listed(device)).filter(({ isTrashed }) => !isTrashed)).toMatchObject([{ path }])
+  }
+})
