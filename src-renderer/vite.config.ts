@@ -40,6 +40,8 @@ export default defineConfig({
     reportCompressedSize: false,
     rolldownOptions: {
       input: [`${here}index.html`, `${here}phone.html`],
+      // React Flow's runtime has a directive for React's compiler, which is not used here.
+      checks: { moduleLevelDirective: false },
       output: { codeSplitting: { groups: [windowGroup()] } },
     },
   },

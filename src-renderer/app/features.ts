@@ -4,6 +4,7 @@ import { writingTools } from '../editor/writing-tools.ts'
 import { activityFeature } from '../features/activity/feature.ts'
 import { attachmentsFeature } from '../features/attachments/feature.tsx'
 import { backupFeature } from '../features/backup/feature.ts'
+import { canvasViewer } from '../features/canvas/feature.tsx'
 import { openDay } from '../features/daily/daily-actions.ts'
 import { dailyFeature } from '../features/daily/feature.tsx'
 import { devicesFeature } from '../features/devices/feature.ts'
@@ -35,10 +36,18 @@ const commandFiles = import.meta.glob<(services: Services) => CommandTable>(
 
 /** Their order is that of their editor extensions, and of their parts in a slot. */
 export function createFeatures(services: Services): readonly Feature[] {
+  const links = linksFeature(services)
+  const views = viewsFeature(services)
+  const drawings = drawingsFeature(services)
   /** The kinds of attachment that open in a tab and embed in a note. */
   const viewers: readonly FileViewer[] = [
     baseViewer(services),
     sceneFileViewer(services),
+    canvasViewer(services, {
+      embedders: () => [attachments, views, drawings].map(({ editor = [] }) => editor),
+      renderPorts: links.renderPorts,
+      addFile: (from, file) => attachments.store.add(from, file),
+    }),
     pdfViewer(services, (address) => confirmAddress(services.dialogs, address)),
   ]
   const attachments = attachmentsFeature(services, viewers)
@@ -58,9 +67,9 @@ export function createFeatures(services: Services): readonly Feature[] {
     },
     historyFeature,
     ...unlessPhone(() => [{ editor: originsButton(services) }]),
-    linksFeature(services),
-    viewsFeature(services),
-    drawingsFeature(services),
+    links,
+    views,
+    drawings,
     outlineFeature,
     graphFeature,
     tasksFeature((date, where) => openDay(services, date, where)),

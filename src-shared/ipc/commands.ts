@@ -62,6 +62,7 @@ export const commands = [
   entry('file', 'note.new', msg('New note'), 'CmdOrCtrl+N', { inBrowser: 'Alt+N' }),
   entry('file', 'template.new', msg('New note from a template…')),
   entry('file', 'drawing.new', msg('New drawing')),
+  entry('file', 'canvas.new', msg('New canvas…')),
   entry('file', 'go.today', msg('Today’s note'), 'CmdOrCtrl+Shift+D'),
   entry('file', 'go.day-before', msg('Previous daily note')),
   entry('file', 'go.day-after', msg('Next daily note')),

@@ -1,10 +1,12 @@
-/** The licenses that Excalidraw's package, its fonts and its Radix packages come without. */
+/** The licenses that Excalidraw's package, its fonts, its Radix packages and React Flow's runtime come without. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 
 /** Undefined for any other package. */
 export function missingLicense(name: string, mitTerms: string): string | undefined {
   if (name === '@excalidraw/excalidraw') return `Copyright (c) 2020 Excalidraw\n\n${mitTerms}`
+  if (name === 'react-compiler-runtime')
+    return `Copyright (c) Meta Platforms, Inc. and affiliates.\n\n${mitTerms}`
   return name.startsWith('@radix-ui/') ? `Copyright (c) 2022 WorkOS\n\n${mitTerms}` : undefined
 }
 

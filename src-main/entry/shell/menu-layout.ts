@@ -69,7 +69,11 @@ function fileMenu(isMac: boolean): Submenu {
   return menu(
     'file',
     tIn('menu', 'File'),
-    ['note.new', 'template.new', 'drawing.new', 'quick-note'],
+    [
+      'note.new',
+      menu('new', t('New'), ['template.new', 'drawing.new', 'canvas.new']),
+      'quick-note',
+    ],
     isMac ? ['tab.new', 'tab.close', 'close-window'] : ['tab.new', 'tab.close'],
     [
       menu(

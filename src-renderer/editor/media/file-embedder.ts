@@ -1,6 +1,6 @@
 import type { WidgetType } from '@codemirror/view'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
+import type { LinkOrigin } from '../../../src-shared/ipc/link-origin.ts'
 import { decodePercents } from '../../../src-shared/markdown/destination.ts'
 import type { FoundLink } from '../../markdown/file-links.ts'
 
@@ -15,11 +15,15 @@ export interface FileEmbedder {
   print?(
     embed: Pick<FileEmbed, 'file' | 'fragment' | 'note'>,
     picture: PrintPicture,
+    markdown: PrintMarkdown | null,
   ): Promise<Node | null>
 }
 
 /** The picture with this `FileInfo` path, for paper or an HTML file. Null: it cannot be included. */
 export type PrintPicture = (path: string) => Promise<Node | null>
+
+/** A file's own Markdown with its embeds, for paper or an HTML file. A file inside such Markdown gets null, since it may be the same one. */
+export type PrintMarkdown = (text: string, from: LinkOrigin) => Promise<Node>
 
 export interface FileEmbed {
   /** Its bytes are on this device (but see `waitsForBytes`), and it is not deleted. */
@@ -28,8 +32,8 @@ export interface FileEmbed {
   readonly found: FoundLink
   /** What follows the link's `#`. */
   readonly fragment: string
-  /** The note whose text has the link. */
-  readonly note: NoteId | null
+  /** The note, or the canvas, whose text has the link. */
+  readonly note: LinkOrigin | null
   /** Saves a copy outside the app. */
   save(): void
 }

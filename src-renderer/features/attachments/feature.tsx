@@ -13,12 +13,13 @@ const FilePage = lazy(async () => ({ default: (await import('./file-page.tsx')).
 export function attachmentsFeature(
   services: Services,
   viewers: readonly FileViewer[],
-): Feature & Pick<NoteFiles, 'attach'> {
+): Feature & Pick<NoteFiles, 'attach' | 'store'> {
   const files = createNoteFiles(services, viewers)
   const { router } = services
   const picker = createRef<FilePickerHandle>()
   return {
     attach: files.attach,
+    store: files.store,
     providers: [provideFiles(files)],
     pages: {
       files: FilesPage,

@@ -3,7 +3,7 @@ import { folded } from '../../../src-shared/base/fold.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { isPdf, mediaKindOf } from '../../../src-shared/files/media.ts'
 import { currentLocale } from '../../../src-shared/i18n/translate.ts'
-import type { ListedFile } from '../../../src-shared/ipc/files.ts'
+import { isUnused, type ListedFile } from '../../../src-shared/ipc/files.ts'
 import { nameOf } from '../../editor/media/file-store.ts'
 import type { FileFilter } from '../../notes/attachment-filter.ts'
 
@@ -19,7 +19,7 @@ const choices = {
   pdfs: isPdf,
   others: (file) => mediaKindOf(file.type) !== 'picture' && !isPdf(file),
   unsearchable: isUnsearchable,
-  unused: ({ notes }) => notes.length === 0,
+  unused: isUnused,
   trash: () => true,
 } satisfies Record<FileFilter['choice'], (file: ListedFile) => boolean>
 

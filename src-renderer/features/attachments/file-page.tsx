@@ -1,7 +1,7 @@
 import { Download, ExternalLink } from 'lucide-react'
 import { type ReactNode, useEffect } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { FileInfo } from '../../../src-shared/ipc/files.ts'
+import { type FileInfo, isUnused } from '../../../src-shared/ipc/files.ts'
 import { useBridge } from '../../bridge/bridge.ts'
 import { useCall } from '../../bridge/use-call.ts'
 import { nameOf } from '../../editor/media/file-store.ts'
@@ -89,11 +89,11 @@ function FileButtons({ file }: { readonly file: FileInfo }) {
 function UsedIn({ path }: Pick<FileInfo, 'path'>) {
   const { data } = useCall('files/list', null, { follows: { event: 'files' } })
   useRefreshedUses()
-  const notes = data?.find((file) => file.path === path)?.notes
+  const file = data?.find((each) => each.path === path)
   return (
     <div className="file-used-in">
-      {notes?.length ? t('Used in') : null}
-      {notes && <Uses notes={notes} versions={0} />}
+      {file && !isUnused(file) ? t('Used in') : null}
+      {file && <Uses notes={file.notes} canvases={file.canvases} versions={0} />}
     </div>
   )
 }

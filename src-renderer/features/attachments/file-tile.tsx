@@ -65,7 +65,7 @@ export function FileTile({ file, versions }: FileTileProps) {
         {nameOf(file)}
       </b>
       <p title={info}>{info}</p>
-      <Uses notes={file.notes} versions={versions} />
+      <Uses notes={file.notes} canvases={file.canvases} versions={versions} />
       <div className="file-actions">
         {file.isHere ? (
           <IconButton label={t('Save…')} onClick={() => attachments.save(file)}>
@@ -107,6 +107,13 @@ export function FileTile({ file, versions }: FileTileProps) {
                   { name: nameOf(file), count: file.notes.length },
                 )}
           </p>
+          {file.canvases && (
+            <p>
+              {t('It is on {count, plural, one {# canvas} other {# canvases}}.', {
+                count: file.canvases.length,
+              })}
+            </p>
+          )}
         </Confirm>
       ) : null}
     </div>

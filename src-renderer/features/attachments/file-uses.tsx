@@ -3,6 +3,7 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { useBridge } from '../../bridge/bridge.ts'
 import { useQueries } from '../../bridge/use-call.ts'
+import { nameOf } from '../../editor/media/file-store.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
 import { MenuButton } from '../../ui/menu-button.tsx'
 import { formatNumber } from '../../ui/number-format.ts'
@@ -18,10 +19,11 @@ interface UsesProps {
   /** How many older note versions use the file, if no note uses it now. */
   readonly versions: number
   readonly notes: readonly NoteId[]
+  readonly canvases: readonly string[] | undefined
 }
 
-/** The first note that uses the file, and a menu of the others. */
-export function Uses({ notes, versions }: UsesProps) {
+/** The first note or canvas that uses the file, and a menu of the others. */
+export function Uses({ notes, canvases = [], versions }: UsesProps) {
   const router = useRouter()
   const { byId } = useStore(useNoteStore())
   const isTrashed = (id: NoteId): boolean => byId.get(id)?.trashed === true
@@ -30,7 +32,17 @@ export function Uses({ notes, versions }: UsesProps) {
     return isTrashed(id) ? t('In Trash: {title}', { title }) : title
   }
   const [first, ...others] = [...notes.filter((id) => !isTrashed(id)), ...notes.filter(isTrashed)]
-  if (first === undefined) {
+  const onCanvases = canvases.map((path) => ({
+    key: path,
+    label: nameOf({ path }),
+    run: () => router.openFile(path),
+  }))
+  const firstCanvas = first === undefined ? onCanvases.shift() : undefined
+  const more = [
+    ...others.map((id) => ({ label: titleOf(id), run: () => router.open(id, 'text') })),
+    ...onCanvases,
+  ]
+  if (first === undefined && firstCanvas === undefined) {
     const past = t('Used in {count, plural, one {# older version} other {# older versions}}', {
       count: versions,
     })
@@ -38,15 +50,18 @@ export function Uses({ notes, versions }: UsesProps) {
   }
   return (
     <div className="file-uses">
-      <OpenButton id={first} className="file-note">
-        {titleOf(first)}
-      </OpenButton>
-      {others.length === 0 ? null : (
-        <MenuButton
-          label={t('and {count, number} more', { count: others.length })}
-          items={others.map((id) => ({ label: titleOf(id), run: () => router.open(id, 'text') }))}
-        >
-          +{formatNumber(others.length)}
+      {first === undefined ? (
+        <button type="button" className="file-note" onClick={firstCanvas?.run}>
+          {firstCanvas?.label}
+        </button>
+      ) : (
+        <OpenButton id={first} className="file-note">
+          {titleOf(first)}
+        </OpenButton>
+      )}
+      {more.length === 0 ? null : (
+        <MenuButton label={t('and {count, number} more', { count: more.length })} items={more}>
+          +{formatNumber(more.length)}
         </MenuButton>
       )}
     </div>

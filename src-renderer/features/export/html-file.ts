@@ -1,4 +1,5 @@
 import { element } from '../../editor/preview/widgets.ts'
+import canvas from '../../markdown/canvas.css?inline'
 import markdown from '../../markdown/markdown.css?inline'
 import tokens from '../../styles/tokens.css?inline'
 import page from './page.css?inline'
@@ -13,7 +14,9 @@ export function htmlFile(title: string, content: HTMLElement): string {
   // KaTeX draws with its own fonts, but writes MathML too, which browsers draw with theirs.
   for (const drawn of content.querySelectorAll('.katex-html')) drawn.remove()
   // A browser ends a paragraph at the first block in it.
-  for (const paragraph of content.querySelectorAll('p:has(.page-embed, .page-view)')) {
+  for (const paragraph of content.querySelectorAll(
+    'p:has(.page-embed, .page-view, .canvas-sheet)',
+  )) {
     paragraph.replaceWith(element('div', 'page-paragraph', [...paragraph.childNodes]))
   }
   return [
@@ -24,7 +27,7 @@ export function htmlFile(title: string, content: HTMLElement): string {
     '<meta name="viewport" content="width=device-width, initial-scale=1">',
     `<meta http-equiv="Content-Security-Policy" content="${policy}">`,
     element('title', '', title).outerHTML,
-    `<style>${tokens}${markdown}${page}${views}${body}</style>`,
+    `<style>${tokens}${markdown}${page}${views}${canvas}${body}</style>`,
     '</head>',
     `<body>${element('main', '', content).outerHTML}</body>`,
     '</html>',

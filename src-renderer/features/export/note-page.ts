@@ -5,7 +5,11 @@ import { isDrawing } from '../../../src-shared/drawings/layout.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { fileNameOf } from '../../../src-shared/markdown/paths.ts'
-import { type FileEmbedder, fragmentOf } from '../../editor/media/file-embedder.ts'
+import {
+  type FileEmbedder,
+  fragmentOf,
+  type PrintMarkdown,
+} from '../../editor/media/file-embedder.ts'
 import type { PrintBase } from '../../editor/preview/bases.ts'
 import { type PaintDrawing, placeDrawing } from '../../editor/preview/drawings.ts'
 import { renderMarkdown } from '../../editor/preview/render-markdown.ts'
@@ -73,7 +77,14 @@ export async function notePage(note: NoteText, title: string, ports: PagePorts):
     (isDrawing(text) && ports.paintDrawing?.(text, id, true)) || null
 
   /** `above` are the texts that embed this one. */
-  const render = async ({ id, text }: NoteText, above: readonly string[]): Promise<HTMLElement> => {
+  const render = async (
+    { id, text }: NoteText,
+    above: readonly string[],
+    isInFile = false,
+  ): Promise<HTMLElement> => {
+    const markdown: PrintMarkdown | null = isInFile
+      ? null
+      : (part, from) => render({ id: from, text: part }, [...above, text], true)
     const embed = async (requested: Embed): Promise<Node | null> => {
       const { link, destination, alt } = requested
       if (/^data:image\//i.test(destination))
@@ -85,7 +96,11 @@ export async function notePage(note: NoteText, title: string, ports: PagePorts):
       if (file !== null) {
         const embedder = file.isHere && !file.isTrashed ? ports.embedderOf(file) : undefined
         return (
-          embedder?.print?.({ file, fragment: fragmentOf(written), note: id }, pictureAt) ?? null
+          embedder?.print?.(
+            { file, fragment: fragmentOf(written), note: id },
+            pictureAt,
+            markdown,
+          ) ?? null
         )
       }
       if (link === null || above.length >= embedDepthMax || ++embedded > embeddedNotesMax)
@@ -94,7 +109,7 @@ export async function notePage(note: NoteText, title: string, ports: PagePorts):
       if (other === null || [...above, text].includes(other.text)) return null
       const drawing = await drawingOf(other)
       if (drawing !== null) return placeDrawing(drawing, link.label ?? '')
-      const inner = await render(other, [...above, text])
+      const inner = await render(other, [...above, text], isInFile)
       inner.classList.add('page-embed')
       return inner
     }

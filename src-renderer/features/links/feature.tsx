@@ -1,5 +1,7 @@
+import type { EditorView } from '@codemirror/view'
 import { flushSync } from 'react-dom'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import type { LinkOrigin } from '../../../src-shared/ipc/link-origin.ts'
 import { backlinksPanel } from '../../editor/view-settings.ts'
 import { useStore } from '../../ui/store.ts'
 import { isTouch } from '../../ui/touch.ts'
@@ -9,9 +11,15 @@ import type { Services } from '../../workspace/services.ts'
 import { BacklinksButtons, BacklinksPanel } from './backlinks.tsx'
 import { headingRename } from './heading-rename.ts'
 import { confirmAddress } from './link-dialog.tsx'
+import { type Inner, innerPorts } from './linked-content.ts'
 import { noteLinks } from './note-links.ts'
 
-export function linksFeature(services: Services): Feature {
+interface LinksFeature extends Feature {
+  /** Makes the links and embeds of Markdown outside a note work. */
+  renderPorts(view: EditorView, from: LinkOrigin): Inner
+}
+
+export function linksFeature(services: Services): LinksFeature {
   const { bridge, notices, sessions, store, browse, router, dialogs, layout, workspace } = services
   const toggleBacklinks = (): void => {
     layout.showNotes('main')
@@ -20,7 +28,7 @@ export function linksFeature(services: Services): Feature {
     if (panel !== null) panel.focus()
     else if (!isTouch()) workspace.focus()
   }
-  const { editor, actions } = noteLinks(bridge, {
+  const { editor, actions, content } = noteLinks(bridge, {
     notices,
     sessions,
     summary: (id) => store.get().byId.get(id),
@@ -36,6 +44,7 @@ export function linksFeature(services: Services): Feature {
   return {
     commands: { 'go.backlinks': toggleBacklinks, 'heading.rename': heading.run },
     editor: [editor, heading.editor],
+    renderPorts: (view, from) => innerPorts(content, view, from, []),
     providers: [provideLinkActions(actions)],
     slots: {
       belowText: Backlinks,

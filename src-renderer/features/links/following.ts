@@ -42,7 +42,8 @@ export function createFollowing(
 ): Following {
   const open: Following['open'] = (id, { heading, block }, event) => {
     const at = block !== null ? { block } : heading !== null ? { heading } : undefined
-    openAt(id, { at, where: whereForLink(event) })
+    // On a canvas, a link to a heading alone has no note.
+    if (isNoteId(id)) openAt(id, { at, where: whereForLink(event) })
   }
   const create = async (from: NoteId | null, name: string): Promise<NoteId | string> => {
     const here = (from === null ? null : summary(from)?.notebook) ?? ''

@@ -3,6 +3,7 @@
 import type { EditorView } from '@codemirror/view'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import type { LinkOrigin } from '../../../src-shared/ipc/link-origin.ts'
 import type { LinkedNote } from '../../../src-shared/ipc/links.ts'
 import { type Anchor, anchoredText } from '../../../src-shared/links/anchors.ts'
 import { frontMatterOf, valuesUnder } from '../../../src-shared/markdown/front-matter.ts'
@@ -135,15 +136,15 @@ function remark(message: string): HTMLElement {
   return element('p', 'linked-remark', [message])
 }
 
-interface Inner extends RenderPorts {
+export interface Inner extends RenderPorts {
   destroy(): void
 }
 
-/** Links and embeds inside the content count from its own note. */
-function innerPorts(
+/** Links and embeds inside the content count from its own note, or from its canvas. */
+export function innerPorts(
   ports: ContentPorts,
   view: EditorView,
-  from: NoteId,
+  from: LinkOrigin,
   chain: readonly string[],
 ): Inner {
   const { store, following } = ports

@@ -24,6 +24,7 @@ import { createFollowing, type FollowingPorts } from './following.ts'
 import { hoverPreview } from './hover-preview.ts'
 import { isIn, linkCompletion } from './link-completion.ts'
 import { createLinkStore } from './link-store.ts'
+import type { ContentPorts } from './linked-content.ts'
 import { NoteEmbed } from './note-embed.ts'
 import { titleLine } from './title-line.ts'
 import './links.css'
@@ -36,7 +37,7 @@ export interface NoteLinksPorts extends FollowingPorts {
 export function noteLinks(
   bridge: WindowBridge,
   ports: NoteLinksPorts,
-): { readonly editor: Extension; readonly actions: LinkActions } {
+): { readonly editor: Extension; readonly actions: LinkActions; readonly content: ContentPorts } {
   const { notices, summary } = ports
   const store = createLinkStore(bridge)
   const following = createFollowing(bridge, store, ports)
@@ -112,7 +113,7 @@ export function noteLinks(
       return `[${selected === '' || selected.includes('\n') ? title : selected}](${noteLink(id)})`
     }),
   ]
-  return { editor, actions: { ...following, showTag: ports.showTag } }
+  return { editor, content, actions: { ...following, showTag: ports.showTag } }
 }
 
 /** Resolves when the device has all that was typed into the note. */

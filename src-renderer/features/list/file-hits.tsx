@@ -1,6 +1,7 @@
-/** Shows search hits in PDFs. */
+/** Shows search hits in PDFs and canvases. */
 import { FileText } from 'lucide-react'
 import { type KeyboardEvent, type MouseEvent, useMemo } from 'react'
+import { isCanvas } from '../../../src-shared/files/media.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { SearchHit } from '../../../src-shared/ipc/contract.ts'
 import type { FileHit } from '../../../src-shared/ipc/files.ts'
@@ -46,7 +47,7 @@ function HitLocation({ hit }: { readonly hit: FileHit }) {
     <>
       <FileText size={12} aria-hidden />
       <bdi className="file-hit-name">{escapeBidi(nameOf(hit.path))}</bdi>{' '}
-      {isByName(hit) ? null : (
+      {isByName(hit) || isCanvas(hit) ? null : (
         <span className="file-hit-page">{t('page {page, number}', { page: hit.page })}</span>
       )}
     </>
@@ -54,7 +55,8 @@ function HitLocation({ hit }: { readonly hit: FileHit }) {
 }
 
 function locationOf({ path, page }: FileHit): string {
-  return `${escapeBidi(nameOf(path))}, ${t('page {page, number}', { page })}`
+  const name = escapeBidi(nameOf(path))
+  return isCanvas({ path }) ? name : `${name}, ${t('page {page, number}', { page })}`
 }
 
 /** A menu item for each of a note's PDFs that have the words. */
@@ -117,7 +119,9 @@ export function OtherFiles() {
   const open = useOpenPage()
   const patterns = useMemo(() => highlightPatterns(readQuery(resultQuery)), [resultQuery])
   const { unlinkedFiles = [], unreadFiles = 0 } = found
-  const title = t('PDFs not used in any note')
+  const title = unlinkedFiles.some(isCanvas)
+    ? t('Files not used in any note')
+    : t('PDFs not used in any note')
   return (
     <>
       {unlinkedFiles.length === 0 ? null : (

@@ -87,7 +87,7 @@ function matches(
 
 const filesMax = 8
 
-/** The bases and PDFs whose name has the typed words, the shortest name first. */
+/** The bases, canvases and PDFs whose name has the typed words, the shortest name first. */
 function useFileChoices(): (typed: string) => readonly PickerItem[] {
   const layout = useLayout()
   const router = useRouter()

@@ -116,7 +116,7 @@ function useOrphanedFiles(ids: readonly NoteId[]) {
   const [isChosen, choose] = useState(false)
   const deleted = new Set(ids)
   const files = (useCall('files/list', null, { version: ids }).data ?? []).filter(
-    (file) => file.notes.length > 0 && file.notes.every((id) => deleted.has(id)),
+    (file) => file.notes.length > 0 && !file.canvases && file.notes.every((id) => deleted.has(id)),
   )
   const names = listed(
     files.map((file) => `“${nameOf(file)}”`),

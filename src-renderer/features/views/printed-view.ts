@@ -1,7 +1,9 @@
 /** A view on paper and in an HTML file: all of its rows, as plain elements. `features/export/page-views.css` has their look. */
+
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { subjectOf } from '../../../src-shared/ipc/link-origin.ts'
 import type {
   Cell,
   Summary,
@@ -37,7 +39,7 @@ export async function printedView(
   }: Pick<ViewRequest, 'source' | 'language' | 'view'> & { readonly note: NoteId | null },
   picture: PrintPicture,
 ): Promise<HTMLElement> {
-  const request = { ...base, this: note === null ? undefined : { note } }
+  const request = { ...base, this: note === null ? undefined : subjectOf(note) }
   const view = withUsualTitles(await printedRows(bridge, request))
   if (view.failure !== null) return element('div', 'page-view', remark(errorText(view.failure)))
   const { rows } = view

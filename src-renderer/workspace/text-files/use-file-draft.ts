@@ -12,7 +12,7 @@ import { type UnconfirmedEdits, useUnconfirmed } from '../../session/unconfirmed
 import { type Notices, useNotices } from '../../ui/announce.ts'
 import { createFileDraft, type FileDraft, type TextFormat } from './file-draft.ts'
 
-export interface DraftServices {
+interface DraftServices {
   readonly bridge: WindowBridge
   readonly notices: Notices
   readonly unconfirmed: UnconfirmedEdits
@@ -21,7 +21,7 @@ export interface DraftServices {
 /** By path, so that all views of a file show the same changes. A draft outlives its views until it is saved. */
 const drafts = new Map<string, FileDraft>()
 
-export function draftOf(
+function draftOf(
   path: string,
   format: TextFormat,
   { bridge, notices, unconfirmed }: DraftServices,
@@ -56,17 +56,6 @@ export function draftOf(
   return draft
 }
 
-/** Keeps the draft up to date with its file, until the returned function is called. */
-export function followFile(draft: FileDraft, bridge: WindowBridge): () => void {
-  const stops = [
-    whenConnected(bridge, draft.load),
-    bridge.subscribe('files', () => void draft.load().catch(unlessLost)),
-  ]
-  return () => {
-    for (const stop of stops) stop()
-  }
-}
-
 /** The file's draft, kept up to date. It is saved when the component leaves. */
 export function useFileDraft(path: string, format: TextFormat): FileDraft {
   const bridge = useBridge()
@@ -74,9 +63,12 @@ export function useFileDraft(path: string, format: TextFormat): FileDraft {
   const unconfirmed = useUnconfirmed()
   const draft = draftOf(path, format, { bridge, notices, unconfirmed })
   useEffect(() => {
-    const stop = followFile(draft, bridge)
+    const stops = [
+      whenConnected(bridge, draft.load),
+      bridge.subscribe('files', () => void draft.load().catch(unlessLost)),
+    ]
     return () => {
-      stop()
+      for (const stop of stops) stop()
       void draft.flush()
     }
   }, [bridge, draft])

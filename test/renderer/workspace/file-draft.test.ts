@@ -5,10 +5,13 @@ import {
   heldMs,
   pauseMs,
   undoStepsMax,
+  unsavedMsMax,
 } from '../../../src-renderer/workspace/text-files/file-draft.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import { mergeCanvas } from '../../../src-shared/canvas/merge-canvas.ts'
 import { isConflictCopy } from '../../../src-shared/files/replacing.ts'
 import type { FileText } from '../../../src-shared/ipc/files.ts'
+import { canvasText, card } from '../../support/canvases.ts'
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
@@ -132,4 +135,46 @@ test.each([
   ['a/Books 2 (conflict 2026-12-29).base', false],
 ])('%s is a conflict copy of a/Books.base: %s', (copy, is) => {
   expect(isConflictCopy(copy, 'a/Books.base')).toBe(is)
+})
+
+test('changes that never pause are saved at the limit', async () => {
+  const { device, draft } = await opened()
+  for (let ms = 0; ms < unsavedMsMax; ms += 1_000) {
+    expect(device.saves).toEqual([])
+    draft.write(`at ${ms}`)
+    await vi.advanceTimersByTimeAsync(1_000)
+  }
+  await vi.advanceTimersByTimeAsync(10)
+  expect(device.saves).toHaveLength(1)
+})
+
+test('a gesture is one step for Undo and Redo', async () => {
+  const { draft } = await opened()
+  const typing = {}
+  for (const text of ['ab', 'abc']) draft.extend(text, typing)
+  draft.undo()
+  expect(draft.get()).toMatchObject({ file: { text: 'a' }, canUndo: false, canRedo: true })
+  draft.redo()
+  expect(draft.get()).toMatchObject({ file: { text: 'abc' }, canUndo: true, canRedo: false })
+})
+
+test('a canvas shows what the device merged during its save, and Undo keeps that', async () => {
+  const board = (...ids: string[]) => canvasText(ids.map((id) => card(id)))
+  let text = board('a')
+  const draft = createFileDraft({
+    merge: mergeCanvas,
+    isUndoMerged: true,
+    read: async () => ({ kind: 'text', text, hash: text }),
+    replace: async (sent, base) => {
+      text = mergeCanvas(base, board('a', 'theirs'), sent)
+      await draft.load()
+      return ok({ hash: sent })
+    },
+  })
+  await draft.load()
+  draft.write(board('a', 'ours'))
+  await draft.flush()
+  expect(draft.get().file).toMatchObject({ text: board('a', 'theirs', 'ours') })
+  draft.undo()
+  expect(draft.get().file).toMatchObject({ text: board('a', 'theirs') })
 })

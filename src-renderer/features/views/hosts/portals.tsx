@@ -2,6 +2,7 @@ import { Code, Link, Maximize2, Pencil } from 'lucide-react'
 import { memo, useMemo } from 'react'
 import { createPortal } from 'react-dom'
 import { t } from '../../../../src-shared/i18n/translate.ts'
+import { subjectOf } from '../../../../src-shared/ipc/link-origin.ts'
 import { showAsLink } from '../../../editor/media/embed-switch.ts'
 import { nameOf } from '../../../editor/media/file-store.ts'
 import { isLocked } from '../../../editor/preview/mode.ts'
@@ -41,7 +42,7 @@ const Mounted = memo(function Mounted({ mount }: { readonly mount: Mount }) {
     [editor, fence],
   )
   const shared = {
-    subject: note === null ? undefined : { note },
+    subject: note === null ? undefined : subjectOf(note),
     isEmbedded: true,
     onSettled: settle,
   }

@@ -1,0 +1,171 @@
+/** The state of one canvas in a tab. Every change goes into the file's draft at once; only a drag is held back until it ends. */
+import { toHex } from '../../../src-shared/base/bytes.ts'
+import {
+  type Canvas,
+  canvasLengthMax,
+  emptyCanvas,
+  type Item,
+  readCanvas,
+  writeCanvas,
+} from '../../../src-shared/canvas/canvas.ts'
+import { kindOf } from '../../../src-shared/canvas/cards.ts'
+import {
+  adding,
+  type Change,
+  placing,
+  removing,
+  rounded,
+  type Selection,
+  selectionOf,
+  shifted,
+} from '../../../src-shared/canvas/edits.ts'
+import {
+  around,
+  type Box,
+  boxOf,
+  cardSize,
+  centerOf,
+  type Point,
+  type Side,
+  sideTowards,
+} from '../../../src-shared/canvas/geometry.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { createStore } from '../../ui/store.ts'
+import type { FileDraft } from '../../workspace/text-files/file-draft.ts'
+
+export const gridStep = 20
+export const cardSizeMin = 40
+const groupSize = { width: 480, height: 320 } as const
+
+/** A node or an edge. */
+export interface Part {
+  readonly of: keyof Selection
+  readonly id: string
+}
+
+interface BoardState {
+  readonly selection: Selection
+  /** Whose text or label is being typed. */
+  readonly edited: Part | null
+  /** The boxes that a drag has changed so far. */
+  readonly dragged: ReadonlyMap<string, Partial<Box>>
+}
+
+export interface End {
+  readonly node: Item
+  /** Absent: the one that faces the other end. */
+  readonly side?: Side | undefined
+}
+
+export type Board = ReturnType<typeof createBoard>
+
+export function only({ of, id }: Part): Selection {
+  return of === 'nodes' ? selectionOf([id]) : selectionOf([], [id])
+}
+
+export function createBoard(draft: FileDraft, notify: (text: string) => void) {
+  const state = createStore<BoardState>({
+    selection: selectionOf([]),
+    edited: null,
+    dragged: new Map(),
+  })
+  let read: { readonly text: string | null; readonly canvas: Canvas | null } | undefined
+
+  /** Null: the file is not there, or is no canvas. */
+  const stored = (): Canvas | null => {
+    const { file } = draft.get()
+    const text = file?.kind === 'text' ? file.text : null
+    if (read?.text !== text) read = { text, canvas: text === null ? null : readCanvas(text) }
+    return read.canvas
+  }
+  const canvas = (): Canvas => stored() ?? emptyCanvas
+  const change = (edit: Change, gesture: object = {}): boolean => {
+    const before = stored()
+    if (before === null) return false
+    const text = writeCanvas(edit(before))
+    const isTooLarge = text.length > canvasLengthMax
+    if (isTooLarge) notify(t('This change would make the canvas too large.'))
+    // A gesture without effect must not rewrite a file that has another layout.
+    else if (text !== writeCanvas(before)) draft.extend(text, gesture)
+    return !isTooLarge
+  }
+  const selected = (of: keyof Selection): readonly Item[] =>
+    canvas()[of].filter(({ id }) => state.get().selection[of].has(id))
+  const add = (nodes: readonly Item[], edges: readonly Item[] = []): void => {
+    const [first] = nodes
+    if (first === undefined || !change(adding(nodes, edges))) return
+    const isTyped = kindOf(first) === 'group' || first.text === ''
+    state.merge({
+      selection: selectionOf(nodes.map(({ id }) => id)),
+      edited: isTyped ? { of: 'nodes', id: first.id } : null,
+    })
+  }
+  /** Centered at the point, or the first place to the right of it where no card starts. */
+  const freeBox = (at: Point, size: Pick<Box, 'width' | 'height'>): Box => {
+    const snapped = (value: number): number => Math.round(value / gridStep) * gridStep
+    const taken = new Set(canvas().nodes.map((node) => `${node.x} ${node.y}`))
+    const y = snapped(at.y - size.height / 2)
+    let x = snapped(at.x - size.width / 2)
+    while (taken.has(`${x} ${y}`)) x += size.width + 3 * gridStep
+    return { x, y, ...size }
+  }
+  return {
+    state,
+    draft,
+    stored,
+    canvas,
+    change,
+    selected,
+    select: (selection: Selection): void => state.merge({ selection }),
+    addText: (at: Point, text = '', from?: End): void => {
+      const node = newItem({ type: 'text', text, ...freeBox(at, cardSize) })
+      add([node], from === undefined ? [] : [newEdge(from, { node })])
+    },
+    addFiles: (at: Point, files: readonly string[]): void => {
+      const box = freeBox(at, { width: 360, height: 320 })
+      const xAt = (index: number): number => box.x + index * (box.width + gridStep)
+      add(files.map((file, index) => newItem({ type: 'file', file, ...box, x: xAt(index) })))
+    },
+    /** Around the selected cards, if there are any. */
+    addGroup: (at: Point): void => {
+      const boxes = selected('nodes').map(boxOf)
+      const box = boxes.length === 0 ? freeBox(at, groupSize) : around(boxes, gridStep)
+      add([newItem({ type: 'group', ...rounded(box) })])
+    },
+    connect: (from: End, to: End): void => void change(adding([], [newEdge(from, to)])),
+    removeSelected: (): void => void change(removing(state.get().selection)),
+    moveSelected: (by: Point, gesture: object): void =>
+      void change(placing(shifted(canvas(), state.get().selection.nodes, by)), gesture),
+    growSelected: (by: Point, gesture: object): void => {
+      const sizes = selected('nodes').map((node) => {
+        const { width, height } = boxOf(node)
+        const size = {
+          width: Math.max(cardSizeMin, width + by.x),
+          height: Math.max(cardSizeMin, height + by.y),
+        }
+        return [node.id, size] as const
+      })
+      change(placing(new Map(sizes)), gesture)
+    },
+    drag: (dragged: BoardState['dragged']): void => state.merge({ dragged }),
+    endDrag: (): void => {
+      change(placing(state.get().dragged))
+      state.merge({ dragged: new Map() })
+    },
+  }
+}
+
+function newItem(fields: object): Item {
+  return { id: toHex(crypto.getRandomValues(new Uint8Array(8))), ...fields }
+}
+
+function newEdge(from: End, to: End): Item {
+  const sideOf = ({ node, side }: End, other: End): Side =>
+    side ?? sideTowards(boxOf(node), centerOf(boxOf(other.node)))
+  return newItem({
+    fromNode: from.node.id,
+    fromSide: sideOf(from, to),
+    toNode: to.node.id,
+    toSide: sideOf(to, from),
+  })
+}

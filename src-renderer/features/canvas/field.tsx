@@ -1,0 +1,69 @@
+import { type KeyboardEvent, useEffect, useRef } from 'react'
+import { textOf } from '../../../src-shared/canvas/canvas.ts'
+import { setting } from '../../../src-shared/canvas/edits.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { only, type Part } from './board.ts'
+import { useOpenCanvas } from './board-context.ts'
+import { focusPart } from './parts.ts'
+
+interface FieldProps extends Part {
+  readonly name: 'text' | 'label'
+}
+
+/** Edits a card's Markdown, or a label. Each key goes into the draft, so that closing the window loses none. */
+export function Field({ of, id, name }: FieldProps) {
+  const { board } = useOpenCanvas()
+  const field = useRef<HTMLTextAreaElement>(null)
+  useEffect(() => {
+    const area = field.current
+    if (area === null) return
+    // Also takes what another device has changed meanwhile.
+    const follow = (): void => {
+      const item = board.canvas()[of].find((each) => each.id === id)
+      const text = textOf(item ?? {}, name).replace(/\r\n?/g, '\n')
+      const { value, selectionStart: caret } = area
+      if (text === value) return
+      area.value = text
+      const isChangedBehind = value !== '' && text.startsWith(value.slice(0, caret))
+      const at = isChangedBehind ? caret : Math.max(0, text.length - value.length + caret)
+      area.setSelectionRange(at, at)
+    }
+    const write = (): void => {
+      const value = name === 'label' && area.value === '' ? undefined : area.value
+      if (!board.change(setting(only({ of, id }), { [name]: value }), area)) follow()
+    }
+    follow()
+    area.focus({ preventScroll: true })
+    area.addEventListener('input', write)
+    const unsubscribe = board.draft.subscribe(follow)
+    const release = board.draft.hold()
+    return () => {
+      area.removeEventListener('input', write)
+      unsubscribe()
+      release()
+    }
+  }, [board, of, id, name])
+  const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>): void => {
+    const isDone = event.key === 'Enter' && (name === 'label' || event.ctrlKey || event.metaKey)
+    if (event.nativeEvent.isComposing || (event.key !== 'Escape' && !isDone)) return
+    event.preventDefault()
+    event.stopPropagation()
+    focusPart(event.currentTarget, { of, id })
+  }
+  const onBlur = (): void => {
+    // A switch to another program does not end the edit.
+    if (document.activeElement === field.current) return
+    if (board.state.get().edited?.id === id) board.state.merge({ edited: null })
+  }
+  return (
+    <textarea
+      ref={field}
+      className={`canvas-field is-${name} nodrag nopan nowheel`}
+      aria-label={name === 'text' ? t('Card text') : t('Label')}
+      dir="auto"
+      rows={1}
+      onKeyDown={onKeyDown}
+      onBlur={onBlur}
+    />
+  )
+}

@@ -1,0 +1,105 @@
+/** What the toolbar, the menu and the keys do. */
+import { useReactFlow } from '@xyflow/react'
+import { type RefObject, useMemo } from 'react'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { isOpened, markdownOf, noteNameOf } from '../../../src-shared/canvas/cards.ts'
+import { selectionOf } from '../../../src-shared/canvas/edits.ts'
+import type { Point } from '../../../src-shared/canvas/geometry.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { originOfFile } from '../../../src-shared/ipc/link-origin.ts'
+import { linksPerRequestMax } from '../../../src-shared/ipc/links.ts'
+import { linksOf } from '../../../src-shared/markdown/links.ts'
+import { errorMessage, useBridge } from '../../bridge/bridge.ts'
+import type { NamedBytes } from '../../bridge/upload.ts'
+import { asNoteLink } from '../../editor/preview/link-targets.ts'
+import { useNotices } from '../../ui/announce.ts'
+import { useDialogs } from '../../ui/dialogs.tsx'
+import { useLinkActions } from '../../workspace/link-actions.ts'
+import type { Part } from './board.ts'
+import { useOpenCanvas } from './board-context.ts'
+import { elementOf } from './parts.ts'
+import { CardPicker, NotePicker } from './pickers.tsx'
+
+export const wholeView = { maxZoom: 1, padding: { x: 24, top: 40, bottom: 76 } } as const
+
+export type Actions = ReturnType<typeof useActions>
+
+export function useActions(surface: RefObject<HTMLElement | null>) {
+  const { board, path, ports, canWrite } = useOpenCanvas()
+  const flow = useReactFlow()
+  const bridge = useBridge()
+  const dialogs = useDialogs()
+  const links = useLinkActions()
+  const { notify } = useNotices()
+  return useMemo(() => {
+    const from = originOfFile(path)
+    const focus = (): void => surface.current?.focus()
+    const center = (): Point => {
+      const { x, y, width, height } = surface.current?.getBoundingClientRect() ?? new DOMRect()
+      return flow.screenToFlowPosition({ x: x + width / 2, y: y + height / 2 })
+    }
+    const addNotes = async (ids: readonly NoteId[], at: Point): Promise<void> => {
+      if (ids.length > linksPerRequestMax) return notify(t('Add fewer notes at once.'))
+      try {
+        const paths = await bridge.call('links/card-paths', { from, ids: [...ids] })
+        board.addFiles(
+          at,
+          paths.filter((each) => each !== null),
+        )
+        focus()
+      } catch (error) {
+        notify(errorMessage(error))
+      }
+    }
+    const attach = async (files: readonly NamedBytes[], at = center()): Promise<void> => {
+      for (const file of files) {
+        const added = await ports.addFile(from, file)
+        if (added.ok) board.addFiles(at, [added.value.path])
+        else notify(added.error)
+      }
+      focus()
+    }
+    /** Edits a text or a label, and opens what another card shows. */
+    const enter = (
+      part: Part,
+      event: MouseEvent | KeyboardEvent = new MouseEvent('click'),
+    ): void => {
+      const node = board.canvas().nodes.find(({ id }) => part.of === 'nodes' && id === part.id)
+      if (node === undefined || !isOpened(node))
+        return void (canWrite && board.state.merge({ edited: part }))
+      const [link] = noteNameOf(node) === null ? [] : linksOf(markdownOf(node))
+      if (link !== undefined) return links.follow(from, asNoteLink(link), event)
+      elementOf(surface.current, part)?.querySelector<HTMLElement>('[role=link], button')?.click()
+    }
+    /** The element that has the focus may go. */
+    const keepingFocus = (run: () => void) => (): void => {
+      focus()
+      run()
+    }
+    return {
+      center,
+      addNotes,
+      attach,
+      enter,
+      addCard: (at = center()): void => board.addText(at),
+      addGroup: (at = center()): void => board.addGroup(at),
+      pickNote: (at = center()): void =>
+        dialogs.open((props) => <NotePicker {...props} onPick={(id) => void addNotes([id], at)} />),
+      pickConnection: (): void => {
+        if (board.selected('nodes').length > 0)
+          dialogs.open((props) => <CardPicker {...props} board={board} />)
+      },
+      deselect: keepingFocus(() => board.select(selectionOf([]))),
+      remove: keepingFocus(board.removeSelected),
+      undo: keepingFocus(board.draft.undo),
+      redo: keepingFocus(board.draft.redo),
+      pan: (by: Point): void => {
+        const { x, y, zoom } = flow.getViewport()
+        void flow.setViewport({ x: x - 3 * by.x, y: y - 3 * by.y, zoom })
+      },
+      zoomIn: (): void => void flow.zoomIn(),
+      zoomOut: (): void => void flow.zoomOut(),
+      showAll: (): void => void flow.fitView(wholeView),
+    }
+  }, [board, path, ports, canWrite, flow, bridge, dialogs, links, notify, surface])
+}

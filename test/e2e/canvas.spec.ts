@@ -1,0 +1,152 @@
+/** Canvases: shown, printed, and edited by mouse and keyboard. */
+import { readFileSync } from 'node:fs'
+import { expect, type Locator, type Page } from '@playwright/test'
+import { readText, replaceText } from '../../src-main/core/attachments/text-files.ts'
+import { readCanvas, writeCanvas } from '../../src-shared/canvas/canvas.ts'
+import { adding } from '../../src-shared/canvas/edits.ts'
+import { card, edge, fileCard } from '../support/canvases.ts'
+import { svgPicture, test } from './support/editor-page.ts'
+import { expectAccessible, runCommand } from './support/open-note.ts'
+import type { TestDevice } from './support/test-device.ts'
+
+const cardWith = (page: Page, text: string) => page.locator('.react-flow__node', { hasText: text })
+
+async function stored(device: TestDevice, path: string) {
+  const file = await readText(await device.api.member(), path)
+  return file.kind === 'text' ? file : { text: '', hash: '' }
+}
+
+async function drag(from: Locator, x: number, y: number): Promise<void> {
+  const { mouse } = from.page()
+  await from.hover()
+  const box = await from.boundingBox()
+  await mouse.down()
+  await mouse.move(box.x + box.width / 2 + x, box.y + box.height / 2 + y, { steps: 4 })
+  await mouse.up()
+}
+
+test('a canvas shows in a note, in HTML and in a tab, and is found, without a change to its bytes', async ({
+  editor,
+  page,
+  device,
+}) => {
+  await device.add({
+    title: 'Rome',
+    body: '# Day 1\n\nForum\n\n# Day 2\n\nVatican\n\n![[Trip.canvas]]',
+  })
+  const nodes = [
+    { id: 'g', type: 'group', label: 'Italy', x: -20, y: -20, width: 700, height: 250, color: '4' },
+    card('text', {
+      text: 'Take **plums** to [[Rome]] <img src="https://example.org/a.png">',
+      color: '#aa00ff',
+    }),
+    fileCard('note', 'Rome.md', { subpath: '#Day 2', x: 360 }),
+    fileCard('picture', 'map.svg', { y: 300 }),
+    fileCard('itself', 'Trip.canvas', { x: 360, y: 300 }),
+  ]
+  const edges = [edge('text', 'note', { label: 'by train' }), edge('text', 'gone')]
+  const text = JSON.stringify({ nodes, edges }, null, 2)
+  await editor.open('Plans\n\n![[Trip.canvas]]\n\n![[Bad.canvas]]\n', {
+    'map.svg': svgPicture(60, 40),
+    'Trip.canvas': text,
+    'Bad.canvas': '{"nodes":[',
+  })
+  const sheet = editor.content.locator('.canvas-sheet')
+  for (const words of ['Italy', 'Take plums', 'Vatican', 'by train'])
+    await expect(sheet).toContainText(words)
+  await expect(sheet).not.toContainText('Forum')
+  await expect(sheet.locator('img')).toHaveJSProperty('naturalWidth', 60)
+  await expect(editor.content).toContainText('isn’t valid JSON Canvas')
+
+  const downloading = page.waitForEvent('download')
+  await runCommand(page, 'Save as HTML')
+  const html = readFileSync(await (await downloading).path(), 'utf8')
+  expect(html.match(/class="canvas-(?:sheet|line)|Vatican|src="data:image/g)).toHaveLength(4)
+
+  await page.getByRole('searchbox').fill('plums')
+  await page.locator('.file-hit', { hasText: 'Trip.canvas' }).first().click()
+  const found = page.locator('.react-flow__node.selected')
+  await expect(found.locator('strong')).toHaveText('plums')
+  await expect(found.locator('.canvas-card')).toHaveCSS('border-top-color', 'rgb(170, 0, 255)')
+  await expect(page.locator('.react-flow__edge')).toHaveCount(1)
+  await expectAccessible(page)
+  await found.getByRole('link', { name: 'Rome' }).click()
+  await expect(editor.content).toContainText('Forum')
+  expect((await stored(device, 'Trip.canvas')).text).toBe(text)
+})
+
+test('a canvas is made and edited by keyboard and mouse, while another device adds to it', async ({
+  editor,
+  page,
+  device,
+}) => {
+  await device.add({ title: 'Rome', body: 'Forum', notebook: 'Trip' })
+  await editor.open('Plans')
+  const saved = async () => {
+    await editor.press('ControlOrMeta+s')
+    await expect(page.locator('.canvas-status')).toBeEmpty()
+    return readCanvas((await stored(device, 'Ideas.canvas')).text)
+  }
+  const write = async (name: string, text: string): Promise<void> => {
+    await expect(page.getByRole('textbox', { name, exact: true })).toBeFocused()
+    await page.keyboard.type(text)
+    await editor.press('Escape')
+  }
+  await runCommand(page, 'New canvas')
+  await page.getByRole('textbox', { name: 'Name' }).fill('Ideas')
+  await editor.press('Enter')
+  await expect(page.locator('.canvas-surface')).toBeFocused()
+  await page.keyboard.type('n**Tent**')
+  await editor.press('Escape')
+  const tent = cardWith(page, 'Tent')
+  await expect(tent).toBeFocused()
+  const [first] = (await saved()).nodes
+  await editor.press('ArrowLeft', 'ArrowLeft', 'Shift+ArrowDown')
+
+  const { text, hash: baseHash } = await stored(device, 'Ideas.canvas')
+  const theirs = writeCanvas(adding([card('Map', { x: 20, y: 20 })])(readCanvas(text)))
+  await replaceText(await device.api.member(), { path: 'Ideas.canvas', text: theirs, baseHash })
+  await expect(cardWith(page, 'Map')).toBeVisible()
+  await editor.press('c')
+  await page.getByRole('option', { name: 'Map' }).click()
+  await expect(tent).toBeFocused()
+  const moved = { ...first, x: Number(first.x) - 40, height: Number(first.height) + 20 }
+  const connected = {
+    nodes: [moved, { id: 'Map' }],
+    edges: [{ fromNode: first.id, toNode: 'Map' }],
+  }
+  expect(await saved()).toMatchObject(connected)
+  await editor.press('Delete')
+  expect(await saved()).toMatchObject({ nodes: [{ id: 'Map' }], edges: [] })
+  await editor.press('ControlOrMeta+z')
+  expect(await saved()).toMatchObject(connected)
+
+  const surface = page.locator('.canvas-surface')
+  await page
+    .getByRole('option', { name: /^Rome/ })
+    .dragTo(surface, { targetPosition: { x: 480, y: 60 } })
+  await expect(cardWith(page, 'Rome')).toContainText('Forum')
+  await drag(tent, -100, 40)
+  await drag(tent.locator('.react-flow__resize-control.handle.bottom.right'), 60, 0)
+  await drag(tent.locator('.react-flow__handle-bottom'), 0, 110)
+  await write('Card text', 'Pegs')
+  await editor.press('g')
+  await write('Label', 'Gear')
+  await editor.press('ArrowRight')
+  await tent.click({ button: 'right' })
+  await page.getByRole('menuitemradio', { name: 'Green' }).click()
+  await page.locator('.react-flow__edge').last().focus()
+  await editor.press('Enter')
+  await write('Label', 'needs')
+  const { nodes, edges } = await saved()
+  expect(nodes).toMatchObject([
+    { type: 'group', label: 'Gear', x: Number(nodes[4].x) - 20 },
+    { text: '**Tent**', color: '4' },
+    { id: 'Map' },
+    { type: 'file', file: 'Trip/Rome.md' },
+    { text: 'Pegs' },
+  ])
+  expect(nodes[1].x).toBeLessThan(moved.x)
+  expect(nodes[1].width).toBeGreaterThan(Number(first.width))
+  expect(edges[1]).toMatchObject({ fromSide: 'bottom', toNode: nodes[4].id, label: 'needs' })
+})
