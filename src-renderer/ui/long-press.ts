@@ -4,8 +4,8 @@
 const pressMs = 550
 /** A finger that moves farther is scrolling or dragging, in CSS pixels. */
 const slipMax = 10
-/** Here a long press selects text. */
-const text = 'input, textarea, :read-write'
+/** Here a long press selects text, or is the drawing editor's own. */
+const exempt = 'input, textarea, :read-write, .excalidraw canvas'
 
 export function listenForLongPress(): void {
   addEventListener('pointerdown', press, true)
@@ -13,7 +13,7 @@ export function listenForLongPress(): void {
 
 function press({ pointerType, isPrimary, target, clientX, clientY }: PointerEvent): void {
   if (pointerType !== 'touch' || !isPrimary) return
-  if (!(target instanceof Element) || target.matches(text)) return
+  if (!(target instanceof Element) || target.matches(exempt)) return
   const listening = new AbortController()
   const options = { capture: true, passive: false, signal: listening.signal }
   const prevent = (event: Event): void => {

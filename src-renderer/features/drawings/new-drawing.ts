@@ -18,6 +18,7 @@ export async function newDrawing(services: Services, view?: EditorView): Promise
   const body = newDrawingText()
   const created = await attempt(bridge.call('notes/create', { title, notebook, body }))
   if (!created.ok) return notices.report(created.error)
+  if (filter.kind === 'trash' || filter.kind === 'archive') browse.show({ kind: 'all' })
   layout.showNotes('main')
   router.openAt(created.value.id, { where: view === undefined ? 'here' : 'tab' })
   return true

@@ -1,8 +1,7 @@
 /** Shows a drawing as a picture. This module loads Excalidraw. */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import { typedTextOf } from '../../../src-shared/drawings/element.ts'
-import { type Drawing, readDrawing, readSceneFile } from '../../../src-shared/drawings/read.ts'
+import { readDrawing, readSceneFile } from '../../../src-shared/drawings/read.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { WindowBridge } from '../../bridge/bridge.ts'
 import { element } from '../../markdown/element.ts'
@@ -22,8 +21,29 @@ const altLengthMax = 300
 
 /** Fills `box`. A picture that is missing in it is filled in when it arrives. */
 export async function paint(box: HTMLElement, painted: Painted, bridge: Ports): Promise<void> {
+  let unsubscribe = (): void => undefined
+  // Before painting, because a file may arrive meanwhile.
+  const changed = new Promise((resolve) => {
+    unsubscribe = bridge.subscribe('files', resolve)
+  })
+  let isWaiting = false
+  try {
+    isWaiting = (await fill(box, painted, bridge)) === 'partial' && !painted.isDocument
+  } finally {
+    if (!isWaiting) unsubscribe()
+  }
+  if (!isWaiting) return
+  // By the next frame, the caller has put the box into the page.
+  const again = (): void => {
+    unsubscribe()
+    if (box.isConnected) paint(box, painted, bridge).catch(() => undefined) // the last picture stays
+  }
+  void changed.then(() => requestAnimationFrame(again))
+}
+
+async function fill(box: HTMLElement, painted: Painted, bridge: Ports): Promise<'whole' | 'partial'> {
   const { text, note, isDocument } = painted
-  const read: Outcome<Drawing, unknown> = note === null ? readSceneFile(text) : readDrawing(text)
+  const read = note === null ? readSceneFile(text) : readDrawing(text)
   if (!read.ok) return remark(box, t('This drawing’s data is damaged.'))
   if (read.value.elements.length === 0) return remark(box, t('This drawing is empty.'))
   const drawn = await drawnScene(read.value, { bridge, note })
@@ -39,17 +59,14 @@ export async function paint(box: HTMLElement, painted: Painted, bridge: Ports): 
         ]
   await Promise.all(images.map((each) => each.decode()))
   box.replaceChildren(...images)
-  if (!drawn.isPartial || isDocument) return
-  const unsubscribe = bridge.subscribe('files', () => {
-    unsubscribe()
-    if (box.isConnected) paint(box, painted, bridge).catch(() => undefined) // the last picture stays
-  })
+  return drawn.isPartial ? 'partial' : 'whole'
 }
 
 function image({ width, height }: DrawnScene, src: string, alt: string, className: string) {
   return Object.assign(new Image(width, height), { src, alt, className, draggable: false })
 }
 
-function remark(box: HTMLElement, message: string): void {
+function remark(box: HTMLElement, message: string): 'whole' {
   box.replaceChildren(element('span', 'drawing-remark', message))
+  return 'whole'
 }

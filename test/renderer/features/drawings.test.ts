@@ -1,3 +1,4 @@
+import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { placementOf } from '../../../src-renderer/editor/preview/drawings.ts'
 import { linkOf } from '../../../src-renderer/features/drawings/element-links.ts'
@@ -102,6 +103,42 @@ test.each([
   editor.add(shape('shape002'))
   const saved = editor.save()
   expect(saved.ok || places(stored({ text: saved.error }))).toEqual({ shape001: 0, shape002: 0 })
+})
+
+test('two editors that draw, move, delete and undo in any order end with the same drawing, and lose nothing', () => {
+  const step = fc.record({
+    side: fc.constantFrom(0, 1),
+    action: fc.constantFrom('add', 'move', 'toggle', 'save', 'sync'),
+    pick: fc.nat(20),
+  })
+  fc.assert(
+    fc.property(fc.array(step, { maxLength: 30, size: 'max' }), (steps) => {
+      const note = { text: drawingText([shape('0-first0'), shape('1-first0')]) }
+      const editors = [new Editor(note), new Editor(note)]
+      const expected = new Map(Object.entries(places(stored(note))))
+      for (const [at, { side, action, pick }] of steps.entries()) {
+        const editor = editors[side]!
+        // Each changes its own elements, so that the result is certain.
+        const own = editor.screen.elements.filter(({ id }) => id.startsWith(`${side}-`))
+        const chosen = own[pick % own.length]!
+        if (action === 'save' || action === 'sync') editor[action]()
+        else if (action === 'add') {
+          const id = `${side}-${String(at).padStart(6, '0')}`
+          editor.add(shape(id))
+          expected.set(id, 0)
+        } else {
+          const isDeleted = action === 'toggle' && isLive(chosen)
+          editor.change(chosen.id, { x: at, isDeleted })
+          if (isDeleted) expected.delete(chosen.id)
+          else expected.set(chosen.id, at)
+        }
+      }
+      for (const editor of [...editors, ...editors]) editor.sync()
+      for (const elements of [stored(note), ...editors.map(({ screen }) => screen.elements)])
+        expect(places(elements)).toEqual(Object.fromEntries(expected))
+    }),
+    { numRuns: Number(process.env.RUNS ?? 60), seed: Number(process.env.SEED ?? 1) },
+  )
 })
 
 test.each([
