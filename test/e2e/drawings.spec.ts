@@ -187,3 +187,45 @@ test('a new drawing takes shapes, text, a pen and a picture, keeps what another 
   expect(requests).toEqual([])
   expect(consoleErrors).toEqual([])
 })
+
+test.describe('on a small touch screen', () => {
+  test.use({ viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true })
+
+  test('a finger draws, chooses a picture and follows a link', async ({ page, device }) => {
+    const body = drawingText([words('words001', '[[House]]', { width: 100 })])
+    await device.addAll([
+      { title: 'Plan', body },
+      { title: 'House', body: 'Rooms', age: 2 },
+    ])
+    await page.goto(device.open)
+    await page.getByRole('option', { name: /^Plan/ }).tap()
+    const tool = (name: string) => page.locator(`label:has([data-testid="toolbar-${name}"])`)
+    await expect(tool('hand').locator('input')).toBeChecked()
+    for (const name of ['selection', 'eraser'])
+      await expect(tool(name)).toBeInViewport({ ratio: 1 })
+    const types = async () =>
+      value(readDrawing(await device.text())).elements.map(({ type }) => type)
+
+    await tool('freedraw').tap()
+    const input = await page.context().newCDPSession(page)
+    const touch = (type: 'touchStart' | 'touchMove' | 'touchEnd', ...xs: number[]) =>
+      input.send('Input.dispatchTouchEvent', { type, touchPoints: xs.map((x) => ({ x, y: 550 })) })
+    await touch('touchStart', 60)
+    await touch('touchMove', 120)
+    await touch('touchMove', 200)
+    await touch('touchEnd')
+    await expect.poll(types).toEqual(['text', 'freedraw'])
+
+    const choosing = page.waitForEvent('filechooser')
+    await tool('image').tap()
+    const buffer = Buffer.from(dot, 'base64')
+    await (await choosing).setFiles({ name: 'dot.png', mimeType: 'image/png', buffer })
+    await expect.poll(types).toEqual(['text', 'freedraw', 'image'])
+
+    // The drawing opened with the text in its middle.
+    const board = (await page.locator('.excalidraw').boundingBox())!
+    await page.touchscreen.tap(board.x + board.width / 2 - 35, board.y + board.height / 2)
+    await page.getByRole('link', { name: '[[House]]' }).tap()
+    await expect(page).toHaveTitle(/^House/)
+  })
+})

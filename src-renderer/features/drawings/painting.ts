@@ -41,7 +41,11 @@ export async function paint(box: HTMLElement, painted: Painted, bridge: Ports): 
   void changed.then(() => requestAnimationFrame(again))
 }
 
-async function fill(box: HTMLElement, painted: Painted, bridge: Ports): Promise<'whole' | 'partial'> {
+async function fill(
+  box: HTMLElement,
+  painted: Painted,
+  bridge: Ports,
+): Promise<'whole' | 'partial'> {
   const { text, note, isDocument } = painted
   const read = note === null ? readSceneFile(text) : readDrawing(text)
   if (!read.ok) return remark(box, t('This drawing’s data is damaged.'))
