@@ -99,7 +99,7 @@ test('in a small window, a notice covers no button, the date is whole, and a pag
     'title',
     /^The leader is the device that/,
   )
-  await expect(row(page, /^topic/).nth(7)).toBeInViewport({ ratio: 1 })
+  await expect(row(page, /^Project/).nth(12)).toBeInViewport({ ratio: 1 })
   await option(page, 'Beans').click()
   await page
     .getByRole('option')

@@ -241,7 +241,7 @@ test('a card moves by mouse, keyboard and menu, keeps the focus, and its empty c
   await expect(headings).toHaveText(['Planned', 'Finished', 'Lent', 'Reading', 'No value'])
   expect(await note.text()).toMatch(/groupOrder:\W+Planned\W+Finished\W+Lent/)
   await lane('Planned').getByRole('button', { name: 'New note' }).click()
-  await page.keyboard.type('Emma')
+  await page.keyboard.type('Emma\n')
   await expect.poll(() => device.text(-1)).toContain('status: Planned')
 })
 

@@ -17,7 +17,7 @@ import { searchLimitDefault } from '../../../src-main/entry/cli/commands/read.ts
 import { publishChannel } from '../../../src-main/entry/serve/private-channel.ts'
 import { bodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { applied, Household, until, wait } from '../../app/support/devices.ts'
-import { notesOn } from '../../app/support/operations.ts'
+import { notesOn, run as runOperation } from '../../app/support/operations.ts'
 import { pdfOf } from '../../support/sample-pdfs.ts'
 import { quire, type RunOptions } from './support.ts'
 
@@ -92,7 +92,7 @@ test('every command prints help with an example, and an unknown one is a usage e
 })
 
 test('add, append, list, search, today and tasks work through the private channel', async () => {
-  const { run, json, dir, close } = await running()
+  const { run, json, dir, close, device } = await running()
   const { socket } = JSON.parse(readFileSync(join(dir, 'channel.json'), 'utf8'))
   expect(statSync(dirname(socket)).mode & 0o777).toBe(0o700)
   expect(statSync(join(dir, 'channel.json')).mode & 0o777).toBe(0o600)
@@ -113,6 +113,8 @@ test('add, append, list, search, today and tasks work through the private channe
     { id, excerpt: '- [ ] milk' },
   ])
   expect(await json('search', 'm.lk')).toEqual([])
+  const listed = { query: 'm.lk', regex: true, tag: null, limit: 5, cursor: null }
+  expect(await runOperation(device, 'GET /v1/notes', listed)).toMatchObject({ notes: [{ id }] })
   expect(await run(['search', '--regex', '(milk'])).toMatchObject({
     code: 1,
     stderr: expect.stringContaining('isn’t a valid regular expression'),
