@@ -18,8 +18,12 @@ test('all notes show as they were, and a note, a notebook or everything is resto
     applied(await notes.putText(id, { body, baseRev: null }, wait))
   const today = async () =>
     (await notes.all()).map(({ title, trashed }) => (trashed ? `(${title})` : title)).sort()
+  await device.attach('dot.svg', '<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"/>')
   device.wallTime = '2024-03-01T09:00:00.000Z'
-  const house = await device.add({ body: 'House\nCall the **plumber** #todo', notebook: 'Home' })
+  const house = await device.add({
+    body: 'House\nCall the **plumber** #todo\n\n![Dot](dot.svg)',
+    notebook: 'Home',
+  })
   const plan = await device.add({ body: 'Plan\nShip in May', notebook: 'Work' })
   const secret = await device.add({ body: 'Secret' })
   device.wallTime = '2024-03-01T11:00:00.000Z'

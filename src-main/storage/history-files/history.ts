@@ -115,9 +115,18 @@ export class History {
 
   /** The note's file, as far as it is readable. */
   async frames(id: NoteId): Promise<readonly HistoryFrame[]> {
+    return (await this.framesOfEach([id]))[0] ?? []
+  }
+
+  /** The same for several notes, whose files are read at the same time. */
+  async framesOfEach(ids: readonly NoteId[]): Promise<readonly (readonly HistoryFrame[])[]> {
     await this.flush()
+    return this.#writer.inTurn(() => Promise.all(ids.map((id) => this.#readable(id))))
+  }
+
+  async #readable(id: NoteId): Promise<readonly HistoryFrame[]> {
     try {
-      return (await this.#writer.inTurn(() => this.#files.readAll(id))).frames
+      return (await this.#files.readAll(id)).frames
     } catch (error) {
       if (!(error instanceof DiskFailed) && !(error instanceof NewerHistory)) throw error
       return [] // the note's record still has the recent versions

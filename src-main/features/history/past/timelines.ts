@@ -16,11 +16,13 @@ import { type NoteState, reaches, stateAt, stateOf, stepsIn } from './note-state
 /** History beyond this size, in UTF-16 units, is read from its files again for each new moment. */
 export const keptLengthMax = 48 * 1024 * 1024
 /** What a frame takes besides its text. */
-const frameLength = 256
+export const frameLength = 256
+/** Files that are read at a time. */
+const readersMax = 16
 
 export interface TimelinePorts {
   readonly machine: Pick<StateMachine, 'state' | 'index'>
-  readonly history: Pick<History, 'frames' | 'adoptions'>
+  readonly history: Pick<History, 'frames' | 'framesOfEach' | 'adoptions'>
   readonly clock: Clock
   isClosed(): boolean
 }
@@ -103,14 +105,20 @@ export class Timelines {
     if (covered.index === this.#covered.index && !hasFetched) return
     this.#last = null
     for (const id of this.#byId.keys()) if (!machine.state.notes.has(id)) this.#drop(id)
+    const changed = [...machine.state.notes.values()].filter(({ id, chain }) => {
+      const known = this.#byId.get(id)
+      return known?.chain !== chain || (hasFetched && !known.isComplete)
+    })
     const slice = this.slices()
-    for (const note of [...machine.state.notes.values()]) {
-      const known = this.#byId.get(note.id)
-      if (known?.chain === note.chain && (known.isComplete || !hasFetched)) continue
-      this.#drop(note.id)
+    for (let from = 0; from < changed.length; from += readersMax) {
+      const notes = changed.slice(from, from + readersMax)
       // Without its file a note counts as unknown, which is all that a closing device owes.
-      const frames = isOnlyCreated(note) || isClosed() ? null : await history.frames(note.id)
-      this.#byId.set(note.id, this.#timelineOf(note, frames))
+      const ids = notes.filter((note) => !isOnlyCreated(note) && !isClosed()).map(({ id }) => id)
+      const files = ids.length === 0 ? [] : await history.framesOfEach(ids)
+      for (const note of notes) {
+        this.#drop(note.id)
+        this.#byId.set(note.id, this.#timelineOf(note, files[ids.indexOf(note.id)] ?? []))
+      }
       await slice()
     }
     this.#covered = covered
@@ -121,13 +129,13 @@ export class Timelines {
     this.#byId.delete(id)
   }
 
-  #timelineOf(note: HeldNote, frames: readonly HistoryFrame[] | null): Timeline {
-    const isComplete = isOnlyCreated(note) || reaches(frames ?? [], note.index)
-    const stamps = stepsIn(frames ?? []).map(({ index, command }) => ({ index, at: command.at }))
+  #timelineOf(note: HeldNote, frames: readonly HistoryFrame[]): Timeline {
+    const isComplete = isOnlyCreated(note) || reaches(frames, note.index)
+    const stamps = stepsIn(frames).map(({ index, command }) => ({ index, at: command.at }))
     // The record dates each device's last command.
-    if (frames === null || !isComplete) stamps.push(...Object.values(note.seqs))
+    if (frames.length === 0 || !isComplete) stamps.push(...Object.values(note.seqs))
     stamps.sort((a, b) => a.index - b.index)
-    const length = (frames ?? []).reduce((sum, frame) => sum + frameLength + lengthOf(frame), 0)
+    const length = frames.reduce((sum, frame) => sum + frameLength + lengthOf(frame), 0)
     const isKept = this.#keptLength + length <= keptLengthMax
     const keptLength = isKept ? length : 0
     this.#keptLength += keptLength
@@ -138,7 +146,7 @@ export class Timelines {
       isComplete,
       indexes: stamps.map(({ index }) => index),
       times: stamps.map(({ at }) => Date.parse(at)),
-      frames: isOnlyCreated(note) ? [] : isKept ? frames : null,
+      frames: isKept ? frames : null,
       keptLength,
     }
   }

@@ -12,7 +12,7 @@ import type { Offload } from '../../../logic/scheduling/offload.ts'
 import type { NoteState } from './note-state.ts'
 
 /** The oldest are dropped. */
-export const versionFactsMax = 100_000
+const versionFactsMax = 100_000
 
 export interface FactsPorts {
   readonly offload: Offload

@@ -1,5 +1,5 @@
 import { Archive, Book, Diff, Hash, type LucideIcon, NotebookText, Pin, Trash2 } from 'lucide-react'
-import { useMemo } from 'react'
+import { type ReactNode, useMemo } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { PastSummary } from '../../../../src-shared/ipc/past.ts'
 import {
@@ -66,18 +66,31 @@ export function PastSidebar({ notes, changed, filter, onFilter }: PastSidebarPro
         {counts.archive === 0 ? null : row({ kind: 'archive' }, Archive, counts.archive)}
         {row({ kind: 'trash' }, Trash2, counts.trash)}
       </ul>
-      {notebooks.length === 0 ? null : <h3>{t('Notebooks')}</h3>}
-      <ul>
+      <Section title={t('Notebooks')}>
         {notebooks.map(({ path, name, depth, notes: count }) =>
           row({ kind: 'notebook', notebook: path }, Book, count, name, depth),
         )}
-      </ul>
-      {tags.length === 0 ? null : <h3>{t('Tags')}</h3>}
-      <ul>
+      </Section>
+      <Section title={t('Tags')}>
         {tags.map(({ path, name, depth, notes: count }) =>
           row({ kind: 'tag', tag: path }, Hash, count, name, depth),
         )}
-      </ul>
+      </Section>
     </nav>
+  )
+}
+
+interface SectionProps {
+  readonly title: string
+  readonly children: readonly ReactNode[]
+}
+
+function Section({ title, children }: SectionProps) {
+  if (children.length === 0) return null
+  return (
+    <details open>
+      <summary>{title}</summary>
+      <ul>{children}</ul>
+    </details>
   )
 }
