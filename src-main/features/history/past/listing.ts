@@ -24,7 +24,7 @@ import type { Result } from '../../../core/requests/errors.ts'
 import { excerptOf } from '../../../core/search/search-excerpts.ts'
 import type { NoteState } from './note-state.ts'
 import type { PastNotes, PastRow } from './past-notes.ts'
-import type { When } from './timelines.ts'
+import type { Collection, When } from './timelines.ts'
 
 /** Later hits come without an excerpt, because each needs its text. */
 export const excerptsMax = 200
@@ -39,6 +39,17 @@ export interface PastPage {
 
 export interface ListPast extends Omit<ListNotes, 'trashed'> {
   readonly trashed: ListNotes['trashed'] | 'too'
+}
+
+/** What the old texts have said to the last search of a moment, so that its next page need not read them again. */
+const lastSearches = new WeakMap<Collection, { key: string; verdicts: Map<NoteId, boolean> }>()
+
+function verdictsOf(collection: Collection, { query, regex }: ListPast): Map<NoteId, boolean> {
+  const key = `${regex ? 'regex' : 'words'} ${query}`
+  const last = lastSearches.get(collection)
+  const search = last?.key === key ? last : { key, verdicts: new Map() }
+  lastSearches.set(collection, search)
+  return search.verdicts
 }
 
 export async function listPast(past: PastNotes, when: When, request: ListPast): Result<PastPage> {
@@ -68,19 +79,24 @@ export async function listPast(past: PastNotes, when: When, request: ListPast): 
     const ages = await searchIndex.page(conditions, { after, limit: wanted, regex, accepts })
     for (const { id } of ages) indexed.add(id)
   }
+  const verdicts = isSearch ? verdictsOf(found.value, request) : null
   function* listed(): Iterable<NoteState> {
     for (let at = from; at < all.length; at++) {
       const state = all[at] as NoteState
+      if (verdicts?.get(state.id) === false) continue
       const isRuledOut = isSearch && !indexed.has(state.id) && past.isCurrent(state)
       if (!isRuledOut && isListed(state)) yield state
     }
   }
   const slice = past.timelines.slices()
   const isMatch = async (row: PastRow): Promise<boolean> => {
+    if (verdicts?.get(row.id)) return !isUnknown(row.history)
     await slice()
     const note = await searchable(past, byId.get(row.id), row)
     if (note === null) return false
-    return regex === null ? isFound(note, conditions) : hasMatch(note, regex, slice)
+    const verdict = regex === null ? isFound(note, conditions) : await hasMatch(note, regex, slice)
+    verdicts?.set(row.id, verdict)
+    return verdict
   }
   const notes: PastRow[] = []
   const page = (cursor: string | null): PastPage => {

@@ -118,6 +118,7 @@ test('[H13] what was deleted permanently never shows, even while that waits for 
   applied(await notesOn(laptop).purge(ids[0], wait))
   applied(await versionsOf(laptop).forget(ids[1], 2, wait))
   await household.stop(desktop)
+  expect(await titlesAt(laptop, { index, query: 'secret' })).toHaveLength(2)
   value(await notesOn(laptop).purge(ids[2], { ms: 0 }))
   value(await versionsOf(laptop).forget(ids[3], 2, { ms: 0 }))
   const list = await listOn(laptop, { index })
