@@ -88,7 +88,6 @@ export const commands = [
   ofNote('file', 'note.pdf', msg('Save as PDF…')),
   ofNote('file', 'note.html', msg('Save as HTML…')),
   ofNote('file', 'note.print', msg('Print…'), 'CmdOrCtrl+Alt+P'),
-  entry('file', 'go.past', msg('Go back in time…')),
   entry('file', 'backups.open', msg('Backups…')),
   entry('file', 'mirror.open', msg('Mirror to a folder…')),
   entry('file', 'files.list', msg('Show attachments')),
@@ -182,6 +181,7 @@ export const commands = [
   entry('view', 'pane.previous', msg('Previous pane'), 'Shift+F6'),
   entry('view', 'go.back', msg('Go back'), 'CmdOrCtrl+Alt+Left'),
   entry('view', 'go.forward', msg('Go forward'), 'CmdOrCtrl+Alt+Right'),
+  entry('view', 'go.past', msg('Go back in time…')),
   entry('view', 'tab.next', msg('Next tab'), 'CmdOrCtrl+PageDown', { inBrowser: 'Alt+PageDown' }),
   entry('view', 'tab.previous', msg('Previous tab'), 'CmdOrCtrl+PageUp', {
     inBrowser: 'Alt+PageUp',
