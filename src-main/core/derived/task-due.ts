@@ -69,17 +69,22 @@ function timeOf(parts: Readonly<Record<string, string | undefined>>): string | n
   return `${String(hours).padStart(2, '0')}:${minute}`
 }
 
-/** An alarm without a date takes that of the due date, and is none without one. */
-function marksIn(line: string): { readonly due: Mark | null; readonly alarm: Mark | null } {
+/** The days on which a task is scheduled and starts, as Obsidian's plugin Tasks writes them. */
+const plannedMarks = ['⏳', '🛫'].map((sign) => new RegExp(`${sign}\uFE0F?${gap}${date}`, 'u'))
+
+/** An alarm without a date takes the due date, or else a planned one. Without any it is no alarm. */
+function marksIn(line: string) {
   const due = markIn(line, dueMark)
   const alarm = markIn(line, alarmMark)
-  return { due, alarm: due === null && alarm?.date === null ? null : alarm }
+  if (alarm === null) return { due, alarm, alarmDay: due?.date ?? null }
+  const planned = plannedMarks.map((mark) => mark.exec(line)?.[1] ?? '').find(isDate)
+  const alarmDay = alarm.date ?? due?.date ?? planned ?? null
+  return { due, alarm: alarmDay === null ? null : alarm, alarmDay }
 }
 
 export function dueIn(line: string): TaskDue {
-  const { due, alarm } = marksIn(line)
+  const { due, alarm, alarmDay } = marksIn(line)
   const day = due?.date ?? alarm?.date ?? null
-  const alarmDay = alarm?.date ?? day
   const time = alarm?.time ?? due?.time ?? null
   const removals = [due, alarm]
     .filter((mark) => mark !== null)
@@ -97,7 +102,7 @@ export function dueIn(line: string): TaskDue {
 
 /** Makes the line remind at `until`, as YYYY-MM-DDTHH:mm. A due date changes only if the time is its own. Null: it has no reminder. */
 export function postponement(line: string, until: string): Edit | null {
-  const { due, alarm } = marksIn(line)
+  const { due, alarm, alarmDay } = marksIn(line)
   const mark = alarm ?? due
   if (mark === null || (alarm?.time ?? due?.time ?? null) === null) return null
   const [from, to] = mark.value
@@ -105,6 +110,6 @@ export function postponement(line: string, until: string): Edit | null {
   const spaced = `${day} ${time}`
   // The range stays whole. Of two alarms, the first counts.
   if (mark.isRange) return { from: mark.from, to: mark.from, insert: `⏰ ${spaced} ` }
-  if (mark.date === null && day === due?.date) return { from, to, insert: time }
+  if (mark.date === null && day === alarmDay) return { from, to, insert: time }
   return { from, to, insert: /\dT\d/.test(line.slice(from, to)) ? until : spaced }
 }

@@ -28,6 +28,15 @@ test.each([
   ])
 })
 
+test('an alarm without a date reminds on the day on which its task is scheduled or starts', () => {
+  const text = `- [ ] Bake 🛫 2027-04-01 ⏰ 08:00 ⏳ ${day}\n- [ ] Train 🛫 ${day} ⏰ 11:00`
+  expect(openTasksOf(text)).toMatchObject([
+    { due: null, dueTime: null, remindAt: `${day}T08:00` },
+    { due: null, dueTime: null, remindAt: `${day}T11:00` },
+  ])
+  expect(postponed(text, `${day}T09:00`)).toBe(text.replace('08:00', '09:00'))
+})
+
 test('an alarm for another time leaves the due date and its time as they are', () => {
   const text = `- [ ] Pay 📅 2027-05-03 ⏰ ${day} 18:00\n- [ ] Meet due: ${day} 10:00 ⏰ 09:45`
   expect(openTasksOf(text)).toMatchObject([

@@ -1,5 +1,5 @@
 import { Plus } from 'lucide-react'
-import { useId, useState } from 'react'
+import { useId, useRef, useState } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { ViewRow } from '../../../../src-shared/ipc/views.ts'
 import { daysBetween } from '../../../../src-shared/time/local-time.ts'
@@ -12,10 +12,13 @@ import { useCardInput } from './calendar-input.tsx'
 import { CardContent } from './card.tsx'
 import type { LayoutProps } from './layout-props.ts'
 import { noDay, useCalendar } from './use-calendar.ts'
+import { useWantedWidth } from './use-wanted-width.ts'
 import './calendar.css'
 
 /** How many cards a list below the month has at first, and gets by "Show more". */
 const pageSize = 24
+/** In CSS pixels: room for a short title on each day. */
+const wantedWidth = 980
 
 /** The rows on the days of a month. Below it stand the chosen day's cards, and those without a date. */
 export function Calendar(props: LayoutProps) {
@@ -31,6 +34,8 @@ export function Calendar(props: LayoutProps) {
   ])
   const inputOf = useCardInput(view, month, calendar)
   const helpId = useId()
+  const element = useRef<HTMLDivElement>(null)
+  useWantedWidth(element, wantedWidth)
   const isSettable = Boolean(result.groupBy?.property)
   const create =
     actions !== null && isSettable
@@ -99,7 +104,7 @@ export function Calendar(props: LayoutProps) {
     ? undefined
     : nearestTo(selected, calendar.days)
   return (
-    <div className="rows-calendar">
+    <div ref={element} className="rows-calendar">
       {isSettable || result.groupBy === null ? null : (
         <p className="rows-hint">
           {t('Cards can’t be moved, because “{name}” isn’t a property that can be set.', {
