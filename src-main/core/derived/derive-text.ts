@@ -71,6 +71,7 @@ export function deriveText(text: string): ParsedText {
   const info = textInfoOf(text, parse, links)
   const fileLinks = fileLinksIn(text, links)
   const searched = withoutDrawingData(text)
+  const parseSearched = searched === text ? parse : parseOnce()
   const isSigned = searched.length <= signedLengthMax
   const facts = {
     ...info,
@@ -81,12 +82,11 @@ export function deriveText(text: string): ParsedText {
       extraBytes: utf8Length(text) - text.length,
       tasks: !info.hasOpenTasks ? [] : isSigned ? openTasksOf(text, parse) : null,
       allTasks: isSigned ? allTasksOf(text, parse) : null,
-      fields: inlineFieldsOf(text, parse),
+      fields: inlineFieldsOf(searched, parseSearched),
     }),
   }
   if (!isSigned) return { facts, signed: null, fileLinks }
   const memo = new TextMemo()
-  const parseSearched = searched === text ? parse : parseOnce()
   const plain = memo.plainText(searched, parseSearched)
   const signed = {
     words: signatureOf(plain === searched ? [searched] : [searched, plain]).join('\n'),

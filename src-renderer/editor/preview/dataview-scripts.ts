@@ -23,7 +23,7 @@ class Notice extends PropsWidget<object> {
   }
 }
 
-const inlineQuery = /^`+(?:\$=|=\s*(?:this\.|\[\[|\w+\(this\.|date\())/
+const inlineQuery = /^`+(?:\$=|=\s*(?:this\.|\[\[|\w+\(this\.|(?:date|dateformat|link|choice)\())/
 /** Enough to tell an inline query, in UTF-16 units. */
 const queryStartLength = 40
 

@@ -1,7 +1,7 @@
 /** The rules of Dataview in docs/views.md, one by one, over the notes of a device. */
 import { readFileSync } from 'node:fs'
 import { afterAll, describe, expect, test } from 'vitest'
-import { signedLengthMax } from '../../../src-main/core/derived/derive-text.ts'
+import { deriveText, signedLengthMax } from '../../../src-main/core/derived/derive-text.ts'
 import { applied, Household, value, wait } from '../../app/support/devices.ts'
 import { run } from '../../app/support/operations.ts'
 
@@ -391,6 +391,11 @@ describe('inline fields', () => {
     ['ate', ['soup', 'pears']],
     ['[code, span2, std]', [null, null, null]],
   ])
+  test('a drawing’s data has none', () => {
+    const scene = '{"elements":[{"id":"a1234567","type":"text","text":"[size:: 2]"}]}'
+    const text = `---\nexcalidraw-plugin: parsed\n---\n# Text Elements\n[size:: 2] ^a1234567\n\n%%\n# Drawing\n\`\`\`json\n${scene}\n\`\`\`\n%%`
+    expect(deriveText(text).facts.fields).toEqual([['size', '2']])
+  })
   test('bases do not see them', async () => {
     const source = 'filters: steps || ate == "soup"\nviews: [{order: [ate]}]'
     const { rows } = value(await run(device, 'POST /v1/views/query', { source }))
