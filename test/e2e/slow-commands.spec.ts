@@ -196,7 +196,10 @@ async function tryCommand(page: Page, device: TestDevice, id: CommandId): Promis
   await settled(page, device)
   await page.keyboard.type(parts.late)
 
-  const takesText = await page.evaluate(() => document.activeElement?.matches(':read-write'))
+  // A field for a date takes no letters, and they must then reach no other place.
+  const takesText = await page.evaluate(() =>
+    document.activeElement?.matches(':read-write:not([type="datetime-local"])'),
+  )
   const expected = [place === undefined ? expect.anything() : expect.stringMatching(place), marker]
   const found = async () =>
     (await placesOfMarker(page, device)).map(([name, text]) => [
