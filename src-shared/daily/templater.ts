@@ -12,7 +12,7 @@ export interface TemplateValues extends LocalTime {
   readonly modified?: LocalTime
 }
 
-export type CommandResult =
+type CommandResult =
   | { readonly kind: 'value'; readonly value: Value }
   /** Part of the template itself, such as `"---"`. */
   | { readonly kind: 'source'; readonly text: string }
