@@ -33,6 +33,8 @@ const patches: Readonly<Record<string, readonly Patch[]>> = {
     [/import\("\.\/locales\/(?!en-|de-DE|zh-CN|percentages)[^"]+"\)/g, 'Promise.reject()'],
     // The page's language is the window's.
     [/document\.documentElement\.(?:dir|lang)=[^,]+,/g, ''],
+    // The context menu's position is within the pane already, so it would leave the window on the right.
+    [/(fitInViewport:!0,)offsetLeft:\w+\.offsetLeft,offsetTop:\w+\.offsetTop,/g, '$1'],
     // An element never becomes a frame with a web page or with scripts.
     [/renderEmbeddables\(\)\{/g, '$& return null;'],
   ],

@@ -181,6 +181,9 @@ test('a new drawing takes shapes, text, a pen and a picture, keeps what another 
 
   await page.locator('.drawing img:visible').click()
   await expect(page.locator('.excalidraw:focus')).toBeVisible()
+  await page.mouse.click(1260, 300, { button: 'right' })
+  await expect(page.locator('.context-menu')).toBeInViewport({ ratio: 1 })
+  await page.mouse.click(700, 650)
   await press(page, 'ControlOrMeta+f')
   await page.keyboard.type('House')
   await expect(page.getByText('1 / 1 result')).toBeVisible()

@@ -108,6 +108,7 @@ export function Board({ drawing, note, isWritable, onLoaded, onLink }: BoardProp
     <div
       ref={box}
       className="drawing-board"
+      data-shell={bridge.shell}
       data-undo
       data-takes-pictures={isWritable ? '' : undefined}
       onKeyDownCapture={onKeyDownCapture}
