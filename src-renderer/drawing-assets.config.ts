@@ -28,6 +28,8 @@ const patches: Readonly<Record<string, readonly Patch[]>> = {
     ],
     [/import\("\.\/subset-\w+\.chunk\.js"\)/g, 'Promise.reject()'],
     [/\.setAttribute\("style","white-space: pre;"\)/g, '.style.whiteSpace="pre"'],
+    // Closing the editor while a text is typed unsubscribes from a scene that is already gone.
+    [/if\(!this\.callbacks\.has\(\w+\)\)throw new Error;/g, ''],
   ],
   'index.js': [
     [/import\("\.\/locales\/(?!en-|de-DE|zh-CN|percentages)[^"]+"\)/g, 'Promise.reject()'],
