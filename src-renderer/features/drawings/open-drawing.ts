@@ -6,7 +6,7 @@ import type { BinaryFileData, ExcalidrawImperativeAPI } from '@excalidraw/excali
 import type { Drawing } from '../../../src-shared/drawings/read.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { decodePercents } from '../../../src-shared/markdown/destination.ts'
-import { attempt } from '../../bridge/bridge.ts'
+import { attempt, errorMessage } from '../../bridge/bridge.ts'
 import { pastedPictureName, upload } from '../../editor/media/file-store.ts'
 import type { NoteSession } from '../../session/session.ts'
 import type { DrawingPorts } from './drawing-ports.ts'
@@ -25,7 +25,7 @@ interface EditorScreen extends Screen {
   readonly elements: readonly ExcalidrawElement[]
 }
 
-export interface Opened {
+interface Opened {
   readonly session: NoteSession
   /** What the editor has loaded. */
   readonly text: string
@@ -51,6 +51,8 @@ export function followDrawing(
   /** The text may differ from the screen. */
   let isBehind = session.state.doc.toString() !== text
   let isOpen = true
+  /** The device takes one upload of a window at a time. */
+  let uploads = Promise.resolve()
 
   const write = (state: EditorState) => {
     const saved = draft.save(state.doc.toString(), screen)
@@ -141,8 +143,12 @@ export function followDrawing(
       for (const file of Object.values(files)) {
         if (stored.has(file.id) || draft.embeds.has(file.id)) continue
         stored.add(file.id)
-        const adding: Promise<unknown> = attach(file).finally(() => additions.delete(adding))
+        const adding: Promise<void> = uploads
+          .then(() => attach(file))
+          .catch((error) => notices.notify(errorMessage(error)))
+          .finally(() => additions.delete(adding))
         additions.set(adding, session)
+        uploads = adding
       }
       noticeChange()
       if (changedAt !== null || isBehind) advanceIn(0)
