@@ -77,7 +77,7 @@ export function sideTowards(box: Box, point: Point): Side {
 }
 
 /** The middle of one side. */
-export function anchorOf(box: Box, side: Side): Point {
+function anchorOf(box: Box, side: Side): Point {
   const { x, y } = centerOf(box)
   const out = outwards[side]
   return { x: x + (out.x * box.width) / 2, y: y + (out.y * box.height) / 2 }

@@ -105,7 +105,7 @@ export function createFeatureParts(parts: NoteParts) {
     retagged: (id) => events.notes([id]),
     renamed: async (renaming) => {
       await baseRenames.followNotes(renaming)
-      await renameInCanvases(ofCanvases, renaming)
+      if (!renaming.isPartial) await renameInCanvases(ofCanvases, renaming)
     },
     headingRenamed: (heading) => renameHeadingInCanvases(ofCanvases, heading),
   })
@@ -131,6 +131,7 @@ export function createFeatureParts(parts: NoteParts) {
       ...parts,
       links,
       baseRenames,
+      followInCanvases: (moved) => renameInCanvases(ofCanvases, moved),
       progressed: () => events.status(),
       warn: (error) => log.warn(`app: an interrupted rename was refused: ${String(error)}`),
     }),

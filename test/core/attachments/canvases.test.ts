@@ -118,10 +118,12 @@ test('renames and moves follow into cards, and so does their undo', async () => 
   value(await linksOn(device).undo(undo))
   expect(await textAt(device)).toBe(withRome('Trip/Rome.md', 'Rome'))
   value(await run(device, 'names/rename', { what: 'notebook', from: 'Trip', to: 'Italy/2026' }))
-  await until(
-    'the path follows',
-    async () => (await textAt(device)) === withRome('Italy/2026/Rome.md', 'Rome'),
-  )
+  expect(await textAt(device)).toBe(withRome('Italy/2026/Rome.md', 'Rome'))
+  // Another note has the path that this one is about to get.
+  const twin = { title: 'Rome', body: '[[Italy/2026/Rome]]', notebook: 'Italy/Old/2026' }
+  applied(await device.notes.create(twin, wait))
+  value(await run(device, 'names/rename', { what: 'notebook', from: 'Italy', to: 'Italy/Old' }))
+  expect(await textAt(device)).toBe(withRome('Italy/Old/2026/Rome.md', 'Rome'))
   expect(await textAt(device, 'Other.canvas')).toBe('{ "nodes": [] }')
 })
 

@@ -25,6 +25,8 @@ export interface RenameOptions extends Precedents {
   write?(): Promise<Done>
   readonly moved?: NoteId | undefined
   readonly onProgress?: OnProgress
+  /** See `Renaming`. */
+  readonly isPartial?: boolean
   /** Replaces the usual undo, which reverses the requests. */
   undo?(requests: readonly NameRequest[], precedents: Precedents): Promise<Result>
 }
@@ -106,7 +108,7 @@ export class NoteRenames {
     const { undo: reverse, renaming, ...plan } = planned
     const updated = await this.#runner.run(plan, write, moved, onProgress)
     if (!updated.ok) return updated
-    await this.#ports.renamed(renaming)
+    await this.#ports.renamed({ ...renaming, isPartial: options.isPartial })
     const preferred = undoing(plan.repairs)
     this.#latest = reverse.every(isMove) ? { reverse, preferred } : null
     const back = options.undo ?? this.change.bind(this)

@@ -4,9 +4,11 @@ import type { Clock } from '../../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import type { RenameProgress } from '../../../../src-shared/ipc/status.ts'
+import type { NoteNames } from '../../../../src-shared/links/note-names.ts'
 import { type NameChange, renamedName } from '../../../../src-shared/notes/replicated/renaming.ts'
 import { isSameName } from '../../../../src-shared/notes/scope.ts'
 import type { LocalMember } from '../../../core/cluster/local-member.ts'
+import type { Renaming as MovedNotes } from '../../../core/link-index/name-changes.ts'
 import type { Documents } from '../../../core/notes/documents/documents.ts'
 import type { BulkRenames, RenamedNames } from '../../../core/notes/renaming/bulk-renames.ts'
 import type { RenameRequest } from '../../../core/notes/renaming/rename-requests.ts'
@@ -19,6 +21,7 @@ import type { OnProgress } from './rename-plan.ts'
 
 /** What renaming a notebook or a tag needs of the membership. */
 export interface RenameParts {
+  followInCanvases(moved: MovedNotes): Promise<void>
   readonly renames: Pick<BulkRenames, 'rename' | 'isRenaming' | 'requests'>
   readonly links: Pick<Links, 'index' | 'tags' | 'renames' | 'settled'>
   readonly baseRenames: { follow(change: NameChange): Promise<void> }
@@ -127,6 +130,7 @@ async function renameTag(
   return ok({ notes, index: await appliedAt(parts, notes, wait) })
 }
 
+/** A note that only a canvas shows is not among those whose links are repaired, so canvases follow all notes afterwards. */
 async function renameNotebook(
   parts: RenameParts,
   change: RenameRequest,
@@ -135,6 +139,22 @@ async function renameNotebook(
 ): Renaming {
   const { index } = parts.links
   await index.read()
+  const folderOf = ({ folder }: NoteNames) => folder && renamedName(folder, change, isSameName)
+  const notes = [...index.names.notes()].filter((note) => folderOf(note) !== note.folder)
+  const renamed = await moveNotes(parts, change, wait, onProgress)
+  if (!renamed.ok) return renamed
+  const after = index.names.with(notes.map((note) => ({ ...note, folder: folderOf(note) })))
+  await parts.followInCanvases({ notes, before: index.names.with(notes), after })
+  return renamed
+}
+
+async function moveNotes(
+  parts: RenameParts,
+  change: RenameRequest,
+  wait: Wait,
+  onProgress: OnProgress,
+): Renaming {
+  const { index } = parts.links
   const moves = [...index.names.notes()].flatMap((note) => {
     const notebook = note.folder === '' ? '' : renamedName(note.folder, change, isSameName)
     if (notebook === note.folder) return []
@@ -149,7 +169,8 @@ async function renameNotebook(
     if (renamed.ok) notes = renamed.value.notes
     return renamed
   }
-  const moved = await parts.links.renames.change(moves, { write, moved: moves[0]?.id, onProgress })
+  const options = { write, moved: moves[0]?.id, onProgress, isPartial: true }
+  const moved = await parts.links.renames.change(moves, options)
   if (!moved.ok) return moved
   return ok({ notes, index: await appliedAt(parts, [...notes, ...moved.value.updated], wait) })
 }
