@@ -28,6 +28,8 @@ const patches: Readonly<Record<string, readonly Patch[]>> = {
     ],
     [/import\("\.\/subset-\w+\.chunk\.js"\)/g, 'Promise.reject()'],
     [/\.setAttribute\("style","white-space: pre;"\)/g, '.style.whiteSpace="pre"'],
+    // The label of a shape or an arrow gets its link icon too.
+    [/c\|\|sp\(E,p,a,n\)(?=\}catch\(g\)\{console\.error\(g,E\.id)/g, '$&,c||h&&sp(h,p,a,n)'],
     // Closing the editor while a text is typed unsubscribes from a scene that is already gone.
     [/if\(!this\.callbacks\.has\(\w+\)\)throw new Error;/g, ''],
   ],

@@ -191,6 +191,60 @@ test('a new drawing takes shapes, text, a pen and a picture, keeps what another 
   expect(consoleErrors).toEqual([])
 })
 
+test('texts that were changed in the Markdown are wrapped and measured again, without an edit', async ({
+  page,
+  device,
+}) => {
+  const label = { containerId: 'shape001', textAlign: 'center', verticalAlign: 'middle' }
+  const body = drawingText([
+    shape('shape001', { boundElements: [{ id: 'words001', type: 'text' }] }),
+    words('words001', 'Hall', { ...label, x: 40, y: 17, width: 40 }),
+    words('words002', 'Door', { y: 100, width: 45 }),
+  ])
+    .replace('Hall ^', 'Entrance corridor ^')
+    .replace('Door ^', 'A door that is much wider than the hall ^')
+  const id = await device.add({ title: 'Plan', body, age: 2 })
+  await device.add({ title: 'House', body: 'Rooms\n\n![[Plan]]' })
+  await page.goto(device.open)
+  const picture = page.getByRole('img', { name: /^Drawing: / })
+  const svg = decoded(await picture.getAttribute('src'))
+  expect(svg).toMatch(/>Entrance ?<\/text>.*>corridor<\/text>/)
+  expect(Number(await picture.getAttribute('width'))).toBeGreaterThan(350)
+  await picture.click()
+  await expect(page.locator('.excalidraw:focus')).toBeVisible()
+  await press(page, 'ControlOrMeta+a', 'ControlOrMeta+Shift+e')
+  await expect(page.locator('.cm-content')).toContainText('Text Elements')
+  expect(await device.text(id)).toBe(body)
+})
+
+test('a link in the label of a shape has an icon that follows it', async ({ page, device }) => {
+  const body = drawingText([
+    shape('shape001', {
+      width: 240,
+      height: 125,
+      boundElements: [{ id: 'words001', type: 'text' }],
+    }),
+    words('words001', '[[House]]', { containerId: 'shape001', x: 60, y: 50 }),
+  ])
+  await device.addAll([
+    { title: 'Plan', body },
+    { title: 'House', body: 'Rooms', age: 2 },
+  ])
+  await page.goto(device.open)
+  // The icon is the only blue on the board.
+  const icon = () =>
+    page.locator('.excalidraw canvas.static').evaluate((canvas: HTMLCanvasElement) => {
+      const { data } = canvas.getContext('2d')!.getImageData(0, 0, canvas.width, canvas.height)
+      const at = data.findIndex((red, at) => at % 4 === 0 && data[at + 2] - red > 60) / 4
+      const { x, y } = canvas.getBoundingClientRect()
+      return at < 0 ? null : { x: x + (at % canvas.width), y: y + at / canvas.width + 4 }
+    })
+  await expect.poll(icon).not.toBeNull()
+  const { x, y } = (await icon())!
+  await page.mouse.click(x, y)
+  await expect(page).toHaveTitle(/^House/)
+})
+
 test.describe('on a small touch screen', () => {
   test.use({ viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true })
 

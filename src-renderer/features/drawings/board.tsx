@@ -12,6 +12,7 @@ import { isTouch } from '../../ui/touch.ts'
 import { useLinkActions } from '../../workspace/link-actions.ts'
 import { backgroundOf, restored } from './library/elements.ts'
 import { picturesOf } from './library/pictures.ts'
+import { loadFonts } from './library/text-sizes.ts'
 import { useBoardKeys } from './use-board-keys.ts'
 import '@excalidraw/excalidraw/index.css'
 import './board.css'
@@ -33,6 +34,9 @@ const options: ExcalidrawProps['UIOptions'] = {
   canvasActions: { export: false, loadScene: false, saveAsImage: false, saveToActiveFile: false },
 }
 
+/** In pixels: what the tools cover. */
+const canvasOffsets = { top: 90, bottom: 50 }
+
 const menu = (
   <MainMenu>
     <MainMenu.DefaultItems.SearchMenu />
@@ -48,17 +52,25 @@ export function Board({ drawing, note, isWritable, onLoaded, onLink }: BoardProp
   const box = useRef<HTMLDivElement>(null)
   const given = useRef<ExcalidrawImperativeAPI>(null)
   const [api, setApi] = useState<ExcalidrawImperativeAPI | null>(null)
-  const [initialData] = useState(() => ({
-    elements: restored(drawing.elements),
-    appState: { viewBackgroundColor: backgroundOf(drawing) },
-  }))
+  const [initialData] = useState(() => {
+    // A drawing that cannot be restored must fail here: the library would show it as an empty one.
+    restored(drawing.elements)
+    return loadFonts(drawing.elements).then(() => ({
+      elements: restored(drawing.elements),
+      appState: { viewBackgroundColor: backgroundOf(drawing) },
+    }))
+  })
   const { lang } = document.documentElement
   const theme = useSyncExternalStore(followTheme, themeOfPage)
   const onKeyDownCapture = useBoardKeys(box)
 
   const start = useEffectEvent((api: ExcalidrawImperativeAPI) => {
     if (drawing.elements.length > 0) {
-      api.scrollToContent(undefined, { fitToContent: true, viewportZoomFactor: 0.85 })
+      api.scrollToContent(undefined, {
+        fitToContent: true,
+        viewportZoomFactor: 0.95,
+        canvasOffsets,
+      })
       // A finger that wants to look around must not move things.
       if (isTouch()) api.setActiveTool({ type: 'hand' })
     }

@@ -9,3 +9,9 @@ export function linkOf(element: DrawingElement): string | null {
   const link = text.includes('[') ? linksOf(text).find(({ isLoose }) => !isLoose) : undefined
   return link === undefined ? null : text.slice(link.from, link.to)
 }
+
+/** Without the link that only its text gave it. Stored with a copy, that link would outlive the text. */
+export function withOwnLink(element: DrawingElement): DrawingElement {
+  const unlinked = { ...element, link: null }
+  return element.link === linkOf(unlinked) ? unlinked : element
+}

@@ -11,7 +11,7 @@ import { type Drawing, readDrawing } from '../../../src-shared/drawings/read.ts'
 import type { Embed } from '../../../src-shared/drawings/sections.ts'
 import { writeDrawing } from '../../../src-shared/drawings/write.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
-import { linkOf } from './element-links.ts'
+import { linkOf, withOwnLink } from './element-links.ts'
 
 /** The editor's content. Its elements include the deleted ones, which Undo needs. */
 export interface Screen {
@@ -39,11 +39,12 @@ export class SceneDraft {
   save(text: string, screen: Screen): Outcome<string, string> {
     const now = snapshot(screen)
     const present = new Set(screen.elements.map(({ id }) => id))
+    const known = byId(this.#loaded.elements)
     const isRecolored = now.background !== this.#loaded.background
     const written = writeDrawing(this.#base, {
       // A scene that is dropped on the editor replaces its elements without deleting them. They stay, and `follow` shows them again.
       loaded: this.#loaded.elements.filter(({ id }) => present.has(id)),
-      elements: now.elements,
+      elements: now.elements.map((each) => (known.has(each.id) ? each : withOwnLink(each))),
       embeds: this.embeds,
       appState: isRecolored ? { viewBackgroundColor: now.background } : {},
     })

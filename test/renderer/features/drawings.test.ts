@@ -158,3 +158,14 @@ test.each([
     expect(placementOf(label)).toEqual({ width, align })
   },
 )
+
+test('the copy of a text with a link leads where its new words say', () => {
+  const note = { text: drawingText([words('words001', '[[Hall]]')]) }
+  const editor = new Editor(note)
+  editor.add({ ...editor.screen.elements[0], id: 'words002' })
+  editor.sync()
+  editor.change('words002', { text: '[[Attic]]', originalText: '[[Attic]]' })
+  editor.sync()
+  expect(stored(note).map(linkOf)).toEqual(['[[Hall]]', '[[Attic]]'])
+  expect(editor.screen.elements.map(({ link }) => link)).toEqual(['[[Hall]]', '[[Attic]]'])
+})

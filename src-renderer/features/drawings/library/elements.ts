@@ -5,6 +5,7 @@ import { isFields } from '../../../../src-shared/base/json.ts'
 import type { DrawingElement } from '../../../../src-shared/drawings/element.ts'
 import type { Drawing } from '../../../../src-shared/drawings/read.ts'
 import { linkOf } from '../element-links.ts'
+import { withFittedTexts } from './text-sizes.ts'
 
 /** Excalidraw changes elements in place, so it gets copies. May throw for values that make no sense. */
 export function restored(elements: readonly DrawingElement[]): readonly ExcalidrawElement[] {
@@ -16,7 +17,9 @@ export function restored(elements: readonly DrawingElement[]): readonly Excalidr
       endBinding: withGap(each.endBinding),
     }),
   }))
-  return restoreElements(prepared as unknown as ExcalidrawElement[], null, { repairBindings: true })
+  return withFittedTexts(
+    restoreElements(prepared as unknown as ExcalidrawElement[], null, { repairBindings: true }),
+  )
 }
 
 /** Newer versions of Excalidraw store no gap. Without one, this version cannot move an arrow with its shape. */

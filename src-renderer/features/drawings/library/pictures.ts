@@ -12,6 +12,7 @@ import type { WindowBridge } from '../../../bridge/bridge.ts'
 import { base64OfBytes } from '../../../bridge/upload.ts'
 import { backgroundOf, restored } from './elements.ts'
 import { formulaSvg, placeholderSvg, type Size, svgUrl } from './formula.ts'
+import { loadFonts } from './text-sizes.ts'
 
 export interface PictureSource {
   readonly bridge: Pick<WindowBridge, 'call' | 'readFile'>
@@ -105,6 +106,7 @@ export interface DrawnScene extends Size {
 
 export async function drawnScene(drawing: Drawing, source: PictureSource): Promise<DrawnScene> {
   const { found, placeholders } = await picturesOf(drawing, source)
+  await loadFonts(drawing.elements)
   const background = backgroundOf(drawing)
   const svg: SVGSVGElement = await exportToSvg({
     elements: restored(drawing.elements).filter(({ isDeleted }) => !isDeleted),
