@@ -40,16 +40,19 @@ function useAliases(): Aliases {
   return useMemo(() => new Map(data?.map(({ id, names }) => [id, names])), [data])
 }
 
-/** The notes that match the typed text, best first. */
-export function useNoteChoices(max = visibleMax): (typed: string) => readonly PickerItem[] {
+/** The notes that match the typed text, best first. `files` follow the notes whose name holds the words. */
+export function useNoteChoices(
+  max = visibleMax,
+): (typed: string, files?: readonly PickerItem[]) => readonly PickerItem[] {
   const { phase, first, byId: all } = useStore(useNoteStore())
   const byId = phase === 'loading' ? new Map(first.map((note) => [note.id, note])) : all
   const layout = useLayout()
   const router = useRouter()
   const aliases = useAliases()
   const now = useNow()
-  return (typed) =>
-    matches(byId, aliases, typed, max).map(({ note, alias }) => {
+  return (typed, files = []) => {
+    const { found, closeCount } = matches(byId, aliases, typed, max)
+    const notes = found.map(({ note, alias }): PickerItem => {
       const title = displayTitle(note.title)
       const details = [
         ...(note.archived ? [t('Archived')] : []),
@@ -66,6 +69,8 @@ export function useNoteChoices(max = visibleMax): (typed: string) => readonly Pi
         },
       }
     })
+    return notes.toSpliced(closeCount, 0, ...files)
+  }
 }
 
 /** Notes that match by a tag or a notebook come after those whose name holds the words, and before looser matches. */
@@ -74,15 +79,16 @@ function matches(
   aliases: Aliases,
   typed: string,
   max: number,
-): readonly Omit<RankedNote, 'rank'>[] {
+): { readonly found: readonly Omit<RankedNote, 'rank'>[]; readonly closeCount: number } {
   const ranked = typed.trim() === '' ? [] : rankNotes(byId.values(), aliases, typed, max)
   const close = ranked.filter(({ rank }) => rank < pathRank)
-  if (close.length === max) return close
+  if (close.length === max) return { found: close, closeCount: max }
   const filed = notesNamed(byId, typed, max).map((note) => ({ note, alias: null }))
   const all = [...close, ...filed, ...ranked.slice(close.length)]
-  return all
+  const found = all
     .filter(({ note }, at) => all.findIndex((each) => each.note === note) === at)
     .slice(0, max)
+  return { found, closeCount: close.length }
 }
 
 const filesMax = 8
@@ -128,7 +134,7 @@ function Switcher({ onClose }: DialogProps) {
   const files = useFileChoices()
   const isLoading = useIsLoading()
   const choices = (typed: string): readonly PickerItem[] => {
-    const found = [...named(typed), ...files(typed)]
+    const found = named(typed, files(typed))
     // Until all notes are known, a new note might duplicate one of them.
     if (typed.trim() === '' || isLoading) return found
     const label = t('New note “{title}”', { title: typed.trim() })
