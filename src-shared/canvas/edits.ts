@@ -69,6 +69,32 @@ export function shifted(
   return places
 }
 
+/** These nodes, all that lie in a group among them, and the edges between those. */
+export function excerptOf(canvas: Canvas, ids: ReadonlySet<string>): Canvas {
+  const taken = shifted(canvas, ids, { x: 0, y: 0 })
+  return {
+    nodes: canvas.nodes.filter(({ id }) => taken.has(id)),
+    edges: canvas.edges.filter((edge) => endsOf(edge).every((id) => taken.has(id))),
+    rest: {},
+  }
+}
+
+/** The same items in another place, with new ids. */
+export function copyOf({ nodes, edges }: Canvas, by: Point, newId: () => string): Canvas {
+  const ids = new Map(nodes.map(({ id }) => [id, newId()]))
+  return {
+    nodes: nodes.map((node) => {
+      const { x, y } = boxOf(node)
+      return { ...node, id: ids.get(node.id) ?? node.id, ...rounded({ x: x + by.x, y: y + by.y }) }
+    }),
+    edges: edges.map((edge) => {
+      const [fromNode, toNode] = endsOf(edge).map((id) => ids.get(id))
+      return { ...edge, id: newId(), fromNode, toNode }
+    }),
+    rest: {},
+  }
+}
+
 /** The format has only integers. */
 export function rounded(box: Partial<Box>): Fields {
   return Object.fromEntries(Object.entries(box).map(([key, value]) => [key, Math.round(value)]))

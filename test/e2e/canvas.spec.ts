@@ -150,3 +150,32 @@ test('a canvas is made and edited by keyboard and mouse, while another device ad
   expect(nodes[1].width).toBeGreaterThan(Number(first.width))
   expect(edges[1]).toMatchObject({ fromSide: 'bottom', toNode: nodes[4].id, label: 'needs' })
 })
+
+test('a canvas goes before loose matches of its name, and a card grows, and is copied and cut', async ({
+  editor,
+  page,
+  device,
+}) => {
+  await device.add({ title: 'Inside the pantry shelves', body: 'Jam' })
+  await editor.open('Plans', { 'Ideas.canvas': '{}' })
+  await runCommand(page, 'Go to note')
+  await page.getByRole('combobox').fill('ideas')
+  const choices = page.getByRole('dialog').getByRole('option')
+  await expect(choices).toHaveText([/^Ideas.canvas/, /^Inside/, /^New note/])
+  await choices.first().click()
+  await expect(page.locator('.canvas-surface')).toBeFocused()
+  await editor.press('n')
+  const field = page.getByRole('textbox', { name: 'Card text' })
+  await field.pressSequentially('a\nb\nc\nd\ne')
+  await expect.poll(() => field.evaluate((area) => area.scrollHeight - area.clientHeight)).toBe(0)
+  await editor.press('Escape', 'ControlOrMeta+c', 'ControlOrMeta+v')
+  const cards = page.locator('.react-flow__node')
+  await expect(cards).toHaveCount(2)
+  await editor.press('ControlOrMeta+a', 'ControlOrMeta+x')
+  await expect(cards).toHaveCount(0)
+  await editor.press('ControlOrMeta+v', 'ControlOrMeta+s')
+  await expect(page.locator('.canvas-status')).toBeEmpty()
+  const { nodes } = readCanvas((await stored(device, 'Ideas.canvas')).text)
+  expect(nodes.map(({ text }) => text)).toEqual(['a\nb\nc\nd\ne', 'a\nb\nc\nd\ne'])
+  expect(nodes[1]).not.toMatchObject({ x: nodes[0].x, y: nodes[0].y })
+})

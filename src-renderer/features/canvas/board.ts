@@ -12,6 +12,7 @@ import { kindOf } from '../../../src-shared/canvas/cards.ts'
 import {
   adding,
   type Change,
+  copyOf,
   placing,
   removing,
   rounded,
@@ -126,6 +127,14 @@ export function createBoard(draft: FileDraft, notify: (text: string) => void) {
       const xAt = (index: number): number => box.x + index * (box.width + gridStep)
       add(files.map((file, index) => newItem({ type: 'file', file, ...box, x: xAt(index) })))
     },
+    /** `cards` has at least one node. */
+    addCopies: (at: Point, cards: Canvas): void => {
+      const { x, y, ...size } = around(cards.nodes.map(boxOf), 0)
+      const box = freeBox(at, size)
+      const { nodes, edges } = copyOf(cards, { x: box.x - x, y: box.y - y }, newId)
+      if (change(adding(nodes, edges)))
+        state.merge({ selection: selectionOf(nodes.map(({ id }) => id)) })
+    },
     /** Around the selected cards, if there are any. */
     addGroup: (at: Point): void => {
       const boxes = selected('nodes').map(boxOf)
@@ -155,8 +164,12 @@ export function createBoard(draft: FileDraft, notify: (text: string) => void) {
   }
 }
 
+function newId(): string {
+  return toHex(crypto.getRandomValues(new Uint8Array(8)))
+}
+
 function newItem(fields: object): Item {
-  return { id: toHex(crypto.getRandomValues(new Uint8Array(8))), ...fields }
+  return { id: newId(), ...fields }
 }
 
 function newEdge(from: End, to: End): Item {

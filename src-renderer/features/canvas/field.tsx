@@ -2,9 +2,12 @@ import { type KeyboardEvent, useEffect, useRef } from 'react'
 import { textOf } from '../../../src-shared/canvas/canvas.ts'
 import { setting } from '../../../src-shared/canvas/edits.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { only, type Part } from './board.ts'
+import { gridStep, only, type Part } from './board.ts'
 import { useOpenCanvas } from './board-context.ts'
 import { focusPart } from './parts.ts'
+
+/** A card grows with its text up to this height. */
+const grownHeightMax = 600
 
 interface FieldProps extends Part {
   readonly name: 'text' | 'label'
@@ -30,9 +33,12 @@ export function Field({ of, id, name }: FieldProps) {
     }
     const write = (): void => {
       const value = name === 'label' && area.value === '' ? undefined : area.value
-      if (!board.change(setting(only({ of, id }), { [name]: value }), area)) follow()
+      const fields = { [name]: value, ...(isGrowing && grown(area)) }
+      if (!board.change(setting(only({ of, id }), fields), area)) follow()
     }
     follow()
+    // A card that is too small for its text already was made so on purpose.
+    const isGrowing = name === 'text' && area.scrollHeight <= area.clientHeight
     area.focus({ preventScroll: true })
     area.addEventListener('input', write)
     const unsubscribe = board.draft.subscribe(follow)
@@ -66,4 +72,12 @@ export function Field({ of, id, name }: FieldProps) {
       onBlur={onBlur}
     />
   )
+}
+
+/** The height that the card around `area` needs, if that is more than it has. */
+function grown(area: HTMLTextAreaElement): { readonly height: number } | null {
+  const missing = area.scrollHeight - area.clientHeight
+  const now = area.parentElement?.offsetHeight ?? grownHeightMax
+  if (missing <= 0 || now >= grownHeightMax) return null
+  return { height: Math.min(grownHeightMax, Math.ceil((now + missing) / gridStep) * gridStep) }
 }

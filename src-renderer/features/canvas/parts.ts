@@ -30,3 +30,9 @@ export function cardName(node: Item): string {
   const words = wordsOf(node).trim().slice(0, nameLengthMax)
   return words || (kindOf(node) === 'group' ? t('Unnamed group') : t('Empty card'))
 }
+
+/** These have keys, menus and clicks of their own. */
+export function isInControl({ target }: { readonly target: EventTarget | null }): boolean {
+  const controls = 'textarea, input, quire-view, quire-pdf, [role=menu]'
+  return target instanceof Element && target.closest(controls) !== null
+}

@@ -21,9 +21,10 @@ import { Card } from './card.tsx'
 import { Connection } from './connection.tsx'
 import { actionFor } from './keys.ts'
 import { menuItems } from './menu.ts'
-import { partAt } from './parts.ts'
+import { isInControl, partAt } from './parts.ts'
 import { Toolbar } from './toolbar.tsx'
-import { type Actions, useActions, wholeView } from './use-actions.tsx'
+import { useActions, wholeView } from './use-actions.tsx'
+import { useClipboard } from './use-clipboard.ts'
 import { useGraph } from './use-graph.ts'
 
 const nodeTypes = { card: Card }
@@ -40,12 +41,6 @@ const ariaLabels = {
 /** By path: where the user was when they left the tab. It is not saved in the file. */
 const viewports = new Map<string, Viewport>()
 
-/** These have keys, menus and clicks of their own. */
-function isInControl({ target }: { readonly target: EventTarget | null }): boolean {
-  const controls = 'textarea, input, quire-view, quire-pdf, [role=menu]'
-  return target instanceof Element && target.closest(controls) !== null
-}
-
 /** The plane with the cards. `find`: the words that a search has found on it. */
 export function Surface({ find }: { readonly find: string | undefined }) {
   const open = useOpenCanvas()
@@ -60,7 +55,7 @@ export function Surface({ find }: { readonly find: string | undefined }) {
     return defaultViewport ? { defaultViewport } : { fitView: graph.nodes.length > 0 }
   })
   useFound(find)
-  usePaste(surface, actions)
+  useClipboard(surface, actions)
   const pointOf = ({ clientX: x, clientY: y }: MouseEvent) => flow.screenToFlowPosition({ x, y })
 
   const selectFocused = (target: Element): void => {
@@ -182,22 +177,4 @@ function useFound(find: string | undefined): void {
     board.select(selectionOf(nodes.map(({ id }) => id)))
     void fitView({ ...wholeView, nodes })
   }, [find, board, fitView])
-}
-
-/** A browser sends a paste to the body unless a field has the focus. */
-function usePaste(surface: { readonly current: HTMLElement | null }, actions: Actions): void {
-  const { board, canWrite } = useOpenCanvas()
-  useEffect(() => {
-    const paste = (event: ClipboardEvent): void => {
-      const target = document.activeElement
-      if (!canWrite || !surface.current?.contains(target) || isInControl({ target })) return
-      event.preventDefault()
-      const files = [...(event.clipboardData?.files ?? [])]
-      const text = event.clipboardData?.getData('text/plain') ?? ''
-      if (files.length > 0) void actions.attach(files)
-      else if (text !== '') board.addText(actions.center(), text.replaceAll('\r\n', '\n'))
-    }
-    document.addEventListener('paste', paste)
-    return () => document.removeEventListener('paste', paste)
-  }, [surface, actions, board, canWrite])
 }

@@ -1,7 +1,14 @@
 import { expect, test } from 'vitest'
 import { emptyCanvas, readCanvas, writeCanvas } from '../../../src-shared/canvas/canvas.ts'
 import { colorOf, markdownOf } from '../../../src-shared/canvas/cards.ts'
-import { placing, removing, selectionOf, shifted } from '../../../src-shared/canvas/edits.ts'
+import {
+  copyOf,
+  excerptOf,
+  placing,
+  removing,
+  selectionOf,
+  shifted,
+} from '../../../src-shared/canvas/edits.ts'
 import { boxOf, coordinateMax, routeOf } from '../../../src-shared/canvas/geometry.ts'
 import { canvasText, card, edge, fileCard, nodeValues } from '../../support/canvases.ts'
 
@@ -92,4 +99,16 @@ test('a group moves what lies in it, to whole numbers, and deleting it leaves th
     nodes: [{ id: 'in' }, { id: 'across' }],
     edges: [{ id: 'in-across' }],
   })
+})
+
+test('a copy of a group has what lies in it and the edges inside, with new ids and unknown keys', () => {
+  const group = { id: 'g', type: 'group', x: 0, y: 0, width: 300, height: 300 }
+  const nodes = [group, card('a', { shape: 'pill' }), card('b', { y: 99 }), card('out', { x: 400 })]
+  const canvas = readCanvas(canvasText(nodes, [edge('a', 'b', { label: 'to' }), edge('a', 'out')]))
+  let count = 0
+  const copy = copyOf(excerptOf(canvas, new Set(['g'])), { x: 10, y: 0 }, () => `n${++count}`)
+  expect(copy.nodes).toEqual(
+    nodes.slice(0, 3).map((node, at) => ({ ...node, id: `n${at + 1}`, x: 10 })),
+  )
+  expect(copy.edges).toEqual([{ id: 'n4', fromNode: 'n2', toNode: 'n3', label: 'to' }])
 })
