@@ -36,6 +36,11 @@ const dueMark = new RegExp(
   String.raw`(?:(?<bracket>\[)?\bdue::?|📅\uFE0F?)${gap}(?<value>${date}(?:${beforeClock}${clock})?)${rangeEnd}(?<closing>\])?`,
   'diu',
 )
+/** As the Evernote importer and `quire tasks` write it. Without its parentheses, `due` and a date are only words. */
+const enclosedDueMark = new RegExp(
+  String.raw`(?<bracket>\()due:{0,2}${gap}(?<value>${date}(?:${beforeClock}${clock})?)(?<closing>\))`,
+  'diu',
+)
 const alarmMark = new RegExp(
   String.raw`⏰\uFE0F?${gap}(?=\d)(?<value>(?:${date})?(?:${beforeClock}?${clock})?)${rangeEnd}`,
   'diu',
@@ -72,9 +77,17 @@ function timeOf(parts: Readonly<Record<string, string | undefined>>): string | n
 /** The days on which a task is scheduled and starts, as Obsidian's plugin Tasks writes them. */
 const plannedMarks = ['⏳', '🛫'].map((sign) => new RegExp(`${sign}\uFE0F?${gap}${date}`, 'u'))
 
+function dueMarkIn(line: string): Mark | null {
+  const plain = markIn(line, dueMark)
+  const enclosed = markIn(line, enclosedDueMark)
+  if (plain === null || enclosed === null) return plain ?? enclosed
+  // A date that was added to an imported task replaces the imported one.
+  return plain.value[0] === enclosed.value[0] ? enclosed : plain
+}
+
 /** An alarm without a date takes the due date, or else a planned one. Without any it is no alarm. */
 function marksIn(line: string) {
-  const due = markIn(line, dueMark)
+  const due = dueMarkIn(line)
   const alarm = markIn(line, alarmMark)
   if (alarm === null) return { due, alarm, alarmDay: due?.date ?? null }
   const planned = plannedMarks.map((mark) => mark.exec(line)?.[1] ?? '').find(isDate)

@@ -18,6 +18,7 @@ const samples = [
   '---\n"Sources:":\n  - "[[Atlas]]"\ntitle: Maps # old\naliases:\u00a0[Charts]\n---\n',
   '---\nexcalidraw-plugin: parsed\n---\n# Text Elements\nSee [[Map]] ^a1234567\n\n# Drawing\n```json\n{"elements":[]}\n```\n',
   '**Mood**:: calm\n- steps:: 9 `a:: b`\n\nA [key:: [[Link]]] (other:: 2)\n\n- [x] done #tag [own:: 1]\n  more',
+  '- [ ] imported (due 2030-01-02)',
 ]
 
 const fingerprintOf = (data: string | Uint8Array) =>
@@ -34,8 +35,8 @@ test('`rulesVersion` changes whenever sample texts give other results', () => {
   const nodes = JSON.stringify([dialect], ['defineNodes', 'parseInline', 'parseBlock', 'name'])
   const trees = samples.map((text) => String(parseMarkdown(text)))
   expect([rulesVersion, fingerprintOf(JSON.stringify([results, nodes, trees]))]).toEqual([
-    8,
-    '39cad78f93994b32',
+    9,
+    'bc97bef7697679be',
   ])
 })
 

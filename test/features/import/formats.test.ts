@@ -1,5 +1,6 @@
 import { gzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
+import { openTasksOf } from '../../../src-main/core/derived/note-tasks.ts'
 import { nestingMax } from '../../../src-main/features/import/limits.ts'
 import { enexNote, enexOf, enexResource, joplinItem, md5, tarOf, zipOf } from './exports.ts'
 import { read } from './items.ts'
@@ -33,6 +34,19 @@ test('Evernote: places tasks and images, appends unreferenced files, and reports
     expect.stringContaining('encrypted'),
     expect.stringMatching(/^refused image\/gif 00/),
   ])
+})
+
+test.each([
+  ['America/Los_Angeles', '2027-05-01'],
+  ['Asia/Tokyo', '2027-05-02'],
+  ['Nowhere', '2027-05-02'],
+  ['', '2027-05-02'],
+])('Evernote: a task in the zone "%s" is due on %s', async (zone, due) => {
+  const task = `<task><title>Pay</title><dueDate>20270502T065959Z</dueDate><timeZone>${zone}</timeZone></task>`
+  const { notes } = await read('Work.enex', enexOf(enexNote('Bills', '', task)))
+  // Earlier releases wrote this form. Another one would change every such note when the export is imported again.
+  expect(notes[0]?.text).toBe(`- [ ] Pay (due ${due})\n`)
+  expect(openTasksOf(notes[0]?.text ?? '')).toMatchObject([{ text: 'Pay', due }])
 })
 
 test('Evernote: links across the notebooks of a zip where exactly one title fits', async () => {

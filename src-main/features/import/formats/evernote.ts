@@ -232,7 +232,20 @@ function convertStyles(root: HtmlElement, tasks: Set<EnexFields>): void {
 }
 
 function taskLine(task: EnexFields): string {
-  const due = timeFrom(task.get('dueDate'))?.slice(0, 10)
+  const due = dueDayOf(task)
   const title = escapeMarkdown(titleKey(task.get('title') ?? ''))
   return `- [${task.get('taskStatus') === 'completed' ? 'x' : ' '}] ${title}${due ? ` (due ${due})` : ''}`
+}
+
+/** In the task's own zone, or else in UTC. This device's zone would give another text on another device. */
+function dueDayOf(task: EnexFields): string | undefined {
+  const due = timeFrom(task.get('dueDate'))
+  if (due === undefined) return undefined
+  try {
+    // Swedish dates are written YYYY-MM-DD.
+    return new Date(due).toLocaleDateString('sv', { timeZone: task.get('timeZone') || 'UTC' })
+  } catch (cause) {
+    if (!(cause instanceof RangeError)) throw cause
+    return due.slice(0, 10)
+  }
 }
