@@ -43,6 +43,12 @@ export function momentOf(notes: readonly Stamps[], position: number): Moment {
 /** A pause of this length ends a burst, in ms. */
 export const burstPauseMs = 60_000
 export const burstsMax = 200
+/**
+ * A sweep changes several notes at once, as an import, a rename or a restoration does. It is a burst of its own, so that going
+ * to just before it keeps what was typed a moment earlier. A pause of this length ends it, in ms.
+ */
+export const sweepPauseMs = 2_000
+export const sweepNotesMin = 3
 
 interface Span {
   readonly first: number
@@ -55,8 +61,11 @@ interface Span {
 /** The latest ones, newest first. */
 export function burstsOf(notes: readonly Stamps[]): readonly Burst[] {
   // Joining the commands of each note first leaves far fewer to sort.
-  const spans = notes.flatMap((note) => joined(spansOf(note)))
-  return joined(spans.sort((a, b) => a.first - b.first))
+  const spans = notes.flatMap((note) => joined(spansOf(note), sweepPauseMs))
+  spans.sort((a, b) => a.first - b.first)
+  const runs = joined(spans, sweepPauseMs)
+  const sweeps = new Set(runs.filter((run) => run.notes.size >= sweepNotesMin))
+  return joined(runs, burstPauseMs, sweeps)
     .slice(-burstsMax)
     .reverse()
     .map(({ first, from, to, notes: ids }) => ({
@@ -75,12 +84,17 @@ function* spansOf({ id, indexes, times }: Stamps): Iterable<Span> {
   }
 }
 
-function joined(spans: Iterable<Span>): Span[] {
+/** Those in `apart` are joined with no other. */
+function joined(spans: Iterable<Span>, pauseMs: number, apart?: ReadonlySet<Span>): Span[] {
   const all: Span[] = []
   for (const span of spans) {
     const open = all.at(-1)
-    const pause = open && Math.max(span.from - open.to, open.from - span.to)
-    if (open === undefined || (span.first > open.last && (pause as number) >= burstPauseMs)) {
+    if (
+      open === undefined ||
+      apart?.has(open) ||
+      apart?.has(span) ||
+      isAfterPause(open, span, pauseMs)
+    ) {
       all.push(span)
       continue
     }
@@ -90,4 +104,8 @@ function joined(spans: Iterable<Span>): Span[] {
     for (const id of span.notes) open.notes.add(id)
   }
   return all
+}
+
+function isAfterPause(open: Span, span: Span, pauseMs: number): boolean {
+  return span.first > open.last && Math.max(span.from - open.to, open.from - span.to) >= pauseMs
 }

@@ -6,6 +6,8 @@ import {
   momentOf,
   positionAt,
   type Stamps,
+  sweepNotesMin,
+  sweepPauseMs,
 } from '../../../../src-main/features/history/past/moments.ts'
 
 /** One letter for the note of each entry, and its time. Positions count from 1. */
@@ -45,6 +47,17 @@ test('a pause ends a burst, in whichever notes the changes are', () => {
     { before: 3, notes: 1, firstNote: 'b' },
     { before: 0, notes: 2, from: new Date(0).toISOString(), to: new Date(2 * short).toISOString() },
   ])
+})
+
+test('a change of several notes at once is listed apart from the typing around it', () => {
+  const startsOf = (count: number, gap: number) => {
+    const swept = Array.from({ length: count }, (_, at) => [`n${at}`, 9_000 + at * gap] as const)
+    const notes = log(['n0', 0], ['b', 5_000], ...swept, ['n0', 20_000], ['b', 25_000])
+    return burstsOf(notes).map(({ before }) => before)
+  }
+  expect(startsOf(sweepNotesMin, sweepPauseMs - 1)).toEqual([2 + sweepNotesMin, 2, 0])
+  expect(startsOf(sweepNotesMin, sweepPauseMs)).toEqual([0])
+  expect(startsOf(sweepNotesMin - 1, 0)).toEqual([0])
 })
 
 test('only the latest bursts are listed', () => {
