@@ -71,6 +71,10 @@ test('all notes show as they were, and a note, a notebook or everything is resto
   const undo = async () => {
     await page.getByRole('button', { name: 'Undo', exact: true }).click()
     await expect.poll(today).toEqual(['(Plan)', 'Flat', 'Later'])
+    await page
+      .getByRole('region', { name: 'Sidebar' })
+      .getByRole('button', { name: 'Work' })
+      .click()
     await command(page, 'Go back in time')
   }
   await past.getByRole('button', { name: 'Restore this note…' }).click()
@@ -89,5 +93,6 @@ test('all notes show as they were, and a note, a notebook or everything is resto
   await past.getByRole('button', { name: 'Restore everything…' }).click()
   await confirm('2 notes are set back. 1 note goes to Trash.')
   expect(await today()).toEqual(['(Later)', 'House', 'Plan'])
+  await expect(page.getByRole('heading', { name: 'All notes' })).toBeVisible()
   await undo()
 })

@@ -21,6 +21,8 @@ export interface Plan {
   readonly change: PastChange
   /** The values to set; the others stay as they are by then. Null: the note is left alone. */
   readonly target: Partial<Content> | null
+  /** The other notes of the notebook that it returns to stay as they are today. */
+  readonly isAlone?: boolean
 }
 
 export function hasWaitingText(document: Document | null): boolean {
@@ -79,5 +81,5 @@ export async function planOf(
     ...(target !== whole && { onlyMovesTo: whole.notebook }),
     isWaiting: isWaiting && aspects.includes('text'),
   }
-  return { change, target }
+  return { change, target, isAlone: scope.kind === 'note' || target !== whole }
 }

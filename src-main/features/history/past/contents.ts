@@ -76,13 +76,14 @@ export function undone(now: Content, before: Content, after: Content): Content {
   }
 }
 
-/** Sets all but the text and the place in Trash. `edited` is `document` with its new text. */
+/** Sets all but the text and the place in Trash. `edited` is `document` with its new text. `isAlone`: see `Plan`. */
 export function withContent(
   document: Document,
   edited: Document,
   now: Content,
   target: Content,
   at: string,
+  isAlone: boolean,
 ): Edited {
   const edits: MetadataEdit[] = [
     { kind: 'title', title: target.title },
@@ -95,15 +96,24 @@ export function withContent(
   const set = withMetadataEdits(edited, edits, at)
   if (!set.ok) return set
   const dates = { kind: 'dates', updatedAt: target.updatedAt } as const
-  return withMetadataEdits(set.value, [...formerNameEdits(document, set.value), dates], at)
+  const names = formerNameEdits(document, set.value, isAlone ? at : null)
+  return withMetadataEdits(set.value, [...names, dates], at)
 }
 
-/** No other note is rewritten, so links that use the note's later name or notebook find it as a former one. */
-function formerNameEdits(before: Document, after: Document): readonly MetadataEdit[] {
+/**
+ * No other note is rewritten, so links that use the note's later name or notebook find it as a former one. With `since`, it has
+ * its old path only from then on, so a note that has taken that path keeps its links.
+ */
+function formerNameEdits(
+  before: Document,
+  after: Document,
+  since: string | null,
+): readonly MetadataEdit[] {
   const was = readDocument(before)
   const is = readDocument(after)
   if (was === null || is === null) return []
-  const names = [namesOf(was), namesOf(is)] as const
-  if (pathOf(names[0]) === pathOf(names[1])) return []
-  return remembering(is.fields, names).map(settingEdit)
+  const from = namesOf(was)
+  const to = namesOf(is)
+  if (pathOf(from) === pathOf(to)) return []
+  return remembering(is.fields, [from, { ...to, since: since ?? to.since }]).map(settingEdit)
 }

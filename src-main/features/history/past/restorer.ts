@@ -129,7 +129,10 @@ export class Restorer {
     return { steps, errors }
   }
 
-  async #restoreNote({ change, target }: Plan, replacesWaiting: boolean): Promise<Stepped> {
+  async #restoreNote(
+    { change, target, isAlone }: Plan,
+    replacesWaiting: boolean,
+  ): Promise<Stepped> {
     if (target === null) return fail(change.kind === 'deleted' ? forgotten : notHere)
     const { text } = target
     const replace = offloaded(this.#ports.offload, (document) =>
@@ -139,7 +142,7 @@ export class Restorer {
       if (text === undefined || text === document.text) return ok(document)
       return hasWaitingText(document) && !replacesWaiting ? fail(waiting) : replace(document, at)
     }
-    return this.#write(change.id, editText, (now) => ({ ...now, ...target }))
+    return this.#write(change.id, editText, (now) => ({ ...now, ...target }), isAlone)
   }
 
   #undoNote({ id, before, after, rev }: Step): Promise<Stepped> {
@@ -154,7 +157,12 @@ export class Restorer {
     return this.#write(id, editText, (now) => undone(now, before, after))
   }
 
-  async #write(id: NoteId, editText: Edit, targetOf: (now: Content) => Content): Promise<Stepped> {
+  async #write(
+    id: NoteId,
+    editText: Edit,
+    targetOf: (now: Content) => Content,
+    isAlone = false,
+  ): Promise<Stepped> {
     const writes = this.#ports.writes()
     const made: { step?: Step } = {}
     const edit: Edit = (document, at) => {
@@ -167,7 +175,7 @@ export class Restorer {
       const edited = outside.ok ? editText(outside.value, at) : outside
       if (edited instanceof Promise || !edited.ok) return edited
       made.step = { id, before: now, after: target, rev: revAfter(document.pending) }
-      return withContent(document, edited.value, now, target, at)
+      return withContent(document, edited.value, now, target, at, isAlone)
     }
     const written = await writes.change(id, edit, { ms: 0 })
     if (!written.ok) return written

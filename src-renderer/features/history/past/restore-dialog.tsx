@@ -3,6 +3,7 @@ import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { PastChange, Restored, RestoreScope } from '../../../../src-shared/ipc/past.ts'
 import { attempt, errorMessage, errorMessageOf, useBridge } from '../../../bridge/bridge.ts'
+import { useBrowse } from '../../../notes/browse-store.ts'
 import { undoAction, useNotices } from '../../../ui/announce.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Dialog, DialogActions, type DialogProps, first } from '../../../ui/dialog.tsx'
@@ -30,6 +31,7 @@ export function RestoreDialog({ moment, scope, onClose, onRestored }: RestoreDia
   const bridge = useBridge()
   const notices = useNotices()
   const router = useRouter()
+  const browse = useBrowse()
   const { value: changes, problem } = useChanges(index, scope, 'preview')
   const [picked, setPicked] = useState<NoteId | null>(null)
   const [replacesWaiting, setReplacesWaiting] = useState(false)
@@ -51,6 +53,8 @@ export function RestoreDialog({ moment, scope, onClose, onRestored }: RestoreDia
     const { undo } = result.value
     onRestored()
     if (scope.kind === 'note' && !included.some(goesToTrash)) router.open(scope.id)
+    // The notebook or tag that the list showed may be gone now.
+    if (scope.kind === 'all') browse.show({ kind: 'all' })
     const takeBack = () => errorMessageOf(bridge.call('past/undo', { undo }))
     notices.notify(resultSentence(result.value), undoAction(takeBack))
   }

@@ -234,6 +234,21 @@ test('restoring a notebook touches only what was or is in it, and links keep wor
   expect(value(links).links).toMatchObject([{ noteId: plan }])
 })
 
+test('a note that gets a name back leaves the links to the note that has taken it since', async () => {
+  const device = await start()
+  const old = await create(device, 'Old', { title: 'Plan' })
+  const index = await atRest(device)
+  value(await linksOn(device).rename(old, 'Schedule'))
+  const later = await create(device, 'New', { title: 'Plan' })
+  const other = await create(device, 'Other\n[[Plan]] [[Schedule]]')
+  await atRest(device)
+  value(await restoreOn(device, index, { kind: 'note', id: old }))
+  await atRest(device)
+  expect(await shown(device, old)).toMatchObject({ title: 'Plan' })
+  const { links } = value(await linksOn(device).of(other))
+  expect(links).toMatchObject([{ noteId: later }, { noteId: old }])
+})
+
 test('restoring touches only the notes of its preview, and its undo keeps later edits', async () => {
   const device = await start()
   const id = await create(device, 'List\n\nMilk\n\nBread\n')
