@@ -178,4 +178,17 @@ test('a canvas goes before loose matches of its name, and a card grows, and is c
   const { nodes } = readCanvas((await stored(device, 'Ideas.canvas')).text)
   expect(nodes.map(({ text }) => text)).toEqual(['a\nb\nc\nd\ne', 'a\nb\nc\nd\ne'])
   expect(nodes[1]).not.toMatchObject({ x: nodes[0].x, y: nodes[0].y })
+
+  const dataTransfer = await page.evaluateHandle(
+    (svg) => {
+      const transfer = new DataTransfer()
+      transfer.items.add(new File([svg], 'map.svg', { type: 'image/svg+xml' }))
+      return transfer
+    },
+    String(svgPicture(60, 40)),
+  )
+  await page
+    .locator('.react-flow__pane')
+    .dispatchEvent('drop', { dataTransfer, clientX: 900, clientY: 300 })
+  await expect(cards.locator('img')).toHaveJSProperty('naturalWidth', 60)
 })

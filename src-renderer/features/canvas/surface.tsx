@@ -105,6 +105,14 @@ export function Surface({ find }: { readonly find: string | undefined }) {
     if (isAccepted) event.preventDefault()
     return isAccepted
   }
+  // The import takes all files but pictures before they get here.
+  const onDrop = (event: DragEvent): void => {
+    const { dataTransfer } = event
+    if (accepts(event)) return void actions.addNotes(draggedNotes(dataTransfer), pointOf(event))
+    if (!canWrite || dataTransfer.files.length === 0) return
+    event.preventDefault()
+    void actions.attach([...dataTransfer.files], pointOf(event))
+  }
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: it only listens for the application inside.
     // biome-ignore lint/a11y/useKeyWithClickEvents: a link takes Enter by itself.
@@ -114,15 +122,14 @@ export function Surface({ find }: { readonly find: string | undefined }) {
       tabIndex={-1}
       data-page-focus
       data-undo
+      data-takes-pictures={canWrite ? '' : undefined}
       onKeyDownCapture={onKeyDown}
       onFocus={onFocus}
       onClick={onClick}
       onDoubleClick={onDoubleClick}
       onContextMenu={onContextMenu}
       onDragOver={accepts}
-      onDrop={(event) =>
-        accepts(event) && actions.addNotes(draggedNotes(event.dataTransfer), pointOf(event))
-      }
+      onDrop={onDrop}
     >
       <Toolbar actions={actions} />
       <ReactFlow

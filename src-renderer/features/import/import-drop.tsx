@@ -53,7 +53,7 @@ function dropTargetOf(event: DragEvent, view: EditorView | null) {
   return { files, imported, at }
 }
 
-/** A drawing takes a picture that is dropped on it. */
+/** A drawing or a canvas takes a picture that is dropped on it. */
 function isForDrawing({ target, dataTransfer }: DragEvent): boolean {
   const files = [...(dataTransfer?.items ?? [])].filter(({ kind }) => kind === 'file')
   const isOnDrawing = target instanceof Element && target.closest('[data-takes-pictures]') !== null
