@@ -1,4 +1,3 @@
-import { EditorState } from '@codemirror/state'
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
@@ -6,11 +5,15 @@ import {
   RenderedVersion,
   renderedLengthMax,
 } from '../../../../src-renderer/features/history/rendered-version.tsx'
+import { providePaintDrawing } from '../../../../src-renderer/workspace/drawing-mode.ts'
 
 test('a version over the limit is shown as plain text, and says so', () => {
-  const session = { state: EditorState.create() }
+  const context = { note: 'a', ownTitle: () => null, pictureUrl: async () => null }
+  const provide = providePaintDrawing(() => Promise.reject())
   const markup = (length: number) =>
-    renderToStaticMarkup(createElement(RenderedVersion, { session, text: 'a'.repeat(length) }))
+    renderToStaticMarkup(
+      provide(createElement(RenderedVersion, { context, text: 'a'.repeat(length) })),
+    )
   expect(markup(renderedLengthMax)).toContain('is-rendered')
   expect(markup(renderedLengthMax + 1)).not.toContain('is-rendered')
   expect(markup(renderedLengthMax + 1)).toContain('shown as plain text')
