@@ -1,11 +1,7 @@
 /** What the window, the command line and the device share of clipping a web page. */
-import { message } from '../i18n/message.ts'
 
 /** Of a page's HTML, fetched or given. */
 export const pageBytesMax = 16 * 1024 * 1024
-export const pageTooLarge = message('clip.too-large', 'The page is larger than {max} MiB.', {
-  max: pageBytesMax / 2 ** 20,
-})
 
 /** In UTF-16 units. */
 export const pageAddressLengthMax = 4096

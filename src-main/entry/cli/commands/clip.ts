@@ -1,7 +1,7 @@
 import { readFile, stat } from 'node:fs/promises'
 import { resolve } from 'node:path'
 import { fromUtf8 } from '../../../../src-shared/base/utf8.ts'
-import { pageBytesMax, pageTooLarge, typedPageAddress } from '../../../../src-shared/ipc/clips.ts'
+import { pageBytesMax, typedPageAddress } from '../../../../src-shared/ipc/clips.ts'
 import { type Command, CommandError, type Context, usageError } from '../command.ts'
 import { type Connection, withDevice } from '../connection.ts'
 import { displayId, readNote, syncNotice } from '../notes.ts'
@@ -49,7 +49,8 @@ async function readPage(context: Context, file: string): Promise<string> {
     throw new CommandError(`Couldn’t read ${path} (${code}).`)
   }
   const { size } = await stat(path).catch(unreadable)
-  if (size > pageBytesMax) throw new CommandError(pageTooLarge.text)
+  if (size > pageBytesMax)
+    throw new CommandError(`The page is larger than ${pageBytesMax / 2 ** 20} MiB.`)
   const html = fromUtf8(await readFile(path).catch(unreadable))
   if (html !== null) return html
   throw new CommandError('The file isn’t UTF-8 text. quire import converts other encodings.')

@@ -5,8 +5,9 @@ import { createBrotliDecompress, createUnzip } from 'node:zlib'
 import { ok } from '../../../../src-shared/base/outcome.ts'
 import { sentences } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
-import { pageBytesMax, pageTooLarge } from '../../../../src-shared/ipc/clips.ts'
+import { pageBytesMax } from '../../../../src-shared/ipc/clips.ts'
 import { failWith, type Result } from '../../../core/requests/errors.ts'
+import { pageTooLarge } from '../../../core/requests/page-too-large.ts'
 import { interrupted, requestFromWeb, type WebOptions } from './web-request.ts'
 
 export interface WebPage {

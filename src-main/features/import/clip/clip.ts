@@ -8,7 +8,6 @@ import {
   isPageAddress,
   pageAddressLengthMax,
   pageBytesMax,
-  pageTooLarge,
 } from '../../../../src-shared/ipc/clips.ts'
 import type { NewNote } from '../../../../src-shared/ipc/contract.ts'
 import type { AddedFile } from '../../../../src-shared/ipc/files.ts'
@@ -16,6 +15,7 @@ import { bodyBytesMax } from '../../../../src-shared/notes/replicated/limits.ts'
 import { tooLarge } from '../../../core/notes/writes/based-edit.ts'
 import type { Written } from '../../../core/notes/writes/write-requests.ts'
 import { type ApiError, failWith, type Result } from '../../../core/requests/errors.ts'
+import { pageTooLarge } from '../../../core/requests/page-too-large.ts'
 import type { Wait } from '../../../core/requests/wait.ts'
 import { noReader } from '../reader/attempts.ts'
 import { ReaderEnded, type ReaderOptions, ReaderProcess } from '../reader/reader-process.ts'
