@@ -37,7 +37,8 @@ for (const { key, mac, run, shift } of stateOf('').facet(keymap).flat()) {
     if (command) commands.set(keys, [...(commands.get(keys) ?? []), command])
 }
 let focused: EditorView
-const actions = writingCommands({ workspace: { editors: { editor: { get: () => focused } } } })
+const editors = { editor: { get: () => focused }, session: { get: () => null } }
+const actions = writingCommands({ workspace: { editors } })
 for (const [id, action] of Object.entries(actions)) {
   const command: Command = (view) => {
     focused = view
