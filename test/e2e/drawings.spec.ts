@@ -270,6 +270,8 @@ test.describe('on a small touch screen', () => {
     await touch('touchStart', 60)
     await touch('touchMove', 120)
     await touch('touchMove', 200)
+    // The finger rests before it lifts. Otherwise Chromium sees a fling, and takes the next tap for stopping it.
+    await page.waitForTimeout(200)
     await touch('touchEnd')
     await expect.poll(types).toEqual(['text', 'freedraw'])
 
