@@ -255,7 +255,7 @@ test('bad math, a bad diagram and unsafe HTML show their source and leave the no
   const html =
     '<div style="position:fixed;color:teal" onclick="document.title=1">Kept<script>document.title=1</script><style>*{display:none}</style><img src="https://pictures.invalid/a.png"><a href="javascript:document.title=1">Bad link</a></div>'
   await editor.open(
-    `$\\frac{1$ after\n\n${fence}mermaid\nnonsense\n${fence}\n\n${html}\n\n<iframe src="https://frames.invalid"></iframe>\n\n<details><summary>More</summary>Inside</details>\n\n${formula(formulaLengthMax)}\n\n${formula(formulaLengthMax + 1)}\n\nEnd`,
+    `$\\frac{1$ after\n\n${fence}mermaid\nnonsense\n${fence}\n\n${html}\n\n<iframe src="https://frames.invalid"></iframe>\n\n<iframe src="page.html"></iframe>\n\n<details><summary>More</summary>Inside</details>\n\n${formula(formulaLengthMax)}\n\n${formula(formulaLengthMax + 1)}\n\nEnd`,
   )
   await expect(editor.line('after')).toContainText(/\$\\frac\{1\$Invalid formula: .* after/)
   await expect(page.locator('.md-diagram')).toContainText(/nonsenseInvalid diagram/)
@@ -264,7 +264,8 @@ test('bad math, a bad diagram and unsafe HTML show their source and leave the no
   await expect(htmlBlock).toHaveCSS('position', 'static')
   await expect(htmlBlock).toContainText('connects to pictures.invalid')
   await expect(editor.content.locator('script, style, iframe, [onclick], [href]')).toHaveCount(0)
-  await expect(editor.content).toContainText('<iframe src="https://frames.invalid"></iframe>')
+  await expect(editor.content.getByRole('link', { name: 'https://frames.invalid' })).toBeVisible()
+  await expect(editor.content).toContainText('<iframe src="page.html"></iframe>')
   await expect(htmlBlock).toContainText('Bad link')
   await expect(htmlBlock.getByRole('link')).toHaveCount(0)
   await expect(page.locator('.md-html details')).toHaveJSProperty('open', false)
