@@ -249,9 +249,10 @@ export function layoutOf(type: string): Layout {
 
 /** `dateProperty` is that plugin's name for the start. */
 function datesOf(entries: Entries, offset: number): readonly ColumnName[] {
-  const [given, end] = [['startDate', 'dateProperty'], ['endDate']].map((keys) =>
-    keys.map((key) => entries.get(key)).find((node) => textOf(node) !== ''),
-  )
+  const firstOf = (...keys: string[]) =>
+    keys.map((key) => entries.get(key)).find((node) => textOf(node) !== '')
+  const given = firstOf('startDate', 'dateProperty')
+  const end = firstOf('endDate')
   const start = given ? columnName(given) : { key: 'date', id: 'note.date', offset }
   return end && columnName(end).id !== start.id ? [start, columnName(end)] : [start]
 }
