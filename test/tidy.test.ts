@@ -247,7 +247,13 @@ const rules: Readonly<Record<string, Rule>> = {
     packages: ['yaml'],
   },
   'src-shared/canvas': {
-    modules: ['src-shared/files', 'src-shared/markdown', 'src-shared/merging', 'src-shared/notes'],
+    modules: [
+      'src-shared/base',
+      'src-shared/files',
+      'src-shared/markdown',
+      'src-shared/merging',
+      'src-shared/notes',
+    ],
     packages: [],
   },
   'src-shared/members': { modules: base, packages: [] },

@@ -44,3 +44,18 @@ const isoPattern = /^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}\.\d{3}Z$/
 export function isWallTime(value: unknown): value is string {
   return typeof value === 'string' && isoPattern.test(value)
 }
+
+/** Compares JSON values of any depth. The order of keys does not count. */
+export function isSameValue(one: unknown, other: unknown): boolean {
+  const pairs: [unknown, unknown][] = [[one, other]]
+  for (const [left, right] of pairs) {
+    if (left === right) continue
+    if (typeof left !== 'object' || typeof right !== 'object' || !left || !right) return false
+    const entries = Object.entries(left)
+    if (Array.isArray(left) !== Array.isArray(right)) return false
+    if (entries.length !== Object.keys(right).length) return false
+    for (const [key, value] of entries)
+      pairs.push([value, Object.hasOwn(right, key) ? Reflect.get(right, key) : undefined])
+  }
+  return true
+}

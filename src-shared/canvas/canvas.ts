@@ -1,4 +1,5 @@
 /** Reads and writes JSON Canvas 1.0. Items stay as they were stored, so that unknown keys survive an edit. */
+import { isFields } from '../base/json.ts'
 
 /** In UTF-16 units. */
 export const canvasLengthMax = 1_000_000
@@ -66,10 +67,6 @@ function parsed(text: string): unknown {
   } catch {
     return null
   }
-}
-
-function isFields(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
 /** Scripts write ids that are missing, numbers or repeated. Each such item gets one that every device derives alike. */

@@ -1,4 +1,5 @@
 /** Three-way merge of a canvas, by item and then by key. The rules are in README.md. */
+import { isSameValue } from '../base/json.ts'
 import { merge } from '../merging/merge.ts'
 import {
   type Canvas,
@@ -29,10 +30,12 @@ const compounds: readonly (readonly string[])[] = [
 
 /** Null: one of the texts is no canvas, or the result would be too long. */
 export function mergeCanvas(base: string, theirs: string, ours: string): string | null {
-  const [before, other, own] = [base, theirs, ours].map(readCanvas)
+  const before = readCanvas(base)
+  const other = readCanvas(theirs)
+  const own = readCanvas(ours)
   if (!before || !other || !own) return null
-  if (isSame(other, before) || isSame(other, own)) return ours
-  if (isSame(own, before)) return theirs
+  if (isSameValue(other, before) || isSameValue(other, own)) return ours
+  if (isSameValue(own, before)) return theirs
   const text = writeCanvas(merged(before, other, own))
   return text.length > canvasLengthMax ? null : text
 }
@@ -80,7 +83,7 @@ function mergedFields(base: Fields, theirs: Fields, ours: Fields): Fields {
   const entries = [...new Set([...Object.keys(theirs), ...Object.keys(ours)])].flatMap((key) => {
     const keys = compounds.find((each) => each.includes(key)) ?? [key]
     const isChanged = (side: Fields): boolean =>
-      keys.some((each) => !isSame(valueAt(side, each), valueAt(base, each)))
+      keys.some((each) => !isSameValue(valueAt(side, each), valueAt(base, each)))
     const other = valueAt(theirs, key)
     const own = valueAt(ours, key)
     const isProse = key === 'text' || key === 'label'
@@ -108,7 +111,7 @@ function wordsIn(text: string): readonly string[] {
 
 /** Also true for a new item. */
 function isEdited({ base }: Versions, item: Item): boolean {
-  return !isSame(base.get(item.id), item)
+  return !isSameValue(base.get(item.id), item)
 }
 
 function isReordered(base: ById, side: ById): boolean {
@@ -123,18 +126,4 @@ function byId(items: readonly Item[]): ById {
 
 function valueAt(fields: Fields, key: string): unknown {
   return Object.hasOwn(fields, key) ? fields[key] : undefined
-}
-
-/** Other programs write the keys in another order, which is no change. */
-function isSame(one: unknown, other: unknown): boolean {
-  const pairs: [unknown, unknown][] = [[one, other]]
-  for (const [left, right] of pairs) {
-    if (left === right) continue
-    if (typeof left !== 'object' || typeof right !== 'object' || !left || !right) return false
-    const keys = Object.keys(left)
-    if (Array.isArray(left) !== Array.isArray(right)) return false
-    if (keys.length !== Object.keys(right).length) return false
-    for (const key of keys) pairs.push([(left as Fields)[key], valueAt(right as Fields, key)])
-  }
-  return true
 }

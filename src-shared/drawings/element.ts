@@ -1,5 +1,6 @@
 /** An element of a scene, and the rules for two versions of one. */
 import { compareCodeUnits } from '../base/compare.ts'
+import { isSameValue } from '../base/json.ts'
 
 /** Excalidraw defines the other keys. */
 export interface DrawingElement {
@@ -49,19 +50,6 @@ export function withTypedText(element: DrawingElement, typed: string): DrawingEl
   if (typed === typedTextOf(element)) return element
   if (typed === element.originalText) return { ...element, rawText: typed }
   return { ...element, text: typed, rawText: typed, originalText: typed }
-}
-
-/** Compares JSON values; the order of keys does not count. */
-export function isSameValue(one: unknown, other: unknown): boolean {
-  if (one === other) return true
-  if (typeof one !== 'object' || typeof other !== 'object' || one === null || other === null)
-    return false
-  if (Array.isArray(one) !== Array.isArray(other)) return false
-  const entries = Object.entries(one)
-  return (
-    entries.length === Object.keys(other).length &&
-    entries.every(([key, value]) => isSameValue(value, Reflect.get(other, key)))
-  )
 }
 
 /** These change when nothing else does, for example when the plug-in loads a file. */

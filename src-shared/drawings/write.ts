@@ -1,6 +1,6 @@
 /** Writes what the user changed in the editor into a drawing's text. */
 import { assert } from '../base/assert.ts'
-import { isFields } from '../base/json.ts'
+import { isFields, isSameValue } from '../base/json.ts'
 import { type Outcome, ok } from '../base/outcome.ts'
 import {
   changedKeys,
@@ -9,7 +9,6 @@ import {
   fileIdsIn,
   idLength,
   isLive,
-  isSameValue,
   numberIn,
   stringIn,
 } from './element.ts'

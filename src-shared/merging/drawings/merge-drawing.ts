@@ -1,6 +1,6 @@
 /** Merges a drawing: its scene and sections as data, and the Markdown around them as text. */
-import { isFields } from '../../base/json.ts'
-import { fileIdsIn, isSameValue } from '../../drawings/element.ts'
+import { isFields, isSameValue } from '../../base/json.ts'
+import { fileIdsIn } from '../../drawings/element.ts'
 import { layoutOf } from '../../drawings/layout.ts'
 import type { Section } from '../../drawings/sections.ts'
 import { type Fields, parseDrawing, printData, type StoredDrawing } from '../../drawings/stored.ts'

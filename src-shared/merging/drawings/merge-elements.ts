@@ -1,11 +1,12 @@
 /** Merges the elements of a scene by id. */
+
+import { isSameValue } from '../../base/json.ts'
 import {
   byPrecedence,
   changedKeys,
   copyBelow,
   type DrawingElement,
   isLive,
-  isSameValue,
   stringIn,
   typedTextOf,
   withTypedText,
