@@ -90,6 +90,20 @@ test('a dead key and an input method’s word stay whole when the note arrives i
   await expect.poll(texts(device)).toEqual([source, 'café日本!'])
 })
 
+test('keys wait while a link with a dot may still name an attachment', async ({
+  page,
+  device,
+  note,
+}) => {
+  const release = holdBack(device, 'files/look')
+  await note.open('See [[Node.js]]')
+  await followLink(page)
+  await page.keyboard.type('runtime')
+  await expect(page.getByLabel('Typed text')).toHaveValue('runtime')
+  release()
+  await expect.poll(texts(device)).toEqual(['See [[Node.js]]', 'runtime'])
+})
+
 test('if the note cannot be created, the text is offered and written nowhere else', async ({
   page,
   device,

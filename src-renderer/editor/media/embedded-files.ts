@@ -12,6 +12,7 @@ import { isExternalAddress } from '../../../src-shared/markdown/destination.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { type FoundLink, foundLink } from '../../markdown/file-links.ts'
 import { noteOf } from '../../session/note-of.ts'
+import { runWhen } from '../../ui/held-keys/held-keys.ts'
 import { when } from '../../ui/store.ts'
 import { linkOf } from '../preview/link-targets.ts'
 import { isRedrawRequested, requestRedraw } from '../preview/revealing.ts'
@@ -138,7 +139,7 @@ export function followToFile(
     else if (!hasFileEnding(link.path)) openNote()
     else ports?.notify(t('Couldn’t find the attachment “{name}”.', { name: nameOf(link) }))
   }
-  whenKnown(state, () => fileOf(state, link, note) !== undefined, follow)
+  runWhen(() => fileOf(state, link, note) !== undefined, follow)
 }
 
 function openFile(file: FileInfo, ports: EmbeddedFilesPorts | undefined): void {
