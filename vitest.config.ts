@@ -1,4 +1,5 @@
 import { defineConfig } from 'vitest/config'
+import { failureReporter } from './test/suites/failures.ts'
 import { filesOf, suiteOfRun } from './test/suites/files.ts'
 import { workersFor } from './test/suites/workers.ts'
 import { skipReporter } from './test/support/skip-reporter.ts'
@@ -24,7 +25,7 @@ export default defineConfig({
     pool: 'forks',
     // One more than the cores: tests with real devices wait much of their time.
     maxWorkers: workersFor() + 1,
-    reporters: ['default', skipReporter],
+    reporters: ['default', skipReporter, failureReporter],
     projects: [
       // The first two share a process among their files, which loads the code once.
       { extends: true, test: { name: 'unit', include: unit, exclude: others, isolate: false } },

@@ -1,5 +1,6 @@
 /** `npm test`, `npm run test:slow` and `npm run test:all`. */
 import { obtainBrowser } from './browser.ts'
+import { takeFailures } from './failures.ts'
 import { npmScript, playwrightTest, run, vitest } from './programs.ts'
 import { runSuite } from './run-suite.ts'
 
@@ -16,6 +17,7 @@ const isGreen = await runSuite({
   check: suite === 'slow' ? null : () => run(npmScript('check')),
   build: () => run(npmScript('build')),
   vitest: () => run([...vitest, ...vitestFilters], env),
+  takeFailures,
   obtainBrowser,
   playwright: (path) =>
     run([...playwrightTest, ...playwrightFilters], { ...env, QUIRE_CHROMIUM: path }),

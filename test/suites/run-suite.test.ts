@@ -12,13 +12,14 @@ async function runWith({ failing = '', browser = 'chromium' as string | null, en
     check: step('check'),
     build: step('build'),
     vitest: step('vitest'),
+    takeFailures: () => 'a.test.ts > adds: expected 1 to be 2',
     playwright: step('playwright'),
     obtainBrowser: async () =>
       browser === null ? { path: null, reason: 'none is installed' } : { path: browser },
     env,
     print: (line) => lines.push(line),
   })
-  return { isGreen, steps: steps.join(' '), lastLine: lines.at(-1) }
+  return { isGreen, steps: steps.join(' '), lastLine: lines.at(-1), lineBefore: lines.at(-2) }
 }
 
 test.each([
@@ -31,10 +32,18 @@ test.each([
   expect(await runWith({ failing })).toMatchObject({ isGreen, steps })
 })
 
+test('the end of the output names what failed in Vitest', async () => {
+  expect((await runWith({ failing: 'vitest' })).lineBefore).toBe(
+    '\nFailed in Vitest:\na.test.ts > adds: expected 1 to be 2',
+  )
+  expect((await runWith({})).lineBefore).toBeUndefined()
+})
+
 test('without a browser the suite passes, and its last line says what was skipped and how to get one', async () => {
   expect(await runWith({ browser: null })).toEqual({
     isGreen: true,
     steps: 'check build vitest',
+    lineBefore: expect.stringMatching(/Vitest passed in \d+ s$/),
     lastLine: expect.stringMatching(
       /^The browser tests were skipped: none is installed\. Install /,
     ),

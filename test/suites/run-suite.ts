@@ -6,6 +6,8 @@ export interface SuitePorts {
   readonly check: Step | null
   readonly build: Step
   readonly vitest: Step
+  /** What has failed in Vitest. */
+  takeFailures(): string
   obtainBrowser(): Promise<BrowserSearch>
   playwright(browser: string): Promise<boolean>
   readonly env: NodeJS.ProcessEnv
@@ -25,11 +27,13 @@ export async function runSuite(ports: SuitePorts): Promise<boolean> {
   if (ports.check !== null && !(await timed('check', ports.check))) return false
   if (!(await timed('build', ports.build))) return false
   const hasVitestPassed = await timed('Vitest', ports.vitest)
+  const failures = ports.takeFailures()
   const browser = await ports.obtainBrowser()
   const hasBrowserPassed =
     browser.path === null
       ? !isCi(ports.env)
       : await timed('browser', () => ports.playwright(browser.path))
+  if (!hasVitestPassed) ports.print(`\nFailed in Vitest:\n${failures}`)
   ports.print(`\n${results.join(', ')}`)
   if (browser.path === null)
     ports.print(`${hasBrowserPassed ? '' : 'Error in CI: '}${skipLine(browser.reason)}`)
