@@ -75,7 +75,7 @@ test('what a phone draws without a network merges with its host’s strokes', as
   const body = pluginFile([shape('box'), stroke('host')])
   applied(await host.notes.putText(id, { body, baseRev: null }, wait))
   await restart('online')
-  await until('the merge', async () => (await textOf(host, id)) !== body)
+  await until('the merge', async () => ![null, body].includes(await textOf(host, id)))
   expect(namesIn(await textOf(host, id))).toEqual(['box', 'host', 'phone'])
 })
 
