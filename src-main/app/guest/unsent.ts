@@ -9,6 +9,7 @@ import { chosenNote, type ExportedNote } from '../../core/note-files/export-path
 import { exportedNotes } from '../../core/note-files/note-outlines.ts'
 import { exportEntries } from '../../features/export/export-entries.ts'
 import { aliasOf } from '../../logic/edits/parcels/slots.ts'
+import type { PendingNote } from '../../logic/edits/pending.ts'
 import { loadedNote } from '../../logic/replicated/state.ts'
 import { contentIn, isSoundIn } from '../../storage/contents/content-file.ts'
 import { diskUnder } from '../../storage/disk/disk-under.ts'
@@ -29,7 +30,9 @@ export async function zipUnsent(
 ): Promise<UnsentZip | null> {
   const { texts, source, attachments, hostId, clock } = member
   for (const id of ids) await texts.load(id)
-  const notes = [...exportedNotes(source, ids)]
+  const notes = [...exportedNotes(source, ids)].map((note) =>
+    withBase(note, source.pending(note.id)),
+  )
   const isUnsent = (file: FileRecord) => attachments.isUnconfirmedBy(hostId, file)
   return zipOf(notes, attachments.out, isUnsent, clock.wall())
 }
@@ -46,7 +49,7 @@ export async function salvageUnsent({
     const { state, pending } = await readableNotes(diskUnder(disk, dir))
     for (const each of pending) {
       const note = chosenNote(each.noteId, loadedNote(state, each.noteId) ?? null, each)
-      if (note !== null) notes.push(note)
+      if (note !== null) notes.push(withBase(note, each))
     }
     records.push(...state.files.values(), ...(await storedAdditions(diskUnder(disk, dir))))
   }
@@ -60,6 +63,11 @@ export async function salvageUnsent({
   const isOwn = ({ client, changedAt }: FileRecord) =>
     !Number.isFinite(changedAt) || (id !== undefined && [id, aliasOf(id)].includes(client))
   return zipOf(notes, files, isOwn, clock.wall())
+}
+
+/** With its base, an import tells the phone's edits from what the group has changed since. A new note has none. */
+function withBase(note: ExportedNote, pending: PendingNote | undefined): ExportedNote {
+  return pending === undefined || pending.base === 0 ? note : { ...note, base: pending.baseText }
 }
 
 async function zipOf(

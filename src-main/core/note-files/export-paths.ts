@@ -28,6 +28,8 @@ export type ExportedNote = Pick<
   FieldValues & {
     /** The fields that renames have left; see note-names.ts. */
     readonly names?: FieldMap
+    /** Set if the export carries unsent edits: the text that they were made on. */
+    readonly base?: string
     /** In an outline, whose `body` is empty: the links that may name a file. See note-outlines.ts. */
     readonly fileLinks?: readonly string[]
     /** The links of a long `body`, which another thread has parsed. */

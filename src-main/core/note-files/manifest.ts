@@ -34,6 +34,8 @@ const entrySchema = z.object({
   rev: z.int().min(0),
   /** SHA-256 (hex) of that text. */
   text: z.string().regex(/^[0-9a-f]{64}$/),
+  /** Only for a phone's unsent edits: the text that they were made on. */
+  base: z.string().optional(),
   /** The links that the export changed, in the order of the text: as written, and as the note has them. */
   links: z.array(z.tuple([z.string(), z.string().max(linkLengthMax)])).optional(),
   /** Null: derived from the text. */

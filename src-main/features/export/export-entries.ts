@@ -81,6 +81,7 @@ function entryOf(path: string, note: ExportedNote): ManifestEntry {
     id,
     rev,
     text: textHash(body),
+    ...(note.base !== undefined && { base: note.base }),
     ...metadata,
     origin,
     ...(note.names && { names: note.names }),

@@ -1,5 +1,6 @@
 /** A phone's engine with a real host, over TLS on loopback. */
 
+import { Readable } from 'node:stream'
 import { afterEach, expect, test } from 'vitest'
 import type { DialPorts } from '../../../src-main/features/guests/host-socket.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
@@ -211,4 +212,45 @@ test('a revoked phone says so also offline, keeps its edits, and gives them as f
   })
   expect((await later.unsent())['Groceries.md']).toBe(`${groceries}- milk\n`)
   expect(await textOf(host, id)).toBe(groceries)
+})
+
+test('a revoked phone’s zip brings only the phone’s own edits, also if it is imported twice [V17]', async () => {
+  const { host, id, phone } = await paired()
+  const importing = await host.transfer.importing()
+  const vault = [{ path: 'Packing.md', bytes: Buffer.from('- tent\n- map\n'), modifiedAt: null }]
+  const importVault = async (run: string) =>
+    value(await importing.files({ run, source: 'vault' }, vault))
+  await importVault('1')
+  const page = { query: null, tag: null, trashed: null, limit: 9, cursor: null }
+  const packing = value(await host.notes.list(page)).notes.find((note) => note.id !== id).id
+  const put = async (note: string, body: string) =>
+    applied(await host.notes.putText(note, { body, baseRev: null }, wait))
+  const shared = '# Shopping\n\n- [ ] coffee\n- [ ] rice\n\nBy Friday\n\n- [ ] soap\n'
+  await put(id, shared)
+  await put(packing, '- tent\n- map\n- stove\n')
+  await until('the phone has both', async () => {
+    const opened = await phone.call('notes/open', { id: packing })
+    return opened.ok && opened.value.text.includes('stove')
+  })
+  value(await host.phones.revoke((await host.phones.state()).phones[0].id))
+  await phone.shows('it is revoked', ({ connection }) => connection === 'revoked')
+
+  const { text, version } = value(await phone.call('notes/open', { id }))
+  const changes = diff(text, `${shared.replace('- [ ] soap\n', '')}- [ ] milk\n`)
+  value(await phone.call('notes/push', { id, version, steps: [{ author: 'pane', changes }] }))
+  await phone.append(packing, '- torch\n')
+  await put(id, shared.replace('- [ ] rice\n', '').replace('[ ] coffee', '[x] coffee'))
+  await put(packing, '- map\n- stove\n- rope\n')
+
+  const { name, bytes } = await phone.call('guest/unsent', null)
+  for (let time = 0; time < 2; time++) {
+    const from = { source: name, name, isConfirmed: true }
+    value(await importing.upload(Readable.from([Buffer.from(bytes)]), from))
+    expect(await textOf(host, id)).toBe('# Shopping\n\n- [x] coffee\n\nBy Friday\n\n- [ ] milk\n')
+    expect(await textOf(host, packing)).toBe('- map\n- stove\n- rope\n- torch\n')
+  }
+  expect(await host.notes.summaries([id])).toMatchObject([{ reviews: 0 }])
+  // The zip has not taken the place of the vault's file.
+  expect(await importVault('2')).toMatchObject({ unchanged: 1 })
+  expect(await textOf(host, packing)).toBe('- map\n- stove\n- rope\n- torch\n')
 })

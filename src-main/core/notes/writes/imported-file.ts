@@ -16,6 +16,8 @@ export interface ImportedFile {
   readonly hash: string
   /** The file's text at the previous import; null: unknown. */
   readonly base: string | null
+  /** The file only carries edits, and does not replace the one that the note came from. */
+  readonly keepsOrigin?: boolean
   /** Fields to set with it, because the file has moved. */
   readonly settings?: readonly FieldSetting[]
 }
@@ -23,7 +25,7 @@ export interface ImportedFile {
 /** Plans to merge what changed in the file with what the screen shows, and to record the file as the note's origin. */
 export function planFile(
   planned: Document,
-  { source, path, bom, base, text, hash, settings = [] }: ImportedFile,
+  { source, path, bom, base, text, hash, keepsOrigin, settings = [] }: ImportedFile,
   baseRev: number | null,
 ): PlannedEdit<Parameters<typeof rebasedFile>, RebasedFile> {
   const { text: screen, note } = planned
@@ -34,7 +36,7 @@ export function planFile(
     length: Math.max(text.length, screen.length),
     finish(document, edit, at) {
       const after = pushingMerge(baseRev)(document, edit, at)
-      if (!after.ok) return after
+      if (!after.ok || keepsOrigin) return after
       // How to rebuild the file's text from the note's history. `note` is the one that `toFile` was computed for.
       const reverse =
         after.value.text === text

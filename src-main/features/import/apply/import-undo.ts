@@ -22,7 +22,7 @@ export type ImportedChange =
       readonly after: string
       /** The file's text at the import before; null: unknown. */
       readonly base: string | null
-      readonly file: Pick<ImportedFile, 'source' | 'path' | 'bom'>
+      readonly file: Pick<ImportedFile, 'source' | 'path' | 'bom' | 'keepsOrigin'>
       /** They move the note back. */
       readonly settings: readonly FieldSetting[]
     }

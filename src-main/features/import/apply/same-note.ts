@@ -23,6 +23,12 @@ export async function compare(
   const { id, origin } = note
   const current = await texts.text(id)
   if (current === null) return null
+  const edited = baseOfUnsent(file, note)
+  if (edited !== null) {
+    return file.text === current || file.text === edited
+      ? { note, isChanged: false, isRecorded: true }
+      : { note, isChanged: true, base: edited }
+  }
   const isRecorded = origin === null || isAsImported(file, origin)
   if (current === file.text || (origin !== null && isRecorded))
     return { note, isChanged: false, isRecorded }
@@ -38,6 +44,11 @@ export async function compare(
   const first = origin === null && isExported ? await texts.version(id, 1) : null
   if (base === null && first === file.text) return { note, isChanged: false, isRecorded: true }
   return { note, isChanged: true, base: base ?? first }
+}
+
+/** The text that a phone has edited; null if the file holds no unsent edits of this note. */
+export function baseOfUnsent({ entry }: KnownFile, { id }: KnownNote): string | null {
+  return entry?.id === id ? (entry.base ?? null) : null
 }
 
 function isAsImported({ hash, bom }: KnownFile, origin: Origin): boolean {
