@@ -1,6 +1,7 @@
 /** The phone app's screens, by touch and with a phone's keyboard. */
 import AxeBuilder from '@axe-core/playwright'
 import { expect, type Page } from '@playwright/test'
+import { pluginFile, shape } from '../../shared/drawings/scenes.ts'
 import { addFiles } from '../support/sample-files.ts'
 import { compose, systemBack } from '../support/touch-input.ts'
 import { expectLargeTargets } from '../support/touch-targets.ts'
@@ -88,6 +89,41 @@ test('at 360 px the screens are accessible, take touches, and offer only what a 
   await expect(button(page, 'Open coast.svg')).toBeVisible()
   await expect(button(page, 'Delete')).toHaveCount(0)
   expect((await framesOf(page)).filter((frame) => JSON.parse(frame).problem)).toEqual([])
+})
+
+test('at 360 px and offline, a calendar shows dots, and a drawing has the screen and takes a text', async ({
+  host,
+  phone,
+}) => {
+  const { page } = phone
+  const today = new Date().toLocaleDateString('sv', { timeZone: 'Europe/Berlin' })
+  const calendar = '```base\nviews:\n  - type: calendar\n    name: Days\n```\n'
+  await host.add({ title: 'Trips', body: `---\ndate: ${today}\n---\n${calendar}` })
+  const id = await host.add({
+    title: 'Floor plan',
+    notebook: 'House/Renovation/Ground floor/Sketches',
+    tags: ['excalidraw'],
+    body: pluginFile([shape('box')]),
+  })
+  await page.setViewportSize({ width: 360, height: 740 })
+  await phone.pair()
+  await phone.row('Floor plan').waitFor()
+  await phone.goOffline()
+
+  await phone.row('Trips').tap()
+  await expect(page.locator('.month-entry')).toHaveCSS('height', '6px')
+  const overflow = (bar: Element) => bar.scrollWidth - bar.clientWidth
+  expect(await page.locator('.month-bar').evaluate(overflow)).toBe(0)
+
+  await phone.showList()
+  await phone.row('Floor plan').tap()
+  await page.getByTestId('toolbar-text').locator('..').tap()
+  expect((await page.locator('.drawing-heading').boundingBox())?.height).toBeLessThan(100)
+  await page.touchscreen.tap(60, 560)
+  await page.locator('.excalidraw textarea').fill('Pantry')
+  await expect(phone.badge).toContainText('Only on this phone')
+  await phone.goOnline()
+  await expect.poll(() => host.text(id)).toContain('Pantry')
 })
 
 test('a composed word starts a new line in today’s note, and another device’s edit shows when the word ends', async ({
