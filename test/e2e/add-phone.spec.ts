@@ -1,13 +1,13 @@
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
-import AxeBuilder from '@axe-core/playwright'
 import { expect, type Page } from '@playwright/test'
 import { pairWithHost } from '../../src-main/features/guests/pair-with-host.ts'
 import { dialPorts, pairOnly, rootPemOf } from '../support/phones.ts'
+import { AxeBuilder } from './support/axe.ts'
 import { test } from './support/device-fixture.ts'
 
 async function expectAccessible(page: Page): Promise<void> {
-  expect((await new AxeBuilder({ page }).setLegacyMode().analyze()).violations).toEqual([])
+  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([])
 }
 
 test('a phone is added after its fingerprint was compared, and revoked', async ({

@@ -1,5 +1,5 @@
-import AxeBuilder from '@axe-core/playwright'
 import { expect, type Page } from '@playwright/test'
+import { AxeBuilder } from './support/axe.ts'
 import { test } from './support/page-errors.ts'
 import { type Device, Devices } from './support/real-members.ts'
 

@@ -1,8 +1,8 @@
 import { mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import AxeBuilder from '@axe-core/playwright'
 import { expect } from '@playwright/test'
+import { AxeBuilder } from './support/axe.ts'
 import { test } from './support/device-fixture.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'quire-backup-'))

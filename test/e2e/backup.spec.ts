@@ -1,8 +1,8 @@
 import { existsSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import AxeBuilder from '@axe-core/playwright'
 import { expect } from '@playwright/test'
+import { AxeBuilder } from './support/axe.ts'
 import { test } from './support/page-errors.ts'
 import { Devices } from './support/real-members.ts'
 

@@ -1,7 +1,7 @@
-import AxeBuilder from '@axe-core/playwright'
 import { expect, type Page } from '@playwright/test'
 import { value } from '../app/support/devices.ts'
 import { notesOn } from '../app/support/operations.ts'
+import { AxeBuilder } from './support/axe.ts'
 import { test } from './support/device-fixture.ts'
 import type { TestDevice } from './support/test-device.ts'
 

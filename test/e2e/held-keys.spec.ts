@@ -1,8 +1,8 @@
 /** Keys that are typed before their target is ready. `slow-commands.spec.ts` tries every command; this file tries the kinds of key. */
-import AxeBuilder from '@axe-core/playwright'
 import { expect, type Page } from '@playwright/test'
 import { overdueMs, waitMsMax } from '../../src-renderer/ui/held-keys/limits.ts'
 import type { CallName } from '../../src-shared/ipc/calls.ts'
+import { AxeBuilder } from './support/axe.ts'
 import { wordKey } from './support/keys.ts'
 import { press, runCommand, test } from './support/open-note.ts'
 import { slowDown } from './support/slow-device.ts'

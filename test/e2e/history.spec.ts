@@ -1,8 +1,8 @@
-import AxeBuilder from '@axe-core/playwright'
 import { expect, type Locator, type Page } from '@playwright/test'
 import { reviewedElsewhere } from '../../src-main/core/notes/writes/write-requests.ts'
 import { fail } from '../../src-shared/base/outcome.ts'
 import { run } from '../app/support/operations.ts'
+import { AxeBuilder } from './support/axe.ts'
 import { test } from './support/device-fixture.ts'
 import {
   addHistory,

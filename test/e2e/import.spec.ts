@@ -1,8 +1,8 @@
-import AxeBuilder from '@axe-core/playwright'
 import { expect, type Page } from '@playwright/test'
 import iconv from 'iconv-lite'
 import { rawZip } from '../features/export/raw-zip.ts'
 import { enexNote, enexOf, enexResource, md5 } from '../features/import/exports.ts'
+import { AxeBuilder } from './support/axe.ts'
 import { test } from './support/page-errors.ts'
 import { type Device, Devices } from './support/real-members.ts'
 

@@ -1,9 +1,9 @@
 /** The window in other languages, on a real device. Screenshots go to `screenshots/`. */
-import AxeBuilder from '@axe-core/playwright'
 import { expect, type Page } from '@playwright/test'
 import german from '../../src-shared/i18n/locales/de.json' with { type: 'json' }
 import chinese from '../../src-shared/i18n/locales/zh-Hans.json' with { type: 'json' }
 import { type CommandId, labelOf } from '../../src-shared/ipc/commands.ts'
+import { AxeBuilder } from './support/axe.ts'
 import { test } from './support/page-errors.ts'
 import { Devices } from './support/real-members.ts'
 

@@ -1,8 +1,8 @@
 /** The rows of the list: groups, order, thumbnails and badges; Archive and Duplicate. */
-import AxeBuilder from '@axe-core/playwright'
 import { expect } from '@playwright/test'
 import { linksOn } from '../app/support/operations.ts'
 import { command } from './state-actions.ts'
+import { AxeBuilder } from './support/axe.ts'
 import { test } from './support/device-fixture.ts'
 
 const square = (size: number) =>

@@ -1,7 +1,7 @@
 /** The list of notes: where it starts, several selected notes, and dragging a note into the text. */
-import AxeBuilder from '@axe-core/playwright'
 import { expect } from '@playwright/test'
 import { run } from '../app/support/operations.ts'
+import { AxeBuilder } from './support/axe.ts'
 import { test } from './support/device-fixture.ts'
 
 test('search results and a notebook start at their top, although an old note is open', async ({

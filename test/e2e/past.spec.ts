@@ -1,7 +1,7 @@
-import AxeBuilder from '@axe-core/playwright'
 import { expect } from '@playwright/test'
 import { applied, wait } from '../app/support/devices.ts'
 import { command } from './state-actions.ts'
+import { AxeBuilder } from './support/axe.ts'
 import { test } from './support/device-fixture.ts'
 
 /** Going back in time: looking around, and restoring. */
@@ -51,9 +51,7 @@ test('all notes show as they were, and a note, a notebook or everything is resto
   await past.getByRole('button', { name: 'todo' }).click()
   await expect(rows).toHaveText([/^House.*Changed: Text/])
   await expect(text.locator('strong')).toHaveText('plumber')
-  expect(
-    (await new AxeBuilder({ page }).setLegacyMode().include('dialog').analyze()).violations,
-  ).toEqual([])
+  expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations).toEqual([])
   await past.getByRole('button', { name: 'Changed since' }).click()
   await expect(rows).toHaveCount(3)
   await expect(rows.filter({ hasText: 'Later' })).toContainText('Added since')

@@ -1,7 +1,7 @@
 /** Each construct of the dialect: with the cursor outside, with the cursor inside, and under a click. */
-import AxeBuilder from '@axe-core/playwright'
 import { expect } from '@playwright/test'
 import { formulaLengthMax } from '../../src-renderer/editor/preview/render-math.ts'
+import { AxeBuilder } from './support/axe.ts'
 import { svgPicture, test } from './support/editor-page.ts'
 import { everyConstruct } from './support/sample-notes.ts'
 
@@ -359,7 +359,7 @@ test('axe finds no violation in any mode, light or dark', async ({ editor, page 
     await editor.press(key)
     for (const colorScheme of ['light', 'dark'] as const) {
       await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
-      const axe = new AxeBuilder({ page }).include('.editor').setLegacyMode()
+      const axe = new AxeBuilder({ page }).include('.editor')
       const { violations } = await (colorScheme === 'light'
         ? axe.withTags(rules)
         : axe.withRules('color-contrast')

@@ -1,6 +1,6 @@
-import AxeBuilder from '@axe-core/playwright'
 import { expect } from '@playwright/test'
 import { run } from '../app/support/operations.ts'
+import { AxeBuilder } from './support/axe.ts'
 import { test } from './support/device-fixture.ts'
 
 test('a long rename shows its progress, also after a reload', async ({ page, device }) => {

@@ -1,7 +1,7 @@
-import AxeBuilder from '@axe-core/playwright'
 import { expect, type Page } from '@playwright/test'
 import { openSettings } from './settings-states.ts'
 import { command } from './state-actions.ts'
+import { AxeBuilder } from './support/axe.ts'
 import { test } from './support/device-fixture.ts'
 import type { TestDevice } from './support/test-device.ts'
 

@@ -1,5 +1,5 @@
-import AxeBuilder from '@axe-core/playwright'
 import { expect, type Page } from '@playwright/test'
+import { AxeBuilder } from './support/axe.ts'
 import { test } from './support/device-fixture.ts'
 import { wordKey } from './support/keys.ts'
 import type { TestDevice } from './support/test-device.ts'

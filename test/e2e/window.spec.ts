@@ -1,5 +1,5 @@
-import AxeBuilder from '@axe-core/playwright'
 import { expect, type Page } from '@playwright/test'
+import { AxeBuilder } from './support/axe.ts'
 import { test } from './support/device-fixture.ts'
 import { groupStatus, threeMembers } from './support/group-statuses.ts'
 import { giveTrashKey, trashKey } from './support/keys.ts'

@@ -1,7 +1,7 @@
 /** The phone app's screens, by touch and with a phone's keyboard. */
-import AxeBuilder from '@axe-core/playwright'
 import { expect, type Page } from '@playwright/test'
 import { pluginFile, shape } from '../../shared/drawings/scenes.ts'
+import { AxeBuilder } from '../support/axe.ts'
 import { addFiles } from '../support/sample-files.ts'
 import { compose, systemBack } from '../support/touch-input.ts'
 import { expectLargeTargets } from '../support/touch-targets.ts'
@@ -41,7 +41,7 @@ function misfits(): readonly string[] {
 async function expectFitForPhone(page: Page, place: string): Promise<void> {
   await expectLargeTargets(page, place)
   expect.soft(await page.evaluate(misfits), place).toEqual([])
-  const { violations } = await new AxeBuilder({ page }).setLegacyMode().analyze()
+  const { violations } = await new AxeBuilder({ page }).analyze()
   expect
     .soft(
       violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`),

@@ -1,5 +1,5 @@
-import AxeBuilder from '@axe-core/playwright'
 import { expect, type Page } from '@playwright/test'
+import { AxeBuilder } from './axe.ts'
 import { test as base } from './device-fixture.ts'
 
 export interface OpenNote {
