@@ -4,8 +4,15 @@ import { filesOf, suiteOfRun } from './test/suites/files.ts'
 import { workersFor } from './test/suites/workers.ts'
 import { skipReporter } from './test/support/skip-reporter.ts'
 
-/** Files that start programs, or change what belongs to the whole process: each has one of its own. */
-const own = 'test/{entry/launch,entry/shell,lan,processes,sim,torture}/**/*.test.ts'
+/** Files that change what belongs to the whole process, such as its modules, timers or environment: each has one of its own. */
+const own = [
+  'test/{entry/launch,entry/shell,lan,torture}/**/*.test.ts',
+  'test/processes/{intervals,lone-device}.test.ts',
+  'test/sim/{guests,joining,short-runs}.test.ts',
+  'test/sim/guests/**/*.test.ts',
+]
+/** Groups of processes, and simulated ones. Projects run in the order of their names, so these long files come first. */
+const groups = ['test/{processes,sim}/**/*.test.ts']
 /** `npm run test:unit`: logic that needs no build, no device and no browser. */
 const unit = [
   'test/{documents,tidy}.test.ts',
@@ -27,18 +34,22 @@ export default defineConfig({
     maxWorkers: workersFor() + 1,
     reporters: ['default', skipReporter, failureReporter],
     projects: [
-      // The first two share a process among their files, which loads the code once.
+      // The first three share a process among their files, which loads the code once.
       { extends: true, test: { name: 'unit', include: unit, exclude: others, isolate: false } },
       {
         extends: true,
         test: {
           name: 'shared',
           include: ['test/**/*.test.ts'],
-          exclude: [own, ...unit, ...others],
+          exclude: [...own, ...groups, ...unit, ...others],
           isolate: false,
         },
       },
-      { extends: true, test: { name: 'own', include: [own], exclude: others } },
+      {
+        extends: true,
+        test: { name: 'groups', include: groups, exclude: [...own, ...others], isolate: false },
+      },
+      { extends: true, test: { name: 'own', include: own, exclude: others } },
     ],
   },
 })
