@@ -219,13 +219,18 @@ export async function pair(member: HeadlessDevice, joiner: HeadlessDevice): Prom
   return added.body.deviceId
 }
 
+/** A long wait is polled less often, because each request costs both processes time. */
+const pollMsMin = 20
+const pollMsMax = 60
+
 /** Polls, because other processes send no notification. */
 export async function until(
   what: string,
   holds: () => Promise<boolean> | boolean,
   msMax = 240_000,
 ): Promise<void> {
-  const deadline = performance.now() + msMax
+  const start = performance.now()
+  const deadline = start + msMax
   for (;;) {
     try {
       if (await holds()) return
@@ -233,7 +238,7 @@ export async function until(
       if (performance.now() > deadline) throw error
     }
     if (performance.now() > deadline) throw new Error(`waited ${msMax} ms for ${what}`)
-    await wait(20)
+    await wait(Math.min(pollMsMin + (performance.now() - start) / 20, pollMsMax))
   }
 }
 
