@@ -30,8 +30,8 @@ export default defineConfig({
     hookTimeout: 300_000,
     setupFiles: ['test/support/seed.ts'],
     pool: 'forks',
-    // One more than the cores: tests with real devices wait much of their time.
-    maxWorkers: workersFor() + 1,
+    // More than the cores: tests with real devices wait much of their time, and the slow suite has most of them.
+    maxWorkers: workersFor() + (suiteOfRun() === 'slow' ? 2 : 1),
     reporters: ['default', skipReporter, failureReporter],
     projects: [
       // The first three share a process among their files, which loads the code once.
