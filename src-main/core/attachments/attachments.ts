@@ -3,55 +3,26 @@ import { folded } from '../../../src-shared/base/fold.ts'
 import { type DeviceId, isPhoneId, type NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import type { FileResult } from '../../../src-shared/files/command.ts'
-import {
-  addressOf,
-  type FileRecord,
-  fileKey,
-  type NamedFile,
-  validatePath,
-} from '../../../src-shared/files/file.ts'
+import { addressOf, type FileRecord, fileKey } from '../../../src-shared/files/file.ts'
 import { FileNames, type LinkHome } from '../../../src-shared/files/links.ts'
-import { causeOf, type Text, TextError } from '../../../src-shared/i18n/fields.ts'
+import type { Text } from '../../../src-shared/i18n/fields.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
-import type { EvictedNote } from '../../../src-shared/notes/evicted-text.ts'
 import { nameOf } from '../../../src-shared/notes/file-path.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { aliasOf } from '../../logic/edits/parcels/slots.ts'
-import type { NotesState } from '../../logic/replicated/state.ts'
-import type { Peers } from '../../network/transport/peer-requests.ts'
-import type { ByteSource, Content } from '../../storage/contents/contents.ts'
-import { type ApiError, failWith, notNow, type Result } from '../requests/errors.ts'
+import { notNow, type Result } from '../requests/errors.ts'
+import type { AttachmentsPorts } from './attachments-ports.ts'
 import { Canvases } from './canvases.ts'
-import { Exchange, type ExchangePorts } from './carried/exchange.ts'
-import { addError, notCommitted } from './errors.ts'
+import { Exchange } from './carried/exchange.ts'
+import { notCommitted } from './errors.ts'
 import type { FilesOut } from './exported-files.ts'
-import { Fetcher, type FetcherPorts } from './fetcher.ts'
+import { Fetcher } from './fetcher.ts'
+import { FileWriter } from './file-writer.ts'
 import { Holders } from './holders.ts'
-import { type BasedFile, mayMerge, withMerged } from './merged-contents.ts'
+import { LinkScanner } from './link-scanner.ts'
 import { Naming } from './naming.ts'
-import type { NamingPorts } from './naming-ports.ts'
 import { NoteLinks } from './note-links.ts'
-import { Purges, type PurgesPorts } from './purges.ts'
-
-export interface AttachmentsPorts
-  extends Omit<NamingPorts, 'state' | 'contents' | 'fetchNow'>,
-    Omit<PurgesPorts, 'state'>,
-    Pick<FetcherPorts, 'prefetched'>,
-    Pick<ExchangePorts, 'isCutOff' | 'guests'> {
-  state(): Pick<NotesState, 'files' | 'members' | 'notes' | 'purged'>
-  /** Why writes are rejected now; null: they are allowed. */
-  writeBlocker(): ApiError | null
-  /** Why replacing, trashing and purging are refused; null or absent: they are allowed. */
-  proposalBlocker?(): ApiError | null
-  readonly peers: Peers
-  /** The peers with the guests, who pass names and bytes on, but never count as holders. Absent: `peers`. */
-  readonly carriers?: Peers
-  readonly pipes: FetcherPorts['pipes']
-  memberIds(): readonly DeviceId[]
-  wholeEach(notes: readonly EvictedNote[]): AsyncIterable<Note>
-  /** Called when file names or their holders change. */
-  changed(): void
-}
+import { Purges } from './purges.ts'
 
 export class Attachments {
   readonly #ports: AttachmentsPorts
@@ -62,11 +33,11 @@ export class Attachments {
   readonly #holders: Holders
   readonly #purges: Purges
   readonly #exchange: Exchange
+  readonly #scanner: LinkScanner
+  readonly #writer: FileWriter
   #here: ReadonlySet<string> | null = null
   #names: FileNames | null = null
   #ticks = 0
-  #replacing: Promise<unknown> = Promise.resolve()
-  #stopScanning: () => void = () => undefined
 
   constructor(ports: AttachmentsPorts) {
     this.#ports = ports
@@ -88,6 +59,8 @@ export class Attachments {
       () => this.names,
       () => state().notes.values(),
     )
+    this.#scanner = new LinkScanner(ports, this.links)
+    this.#writer = new FileWriter(ports, this)
     const wanted = () => [...records(), ...this.naming.carried.records]
     const carrying = { ...ports, peers: ports.carriers ?? ports.peers }
     this.#fetcher = new Fetcher({ ...carrying, records: wanted, arrived: () => ports.changed() })
@@ -129,7 +102,7 @@ export class Attachments {
   close(): void {
     this.#ports.contents.onDamage.delete(this.#damaged)
     this.#fetcher.close()
-    this.#stopScanning()
+    this.#scanner.close()
   }
 
   /** Call once per tick. */
@@ -139,30 +112,8 @@ export class Attachments {
     this.#holders.tick()
     this.#exchange.tick()
     this.#ticks++
-    if (this.#ticks % linksTicks === 0) this.#scanLinks()
+    if (this.#ticks % linksTicks === 0) this.#scanner.scan()
     if (this.#ticks % verifiedTicks === 0) this.#ports.contents.verifyAgain()
-  }
-
-  /** Parsing every note after a start takes seconds, so it is done in slices. */
-  #scanLinks(): void {
-    this.#stopScanning()
-    void this.#scanEvicted()
-    if (this.links.settle()) return
-    this.#stopScanning = this.#ports.clock.after(scanPauseMs, () => this.#scanLinks())
-  }
-
-  async #scanEvicted(): Promise<void> {
-    const notes = this.links.takeUnsure()
-    if (notes.length === 0) return
-    try {
-      for await (const note of this.#ports.wholeEach(notes)) {
-        if (this.#ports.isClosed()) return
-        if (this.#ports.state().notes.get(note.id)?.chain === note.chain) this.links.scan(note)
-      }
-      this.#ports.changed()
-    } catch (error) {
-      this.#ports.log.warn(`attachments: cannot read the notes' links: ${String(error)}`)
-    }
   }
 
   get holders(): Pick<Holders, 'reportOf' | 'remember' | 'isLacking'> {
@@ -279,6 +230,18 @@ export class Attachments {
     return record === undefined || record.state === 'purged' ? null : record
   }
 
+  /** The last new content of this file that the group has not committed, and why. */
+  pendingReplacement(address: string): { readonly hash: string; readonly reason: Text } | null {
+    const { replacements } = this.naming
+    const record = replacements.latestAt(folded(address))
+    return record && { hash: record.hash, reason: replacements.reasonFor(record) }
+  }
+
+  /** Whether the group has the file as this device shows it. */
+  isCommitted(address: string): boolean {
+    return this.at(address) === this.committedAt(address)
+  }
+
   info(record: FileRecord): FileInfo {
     const members = this.#ports.memberIds()
     const holders = members.filter((id) => this.#holds(id, record))
@@ -339,127 +302,11 @@ export class Attachments {
     return this.#ports.contents.stream(hash, from, to)
   }
 
-  /** Stores a file under the given path, or under a similar path if that one is taken. Resolves when bytes and name are durable here. */
-  async put(
-    named: Pick<NamedFile, 'source' | 'path'>,
-    bytes: ByteSource,
-    isAvoided?: (name: string, hash: string) => boolean,
-  ): Result<NamedFile> {
-    return this.#storeAnd(named.path, bytes, (content) =>
-      this.naming.name(
-        { ...named, ...content },
-        (name) => isAvoided?.(name, content.hash) === true,
-      ),
-    )
-  }
-
-  /**
-   * Gives the file at this address new content, or adds it. Resolves when that is durable here. `baseHash` is the content that the
-   * writer started from, by default the one shown now; any other content that the name has by then is kept beside it, unless both are
-   * canvases, which are merged. `hash` is that of `bytes` even then, so that the writer can go on from what it has written.
-   */
-  async replace(
-    address: string,
-    bytes: ByteSource,
-    { baseHash = this.at(address)?.hash }: { readonly baseHash?: string } = {},
-  ): Result<{
-    readonly hash: string
-    readonly state: 'committed' | 'saved'
-    readonly isMerged: boolean
-  }> {
-    const error = this.#ports.proposalBlocker?.()
-    if (error) return fail(error)
-    const known = this.at(address) ?? this.#ports.state().files.get(folded(address))
-    const { source, path } = known ?? { source: '', path: address }
-    const problem = validatePath(path)
-    if (problem !== null) return failWith('malformed', `This file name can’t be used: ${problem}.`)
-    return this.#storeAnd(path, bytes, async (content) => {
-      const { hash } = content
-      const file = { source, path, ...content }
-      // One at a time, so that each sees the one before it.
-      const saved = this.#replacing.then(async () => {
-        const shown = this.at(address)
-        // After a crash the writer may know a name that this device has yet to apply again.
-        const isAhead = known === undefined && baseHash !== undefined
-        if (shown === null && !isAhead) {
-          await this.naming.assignAll([file])
-          return false
-        }
-        return this.#addReplacement({ file, baseHash: baseHash ?? hash }, shown)
-      })
-      this.#replacing = saved.catch(() => undefined)
-      const isMerged = await saved
-      return { hash, isMerged, state: this.isCommitted(address) ? 'committed' : 'saved' } as const
-    })
-  }
-
-  /** True: it was merged with the content that is shown. */
-  async #addReplacement(based: BasedFile, shown: FileRecord | null): Promise<boolean> {
-    const active = shown?.state === 'active' ? shown : null
-    const add = async ({ file, baseHash }: BasedFile): Promise<void> => {
-      if (file.hash !== active?.hash) await this.naming.replacements.add(file, baseHash)
-    }
-    const { contents } = this.#ports
-    const isMerged =
-      active !== null &&
-      mayMerge(based, active) &&
-      (await withMerged(contents, based, active.hash, add))
-    if (!isMerged) await add(based)
-    return isMerged
-  }
-
-  /** The last new content of this file that the group has not committed, and why. */
-  pendingReplacement(address: string): { readonly hash: string; readonly reason: Text } | null {
-    const { replacements } = this.naming
-    const record = replacements.latestAt(folded(address))
-    return record && { hash: record.hash, reason: replacements.reasonFor(record) }
-  }
-
-  /** Whether the group has the file as this device shows it. */
-  isCommitted(address: string): boolean {
-    return this.at(address) === this.committedAt(address)
-  }
-
-  async #storeAnd<T>(
-    path: string,
-    bytes: ByteSource,
-    name: (content: Content) => Promise<T>,
-  ): Result<T> {
-    const content = await this.store(path, bytes)
-    if (!content.ok) return content
-    try {
-      const file = await name(content.value)
-      // Once this device moves to another group, a new name may stay behind.
-      const error = this.#ports.writeBlocker()
-      return error === null ? ok(file) : fail(error)
-    } catch (error) {
-      const failure = this.#ports.isClosed() ? this.#ports.writeBlocker() : null
-      if (failure === null) throw error
-      return fail(failure)
-    } finally {
-      this.named(content.value.hash)
-    }
-  }
-
-  /** Gives stored contents these free names. Rejects if they may stay behind, because this device moves to another group. */
-  async nameAll(files: readonly NamedFile[]): Promise<void> {
-    await this.naming.assignAll(files)
-    const error = files.length === 0 ? null : this.#ports.writeBlocker()
-    if (error?.kind === 'not-now') throw new TextError(causeOf(error))
-  }
-
-  named(hash: string): void {
-    this.#ports.contents.named(hash)
-  }
-
-  /** Stores bytes without a name. The caller must call `named` after naming them, or after deciding not to. */
-  async store(name: string, bytes: ByteSource): Result<Content> {
-    const added = await this.#ports.contents.add(name, bytes)
-    if (!added.ok) return fail(addError(name, added.error))
-    const error = this.#ports.writeBlocker() // the bytes may have taken minutes to arrive
-    if (error !== null) this.named(added.value.hash)
-    return error === null ? added : fail(error)
-  }
+  readonly put: FileWriter['put'] = (...args) => this.#writer.put(...args)
+  readonly replace: FileWriter['replace'] = (...args) => this.#writer.replace(...args)
+  readonly store: FileWriter['store'] = (name, bytes) => this.#writer.store(name, bytes)
+  readonly nameAll: FileWriter['nameAll'] = (files) => this.#writer.nameAll(files)
+  readonly named: FileWriter['named'] = (hash) => this.#writer.named(hash)
 
   /** For an export. */
   get out(): FilesOut {
@@ -484,6 +331,5 @@ export class Attachments {
 
 /** Ticks between scans of changed texts for links. */
 const linksTicks = 10
-const scanPauseMs = 30
 /** Ticks for which a verified content is trusted: an hour, or ten at rest. A device may run for months. */
 const verifiedTicks = 36_000

@@ -1,0 +1,30 @@
+import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { EvictedNote } from '../../../src-shared/notes/evicted-text.ts'
+import type { Note } from '../../../src-shared/notes/replicated/note.ts'
+import type { NotesState } from '../../logic/replicated/state.ts'
+import type { Peers } from '../../network/transport/peer-requests.ts'
+import type { ApiError } from '../requests/errors.ts'
+import type { ExchangePorts } from './carried/exchange.ts'
+import type { FetcherPorts } from './fetcher.ts'
+import type { NamingPorts } from './naming-ports.ts'
+import type { PurgesPorts } from './purges.ts'
+
+export interface AttachmentsPorts
+  extends Omit<NamingPorts, 'state' | 'contents' | 'fetchNow'>,
+    Omit<PurgesPorts, 'state'>,
+    Pick<FetcherPorts, 'prefetched'>,
+    Pick<ExchangePorts, 'isCutOff' | 'guests'> {
+  state(): Pick<NotesState, 'files' | 'members' | 'notes' | 'purged'>
+  /** Why writes are rejected now; null: they are allowed. */
+  writeBlocker(): ApiError | null
+  /** Why replacing, trashing and purging are refused; null or absent: they are allowed. */
+  proposalBlocker?(): ApiError | null
+  readonly peers: Peers
+  /** The peers with the guests, who pass names and bytes on, but never count as holders. Absent: `peers`. */
+  readonly carriers?: Peers
+  readonly pipes: FetcherPorts['pipes']
+  memberIds(): readonly DeviceId[]
+  wholeEach(notes: readonly EvictedNote[]): AsyncIterable<Note>
+  /** Called when file names or their holders change. */
+  changed(): void
+}
