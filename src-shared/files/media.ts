@@ -46,6 +46,11 @@ export function isCanvas({ path }: { readonly path: string }): boolean {
   return /\.canvas$/i.test(path)
 }
 
+/** A base or a canvas: the user writes it in Quire, and opens it without a note. */
+export function isEditedInQuire(file: { readonly path: string }): boolean {
+  return isBase(file) || isCanvas(file)
+}
+
 /** Extensions of documents and media. No executables and no web pages. */
 const documents =
   /\.(?:pdf|txt|md|csv|tsv|rtf|docx?|xlsx?|pptx?|od[tspg]|pages|numbers|key|epub|png|jpe?g|gif|webp|avif|bmp|heic|tiff?|mp3|m4a|ogg|wav|flac|mp4|m4v|mov|webm|mkv)$/i

@@ -1,7 +1,7 @@
 /** Which files the Attachments page shows, and in which order. */
 import { folded } from '../../../src-shared/base/fold.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { isPdf, mediaKindOf } from '../../../src-shared/files/media.ts'
+import { isEditedInQuire, isPdf, mediaKindOf } from '../../../src-shared/files/media.ts'
 import { currentLocale } from '../../../src-shared/i18n/translate.ts'
 import { isUnused, type ListedFile } from '../../../src-shared/ipc/files.ts'
 import { nameOf } from '../../editor/media/file-store.ts'
@@ -19,7 +19,7 @@ const choices = {
   pdfs: isPdf,
   others: (file) => mediaKindOf(file.type) !== 'picture' && !isPdf(file),
   unsearchable: isUnsearchable,
-  unused: isUnused,
+  unused: (file) => isUnused(file) && !isEditedInQuire(file),
   trash: () => true,
 } satisfies Record<FileFilter['choice'], (file: ListedFile) => boolean>
 

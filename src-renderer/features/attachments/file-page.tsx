@@ -93,7 +93,7 @@ function UsedIn({ path }: Pick<FileInfo, 'path'>) {
   return (
     <div className="file-used-in">
       {file && !isUnused(file) ? t('Used in') : null}
-      {file && <Uses notes={file.notes} canvases={file.canvases} versions={0} />}
+      {file && <Uses file={file} versions={0} />}
     </div>
   )
 }

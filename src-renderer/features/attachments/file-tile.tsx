@@ -65,7 +65,7 @@ export function FileTile({ file, versions }: FileTileProps) {
         {nameOf(file)}
       </b>
       <p title={info}>{info}</p>
-      <Uses notes={file.notes} canvases={file.canvases} versions={versions} />
+      <Uses file={file} versions={versions} />
       <div className="file-actions">
         {file.isHere ? (
           <IconButton label={t('Save…')} onClick={() => attachments.save(file)}>

@@ -1,6 +1,8 @@
 import { useEffect } from 'react'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { isEditedInQuire } from '../../../src-shared/files/media.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import type { ListedFile } from '../../../src-shared/ipc/files.ts'
 import { useBridge } from '../../bridge/bridge.ts'
 import { useQueries } from '../../bridge/use-call.ts'
 import { nameOf } from '../../editor/media/file-store.ts'
@@ -18,12 +20,12 @@ const usesGapMs = 2_000
 interface UsesProps {
   /** How many older note versions use the file, if no note uses it now. */
   readonly versions: number
-  readonly notes: readonly NoteId[]
-  readonly canvases: readonly string[] | undefined
+  readonly file: ListedFile
 }
 
 /** The first note or canvas that uses the file, and a menu of the others. */
-export function Uses({ notes, canvases = [], versions }: UsesProps) {
+export function Uses({ file, versions }: UsesProps) {
+  const { notes, canvases = [] } = file
   const router = useRouter()
   const { byId } = useStore(useNoteStore())
   const isTrashed = (id: NoteId): boolean => byId.get(id)?.trashed === true
@@ -43,6 +45,7 @@ export function Uses({ notes, canvases = [], versions }: UsesProps) {
     ...onCanvases,
   ]
   if (first === undefined && firstCanvas === undefined) {
+    if (isEditedInQuire(file)) return null
     const past = t('Used in {count, plural, one {# older version} other {# older versions}}', {
       count: versions,
     })

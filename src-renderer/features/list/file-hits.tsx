@@ -119,9 +119,7 @@ export function OtherFiles() {
   const open = useOpenPage()
   const patterns = useMemo(() => highlightPatterns(readQuery(resultQuery)), [resultQuery])
   const { unlinkedFiles = [], unreadFiles = 0 } = found
-  const title = unlinkedFiles.some(isCanvas)
-    ? t('Files not used in any note')
-    : t('PDFs not used in any note')
+  const title = unlinkedFiles.some(isCanvas) ? t('Other files') : t('PDFs not used in any note')
   return (
     <>
       {unlinkedFiles.length === 0 ? null : (

@@ -12,6 +12,12 @@ const files = [
 
 const sizes = (list: readonly ListedFile[]) => list.map(({ size }) => size)
 
+test('a canvas or a base that nothing links to is not unused, since it is opened by itself', () => {
+  const loose = ['Plan.canvas', 'Books.BASE', 'notes.txt'].map((path) => ({ ...files[1], path }))
+  const unused = filterFiles(loose, { choice: 'unused', query: '' }, String)
+  expect(unused.map(({ path }) => path)).toEqual(['notes.txt'])
+})
+
 test.each<[FileFilter['choice'], string, number[]]>([
   ['all', '', [5, 1, 9]],
   ['pictures', '', [5, 9]],
