@@ -5,6 +5,7 @@ import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
+import { isEditedInQuire } from '../../../src-shared/files/media.ts'
 import { causeOf, type Text } from '../../../src-shared/i18n/fields.ts'
 import { toStoredFields } from '../../../src-shared/notes/fields.ts'
 import { notebookOfPath } from '../../../src-shared/notes/file-names.ts'
@@ -173,9 +174,11 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
     ): Promise<void> {
       accepted(await attachments.replace(addressOf(file), bytes, { baseHash }))
     },
-    /** Why the group does not have the attachment's new content yet, or null. */
+    /** Why the group does not have the attachment's new content yet, or null. Editing a canvas or a base offline is as usual as for a note. */
     pendingReason: (file: FileRecord): Text | null =>
-      attachments.pendingReplacement(addressOf(file))?.reason ?? null,
+      isEditedInQuire(file)
+        ? null
+        : (attachments.pendingReplacement(addressOf(file))?.reason ?? null),
     /** Returns the attachment's address. */
     async addFile(path: string, bytes: AsyncIterable<Uint8Array>): Promise<string> {
       return addressOf(accepted(await attachments.put({ source: mirrorSource, path }, bytes)))

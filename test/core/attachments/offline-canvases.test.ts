@@ -46,6 +46,9 @@ test('[P5] saves of a device that was away merge with the group’s, although th
   await until('nobody leads', async () => (await laptop.status()).cluster.leaderId === null)
   await save(laptop, 'a', 'ab')
   await save(laptop, 'ab', 'abc')
+  value(await laptop.mirror.choose(await household.newDir()))
+  await until('the mirror has skipped nothing', () => laptop.mirror.status.isUpToDate)
+  value(await laptop.mirror.choose(null))
   await household.stop(laptop)
 
   const desktop = await startDesktop()
