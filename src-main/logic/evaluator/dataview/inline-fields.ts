@@ -45,16 +45,41 @@ function masked(line: string): string {
 }
 
 export function bracketedFieldsIn(line: string): InlineField[] {
+  return placedFieldsIn(line).map(({ field }) => field)
+}
+
+/** For showing: `[key:: value]` as `key: value`, and `(key:: value)` as its value, as in Dataview. */
+export function withReadableFields(line: string): string {
+  let shown = ''
+  let end = 0
+  for (const { field, from, to } of placedFieldsIn(line)) {
+    const [key, value] = field
+    const space = from > 0 && from === end ? ' ' : ''
+    shown += line.slice(end, from) + space + (line[from] === '[' ? `${key}: ${value}` : value)
+    end = to
+  }
+  return shown + line.slice(end)
+}
+
+/** `from` and `to` include the brackets. */
+interface PlacedField {
+  readonly field: InlineField
+  readonly from: number
+  readonly to: number
+}
+
+function placedFieldsIn(line: string): PlacedField[] {
   if (!line.includes('::')) return []
   const signs = masked(line)
   const closings = closingsIn(signs)
-  const fields: InlineField[] = []
+  const fields: PlacedField[] = []
   const opening = /[[(]([^[\]()]*?)::/g
   for (let found = opening.exec(signs); found !== null; found = opening.exec(signs)) {
     const to = closings.get(found.index)
     const key = withoutEmphasis(line.slice(found.index + 1, opening.lastIndex - 2))
     if (to === undefined || key === '') continue
-    fields.push([key, line.slice(opening.lastIndex, to).trim()])
+    const value = line.slice(opening.lastIndex, to).trim()
+    fields.push({ field: [key, value], from: found.index, to: to + 1 })
     opening.lastIndex = to
   }
   return fields

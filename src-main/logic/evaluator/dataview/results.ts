@@ -17,6 +17,7 @@ import { commonType } from '../properties.ts'
 import { emptyResult } from '../result.ts'
 import { jsonOf } from '../text.ts'
 import { isList, linkNamed, type Value, type Vault, type VaultFile } from '../values.ts'
+import { withReadableFields } from './inline-fields.ts'
 import { linkToFile } from './note-fields.ts'
 import { withoutRows } from './rows.ts'
 import { type QueryTable, tasksIn } from './run-query.ts'
@@ -90,10 +91,11 @@ function taskRows(table: QueryTable, vault: Vault) {
       groups.push({ value, offset, count: tasks.length, summaries: [] })
     }
     offset += tasks.length
-    return tasks.map((each) => ({
-      row: each,
-      values: [withoutRows(each), each.file && linkToFile(each.file)],
-    }))
+    return tasks.map((each) => {
+      const text = withoutRows(each)
+      const shown = typeof text === 'string' ? withReadableFields(text) : text
+      return { row: each, values: [shown, each.file && linkToFile(each.file)] }
+    })
   })
   return { rows, groups }
 }

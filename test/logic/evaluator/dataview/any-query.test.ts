@@ -175,3 +175,13 @@ test('a longer key than fieldKeyLengthMax is prose', () => {
     expect([count(fieldKeyLengthMax), count(fieldKeyLengthMax + 1)]).toEqual([1, 0])
   }
 })
+
+test('a task shows its fields without brackets, and keeps code and links as they are', () => {
+  const task =
+    'Pay `[a:: b]` [[Rent]] [due:: 2027-01-05][**with**:: [[Mira|M.]]] (at:: the (old) bank)'
+  const { rows } = check('TASK', environmentOf({ 'One.md': `- [ ] ${task}` }))
+  expect(rows[0].cells[0]).toEqual({
+    kind: 'markdown',
+    text: 'Pay `[a:: b]` [[Rent]] due: 2027-01-05 with: [[Mira|M.]] the (old) bank',
+  })
+})
