@@ -191,4 +191,33 @@ test('a canvas goes before loose matches of its name, and a card grows, and is c
     .locator('.react-flow__pane')
     .dispatchEvent('drop', { dataTransfer, clientX: 900, clientY: 300 })
   await expect(cards.locator('img')).toHaveJSProperty('naturalWidth', 60)
+
+  await page.locator('.canvas-surface').evaluate(async (surface) => {
+    const picture = new OffscreenCanvas(800, 200)
+    picture.getContext('2d').fillRect(0, 0, 800, 200)
+    const clipboardData = new DataTransfer()
+    clipboardData.items.add(new File([await picture.convertToBlob()], 'image.png'))
+    surface.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }))
+  })
+  await expect(cards).toHaveCount(4)
+  await expect(cards.last()).toBeInViewport()
+  await editor.press('ControlOrMeta+s')
+  await expect(page.locator('.canvas-status')).toBeEmpty()
+  expect(readCanvas((await stored(device, 'Ideas.canvas')).text).nodes[3]).toMatchObject({
+    file: expect.stringMatching(/^picture-[\d-]+\.png$/),
+    width: 400,
+    height: 100,
+  })
+
+  await editor.press('n')
+  await field.pressSequentially('See [[pantry')
+  const suggestions = page.getByRole('listbox', { name: 'Suggestions' }).getByRole('option')
+  await expect(suggestions).toHaveText(['Inside the pantry shelves'])
+  await suggestions.click()
+  await expect(field).toHaveValue('See [[Inside the pantry shelves]]')
+  await field.pressSequentially(' [[')
+  await expect(suggestions).toHaveCount(2)
+  await editor.press('Escape')
+  await expect(suggestions).toHaveCount(0)
+  await expect(field).toBeFocused()
 })

@@ -84,6 +84,12 @@ export function pastedPictureName(ending: string): string {
   return `picture-${date}-${time.replaceAll(':', '')}${ending}`
 }
 
+/** Every clipboard picture is named `image.png`, so this names it by the current time. */
+export function namedByTime(file: File): File {
+  if (!/^image\.\w+$/.test(file.name)) return file
+  return new File([file], pastedPictureName(file.name.slice(5)), { type: file.type })
+}
+
 export async function upload(
   bridge: Pick<WindowBridge, 'call'>,
   note: NoteId,

@@ -12,7 +12,7 @@ import type { AddedFile } from '../../../src-shared/ipc/files.ts'
 import type { NamedBytes } from '../../bridge/upload.ts'
 import { linkWords } from '../../editor/media/embed-switch.ts'
 import { fileInsertion } from '../../editor/media/file-insertion.ts'
-import { type FilesView, pastedPictureName } from '../../editor/media/file-store.ts'
+import { type FilesView, namedByTime } from '../../editor/media/file-store.ts'
 import { element, PropsWidget } from '../../editor/preview/widgets.ts'
 import type { NoteSession } from '../../session/session.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
@@ -76,7 +76,7 @@ export function addingFiles(addFiles: (files: readonly File[], at: number) => vo
         const isText = !onlyNames(clipboardData?.getData('text/plain') ?? '', files)
         if (files.length === 0 || isText || view.state.readOnly) return false
         event.preventDefault()
-        addFiles(files.map(named), view.state.selection.main.head)
+        addFiles(files.map(namedByTime), view.state.selection.main.head)
         return true
       },
     }),
@@ -93,12 +93,6 @@ function onlyNames(text: string, files: readonly File[]): boolean {
     /^(?:https?|file):\/\/\S+$/i.test(line) ||
     files.some(({ name }) => name === line.split(/[/\\]/).at(-1))
   return lines.length <= files.length && lines.every(isName)
-}
-
-/** Every clipboard picture is named `image.png`, so this names it by the current time. */
-function named(file: File): File {
-  if (!/^image\.\w+$/.test(file.name)) return file
-  return new File([file], pastedPictureName(file.name.slice(5)), { type: file.type })
 }
 
 /** Resolves when every file is linked or has failed. Returns all error messages as one text, or null. */

@@ -20,6 +20,7 @@ import {
   selectionOf,
   shifted,
 } from '../../../src-shared/canvas/edits.ts'
+import { freePlace } from '../../../src-shared/canvas/free-place.ts'
 import {
   around,
   type Box,
@@ -31,11 +32,13 @@ import {
   sideTowards,
 } from '../../../src-shared/canvas/geometry.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import type { Size } from '../../editor/media/picture-sizes.ts'
 import { createStore } from '../../ui/store.ts'
 import type { FileDraft } from '../../workspace/text-files/file-draft.ts'
 
 export const gridStep = 20
 export const cardSizeMin = 40
+const fileCardSize = { width: 360, height: 320 } as const
 const groupSize = { width: 480, height: 320 } as const
 
 /** A node or an edge. */
@@ -101,14 +104,12 @@ export function createBoard(draft: FileDraft, notify: (text: string) => void) {
       edited: isTyped ? { of: 'nodes', id: first.id } : null,
     })
   }
-  /** Centered at the point, or the first place to the right of it where no card starts. */
-  const freeBox = (at: Point, size: Pick<Box, 'width' | 'height'>): Box => {
+  /** Centered at the point, or as near to it as there is room. */
+  const freeBox = (at: Point, size: Size): Box => {
     const snapped = (value: number): number => Math.round(value / gridStep) * gridStep
-    const taken = new Set(canvas().nodes.map((node) => `${node.x} ${node.y}`))
+    const x = snapped(at.x - size.width / 2)
     const y = snapped(at.y - size.height / 2)
-    let x = snapped(at.x - size.width / 2)
-    while (taken.has(`${x} ${y}`)) x += size.width + 3 * gridStep
-    return { x, y, ...size }
+    return freePlace(canvas().nodes, { x, y, ...size }, 2 * gridStep)
   }
   return {
     state,
@@ -122,10 +123,12 @@ export function createBoard(draft: FileDraft, notify: (text: string) => void) {
       const node = newItem({ type: 'text', text, ...freeBox(at, cardSize) })
       add([node], from === undefined ? [] : [newEdge(from, { node })])
     },
-    addFiles: (at: Point, files: readonly string[]): void => {
-      const box = freeBox(at, { width: 360, height: 320 })
-      const xAt = (index: number): number => box.x + index * (box.width + gridStep)
-      add(files.map((file, index) => newItem({ type: 'file', file, ...box, x: xAt(index) })))
+    addFiles: (at: Point, files: readonly string[], size: Size = fileCardSize): void => {
+      const step = size.width + gridStep
+      const rest = (files.length - 1) * step
+      const row = freeBox({ ...at, x: at.x + rest / 2 }, { ...size, width: size.width + rest })
+      const boxAt = (index: number): Box => ({ x: row.x + index * step, y: row.y, ...size })
+      add(files.map((file, index) => newItem({ type: 'file', file, ...boxAt(index) })))
     },
     /** `cards` has at least one node. */
     addCopies: (at: Point, cards: Canvas): void => {

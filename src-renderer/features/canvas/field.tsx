@@ -4,6 +4,7 @@ import { setting } from '../../../src-shared/canvas/edits.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { gridStep, only, type Part } from './board.ts'
 import { useOpenCanvas } from './board-context.ts'
+import { LinkSuggestions } from './link-suggestions.tsx'
 import { focusPart } from './parts.ts'
 
 /** A card grows with its text up to this height. */
@@ -62,15 +63,18 @@ export function Field({ of, id, name }: FieldProps) {
     if (board.state.get().edited?.id === id) board.state.merge({ edited: null })
   }
   return (
-    <textarea
-      ref={field}
-      className={`canvas-field is-${name} nodrag nopan nowheel`}
-      aria-label={name === 'text' ? t('Card text') : t('Label')}
-      dir="auto"
-      rows={1}
-      onKeyDown={onKeyDown}
-      onBlur={onBlur}
-    />
+    <>
+      <textarea
+        ref={field}
+        className={`canvas-field is-${name} nodrag nopan nowheel`}
+        aria-label={name === 'text' ? t('Card text') : t('Label')}
+        dir="auto"
+        rows={1}
+        onKeyDown={onKeyDown}
+        onBlur={onBlur}
+      />
+      {name === 'text' ? <LinkSuggestions field={field} /> : null}
+    </>
   )
 }
 

@@ -2,9 +2,11 @@
 import { useReactFlow } from '@xyflow/react'
 import { type RefObject, useMemo } from 'react'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { Canvas } from '../../../src-shared/canvas/canvas.ts'
 import { isOpened, markdownOf, noteNameOf } from '../../../src-shared/canvas/cards.ts'
 import { selectionOf } from '../../../src-shared/canvas/edits.ts'
-import type { Point } from '../../../src-shared/canvas/geometry.ts'
+import { around, boxOf, contains, type Point } from '../../../src-shared/canvas/geometry.ts'
+import { mediaKindOf } from '../../../src-shared/files/media.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { originOfFile } from '../../../src-shared/ipc/link-origin.ts'
 import { linksPerRequestMax } from '../../../src-shared/ipc/links.ts'
@@ -15,10 +17,11 @@ import { asNoteLink } from '../../editor/preview/link-targets.ts'
 import { useNotices } from '../../ui/announce.ts'
 import { useDialogs } from '../../ui/dialogs.tsx'
 import { useLinkActions } from '../../workspace/link-actions.ts'
-import type { Part } from './board.ts'
+import { gridStep, type Part } from './board.ts'
 import { useOpenCanvas } from './board-context.ts'
 import { elementOf } from './parts.ts'
 import { CardPicker, NotePicker } from './pickers.tsx'
+import { pictureCardSize } from './picture-card.ts'
 
 export const wholeView = { maxZoom: 1, padding: { x: 24, top: 40, bottom: 76 } } as const
 
@@ -38,6 +41,23 @@ export function useActions(surface: RefObject<HTMLElement | null>) {
       const { x, y, width, height } = surface.current?.getBoundingClientRect() ?? new DOMRect()
       return flow.screenToFlowPosition({ x: x + width / 2, y: y + height / 2 })
     }
+    /** Brings the new cards into view, if there was no room for them at the point. */
+    const reveal = (at: Point): void => {
+      const boxes = board.selected('nodes').map(boxOf)
+      const view = surface.current?.getBoundingClientRect()
+      if (view === undefined || boxes.length === 0) return
+      const box = around(boxes, gridStep)
+      if (contains(box, { ...at, width: 0, height: 0 })) return
+      const start = flow.flowToScreenPosition(box)
+      const end = flow.flowToScreenPosition({ x: box.x + box.width, y: box.y + box.height })
+      const bottom = view.bottom - wholeView.padding.bottom
+      const { x, y, zoom } = flow.getViewport()
+      void flow.setViewport({
+        x: x + Math.max(view.left - start.x, Math.min(0, view.right - end.x)),
+        y: y + Math.max(view.top - start.y, Math.min(0, bottom - end.y)),
+        zoom,
+      })
+    }
     const addNotes = async (ids: readonly NoteId[], at: Point): Promise<void> => {
       if (ids.length > linksPerRequestMax) return notify(t('Add fewer notes at once.'))
       try {
@@ -46,6 +66,7 @@ export function useActions(surface: RefObject<HTMLElement | null>) {
           at,
           paths.filter((each) => each !== null),
         )
+        reveal(at)
         focus()
       } catch (error) {
         notify(errorMessage(error))
@@ -54,8 +75,13 @@ export function useActions(surface: RefObject<HTMLElement | null>) {
     const attach = async (files: readonly NamedBytes[], at = center()): Promise<void> => {
       for (const file of files) {
         const added = await ports.addFile(from, file)
-        if (added.ok) board.addFiles(at, [added.value.path])
-        else notify(added.error)
+        if (!added.ok) {
+          notify(added.error)
+          continue
+        }
+        const isPicture = mediaKindOf(added.value.type) === 'picture'
+        board.addFiles(at, [added.value.path], isPicture ? await pictureCardSize(file) : undefined)
+        reveal(at)
       }
       focus()
     }
@@ -81,8 +107,18 @@ export function useActions(surface: RefObject<HTMLElement | null>) {
       addNotes,
       attach,
       enter,
-      addCard: (at = center()): void => board.addText(at),
-      addGroup: (at = center()): void => board.addGroup(at),
+      addCard: (at = center(), text = ''): void => {
+        board.addText(at, text)
+        reveal(at)
+      },
+      addCopies: (cards: Canvas): void => {
+        board.addCopies(center(), cards)
+        reveal(center())
+      },
+      addGroup: (at = center()): void => {
+        board.addGroup(at)
+        reveal(at)
+      },
       pickNote: (at = center()): void =>
         dialogs.open((props) => <NotePicker {...props} onPick={(id) => void addNotes([id], at)} />),
       pickConnection: (): void => {

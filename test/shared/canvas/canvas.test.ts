@@ -9,6 +9,7 @@ import {
   selectionOf,
   shifted,
 } from '../../../src-shared/canvas/edits.ts'
+import { freePlace } from '../../../src-shared/canvas/free-place.ts'
 import { boxOf, coordinateMax, routeOf } from '../../../src-shared/canvas/geometry.ts'
 import { canvasText, card, edge, fileCard, nodeValues } from '../../support/canvases.ts'
 
@@ -111,4 +112,28 @@ test('a copy of a group has what lies in it and the edges inside, with new ids a
     nodes.slice(0, 3).map((node, at) => ({ ...node, id: `n${at + 1}`, x: 10 })),
   )
   expect(copy.edges).toEqual([{ id: 'n4', fromNode: 'n2', toNode: 'n3', label: 'to' }])
+})
+
+test('new cards of any size that are all wanted at one point cover no other', () => {
+  const boxes = []
+  for (let count = 0; count < 40; count++) {
+    const wanted = { x: 0, y: 0, width: 100 + (count % 3) * 130, height: 80 + (count % 4) * 80 }
+    const nodes = boxes.map((box, at) => card(String(at), box))
+    const { x, y, width, height } = freePlace(nodes, wanted, 20)
+    const covered = boxes.filter(
+      (box) =>
+        x < box.x + box.width && box.x < x + width && y < box.y + box.height && box.y < y + height,
+    )
+    expect(covered).toEqual([])
+    boxes.push({ x, y, width, height })
+  }
+})
+
+test('a new card stays in a group, and goes to the nearest side of a card in its way', () => {
+  const group = { id: 'g', type: 'group', x: -200, y: -200, width: 900, height: 900 }
+  const wanted = { x: 0, y: 20, width: 260, height: 80 }
+  expect(freePlace([group], wanted, 20)).toEqual(wanted)
+  const other = card('a', { ...wanted, y: 0 })
+  expect(freePlace([group, other], wanted, 20)).toEqual({ ...wanted, y: 100 })
+  expect(freePlace([group], boxOf(group), 20)).toMatchObject({ x: 720, y: -200 })
 })
