@@ -64,7 +64,11 @@ function List({ field, typed, onClose }: ListProps) {
     }
   })
   return (
-    <NodeToolbar isVisible={matches.length > 0} position={Position.Bottom} align="start">
+    <NodeToolbar
+      isVisible={matches.length > 0}
+      position={sideWithRoom(field.current)}
+      align="start"
+    >
       <div className="menu nodrag nopan" role="listbox" aria-label={t('Suggestions')}>
         {matches.map((match, index) => (
           // biome-ignore lint/a11y: the card's field has the focus and the keys
@@ -85,6 +89,11 @@ function List({ field, typed, onClose }: ListProps) {
       </div>
     </NodeToolbar>
   )
+}
+
+function sideWithRoom(area: HTMLElement | null): Position {
+  const { top, bottom } = area?.getBoundingClientRect() ?? new DOMRect()
+  return top > window.innerHeight - bottom ? Position.Top : Position.Bottom
 }
 
 /** Null: the caret is not behind the start of a link, or the link is closed already. */
