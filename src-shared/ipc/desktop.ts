@@ -20,12 +20,19 @@ export interface DesktopOptions {
   readonly keepsRunning: boolean | null
   readonly atLogin: boolean
   readonly quickNoteKeys: boolean
+  readonly reminders: boolean
   readonly spelling: boolean | null
   /** The quick note shortcut with this system's key names. */
   readonly quickNoteKeysLabel: string
 }
 
-export const desktopOptionNames = ['keepsRunning', 'atLogin', 'quickNoteKeys', 'spelling'] as const
+export const desktopOptionNames = [
+  'keepsRunning',
+  'atLogin',
+  'quickNoteKeys',
+  'reminders',
+  'spelling',
+] as const
 export type DesktopOptionName = (typeof desktopOptionNames)[number]
 
 /** The shortcuts that the user changed, by command id, in Electron's syntax. Null: the command has none. */

@@ -220,6 +220,7 @@ test('the desktop app shows its options as the shell reports them, and learns of
     keepsRunning: null,
     atLogin: false,
     quickNoteKeys: false,
+    reminders: true,
     spelling: true,
     quickNoteKeysLabel: 'Super+Alt+N',
   }
@@ -246,7 +247,7 @@ test('the desktop app shows its options as the shell reports them, and learns of
   await record(page, 'New note', 'F4')
   await record(page, 'Select line', 'F7')
   await page.getByRole('tab', { name: 'Desktop app' }).click()
-  await expect(page.getByRole('switch')).toHaveCount(3)
+  await expect(page.getByRole('switch')).toHaveCount(4)
   await page.getByLabel('Quick note shortcut').click()
   await page.getByLabel('Start at login').click()
   await expect(page.getByLabel('Start at login')).toBeChecked()

@@ -19,6 +19,8 @@ const schema = z.object({
   spelling: off,
   /** A key combination opens a quick note from anywhere. */
   quickNoteKeys: off,
+  /** Tasks that have a time show a notification. */
+  reminders: z.boolean().catch(true),
   colours: colorsSchema.catch('system'),
   /** Copies of the window's settings, for menus and dialogs that appear before any window. */
   language: z.unknown().transform(parseLanguage).catch('system'),

@@ -144,6 +144,7 @@ export class DesktopApp {
     this.#reminders = startReminders({
       device: link.device,
       windows: this.#windows,
+      isOn: () => this.#ports.settings.get().reminders,
       profile: this.#ports.settings.folder,
       icon: join(this.#ports.built, 'icons/icon.png'),
     })

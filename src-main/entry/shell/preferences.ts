@@ -60,12 +60,13 @@ export class Preferences {
   }
 
   get options(): DesktopOptions {
-    const { keepsRunning, quickNoteKeys, spelling } = this.#ports.settings.get()
+    const { keepsRunning, quickNoteKeys, reminders, spelling } = this.#ports.settings.get()
     const isMac = platform === 'darwin'
     return {
       keepsRunning: isMac ? null : keepsRunning === 'yes',
       atLogin: opensAtLogin(platform),
       quickNoteKeys,
+      reminders,
       spelling: isMac ? null : spelling,
       quickNoteKeysLabel: quickNote.label,
     }
@@ -106,6 +107,9 @@ export class Preferences {
         settings.change({ quickNoteKeys: on && this.#registerShortcut() })
         if (on && !settings.get().quickNoteKeys)
           await showQuestion(shortcutUnavailable(), windows.front)
+        break
+      case 'reminders':
+        settings.change({ reminders: on })
         break
       case 'spelling': {
         const isEnabled =

@@ -14,6 +14,8 @@ export interface ReminderState {
 export interface SchedulePorts {
   readonly clock: Pick<Clock, 'wall' | 'after'>
   readonly stored: { get(): ReminderState; change(state: ReminderState): void }
+  /** While reminders are off, their times pass as if they had been shown. */
+  isOn(): boolean
   /** The open tasks that have a reminder. */
   list(): Promise<readonly ListedTask[]>
   /** Returns what takes the reminder away again. `latest` gives the task with its present place in the note. */
@@ -74,7 +76,7 @@ export class ReminderSchedule {
   async hasUpcoming(): Promise<boolean> {
     await this.#check()
     const now = this.#now()
-    return this.#tasks.some((task) => timeOf(task) > now)
+    return this.#ports.isOn() && this.#tasks.some((task) => timeOf(task) > now)
   }
 
   stop(): void {
@@ -122,6 +124,7 @@ export class ReminderSchedule {
     this.#shown = new Set([...this.#shown, ...due.map(idOf)].filter((id) => id > first && id < end))
     const isOtherHour = this.#ports.stored.get().since?.slice(0, 13) !== this.#since.slice(0, 13)
     if (due.length > 0 || isOtherHour) this.#save()
+    if (!this.#ports.isOn()) return
     if (due.length > separateRemindersMax) this.#ports.showSummary(due)
     else for (const task of due) this.#raise(task)
   }

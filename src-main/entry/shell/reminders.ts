@@ -19,6 +19,7 @@ export interface RemindersPorts {
   /** The folder of Chromium's profile. */
   readonly profile: string
   readonly icon: string
+  isOn(): boolean
 }
 
 const laterMinutes = 60
@@ -32,6 +33,7 @@ export function startReminders({
   windows,
   profile,
   icon,
+  isOn,
 }: RemindersPorts): ReminderSchedule {
   const calls = handlers(device)
   const notifications = new ReminderNotifications({
@@ -54,6 +56,7 @@ export function startReminders({
   const schedule = new ReminderSchedule({
     clock: { after: systemClock.after, wall: wallInPresentZone },
     stored: reminderFile(profile),
+    isOn,
     list: async () => (await calls['tasks/list'](request, caller)).tasks,
     show: (latest) =>
       notifications.show(latest(), (choice) => void act(latest(), choice).catch(reportUnchanged)),

@@ -45,6 +45,7 @@ export function shellItems(isMac: boolean, options: DesktopOptions, actions: She
     'switch.quickNoteKeys': toggle('quickNoteKeys', t('Quick note shortcut ({keys})', { keys })),
     'switch.keepsRunning': toggle('keepsRunning', t('Keep running when the window is closed')),
     'switch.atLogin': toggle('atLogin', t('Start at login')),
+    'switch.reminders': toggle('reminders', t('Show reminders')),
     'switch.spelling': toggle('spelling', t('Check spelling')),
     'close-window': { role: 'close', label: t('Close window') },
     quit: { role: 'quit', label: t('Quit Quire') },

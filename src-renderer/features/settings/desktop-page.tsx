@@ -33,6 +33,11 @@ export function DesktopPage({ desktop }: { readonly desktop: DesktopPreferences 
         t('Quick note shortcut'),
         t('Press {keys} in any app to start a note.', { keys: options.quickNoteKeysLabel }),
       )}
+      {toggle(
+        'reminders',
+        t('Show reminders'),
+        t('Get a notification when it is time for a task.'),
+      )}
       {toggle('spelling', t('Check spelling'), t('Underline misspelled words as you type.'))}
     </>
   )

@@ -59,6 +59,7 @@ test('the app starts with a visible, sandboxed window that cannot leave its page
   expect(await page.evaluate(() => 'require' in globalThis || 'process' in globalThis)).toBe(false)
   expect(await page.evaluate(() => globalThis.quire.preferences.getOptions())).toMatchObject({
     quickNoteKeys: false,
+    reminders: true,
   })
   await page.evaluate(() => {
     window.open('about:blank')

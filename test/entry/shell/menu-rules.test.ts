@@ -13,6 +13,7 @@ const options = {
   keepsRunning: true,
   atLogin: false,
   quickNoteKeys: false,
+  reminders: true,
   spelling: false,
 }
 

@@ -10,6 +10,7 @@ const options = {
   keepsRunning: true,
   atLogin: false,
   quickNoteKeys: false,
+  reminders: true,
   spelling: false,
 }
 

@@ -21,6 +21,7 @@ class Desk {
   readonly errors: unknown[] = []
   listings = 0
   isListBroken = false
+  isOn = true
   #tasks: ListedTask[] = []
   #state: ReminderState = { since: null, shown: [] }
   #timers = new ManualClock()
@@ -46,6 +47,7 @@ class Desk {
           this.#state = state
         },
       },
+      isOn: () => this.isOn,
       list: async () => {
         if (this.isListBroken) throw new Error('no notes')
         this.listings++
@@ -118,6 +120,17 @@ test('a reminder is withdrawn when its task is done or postponed anywhere, and c
   await desk.run(60)
   expect(desk.shown).toEqual(['Call', 'Write', 'Run', 'Write'])
   expect(await desk.schedule.hasUpcoming()).toBe(false)
+})
+
+test('while reminders are off none shows, and switching them on brings only later ones', async () => {
+  const desk = new Desk('2027-05-01T09:29')
+  desk.isOn = false
+  desk.write('a', { Call: '2027-05-01T09:30', Write: '2027-05-01T09:35' })
+  await desk.run(3)
+  expect(await desk.schedule.hasUpcoming()).toBe(false)
+  desk.isOn = true
+  await desk.run(5)
+  expect(desk.shown).toEqual(['Write'])
 })
 
 test('what was missed during a sleep or while Quire was closed shows once afterwards', async () => {
