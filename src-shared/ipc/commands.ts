@@ -156,6 +156,8 @@ export const commands = [
   ofText('format', 'format.callout', msg('Callout')),
   ofText('format', 'format.code-block', msg('Code block')),
   ofText('format', 'format.table', msg('Insert table')),
+  ofText('format', 'format.sort-ascending', msg('Sort table ascending')),
+  ofText('format', 'format.sort-descending', msg('Sort table descending')),
   ofText('format', 'format.table-view', msg('Insert table view')),
   ofText('format', 'format.cards-view', msg('Insert card view')),
   ofText('format', 'format.board-view', msg('Insert board view')),

@@ -136,6 +136,7 @@ const notMoving: readonly RegExp[] = [
   /^(?:sort|fold|line|show)\./,
   /^edit\.(?:undo|redo)$/,
   /^format\.(?:bold|italic|strikethrough|highlight|code|link|h\d|bullets|numbers|checklist|quote|callout|code-block|divider|task)$/,
+  /^format\.sort-/,
   /^view\.(?:reading|source|sidebar|list|outline|compact)$/,
   /^(?:search|notebook|tag)\.(?:remove|pin|regex)$/,
   /^note\.(?:link|pin|restore|export|pdf|html|print|attach|window)$/,

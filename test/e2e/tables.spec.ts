@@ -1,5 +1,6 @@
 import { expect, type Page } from '@playwright/test'
 import { startGroup } from '../support/headless-device.ts'
+import { command } from './state-actions.ts'
 import { wordKey } from './support/keys.ts'
 import { expectAccessible, press, test } from './support/open-note.ts'
 
@@ -192,6 +193,9 @@ test('a table is sorted by a column in one undo step, and only a wide one leaves
   await note.becomes(prices('| jam | 9.5 |', '| tea | 10 |', '| gift |') + wide)
   await press(page, 'ControlOrMeta+z')
   await note.becomes(prices('| tea | 10 |', '| gift |', '| jam | 9.5 |') + wide)
+  await cell(page, 'Item').click()
+  await command(page, 'Sort table ascending')
+  await note.becomes(prices('| gift |', '| jam | 9.5 |', '| tea | 10 |') + wide)
 
   const text = (await page.locator('.cm-line').first().boundingBox())!
   expect((await page.locator('.grid').first().boundingBox())?.x).toBeCloseTo(text.x, 0)

@@ -62,6 +62,7 @@ function optionsMenu(): Submenu {
     'switch.atLogin',
     'switch.keepsRunning',
     'switch.quickNoteKeys',
+    'switch.reminders',
   ])
 }
 
@@ -181,7 +182,10 @@ function formatMenu(): Submenu {
       menu('list', tIn('menu', 'List'), lists, ['format.task']),
       ...blocks,
     ],
-    [insertMenu()],
+    [
+      insertMenu(),
+      menu('sort', t('Sort table'), ['format.sort-ascending', 'format.sort-descending']),
+    ],
     ['line.up', 'line.down'],
   )
 }

@@ -18,6 +18,8 @@ import { moveDown, moveUp } from '../../editor/move-lines.ts'
 import { followAtCursor } from '../../editor/preview/following.ts'
 import { toggleReading, toggleSource } from '../../editor/preview/mode-switch.ts'
 import { addProperty } from '../../editor/properties/properties.ts'
+import { tableCommand } from '../../editor/tables/table-commands.ts'
+import { sortRows } from '../../editor/tables/table-edits.ts'
 import { asOneUndoStep, redoWithGroups, undoWithGroups } from '../../session/undo-groups.ts'
 import { runWhen } from '../../ui/held-keys/held-keys.ts'
 import { isTouch } from '../../ui/touch.ts'
@@ -53,6 +55,11 @@ export function commands({ workspace, notices }: Services): CommandTable {
     toggleDrawing(session)
     if (!isTouch()) workspace.focus()
   }
+  const sortTable = (direction: 1 | -1) =>
+    inEditor((view) => {
+      if (!tableCommand(sortRows(direction))(view))
+        notices.notify(t('In live preview, put the cursor in a table’s column first.'))
+    })
   return {
     'edit.undo': alsoInField('undo', undoWithGroups),
     'edit.redo': alsoInField('redo', redoWithGroups),
@@ -89,6 +96,8 @@ export function commands({ workspace, notices }: Services): CommandTable {
     'format.code-block': inEditor(insertCodeBlock),
     'format.divider': inEditor(insertDivider),
     'format.table': inEditor(insertTable),
+    'format.sort-ascending': sortTable(1),
+    'format.sort-descending': sortTable(-1),
     'fold.toggle': inEditor(toggleFold),
     'fold.all': inEditor(foldAll),
     'fold.none': inEditor(unfoldAll),
