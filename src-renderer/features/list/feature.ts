@@ -7,6 +7,7 @@ import { createStore } from '../../ui/store.ts'
 import type { Feature } from '../../workspace/feature.tsx'
 import type { Services } from '../../workspace/services.ts'
 import { type MenuRequest, provideMenu } from './context-menu.tsx'
+import { followMovedPins } from './moved-pins.ts'
 import { createSavedSearches, provideSearches, searchNameLengthMax } from './saved-searches.ts'
 import { provideSearchField } from './search-field.tsx'
 import { followPins } from './sidebar-pins.ts'
@@ -20,10 +21,12 @@ export function listFeature({
   layout,
   dialogs,
   organize,
+  store,
 }: Services): Feature {
   const searches = createSavedSearches(browse, notices)
   organize.onRename(searches.follow)
   organize.onRename(followPins)
+  followMovedPins(store)
   const field = createRef<HTMLInputElement>()
   const show = (kind: 'all' | 'pinned' | 'archive' | 'trash') => (): void => {
     browse.show({ kind })

@@ -33,6 +33,11 @@ export function togglePin(pin: Pin): void {
   pins.set(isPinned(pin) ? others : [...others, pin])
 }
 
+export function addPinAfter(old: Pin, pin: Pin): void {
+  if (!isPinned(pin))
+    pins.set(pins.get().flatMap((each) => (isSamePin(each, old) ? [each, pin] : each)))
+}
+
 export function filterOf({ kind, path }: Pin): Scope {
   return kind === 'tag' ? { kind, tag: path } : { kind, notebook: path }
 }

@@ -1,0 +1,79 @@
+/**
+ * Lets a pin follow a rename that this window did not make: one through the API, on another device, or by a restoration. The window
+ * sees only its result, which is that all notes have left a name and make up most of another.
+ */
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import { hasName, isInNotebook, tagsOf } from '../../../src-shared/notes/scope.ts'
+import { type NoteChange, NoteMap, type NotesById } from '../../notes/note-map.ts'
+import type { Readable } from '../../ui/store.ts'
+import { addPinAfter, type Pin, pins } from './sidebar-pins.ts'
+
+/** A restoration moves its notes in several steps. Moves that are further apart than this are unrelated. */
+export const movePauseMs = 10_000
+
+/** The notes that have left a pinned name, by the name that they have instead. */
+type Moves = Map<string, Set<NoteId>>
+
+export function followMovedPins(notes: Readable<{ readonly byId: NotesById }>): void {
+  const movesByPin = new Map<Pin, Moves>()
+  let seen = notes.get().byId
+  let lastMoveAt = 0
+  notes.subscribe(() => {
+    const { byId } = notes.get()
+    const changes = pins.get().length === 0 ? [] : changesBetween(seen, byId)
+    seen = byId
+    for (const pin of pins.get()) {
+      const left = changes.filter(({ before, after }) => isIn(before, pin) && !isIn(after, pin))
+      if (left.length === 0) continue
+      if (Date.now() - lastMoveAt > movePauseMs) movesByPin.clear()
+      lastMoveAt = Date.now()
+      const moves: Moves = movesByPin.get(pin) ?? new Map()
+      movesByPin.set(pin, moves)
+      for (const change of left) {
+        const path = newPathOf(pin, change)
+        if (path !== undefined && change.after !== undefined)
+          moves.set(path, (moves.get(path) ?? new Set<NoteId>()).add(change.after.id))
+      }
+      const successor = successorOf(pin, moves, [...byId.values()])
+      // The old pin stays, unseen, because the window may be about to rename it too.
+      if (successor !== undefined) addPinAfter(pin, successor)
+    }
+  })
+}
+
+function changesBetween(from: NotesById, to: NotesById): readonly NoteChange[] {
+  return (
+    NoteMap.changes(from, to) ??
+    [...from.values()].map((before) => ({ before, after: to.get(before.id) }))
+  )
+}
+
+function namesOf(note: NoteSummary | undefined, kind: Pin['kind']): readonly string[] {
+  if (note === undefined || note.trashed) return []
+  if (kind === 'tag') return tagsOf(note)
+  return note.notebook === null ? [] : [note.notebook]
+}
+
+function isIn(note: NoteSummary | undefined, { kind, path }: Pin): boolean {
+  return namesOf(note, kind).some((name) => isInNotebook(name, path))
+}
+
+/** `Job` for the pin `Work`, if the note went from `Work/Clients` to `Job/Clients`. */
+function newPathOf({ kind, path }: Pin, { before, after }: NoteChange): string | undefined {
+  const old = namesOf(before, kind)
+  const nested = old.find((name) => isInNotebook(name, path))?.slice(path.length) ?? ''
+  const name = namesOf(after, kind).find((each) => !hasName(old, each) && each.endsWith(nested))
+  return name?.slice(0, name.length - nested.length)
+}
+
+function successorOf(pin: Pin, moves: Moves, notes: readonly NoteSummary[]): Pin | undefined {
+  const [most] = [...moves].sort(([, one], [, other]) => other.size - one.size)
+  if (most === undefined || notes.some((note) => isIn(note, pin))) return undefined
+  const [path, moved] = most
+  // A removed notebook leaves its notes to its parent, but not its pin.
+  if (isInNotebook(pin.path, path)) return undefined
+  const successor = { kind: pin.kind, path }
+  const count = notes.filter((note) => isIn(note, successor)).length
+  return moved.size > count / 2 ? successor : undefined
+}
