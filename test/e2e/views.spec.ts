@@ -404,4 +404,6 @@ test('views are added, renamed, duplicated and deleted, and filters nest', async
       - author
       - year`
   await expect.poll(editor.saved).toBe(body.replace('DESC', `DESC\n${added}`))
+  await page.reload()
+  await expect(view).toHaveAccessibleName('View: Old: #1')
 })

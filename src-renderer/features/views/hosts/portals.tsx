@@ -50,7 +50,13 @@ const Mounted = memo(function Mounted({ mount }: { readonly mount: Mount }) {
   if (origin.kind === 'file') {
     const { path, view, hasLink } = origin
     return (
-      <FileView {...shared} path={path} firstView={view} memoryKey={`${note} ${path}#${view}`}>
+      <FileView
+        {...shared}
+        path={path}
+        firstView={view}
+        memoryKey={`${note} ${path}#${view}`}
+        storageKey={view ? undefined : `${note} ${path}`}
+      >
         {hasLink && isEditable ? (
           <>
             <IconButton
@@ -84,6 +90,7 @@ const Mounted = memo(function Mounted({ mount }: { readonly mount: Mount }) {
       : (line?: number, column?: number) => revealFence(editor, fence, line, column)
   if (origin.language === 'dataview')
     return <QueryFrame {...shared} source={origin.source} onShowSource={showSource} />
+  const storageKey = `${note} ${origin.source}`
   if (fence === null || showSource === undefined)
     return (
       <ViewFrame
@@ -91,6 +98,7 @@ const Mounted = memo(function Mounted({ mount }: { readonly mount: Mount }) {
         source={origin.source}
         writer={null}
         memoryKey={`${note} ${fence ?? origin.source}`}
+        storageKey={storageKey}
       />
     )
   return (
@@ -99,6 +107,7 @@ const Mounted = memo(function Mounted({ mount }: { readonly mount: Mount }) {
       source={origin.source}
       writer={writer}
       memoryKey={`fence ${fence}`}
+      storageKey={storageKey}
       takeIsNew={() => newFences.delete(fence)}
       onShowSource={showSource}
     >

@@ -17,6 +17,7 @@ import type { BaseWriter } from './base-writer.ts'
 import { useViewActions } from './use-view-actions.ts'
 import { Problem, problemsShownMax } from './view-problems.tsx'
 import './view-frame.css'
+import { storeChoice, storedChoice } from './chosen-views.ts'
 
 export interface ViewFrameProps extends ToolbarPorts {
   readonly source: string
@@ -26,6 +27,8 @@ export interface ViewFrameProps extends ToolbarPorts {
   readonly firstView?: string
   /** Frames with the same key start with the view that was chosen last. */
   readonly memoryKey?: string
+  /** The same after a restart, or when the note is opened again. It may change with the source. */
+  readonly storageKey?: string
   /** The user has chosen the view with this name, or renamed it. */
   readonly onChosen?: (name: string) => void
   readonly isEmbedded: boolean
@@ -42,7 +45,15 @@ const chosenViewsMax = 500
 export function ViewFrame(props: ViewFrameProps) {
   const { source, writer, subject, firstView, memoryKey, isEmbedded, onSettled, onShowSource } =
     props
-  const [chosen, setChosen] = useState(() => chosenViews.get(memoryKey ?? ''))
+  const { storageKey } = props
+  const [chosen, setChosen] = useState(
+    () =>
+      chosenViews.get(memoryKey ?? '') ??
+      (storageKey === undefined ? undefined : storedChoice(storageKey)),
+  )
+  useEffect(() => {
+    if (storageKey !== undefined && chosen !== undefined) storeChoice(storageKey, chosen)
+  }, [storageKey, chosen])
   const [search, setSearch] = useState('')
   const words = useDeferredValue(search.trim())
   const view = useView({

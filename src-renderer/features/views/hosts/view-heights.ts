@@ -1,5 +1,6 @@
 /** The heights that views had, also before a restart, so that the text around one does not jump when its rows arrive. */
 import { storedArray, tryToStore } from '../../../ui/storage.ts'
+import { hashOf, isPair } from './hashed-keys.ts'
 
 const storageKey = 'quire.view-heights'
 const heightsMax = 300
@@ -10,16 +11,8 @@ const usualHeight = 160
 let heights: Map<number, number> | undefined
 
 function all(): Map<number, number> {
-  const isPair = (pair: unknown): pair is [number, number] =>
-    Array.isArray(pair) && pair.length === 2 && pair.every(Number.isFinite)
   heights ??= new Map(storedArray(localStorage, storageKey).filter(isPair))
   return heights
-}
-
-function hashOf(key: string): number {
-  let hash = 0
-  for (let at = 0; at < key.length; at++) hash = (Math.imul(hash, 31) + key.charCodeAt(at)) | 0
-  return hash
 }
 
 export function heightOf(key: string): number {
