@@ -65,6 +65,12 @@ export function clockTime(iso: string): string {
   return Number.isNaN(at) ? '' : format(at, styles.clock)
 }
 
+/** "14:03:29", in local time. */
+export function clockTimeWithSeconds(iso: string): string {
+  const at = Date.parse(iso)
+  return Number.isNaN(at) ? '' : format(at, styles.seconds)
+}
+
 /** "March", in local time. */
 export function monthName(at: number): string {
   return format(at, styles.month)
@@ -85,6 +91,7 @@ const styles = {
   dayOfYear: { day: 'numeric', month: 'short', year: 'numeric' },
   month: { month: 'long' },
   clock: { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' },
+  seconds: { timeStyle: 'medium', hourCycle: 'h23' },
   exact: { dateStyle: 'full', timeStyle: 'medium', hourCycle: 'h23' },
 } as const satisfies Record<string, Intl.DateTimeFormatOptions>
 

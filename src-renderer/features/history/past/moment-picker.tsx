@@ -7,8 +7,8 @@ import { useNoteStore } from '../../../notes/notes-store.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Dialog, type DialogProps, first } from '../../../ui/dialog.tsx'
 import { useStore } from '../../../ui/store.ts'
-import { calendarDate, clockTime } from '../../../ui/time.ts'
 import { displayTitle } from '../../../workspace/open-button.tsx'
+import { burstNotes, burstTime } from './burst-wording.ts'
 import type { ChosenMoment } from './wording.ts'
 
 const hourMs = 3_600_000
@@ -69,7 +69,7 @@ export function MomentPicker({ time, onChoose, onClose }: MomentPickerProps) {
         {bursts?.length === 0 ? <p>{t('Nothing has changed yet.')}</p> : null}
         <ul>
           {bursts?.map((burst) => (
-            <BurstRow key={burst.before} burst={burst} onChoose={onChoose} />
+            <BurstRow key={burst.before} burst={burst} bursts={bursts} onChoose={onChoose} />
           ))}
         </ul>
       </div>
@@ -77,24 +77,19 @@ export function MomentPicker({ time, onChoose, onClose }: MomentPickerProps) {
   )
 }
 
-type BurstRowProps = Pick<MomentPickerProps, 'onChoose'> & { readonly burst: Burst }
+interface BurstRowProps extends Pick<MomentPickerProps, 'onChoose'> {
+  readonly burst: Burst
+  readonly bursts: readonly Burst[]
+}
 
-function BurstRow({ burst, onChoose }: BurstRowProps) {
-  const { before, from, to, notes, firstNote } = burst
+function BurstRow({ burst, bursts, onChoose }: BurstRowProps) {
+  const { before, from, notes, firstNote } = burst
   const note = useStore(useNoteStore()).byId.get(firstNote)
-  const title = displayTitle(note?.title ?? '')
-  const clocks = [...new Set([clockTime(from), clockTime(to)])]
   return (
     <li>
       <button type="button" onClick={() => onChoose({ index: before, time: from, isBefore: true })}>
-        <time dateTime={from}>
-          {calendarDate(from)}, {clocks.join('–')}
-        </time>
-        <span dir="auto">
-          {note !== undefined && notes === 1
-            ? title
-            : t('{count, plural, one {# note} other {# notes}}', { count: notes })}
-        </span>
+        <time dateTime={from}>{burstTime(burst, bursts)}</time>
+        <span dir="auto">{burstNotes(notes, note && displayTitle(note.title))}</span>
       </button>
     </li>
   )
