@@ -12,7 +12,7 @@ import { addPinAfter, type Pin, pins } from './sidebar-pins.ts'
 /** A restoration moves its notes in several steps. Moves that are further apart than this are unrelated. */
 export const movePauseMs = 10_000
 
-/** The notes that have left a pinned name, by the name that they have instead. */
+/** The notes of a pinned name that have got another, by that name. */
 type Moves = Map<string, Set<NoteId>>
 
 export function followMovedPins(notes: Readable<{ readonly byId: NotesById }>): void {
@@ -24,13 +24,13 @@ export function followMovedPins(notes: Readable<{ readonly byId: NotesById }>): 
     const changes = pins.get().length === 0 ? [] : changesBetween(seen, byId)
     seen = byId
     for (const pin of pins.get()) {
-      const left = changes.filter(({ before, after }) => isIn(before, pin) && !isIn(after, pin))
-      if (left.length === 0) continue
+      const moving = changes.filter((change) => isMoving(pin, change))
+      if (moving.length === 0) continue
       if (Date.now() - lastMoveAt > movePauseMs) movesByPin.clear()
       lastMoveAt = Date.now()
       const moves: Moves = movesByPin.get(pin) ?? new Map()
       movesByPin.set(pin, moves)
-      for (const change of left) {
+      for (const change of moving) {
         const path = newPathOf(pin, change)
         if (path !== undefined && change.after !== undefined)
           moves.set(path, (moves.get(path) ?? new Set<NoteId>()).add(change.after.id))
@@ -57,6 +57,12 @@ function namesOf(note: NoteSummary | undefined, kind: Pin['kind']): readonly str
 
 function isIn(note: NoteSummary | undefined, { kind, path }: Pin): boolean {
   return namesOf(note, kind).some((name) => isInNotebook(name, path))
+}
+
+/** A note can get its new tag before its text loses the old one. */
+function isMoving(pin: Pin, change: NoteChange): boolean {
+  if (!isIn(change.before, pin)) return false
+  return !isIn(change.after, pin) || newPathOf(pin, change) !== undefined
 }
 
 /** `Job` for the pin `Work`, if the note went from `Work/Clients` to `Job/Clients`. */

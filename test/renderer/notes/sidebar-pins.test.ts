@@ -63,6 +63,13 @@ test('a pin follows a rename from elsewhere, also one that arrives in steps', ()
   expect(shown()).toEqual(['Work', 'Job', '#soon', '#next'])
 })
 
+test('a pin follows a tag that leaves a note’s text after the note has got the new one', () => {
+  const change = watching(['#soon'], { a: { tags: ['soon'], inlineTags: ['soon'] } })
+  change({ a: { tags: ['next'], inlineTags: ['soon'] } })
+  change({ a: { tags: ['next'], inlineTags: ['next'] } })
+  expect(shown()).toEqual(['#soon', '#next'])
+})
+
 test('a pin does not follow notes that are filed among others or left to their parent', () => {
   const change = watching(['Inbox', 'Home/Old'], {
     a: { notebook: 'Inbox' },
