@@ -6,12 +6,15 @@
 import {
   Annotation,
   type ChangeSet,
+  EditorSelection,
   type EditorState,
   type Extension,
+  type SelectionRange,
   StateField,
   type Text,
   Transaction,
 } from '@codemirror/state'
+import { wholeLineInsertions } from '../../src-shared/merging/line-order.ts'
 import { mapOnce } from './equal-steps.ts'
 import { mergeOnce } from './scene-steps.ts'
 
@@ -110,5 +113,19 @@ export function receiveUpdates(
   const after = received.of({ author, version: version + steps.length, unconfirmed, confirmed })
   if (changes.empty) return state.update({ annotations: after })
   const annotations = [after, Transaction.addToHistory.of(false), Transaction.remote.of(true)]
-  return state.update({ changes, annotations, filter: false })
+  const selection = belowNewLines(state, changes)
+  return state.update({ changes, selection, annotations, filter: false })
+}
+
+/** A cursor stays on its line if lines arrive at that line's start. Undefined if none do: the usual mapping is right. */
+function belowNewLines(
+  { doc, selection }: EditorState,
+  changes: ChangeSet,
+): EditorSelection | undefined {
+  const positions = wholeLineInsertions(changes.toJSON())
+  const isPushed = ({ empty, head }: SelectionRange) =>
+    empty && positions.includes(head) && doc.lineAt(head).from === head
+  if (!selection.ranges.some(isPushed)) return undefined
+  const ranges = selection.ranges.map((range) => range.map(changes, isPushed(range) ? 1 : -1))
+  return EditorSelection.create(ranges, selection.mainIndex)
 }

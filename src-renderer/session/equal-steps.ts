@@ -1,4 +1,5 @@
 import { ChangeSet, type Text } from '@codemirror/state'
+import { insertsFirst } from '../../src-shared/merging/line-order.ts'
 
 interface Splice {
   readonly from: number
@@ -9,6 +10,7 @@ interface Splice {
 /**
  * Maps two concurrent changes so that each applies after the other. A replacement that both make is made once: two users who tick
  * the same box at the same time mean one tick, and either can undo it. Two equal insertions are both kept, the remote one first.
+ * A new line stays apart from the words that are typed where it begins.
  */
 export function mapOnce(
   local: ChangeSet,
@@ -17,7 +19,8 @@ export function mapOnce(
   const equal = equalReplacements(local, remote)
   const mine = without(local, equal)
   const theirs = without(remote, equal)
-  return { local: mine.map(theirs), remote: theirs.map(mine, true) }
+  const isMineFirst = insertsFirst(mine.toJSON(), theirs.toJSON()) ?? false
+  return { local: mine.map(theirs, isMineFirst), remote: theirs.map(mine, !isMineFirst) }
 }
 
 /** The start positions of the replacements that both make. */

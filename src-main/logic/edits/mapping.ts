@@ -2,6 +2,7 @@
 
 import { isLineStart } from '../../../src-shared/merging/diff.ts'
 import { mergeLiveScenes } from '../../../src-shared/merging/drawings/live-scenes.ts'
+import { insertsFirst } from '../../../src-shared/merging/line-order.ts'
 import {
   type Changes,
   insertedBy,
@@ -19,7 +20,8 @@ export interface Mapped {
 }
 
 /**
- * Maps by characters. If both insert at one position, the local insertion comes first, because it continues text typed here.
+ * Maps by characters. If both insert at one position, the local insertion comes first, because it continues text typed here,
+ * unless that would join a new line to the other's words.
  * Identical replacements are applied once: two users who tick the same box get one tick. Two edits of a scene are merged.
  */
 export function mapBoth(text: string, local: Changes, foreign: Changes): Mapped {
@@ -30,7 +32,8 @@ export function mapBoth(text: string, local: Changes, foreign: Changes): Mapped 
     equal.size === 0
       ? [keepingLines(text, local, foreign), keepingLines(text, foreign, local)]
       : [without(text, local, equal), without(text, foreign, equal)]
-  return { local: map(mine, theirs, true), foreign: map(theirs, mine) }
+  const isMineFirst = insertsFirst(mine, theirs) ?? true
+  return { local: map(mine, theirs, isMineFirst), foreign: map(theirs, mine, !isMineFirst) }
 }
 
 /** Whether two changes of one text touch the same place. */

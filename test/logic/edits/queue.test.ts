@@ -189,6 +189,19 @@ test.each<[string, string, Changes, Changes, string]>([
   expect(inBothOrders(text, local, foreign)).toEqual([expected, expected])
 })
 
+test('a line that is added where someone types stays a line of its own', () => {
+  const words = fc.stringMatching(/^[a-z ]{1,6}$/)
+  const property = fc.property(words, words, words, fc.boolean(), (start, typed, line, isOpen) => {
+    const text = isOpen ? start : `${start}\n`
+    const typing = normalize([text.length, [0, typed]])
+    const adding = normalize([text.length, isOpen ? [0, '', line] : [0, line, '']])
+    const expected = isOpen ? `${start}${typed}\n${line}` : `${start}\n${line}\n${typed}`
+    expect(inBothOrders(text, typing, adding)).toEqual([expected, expected])
+    expect(inBothOrders(text, adding, typing)).toEqual([expected, expected])
+  })
+  fc.assert(property, { seed: 7 })
+})
+
 test('a conflict record that names a dropped pending change stays valid', () => {
   const header = { kind: 'note.change', noteId: 'a', client: '1', at: '' } as const
   const conflictRecord = { base: 3, changes: [[1, 'b']], over: [4, 4] }

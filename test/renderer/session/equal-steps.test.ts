@@ -25,6 +25,33 @@ test('a tick inside a larger remote step is made once', async () => {
   expect([view.text, authority.text.toString()]).toEqual(['- [x] tea?', '- [x] tea?'])
 })
 
+test.each([
+  ['at the end of a line', 'Buy tw', 'o', '\n- milk', 'Buy two!\n- milk'],
+  ['on an empty line', 'Buy\n', 'two', '- milk\n', 'Buy\n- milk\ntwo!'],
+  ['on an empty line, after a pause', 'Buy\n', '', '- milk\n', 'Buy\n- milk\n!'],
+  ['at the end of a line, after a pause', 'Buy', '', '\n- milk', 'Buy!\n- milk'],
+])('typing %s stays out of a line that arrives there', async (_, text, typed, line, expected) => {
+  const authority = new Authority(text)
+  const view = await openView(authority)
+  const type = (keys: string) => view.dispatch(view.state.update(view.state.replaceSelection(keys)))
+  view.dispatch(view.state.update({ selection: { anchor: text.length } }))
+  type(typed)
+  authority.elsewhere(text.length, text.length, line)
+  await authority.settle()
+  type('!')
+  await authority.settle()
+  expect([view.text, authority.text.toString()]).toEqual([expected, expected])
+})
+
+test('a line that one window adds stays below the word that another is typing', async () => {
+  const authority = new Authority('Buy tw')
+  const view = await openView(authority)
+  view.type(6, '\n- milk')
+  authority.elsewhere(6, 6, 'o')
+  await authority.settle()
+  expect(view.text).toBe('Buy two\n- milk')
+})
+
 test('three windows that tick and type keep every letter, and tick each box once', async () => {
   const action = fc.record({
     who: fc.nat(2),

@@ -109,8 +109,8 @@ const notes: readonly Mutant[] = [
   {
     name: 'the queue is not mapped over what others wrote',
     file: 'src-main/logic/edits/mapping.ts',
-    from: 'local: map(mine, theirs, true)',
-    to: 'local: map(mine, theirs, false)',
+    from: 'local: map(mine, theirs, isMineFirst)',
+    to: 'local: map(mine, theirs, !isMineFirst)',
     tests: [
       'test/logic/edits/document.test.ts',
       'test/logic/edits/document-sync.test.ts',
