@@ -74,6 +74,15 @@ test('the slash menu inserts blocks, and leaves paths alone', async ({ page, not
   )
 })
 
+test('Enter takes a slash entry that is typed faster than the menu opens', async ({
+  page,
+  note,
+}) => {
+  await note.open('')
+  await page.keyboard.type('Plans\n/h2\nJobs\nRate 40 /h\n/usr\n/quote\tDig')
+  await note.becomes('Plans\n## Jobs\nRate 40 /h\n/usr\n> Dig')
+})
+
 test('behind words, Enter takes a slash entry only after an arrow key', async ({ page, note }) => {
   await note.open('')
   const menu = page.locator('.cm-tooltip-autocomplete:not(.cm-tooltip-autocomplete-disabled)')
