@@ -42,6 +42,7 @@ export function FailureStrip({ unsent, otherDevice, children }: FailureStripProp
       keptNotesText ??
       (status && fieldText(status.diagnostics.store, 'failure')) ??
       (otherName === null ? null : otherDeviceMessage(otherName)))
+  const staysUntilRead = message === loss || message === keptNotesText
   const advice = message === null && status !== null ? adviceOf(status) : null
   /** The notice was read, and is not shown again on this device. */
   const dismiss = (notice: 'caution' | 'loss' | 'upgrade' | 'keptNotes'): void =>
@@ -57,11 +58,11 @@ export function FailureStrip({ unsent, otherDevice, children }: FailureStripProp
         </div>
       )}
       {message === null ? null : (
-        <div className="banner">
+        <div className={staysUntilRead ? 'banner takes-room' : 'banner'}>
           <CircleAlert size={17} aria-hidden />
           <p>{message}</p>
           {isLost ? <Button onClick={() => bridge.retryNow()}>{t('Try again')}</Button> : null}
-          {message === loss || message === keptNotesText ? (
+          {staysUntilRead ? (
             <Button onClick={() => dismiss(message === loss ? 'loss' : 'keptNotes')}>
               {t('OK')}
             </Button>
