@@ -32,17 +32,34 @@ export function withMnemonics(items: readonly Item[], platform: string): Item[] 
 function chooseKeys(items: readonly Item[]): ReadonlyMap<Item, string> {
   const rows = items.filter(({ id, visible }) => id !== undefined && visible !== false)
   const keys = new Map<Item, string>()
-  for (const pass of passes) {
+  const serve = (pass: (item: Item) => string) => {
     for (const row of rows.filter((each) => !keys.has(each))) {
-      const taken = [...keys.values()]
-      const key = pass(row)
-        .toLowerCase()
-        .match(/[a-z\d]/g)
-        ?.find((each) => !taken.includes(each))
+      const key = freeKeyIn(pass(row), keys)
       if (key !== undefined) keys.set(row, key)
     }
   }
+  passes.forEach(serve)
+  for (const row of rows) if (!keys.has(row) && !isHan(row.label ?? '')) takeOver(row, keys)
+  serve(() => alphabet)
   return keys
+}
+
+function freeKeyIn(text: string, keys: ReadonlyMap<Item, string>): string | undefined {
+  const taken = [...keys.values()]
+  return text
+    .toLowerCase()
+    .match(/[a-z\d]/g)
+    ?.find((each) => !taken.includes(each))
+}
+
+/** All letters of the row are taken. It gets one from the row that was served last and has another. */
+function takeOver(row: Item, keys: Map<Item, string>): void {
+  for (const [other, key] of [...keys].reverse()) {
+    const spare = freeKeyIn(wordsOf(other), keys)
+    if (spare === undefined || !wordsOf(row).toLowerCase().includes(key)) continue
+    keys.set(other, spare).set(row, key)
+    return
+  }
 }
 
 const passes: readonly ((item: Item) => string)[] = [
@@ -52,7 +69,6 @@ const passes: readonly ((item: Item) => string)[] = [
   (item) => wordsOf(item).charAt(0),
   (item) => wordsOf(item).replace(/(\S)\S*/g, '$1'),
   wordsOf,
-  () => alphabet,
 ]
 
 /** A Chinese label takes its key from the English words of its id. */

@@ -97,6 +97,12 @@ test('mnemonics are the customary ones, and follow a Chinese label', async () =>
   expect(find(barOf('win32'), 'note.print').label).toBe('打印(&P)…')
 })
 
+test.each(['en', 'de'])('in %s, every mnemonic is a letter of its label', async (language) => {
+  setLanguage(language, await loadCatalog(language))
+  const rows = menusIn(barOf('linux')).flatMap(rowsOf)
+  expect(rows.map(({ label }) => label).filter((label) => label.includes('(&'))).toEqual([])
+})
+
 test('macOS gets no mnemonics', () => {
   expect(
     menusIn(barOf('darwin'))
