@@ -197,8 +197,17 @@ const preventingStart: Record<string, Planter> = {
   },
 }
 
-/** The doctor decodes no snapshot record, and does not look into a join. */
-const unseenByDoctor = ['joining/*/', 'snapshot records']
+/** The doctor does not look into a join. */
+const unseenByDoctor = ['joining/*/']
+
+async function expectUpdateAdvice(dir: string, planted: Planted, severity: string): Promise<void> {
+  await withDisk(dir, async (disk) => {
+    const { findings } = await checkUp(disk)
+    expect(findings.filter(({ file }) => file === planted.file)).toMatchObject([
+      { severity, advice: expect.stringContaining('Update Quire') },
+    ])
+  })
+}
 
 test.each(rowsWith('no start'))(
   'a newer $name prevents the start, and is unchanged',
@@ -214,11 +223,7 @@ test.each(rowsWith('no start'))(
       message: expect.stringContaining(planted.file),
     })
     expect(errorOf(opened).message).toMatch(/update Quire/i)
-    if (unseenByDoctor.includes(name)) return
-    await withDisk(dataDir, async (disk) => {
-      const found = (await checkUp(disk)).findings.filter(({ file }) => file === planted.file)
-      expect(found.map(({ advice }) => advice)).toEqual([expect.stringContaining('Update Quire')])
-    })
+    if (!unseenByDoctor.includes(name)) await expectUpdateAdvice(dataDir, planted, 'damaged')
   },
 )
 
@@ -235,6 +240,7 @@ async function backupsPause(dir: string, name: string, version: number): Promise
   expect(errorOf(await backups.setPassphrase(null)).message).toEqual(paused)
   await house.stop(device)
   expect(filesIn(folder)).toEqual([])
+  await expectUpdateAdvice(dir, planted, 'note')
   expect(planted.isUnchanged()).toBe(true)
 }
 
@@ -256,6 +262,7 @@ async function mirroringPauses(dir: string, name: string, version: number): Prom
   expect(errorOf(await device.mirror.choose(await house.newDir())).message).toEqual(paused)
   await device.mirror.choose(null)
   await house.stop(device)
+  await expectUpdateAdvice(dir, planted, 'note')
   expect(planted.isUnchanged()).toBe(true)
 }
 

@@ -36,6 +36,8 @@ import {
   repairable,
 } from '../../storage/wal/examine.ts'
 import { type Newer, newerFiles } from './newer-files.ts'
+import { newerSnapshot } from './newer-snapshot.ts'
+import { pausingFiles } from './paused-features.ts'
 
 /**
  * Read-only check of a data directory that no process is using. `examineJournal` checks the log and its snapshots; this function
@@ -50,8 +52,10 @@ export async function checkUp(disk: Disk): Promise<Examination> {
   const journal = await examineJournal(disk)
   const findings = [
     ...journal.findings,
+    ...(journal.verdict === 'damaged' ? [] : await guarded('snap', () => snapshotFindings(disk))),
     ...(await guarded('identity', () => membershipFindings(disk))),
     ...(await guarded(settingsFile.path, () => settingsFindings(disk))),
+    ...(await pausedFindings(disk)),
     ...(await guarded(activityFile, () => activityFindings(disk))),
     ...(await guarded(textDir, () => pdfTextFindings(disk))),
     ...(await guarded('.', () => topFindings(disk))),
@@ -212,6 +216,18 @@ async function settingsFindings(disk: Disk): Promise<JournalFinding[]> {
   const read = await readSettings(disk)
   const advice = 'Fix or delete the file. If you delete it, name this device again.'
   return read.ok ? [] : [unopened(read.error, advice)]
+}
+
+async function snapshotFindings(disk: Disk): Promise<JournalFinding[]> {
+  return (await newerSnapshot(disk)).map(newerFinding)
+}
+
+/** Never damage: the device starts, and says itself if it cannot read these files. */
+async function pausedFindings(disk: Disk): Promise<JournalFinding[]> {
+  return (await pausingFiles(disk).catch(() => [])).map((newer) => {
+    const finding = newerFinding(newer)
+    return { ...finding, severity: 'note', message: `${finding.message} ${newer.effect}` }
+  })
 }
 
 /** Never damage: no note depends on this file. */

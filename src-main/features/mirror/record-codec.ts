@@ -97,7 +97,7 @@ const record2 = z.object({
   staged: z.enum(['new', 'replacement']).optional(),
 })
 
-const recordFiles: JsonFile<z.infer<typeof record1 | typeof record2>, object> = {
+export const recordFiles: JsonFile<z.infer<typeof record1 | typeof record2>, object> = {
   path: `${mirrorDir}/*.record`,
   version: 2,
   schema: record2,
