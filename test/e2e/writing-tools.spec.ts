@@ -79,7 +79,9 @@ test('Enter takes a slash entry that is typed faster than the menu opens', async
   note,
 }) => {
   await note.open('')
-  await page.keyboard.type('Plans\n/h2\nJobs\nRate 40 /h\n/usr\n/quote\tDig')
+  await page.keyboard.type('Plans\n/h2\nJobs\nRate 40 /h\n/usr\n/quote')
+  await press(page, 'Tab')
+  await page.keyboard.type('Dig')
   await note.becomes('Plans\n## Jobs\nRate 40 /h\n/usr\n> Dig')
 })
 
