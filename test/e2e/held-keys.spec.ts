@@ -190,6 +190,21 @@ test('Enter takes a link’s first suggestion when that comes, and the keys afte
     .toContain('---\nsee: [map, "[[Atlas]]", "[[Bread]]", rope]\n---\nTrip')
 })
 
+test('in the text, Enter waits for a link’s suggestions, and is a line break if there are none', async ({
+  page,
+  device,
+  note,
+}) => {
+  await device.addAll(['Atlas', 'Bread'].map((title) => ({ title, body: 'old', age: 5 })))
+  await note.open('Trip')
+  const release = holdBack(device, 'links/names')
+  await press(page, 'ControlOrMeta+End')
+  await page.keyboard.type(' [[Atl\n and [[Bre\n\n[[Atlas#gone\nrope')
+  await expect(page.getByLabel('Typed text')).toHaveValue(/^ and .*rope$/s)
+  release()
+  await expect.poll(texts(device)).toContain('Trip [[Atlas]] and [[Bread]]\n[[Atlas#gone\nrope]]')
+})
+
 test('a wait for a device that hangs ends by a click, by Escape, or in time', async ({
   page,
   device,

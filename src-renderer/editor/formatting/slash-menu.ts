@@ -1,13 +1,8 @@
 /** The menu that `/` opens. */
 
-import {
-  type Completion,
-  CompletionContext,
-  completionStatus,
-  startCompletion,
-} from '@codemirror/autocomplete'
-import { EditorState, type Extension, Facet, Prec } from '@codemirror/state'
-import { type Command, type EditorView, keymap } from '@codemirror/view'
+import { type Completion, type CompletionSource, startCompletion } from '@codemirror/autocomplete'
+import { EditorState, type Extension, Facet } from '@codemirror/state'
+import type { Command, EditorView } from '@codemirror/view'
 import {
   Calendar,
   Code,
@@ -32,6 +27,7 @@ import {
 import { msg, t } from '../../../src-shared/i18n/translate.ts'
 import { localTimeOf } from '../../../src-shared/time/local-time.ts'
 import type { IconCompletion } from '../completion.tsx'
+import { acceptingEarly } from '../early-accept.ts'
 import { lineMarks } from '../line-marks.ts'
 import { makeLink } from '../markdown-keys.ts'
 import { addProperty } from '../properties/properties.ts'
@@ -152,12 +148,8 @@ function entries({ chooseFiles, notify }: SlashPorts): readonly Entry[] {
   ]
 }
 
-interface SlashCompletion extends IconCompletion {
-  apply(view: EditorView, completion: Completion, from: number, to: number): void
-}
-
-function completionOf({ label, icon, run, marks }: Entry): SlashCompletion {
-  const apply: SlashCompletion['apply'] = (view, _completion, from, to) => {
+function completionOf({ label, icon, run, marks }: Entry): IconCompletion {
+  const apply: Completion['apply'] = (view, _completion, from, to) => {
     view.dispatch({
       changes: { from, to },
       selection: { anchor: from },
@@ -188,8 +180,8 @@ const command = /(?<=^|\s)\/(?:\p{L}[\p{L}\d ]{0,20})?$/u
 export function slashMenu(ports: SlashPorts): Extension {
   const own = entries(ports)
   // The menu keeps its highlight on an option only while that stays the same object.
-  let all: readonly { readonly entry: Entry; readonly completion: SlashCompletion }[] | undefined
-  const autocomplete = (context: CompletionContext) => {
+  let all: readonly { readonly entry: Entry; readonly completion: IconCompletion }[] | undefined
+  const autocomplete: CompletionSource = (context) => {
     const { state, pos } = context
     const found = context.matchBefore(command)
     if (found === null || isWithin(state, pos, literalNodes)) return null
@@ -206,22 +198,12 @@ export function slashMenu(ports: SlashPorts): Extension {
       .map(({ completion }) => (isGuess ? { ...completion, isGuess } : completion))
     return options.length === 0 ? null : { from: found.from, options, filter: false }
   }
-  // The menu follows the keys with a delay, which a fast typist or a busy machine outruns.
-  const acceptEarly: Command = (view) => {
-    if (completionStatus(view.state) !== 'pending') return false
-    const { head } = view.state.selection.main
-    const found = autocomplete(new CompletionContext(view.state, head, false))
-    const first = found?.options[0]
-    if (found === null || first === undefined || first.isGuess) return false
-    first.apply(view, first, found.from, head)
-    return true
-  }
   const data = [{ autocomplete }]
   return [
     // A source that is always there would cost every key a second update.
     EditorState.languageData.of((state, at) =>
       command.test(state.sliceDoc(Math.max(0, at - 24), at)) ? data : [],
     ),
-    Prec.highest(keymap.of(['Enter', 'Tab'].map((key) => ({ key, run: acceptEarly })))),
+    acceptingEarly(autocomplete),
   ]
 }

@@ -25,6 +25,7 @@ import { wikiSpelling } from '../../../src-shared/markdown/wiki-spelling.ts'
 import { folderOf, nameOf } from '../../../src-shared/notes/file-path.ts'
 import { plainLine } from '../../../src-shared/notes/title.ts'
 import { errorMessageOf, unlessLost, type WindowBridge } from '../../bridge/bridge.ts'
+import { acceptingEarly } from '../../editor/early-accept.ts'
 import { noteOf } from '../../session/note-of.ts'
 import { randomHex } from '../../session/sessions.ts'
 import type { Notices } from '../../ui/announce.ts'
@@ -34,6 +35,7 @@ import type { LinkStore } from './link-store.ts'
 const optionsMax = 50
 /** How much of a paragraph its option shows. */
 const labelLengthMax = 90
+const unfinishedLink = /\[\[[^[\]|\n]*/
 
 interface Ports {
   readonly bridge: WindowBridge
@@ -54,7 +56,11 @@ export function linkCompletion(ports: Ports): Extension {
   const source = EditorState.languageData.of((state, at) =>
     /\[\[[^\]\n]*$|#\S*$/.test(state.sliceDoc(Math.max(0, at - 250), at)) ? data : [],
   )
-  return [source, reopening]
+  // Not for tags: Enter after one that is typed in full is a line break.
+  const early = acceptingEarly((context) =>
+    context.matchBefore(unfinishedLink) === null ? null : autocomplete(context),
+  )
+  return [source, reopening, early]
 }
 
 /** CodeMirror opens the menu only for typed text. Deleting in a link's target opens it too. */
@@ -66,7 +72,7 @@ const reopening = EditorView.updateListener.of(({ view, state, transactions }) =
 })
 
 async function completeLink(ports: Ports, context: CompletionContext) {
-  const typed = context.matchBefore(/\[\[[^[\]|\n]*/)
+  const typed = context.matchBefore(unfinishedLink)
   if (typed === null) return null
   const [, name = '', mark, part = ''] = /^\[\[([^#]*?)(?:(#\^|\^|#)(.*))?$/.exec(typed.text) ?? []
   const from = typed.from + '[['.length
