@@ -65,9 +65,11 @@ export function parseSettings(value: unknown): DesktopSettings {
 
 const file: JsonFile<DesktopSettings> = {
   path: 'desktop.json',
-  version: 1,
+  version: 2,
   isFirstVersionImplied: true,
   schema,
+  // Version 1 has neither `reminders` nor `folders`.
+  migrations: { 1: schema },
 }
 
 export class SettingsFile extends ProfileFile<DesktopSettings> {

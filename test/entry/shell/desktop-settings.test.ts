@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
@@ -31,6 +31,26 @@ test('settings survive a restart', () => {
     keepsRunning: 'no',
     windows,
   })
+})
+
+test('the settings of 0.4.0 are kept, and reminders are on', () => {
+  const folder = newFolder()
+  const old = {
+    keepsRunning: 'yes',
+    spelling: true,
+    quickNoteKeys: true,
+    colours: 'dark',
+    language: 'de',
+    shortcuts: {},
+    isOpenKeyAgreed: true,
+    windows: [],
+  }
+  writeFileSync(join(folder, 'desktop.json'), JSON.stringify(old))
+  const settings = new SettingsFile(folder)
+  expect(settings.get()).toEqual({ ...old, reminders: true, folders: {} })
+  settings.change({ reminders: false })
+  const stored = JSON.parse(readFileSync(join(folder, 'desktop.json'), 'utf8'))
+  expect(stored).toEqual({ ...old, version: 2, reminders: false, folders: {} })
 })
 
 test('unreadable or unwritable settings do not stop the app', () => {
