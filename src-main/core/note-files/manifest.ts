@@ -72,9 +72,10 @@ const manifestSchema = z.object({
 
 const manifestFile: JsonFile<z.infer<typeof manifestSchema>, object> = {
   path: manifestName,
-  version: 1,
+  version: 2,
   versionField: 'quire',
   schema: manifestSchema,
+  migrations: { 1: manifestSchema },
 }
 
 export type ManifestEntry = z.infer<typeof entrySchema> & FieldValues
@@ -93,7 +94,9 @@ export function manifestOf(
   notes: readonly ManifestEntry[],
   files: readonly ManifestFile[],
 ): Uint8Array {
-  return encodeJsonFile(manifestFile, { notes, ...(files.length === 0 ? {} : { files }) })
+  // Earlier releases read only version 1, which has no bases.
+  const quire = notes.some(({ base }) => base !== undefined) ? 2 : 1
+  return encodeJsonFile(manifestFile, { quire, notes, ...(files.length === 0 ? {} : { files }) })
 }
 
 export const newerManifest = message(

@@ -142,6 +142,11 @@ export class ImportBench {
           const note = loadedNote(this.desk.machine.state, id) ?? null
           return rev > (note?.rev ?? 0) ? null : textAt(note, rev)
         },
+        revisionOf: async (id, text) => {
+          const note = loadedNote(this.desk.machine.state, id) ?? null
+          for (let rev = note?.rev ?? 0; rev > 0; rev--) if (textAt(note, rev) === text) return rev
+          return null
+        },
       },
       source,
       listing,

@@ -21,7 +21,7 @@ import type { Batches } from './batches.ts'
 import type { Report } from './import-report.ts'
 import type { ImportedChange } from './import-undo.ts'
 import type { KnownFile, KnownFiles } from './known-files.ts'
-import { baseOfUnsent, type SameNote } from './same-note.ts'
+import type { SameNote } from './same-note.ts'
 import { withoutStart } from './vaults.ts'
 
 export interface WriterPorts extends NoteTexts {
@@ -66,7 +66,7 @@ export class NoteWriter {
     const isChanged = same.isChanged || movedTo !== null
     if (!same.isChanged && !isChanged && same.isRecorded)
       return void report.unchanged.push(displayPath(path))
-    const from = { ...placeOf(file, same), bom, keepsOrigin: baseOfUnsent(file, note) !== null }
+    const from = { ...placeOf(file, same), bom, keepsOrigin: same.keepsOrigin === true }
     const { notebook = null, clock } = this.#ports
     const move = movedTo === null ? null : followingMove(note, movedTo, notebook, clock.wall())
     const base = same.isChanged ? same.base : text

@@ -2,12 +2,17 @@
 
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
 import type { Origin } from '../../../../src-shared/notes/replicated/note.ts'
+import type { ManifestEntry } from '../../../core/note-files/manifest.ts'
 import type { KnownNote } from '../../../core/note-files/reading/known-note.ts'
 import { importedText, type NoteTexts } from '../../../core/note-files/reading/known-note.ts'
 import { mirrorSource } from '../../../logic/matching/mirror-twins.ts'
 import type { KnownFile } from './known-files.ts'
 
-export type SameNote = { readonly note: KnownNote } & (
+export type SameNote = {
+  readonly note: KnownNote
+  /** The file is a copy that left Quire, and the note's origin still describes the file that it came from. */
+  readonly keepsOrigin?: boolean
+} & (
   | /** `isRecorded`: the note's origin needs no update. */
   { readonly isChanged: false; readonly isRecorded: boolean }
   /** `base`: the file's text at its last import or export; null if no reachable device has it. */
@@ -23,12 +28,8 @@ export async function compare(
   const { id, origin } = note
   const current = await texts.text(id)
   if (current === null) return null
-  const edited = baseOfUnsent(file, note)
-  if (edited !== null) {
-    return file.text === current || file.text === edited
-      ? { note, isChanged: false, isRecorded: true }
-      : { note, isChanged: true, base: edited }
-  }
+  const copy = await compareCopy(file, note, current, texts)
+  if (copy !== null) return copy
   const isRecorded = origin === null || isAsImported(file, origin)
   if (current === file.text || (origin !== null && isRecorded))
     return { note, isChanged: false, isRecorded }
@@ -46,9 +47,35 @@ export async function compare(
   return { note, isChanged: true, base: base ?? first }
 }
 
-/** The text that a phone has edited; null if the file holds no unsent edits of this note. */
-export function baseOfUnsent({ entry }: KnownFile, { id }: KnownNote): string | null {
-  return entry?.id === id ? (entry.base ?? null) : null
+/**
+ * For a phone's unsent note, and for this group's export of an imported one; otherwise null. Recorded as the origin, such a copy would
+ * make the next import of the original file take back every edit since the first.
+ */
+async function compareCopy(
+  file: KnownFile,
+  note: KnownNote,
+  current: string,
+  texts: NoteTexts,
+): Promise<SameNote | null> {
+  const { entry, text } = file
+  if (entry?.id !== note.id) return null
+  const isEditedImport =
+    entry.origin !== null && note.origin !== null && !isAsImported(file, note.origin)
+  const base = entry.base ?? (isEditedImport ? await exportedText(file, note, texts) : null)
+  if (base === null) return null
+  const isKnown = text === current || text === base || (await wasTakenIn(file, entry, texts))
+  return isKnown
+    ? { note, isChanged: false, isRecorded: true }
+    : { note, isChanged: true, base, keepsOrigin: true }
+}
+
+/** Whether the note has had the file's text since it was exported. */
+async function wasTakenIn(
+  { text }: KnownFile,
+  { id, rev }: ManifestEntry,
+  texts: NoteTexts,
+): Promise<boolean> {
+  return rev > 0 && ((await texts.revisionOf?.(id, text)) ?? 0) > rev
 }
 
 function isAsImported({ hash, bom }: KnownFile, origin: Origin): boolean {

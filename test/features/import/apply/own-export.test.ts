@@ -1,0 +1,76 @@
+/** Invariant I11: a vault and the group's own exports of it can be imported in any order. */
+import { Readable } from 'node:stream'
+import { buffer } from 'node:stream/consumers'
+import fc from 'fast-check'
+import { strFromU8, unzipSync } from 'fflate'
+import { expect, test } from 'vitest'
+import { manifestOf, readManifest } from '../../../../src-main/core/note-files/manifest.ts'
+import { bytesOf, ImportBench } from '../../../app/support/import-bench.ts'
+import { zipOf } from '../exports.ts'
+
+const textOf = ({ vault, quire, copy }) =>
+  `Rent is ${vault} a month\n\n- [ ] Call back\n\nWe need ${quire} chairs\n\n- [ ] Call back\n\nMeet at gate ${copy}\n`
+
+async function exported(bench: ImportBench) {
+  const files = unzipSync(await buffer(bench.zip()))
+  return { text: strFromU8(files['Plan.md']), manifest: strFromU8(files['quire.json']) }
+}
+
+function importExport(bench: ImportBench, text: string, manifest: string) {
+  const zip = zipOf({ 'Plan.md': text, 'quire.json': manifest })
+  return bench.importZip(Readable.from([zip]), 'Export')
+}
+
+test('[I11] importing a vault and its exports in turn takes no edit back', async () => {
+  const anyStep = fc.constantFrom('quire', 'vault', 'same vault', 'export', 'edited export')
+  await fc.assert(
+    fc.asyncProperty(fc.array(anyStep, { minLength: 4, maxLength: 8 }), async (steps) => {
+      const bench = await ImportBench.open()
+      const now = { vault: 100, quire: 100, copy: 100 }
+      const importVault = () =>
+        bench.import({ 'Plan.md': textOf({ vault: now.vault, quire: 100, copy: 100 }) }, 'Vault')
+      await importVault()
+      for (const step of [...steps, 'same vault']) {
+        if (step === 'quire') {
+          now.quire++
+          await bench.write(bench.note('Plan').id, textOf(now))
+        } else if (step === 'vault' || step === 'same vault') {
+          if (step === 'vault') now.vault++
+          await importVault()
+        } else {
+          const { manifest } = await exported(bench)
+          if (step === 'edited export') now.copy++
+          await importExport(bench, textOf(now), manifest)
+          await importExport(bench, textOf(now), manifest)
+        }
+        expect(bench.notes().map(({ body }) => body)).toEqual([textOf(now)])
+      }
+    }),
+    { seed: Number(process.env.SEED ?? 11), numRuns: Number(process.env.RUNS ?? 25) },
+  )
+})
+
+test('an edited export that is imported again does not bring back what was removed since', async () => {
+  const bench = await ImportBench.open()
+  await bench.import({ 'Plan.md': '- tent\n- map\n' }, 'Vault')
+  const { text, manifest } = await exported(bench)
+  await importExport(bench, `${text}- rope\n`, manifest)
+  await bench.write(bench.note('Plan').id, '- tent\n')
+  expect(await importExport(bench, `${text}- rope\n`, manifest)).toMatchObject({ unchanged: 1 })
+  expect(bench.note('Plan').body).toBe('- tent\n')
+})
+
+test('a manifest has version 2 only if it holds a base text', () => {
+  const at = '2026-01-01T00:00:00.000Z'
+  const metadata = { title: null, tags: [], createdAt: at, updatedAt: at, origin: null }
+  const entry = { path: 'a.md', id: 'a'.repeat(32), rev: 0, text: 'f'.repeat(64), ...metadata }
+  for (const stored of [
+    { quire: 1, notes: [entry] },
+    { quire: 2, notes: [{ ...entry, base: '- tent\n' }] },
+  ]) {
+    const bytes = bytesOf(JSON.stringify(stored))
+    expect(manifestOf(stored.notes, [])).toEqual(bytes)
+    const read = readManifest(bytes)
+    expect(read.ok && [...read.value.notes.values()]).toMatchObject(stored.notes)
+  }
+})
