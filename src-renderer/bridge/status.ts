@@ -25,7 +25,7 @@ function withoutProgress(status: Status | null): string {
     [cluster.id, cluster.term, cluster.leaderId],
     [diagnostics.disk, diagnostics.store.failure],
     members.map(({ matchIndex, holds, lastSeen, ...member }) => member),
-    status.steady.isWaiting ? [outbox.pending, outbox.carried] : 0,
+    status.steady.isWaiting ? [outbox.pending, outbox.carried, outbox.files] : 0,
   ])
 }
 

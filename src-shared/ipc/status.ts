@@ -117,6 +117,8 @@ export const deviceStatus = named('Status', () => ({
     pending: int,
     /** Those of the pending edits that another device holds too. Absent: none. */
     carried: int.optional(),
+    /** Attachments, such as canvases, with changes that only this device has. They are not among `pending`. Absent: none. */
+    files: int.optional(),
     oldest: stringOrNull,
   }),
   sentence: string,

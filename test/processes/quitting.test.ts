@@ -28,7 +28,7 @@ test('a device that quits with unsynced edits reports them, keeps them, and sync
   expect(put.status).toBe(202)
   expect(await laptop.end('SIGTERM')).toBe(0)
   expect(laptop.errors).toContain(
-    '1 edit is only on this device. They are saved here and will sync the next time Quire connects to Desktop.',
+    '1 edit is only on this device. It is saved here and will sync the next time Quire connects to Desktop.',
   )
   await laptop.start()
   const { body: status } = await laptop.call<StatusBody>('GET', '/v1/status')

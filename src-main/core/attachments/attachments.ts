@@ -3,8 +3,14 @@ import { folded } from '../../../src-shared/base/fold.ts'
 import { type DeviceId, isPhoneId, type NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import type { FileResult } from '../../../src-shared/files/command.ts'
-import { addressOf, type FileRecord, fileKey } from '../../../src-shared/files/file.ts'
+import {
+  addressOf,
+  type FileRecord,
+  fileKey,
+  type NamedFile,
+} from '../../../src-shared/files/file.ts'
 import { FileNames, type LinkHome } from '../../../src-shared/files/links.ts'
+import { isBase, isCanvas } from '../../../src-shared/files/media.ts'
 import type { Text } from '../../../src-shared/i18n/fields.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
 import { nameOf } from '../../../src-shared/notes/file-path.ts'
@@ -123,6 +129,23 @@ export class Attachments {
   /** Some device that is not away is known to lack the bytes of a file. */
   isReplicating(away: readonly DeviceId[]): boolean {
     return this.#holders.isAnyLacking(away) || this.naming.replacements.hasPending
+  }
+
+  /**
+   * The number of files with changes that only this device has: new contents, and new canvases and bases. Other new files come
+   * with an edit of the note that links to them.
+   */
+  get unsentCount(): number {
+    const { hasPending, unshared, carried, replacements } = this.naming
+    if (!hasPending) return 0
+    const { selfId, memberIds } = this.#ports
+    const isEdited = (file: NamedFile) => isCanvas(file) || isBase(file)
+    const shared = carried.records.filter((file) => file.client === selfId && isEdited(file))
+    const added = [
+      ...unshared.filter((file) => isEdited(file) && this.committedAt(addressOf(file)) === null),
+      ...shared.filter((file) => !memberIds().some((id) => this.#exchange.has(id, file))),
+    ]
+    return new Set([...added, ...replacements.latest].map(fileKey)).size
   }
 
   /** It is not known of some device which files it has. */

@@ -1,6 +1,11 @@
 /** The warning that is shown on quitting with edits that no other device has. */
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
-import { type MemberView, majority, nameList } from './status-sentence.ts'
+import { type MemberView, majority, nameList, onlyHere } from './status-sentence.ts'
+
+/** The edits that only this device has. A changed attachment counts as one. */
+export function unsentCount(outbox: LeavingStatus['outbox']): number {
+  return onlyHere(outbox) + (outbox.files ?? 0)
+}
 
 /** Warning on quit about edits that only this device has; null if none is needed. */
 export function quitWarning(pending: number, members: number): string | null {
@@ -9,33 +14,40 @@ export function quitWarning(pending: number, members: number): string | null {
 }
 
 /** Shown after `quitWarning`: the devices that this one needs for a majority. */
-export function leavingDetail({ device, members }: LeavingStatus): Message {
+export function leavingDetail({ device, members, outbox }: LeavingStatus): Message {
+  const count = unsentCount(outbox)
   if (device.role === 'removed')
     return message(
       'quit.removed',
-      'They are saved here. To sync them, add this device to its group again.',
+      '{count, plural, one {It is saved here. To sync it} other {They are saved here. To sync them}}, add this device to its group again.',
+      { count },
     )
   const voters = members.filter(({ role, removed }) => role === 'voter' && !removed)
   const others = voters.filter(({ isSelf }) => !isSelf)
   const needed = majority(voters.length) - (voters.length - others.length)
   const names = nameList(others)
   if (needed === 0)
-    return message('quit.needs-none', 'They are saved here and will sync the next time Quire runs.')
+    return message(
+      'quit.needs-none',
+      '{count, plural, one {It is} other {They are}} saved here and will sync the next time Quire runs.',
+      { count },
+    )
   if (needed === others.length)
     return message(
       'quit.needs-all',
-      'They are saved here and will sync the next time Quire connects to {names}.',
-      { names },
+      '{count, plural, one {It is} other {They are}} saved here and will sync the next time Quire connects to {names}.',
+      { count, names },
     )
   return message(
     'quit.needs-some',
-    'They are saved here and will sync the next time Quire connects to {needed, plural, one {one} other {#}} of {names}.',
-    { needed, names },
+    '{count, plural, one {It is} other {They are}} saved here and will sync the next time Quire connects to {needed, plural, one {one} other {#}} of {names}.',
+    { count, needed, names },
   )
 }
 
 interface LeavingStatus {
   readonly device: { readonly role: string }
+  readonly outbox: Parameters<typeof onlyHere>[0] & { readonly files?: number | undefined }
   readonly members: readonly (Pick<MemberView, 'name' | 'role' | 'isSelf'> & {
     readonly removed: boolean
   })[]

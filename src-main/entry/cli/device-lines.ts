@@ -17,6 +17,7 @@ export function statusLines(status: Status): readonly string[] {
     voting.sentence,
     outbox.pending === 0 ? null : `Saved here, not synced yet: ${counted(outbox.pending, 'edit')}`,
     outbox.carried ? `Of these, also on another device: ${outbox.carried}` : null,
+    outbox.files ? `Changed here, not synced yet: ${counted(outbox.files, 'attachment')}` : null,
     trouble === sentence ? null : trouble,
     loss,
     upgrade,

@@ -1,7 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import { type Device, openDevice } from '../../app/device/open-device.ts'
-import { leavingDetail, quitWarning } from '../../core/cluster/quit-warning.ts'
-import { onlyHere } from '../../core/cluster/status-sentence.ts'
+import { leavingDetail, quitWarning, unsentCount } from '../../core/cluster/quit-warning.ts'
 import { RewrittenFile } from '../../storage/disk/rewritten-file.ts'
 import { systemClock } from '../../storage/host/system-clock.ts'
 import { removeApiFile, writeApiFile } from './api-file.ts'
@@ -86,7 +85,10 @@ async function serveDevice(device: Device, { options, assets, onReady }: ServeMa
     await server.close()
     const status = await device.status()
     const { outbox, members } = status
-    const warning = quitWarning(onlyHere(outbox), members.filter(({ removed }) => !removed).length)
+    const warning = quitWarning(
+      unsentCount(outbox),
+      members.filter(({ removed }) => !removed).length,
+    )
     if (warning !== null) process.stderr.write(`${warning} ${leavingDetail(status).text}\n`)
     await device.close()
     await removeApiFile(dataDir)

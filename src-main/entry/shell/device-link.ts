@@ -3,8 +3,7 @@ import type { WebContents } from 'electron'
 import { translateText } from '../../../src-shared/i18n/fields.ts'
 import { type DeviceEvent, isForWindow } from '../../app/device/device-events.ts'
 import type { Device } from '../../app/device/open-device.ts'
-import { leavingDetail } from '../../core/cluster/quit-warning.ts'
-import { onlyHere } from '../../core/cluster/status-sentence.ts'
+import { leavingDetail, unsentCount } from '../../core/cluster/quit-warning.ts'
 import { importInbox } from '../serve/inbox.ts'
 import { eventChannel } from './channels.ts'
 import type { GroupState } from './closing.ts'
@@ -53,7 +52,7 @@ export class DeviceLink {
     const { outbox, members } = status
     const count = members.filter(({ removed }) => !removed).length
     const unsentDetail = translateText(leavingDetail(status))
-    return { others: count - 1, unsent: count > 1 ? onlyHere(outbox) : 0, unsentDetail }
+    return { others: count - 1, unsent: count > 1 ? unsentCount(outbox) : 0, unsentDetail }
   }
 
   async close(): Promise<void> {

@@ -2,6 +2,7 @@ import { useState } from 'react'
 import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { attempt, useBridge } from '../../bridge/bridge.ts'
+import { useStatus } from '../../bridge/status.ts'
 import { useCall } from '../../bridge/use-call.ts'
 import { Button } from '../../ui/button.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
@@ -12,6 +13,7 @@ import { JoinerCode } from './joiner-code.tsx'
 export function RemovedPart({ sentence }: { readonly sentence: string }) {
   const { call } = useBridge()
   const unsent = useCall('devices/unsent', null).data ?? []
+  const files = useStatus()?.replacements ?? []
   const [isErasing, setErasing] = useState(false)
   const erase = async (confirm: string): Promise<Outcome<string, string>> => {
     const erased = await attempt(call('devices/erase', { confirm }))
@@ -20,7 +22,7 @@ export function RemovedPart({ sentence }: { readonly sentence: string }) {
   return (
     <>
       <p className="devices-lead">{sentence}</p>
-      {unsent.length === 0 ? null : (
+      {unsent.length + files.length === 0 ? null : (
         <section className="devices-section">
           <h3>{t('Unsynced edits')}</h3>
           <p>
@@ -35,6 +37,11 @@ export function RemovedPart({ sentence }: { readonly sentence: string }) {
                 <span className="unsent-count">
                   {t('{count, plural, one {# edit} other {# edits}}', { count: pending })}
                 </span>
+              </li>
+            ))}
+            {files.map(({ path }) => (
+              <li key={path} className="unsent-line">
+                <span className="unsent-title">{escapeBidi(path)}</span>
               </li>
             ))}
           </ul>

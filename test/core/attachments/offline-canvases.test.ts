@@ -1,7 +1,8 @@
 import { afterEach, expect, test } from 'vitest'
 import type { Device } from '../../../src-main/app/device/open-device.ts'
-import { readText, replaceText } from '../../../src-main/core/attachments/text-files.ts'
+import { addText, readText, replaceText } from '../../../src-main/core/attachments/text-files.ts'
 import { Household, until, value, wait } from '../../app/support/devices.ts'
+import { membersOn } from '../../app/support/operations.ts'
 import { canvasText, card, nodeValues } from '../../support/canvases.ts'
 import { unassignedPort } from '../../support/tcp-proxy.ts'
 
@@ -46,6 +47,11 @@ test('[P5] saves of a device that was away merge with the group’s, although th
   await until('nobody leads', async () => (await laptop.status()).cluster.leaderId === null)
   await save(laptop, 'a', 'ab')
   await save(laptop, 'ab', 'abc')
+  expect(await laptop.status()).toMatchObject({
+    outbox: { pending: 0, files: 1 },
+    sentence: expect.stringContaining('1 edit is saved here.'),
+    steady: { isWaiting: true },
+  })
   value(await laptop.mirror.choose(await household.newDir()))
   await until('the mirror has skipped nothing', () => laptop.mirror.status.isUpToDate)
   value(await laptop.mirror.choose(null))
@@ -62,5 +68,32 @@ test('[P5] saves of a device that was away merge with the group’s, although th
   for (const device of [await startLaptop(), desktop, thinkPad]) {
     await shown(device, 'abcd')
     expect((await listed(device)).filter(({ isTrashed }) => !isTrashed)).toMatchObject([{ path }])
+    await until('nothing waits', async () => (await device.status()).outbox.files === undefined)
   }
+})
+
+test('a removed device warns of its changed and new canvases before it is erased', async () => {
+  const [startDesktop, startThinkPad, startLaptop] = await Promise.all(
+    ['Desktop', 'ThinkPad', 'Laptop'].map(starterOf),
+  )
+  const group = [await startDesktop(), await startThinkPad(), await startLaptop()]
+  for (const other of group.slice(1)) await household.pair(group[0], other)
+  await household.settled(group)
+  value(await group[0].files.put(path, [Buffer.from(board('a'))], wait))
+  const laptop = group[2]
+  await shown(laptop, 'a')
+  for (const device of group.slice(0, 2)) await household.stop(device)
+  await until('nobody leads', async () => (await laptop.status()).cluster.leaderId === null)
+  await save(laptop, 'a', 'ab')
+  value(await addText(await laptop.member(), 'New.canvas', board('')))
+  const { device } = await laptop.status()
+  await household.stop(laptop)
+
+  const desktop = await startDesktop()
+  await startThinkPad()
+  await until('the removal', async () => (await membersOn(desktop).remove(device.id)).ok)
+  const removed = await startLaptop()
+  await until('it knows', async () => (await removed.group.erasing()).allowed)
+  expect((await removed.group.erasing()).lines).toContain('2 unsynced edits will be lost.')
+  expect((await removed.status()).steady.sentence).toContain('2 edits were never synced')
 })

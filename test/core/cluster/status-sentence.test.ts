@@ -234,6 +234,7 @@ test.each([
     const other = { role: 'voter', isSelf: false, removed: false } as const
     const { text } = leavingDetail({
       device: { role },
+      outbox: { pending: 2 },
       members: [
         {
           name: 'Laptop',
@@ -249,6 +250,17 @@ test.each([
     expect(text.slice(-end.length)).toBe(end)
   },
 )
+
+test.each([
+  [{ pending: 1 }, 'It is saved'],
+  [{ pending: 2, carried: 2, files: 1 }, 'It is saved'],
+  [{ pending: 1, files: 1 }, 'They are saved'],
+])('on quitting with %j, the detail begins with "%s"', (outbox, start) => {
+  for (const role of ['follower', 'removed']) {
+    const { text } = leavingDetail({ device: { role }, members: [], outbox })
+    expect(text.slice(0, start.length)).toBe(start)
+  }
+})
 
 test('a device that is joining is not called offline or behind, on either side', () => {
   const group = { leaderId: '1', pending: 0, failure: null, removed: null }

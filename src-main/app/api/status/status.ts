@@ -52,7 +52,7 @@ export interface Reports {
 }
 
 export function createReports(member: StatusParts): Reports {
-  const pending = () => member.proposer.sizes.commands
+  const pending = () => pendingOf(member)
   return {
     status: (device) => statusOf({ ...device, member }),
     groupView: (isUnreachable) => groupView({ member, isUnreachable }, pending()),
@@ -68,6 +68,16 @@ export function createReports(member: StatusParts): Reports {
   }
 }
 
+/** What the user is told of: a changed attachment counts as one edit. */
+function pendingOf({ proposer, attachments }: StatusParts): number {
+  return proposer.sizes.commands + attachments.unsentCount
+}
+
+/** With a leader, the sentence reports attachments by itself, and a count would flicker at each save. */
+function waitingFilesOf({ self, attachments }: StatusParts): number {
+  return self.leaderId === null || self.isRemoved ? attachments.unsentCount : 0
+}
+
 /** The group's status for a window. Unknown numbers are null, never estimated. */
 function statusOf(input: StatusInput): Status {
   const { member, name, version, caution, loss } = input
@@ -79,6 +89,7 @@ function statusOf(input: StatusInput): Status {
   const basic = member.replica.basicStatus()
   const { commands, oldest } = member.proposer.sizes
   const carried = carriedOf(member)
+  const files = member.attachments.unsentCount
   const failure = failureText(member.self.failure)
   const diagnostics = diagnosticsOf(member)
   const { hardState } = basic ?? { hardState: { term: 0, commit: member.machine.index } }
@@ -94,7 +105,12 @@ function statusOf(input: StatusInput): Status {
     members: memberStatuses(input),
     voting: votingStatus(member),
     notes: { total: member.view.total },
-    outbox: { pending: commands, ...(carried > 0 && { carried }), oldest },
+    outbox: {
+      pending: commands,
+      ...(carried > 0 && { carried }),
+      ...(files > 0 && { files }),
+      oldest,
+    },
     ...textField('trouble', failure),
     ...textField('caution', caution),
     ...textField('loss', loss),
@@ -103,7 +119,7 @@ function statusOf(input: StatusInput): Status {
       replacements: waiting.map(({ path, reason }) => ({ path, ...textField('reason', reason) })),
     }),
     keptNotes: member.keptNotes.all,
-    ...textField('sentence', sentence(groupView(input, commands))),
+    ...textField('sentence', sentence(groupView(input, commands + waitingFilesOf(member)))),
     steady: displayStatusOf(input),
     version,
     details: detailsOf(input, hardState, diagnostics),
@@ -129,8 +145,8 @@ function joiningOf({ member, isJoining }: GroupInput): readonly DeviceId[] {
 function displayStatusOf(input: GroupInput): DisplayStatus {
   const { member } = input
   const { debounced, progress } = member
-  const isWaiting = debounced.waiting > 0
-  const view = groupView(input, member.self.isRemoved ? member.proposer.sizes.commands : 0)
+  const isWaiting = debounced.waiting > 0 || waitingFilesOf(member) > 0
+  const view = groupView(input, member.self.isRemoved ? pendingOf(member) : 0)
   const members = view.members.map((each) => {
     const holdsAll = each.holdsAll === null ? null : progress.holdsAll(each.id, debounced.index)
     return { ...each, holdsAll }
