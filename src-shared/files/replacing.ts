@@ -43,18 +43,28 @@ export function replaceCommand(table: FileTable, replacement: Replacement): Repl
   return { kind: 'files.replace', client, at, file, base: present?.changedAt ?? 0, former }
 }
 
+/** Why another content of a file lies beside it. `imported`: it is what a repeated import has brought. */
+export type CopyKind = 'conflict' | 'replaced' | 'imported'
+
 /** Whether `copy` is a name under which `replaceCommand` keeps a concurrent content of the file at `path`. */
 export function isConflictCopy(copy: string, path: string): boolean {
-  const [, start, label, ending] =
-    /^(.* \((conflict \d{4}-\d\d-\d\d)\))(?:-\d+)?(\.[^./]+)?$/s.exec(copy) ?? []
-  if (label === undefined) return false
-  const at = path.lastIndexOf('/') + 1
-  return `${start}${ending ?? ''}` === path.slice(0, at) + labeled(path.slice(at), label)
+  return copyKindOf(copy, path) === 'conflict'
 }
 
-/** Whether this is a copy that a replacement has left in the trash. */
+/** Null: `copy` is not the name of another content of the file at `path`. */
+export function copyKindOf(copy: string, path: string): CopyKind | null {
+  const [, start, label, kind, ending] =
+    /^(.* \(((conflict|replaced|imported) \d{4}-\d\d-\d\d)\))(?:-\d+)?(\.[^./]+)?$/s.exec(copy) ??
+    []
+  if (label === undefined) return null
+  const at = path.lastIndexOf('/') + 1
+  const isCopy = `${start}${ending ?? ''}` === path.slice(0, at) + labeled(path.slice(at), label)
+  return isCopy ? (kind as CopyKind) : null
+}
+
+/** Whether this is a copy that a replacement or an import has left in the trash. */
 export function isFormerContent({ state, path }: FileRecord): boolean {
-  return state === 'trashed' && path.includes(' (replaced ')
+  return state === 'trashed' && / \((?:replaced|imported) /.test(path)
 }
 
 /** A free path for another content of this file: in its folder, unless that makes the path too long. */

@@ -121,6 +121,7 @@ export const slow = [
   'features/import/apply/batches.test.ts',
   'features/import/apply/large-notes.test.ts',
   'features/import/apply/reimport-property.test.ts',
+  'features/import/changed-canvases.test.ts',
   'features/import/mirrored-vault.test.ts',
   'features/import/moves.test.ts',
   'features/import/reader.test.ts',

@@ -29,6 +29,7 @@ import { LinkScanner } from './link-scanner.ts'
 import { Naming } from './naming.ts'
 import { NoteLinks } from './note-links.ts'
 import { Purges } from './purges.ts'
+import { type Reimported, reimport } from './reimport.ts'
 
 export class Attachments {
   readonly #ports: AttachmentsPorts
@@ -330,6 +331,11 @@ export class Attachments {
   readonly store: FileWriter['store'] = (name, bytes) => this.#writer.store(name, bytes)
   readonly nameAll: FileWriter['nameAll'] = (files) => this.#writer.nameAll(files)
   readonly named: FileWriter['named'] = (hash) => this.#writer.named(hash)
+
+  /** See `reimport`. */
+  reimport(file: NamedFile, present: FileRecord): Result<Reimported> {
+    return reimport(this.#ports, this, file, present)
+  }
 
   /** For an export. */
   get out(): FilesOut {

@@ -7,12 +7,14 @@ import {
   sourceOf,
   validatePath,
 } from '../../../../src-shared/files/file.ts'
+import { isBase, isCanvas } from '../../../../src-shared/files/media.ts'
 import { isFormerContent } from '../../../../src-shared/files/replacing.ts'
 import { causeOf } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { folderOf } from '../../../../src-shared/notes/file-path.ts'
 import type { Attachments } from '../../../core/attachments/attachments.ts'
 import { namesPerCommand } from '../../../core/attachments/naming-ports.ts'
+import type { Reimported } from '../../../core/attachments/reimport.ts'
 import type { Reason } from '../../../core/note-files/reading/report-lines.ts'
 import { MirrorTwins } from '../../../logic/matching/mirror-twins.ts'
 import type { Content } from '../../../storage/contents/contents.ts'
@@ -119,6 +121,11 @@ export class AttachmentImporter {
 
   async #replace(file: NamedFile): Promise<Outcome<Reason, Reason>> {
     const attachments = this.#attachments
+    const present = attachments.at(addressOf(file))
+    if (present !== null && (isCanvas(file) || isBase(file))) {
+      const done = await attachments.reimport(file, present)
+      return done.ok ? ok(reimportReasons[done.value]) : fail(causeOf(done.error))
+    }
     // Otherwise each import would take back a replacement that was made in Quire.
     for (const record of attachments.records()) if (isFormer(record, file)) return ok(outdated)
     const bytes = attachments.stream(file.hash, 0, file.size)
@@ -149,3 +156,15 @@ const outdated: Reason = message(
   'import.attachment-outdated',
   'Quire keeps its newer version of this attachment. This version is in Trash.',
 )
+const reimportReasons: Record<Reimported, Reason> = {
+  replaced,
+  outdated: message('import.attachment-kept', 'Quire keeps its newer version of this attachment.'),
+  merged: message(
+    'import.attachment-merged',
+    'It has changed both there and in Quire. The changes were merged.',
+  ),
+  conflict: message(
+    'import.attachment-conflict',
+    'It has changed both there and in Quire. Quire keeps its version, and has put this one beside it with “conflict” in its name.',
+  ),
+}

@@ -1,0 +1,106 @@
+/** Importing a vault again after its canvases and bases were changed in Quire. */
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { readText, replaceText } from '../../../src-main/core/attachments/text-files.ts'
+import { until, value } from '../../app/support/devices.ts'
+import { canvasText, card, nodeValues } from '../../support/canvases.ts'
+import { filesOn, household, importVault } from './vault.ts'
+
+const board = (ids: Iterable<string>) => canvasText([...ids].map((id) => card(id)))
+
+async function opened(context: Parameters<typeof household>[0]) {
+  const device = await household(context).start('Laptop')
+  const member = await device.member()
+  const read = async (name: string) => {
+    const file = await readText(member, `Vault/${name}`)
+    if (file.kind !== 'text') throw new Error(`${name} is ${file.kind}`)
+    return file
+  }
+  const settled = () => until('the commit', () => !member.attachments.naming.hasPending)
+  return {
+    device,
+    read,
+    async save(name: string, text: string) {
+      const { hash: baseHash } = await read(name)
+      value(await replaceText(member, { path: `Vault/${name}`, text, baseHash }))
+    },
+    async bring(name: string, text: string) {
+      const report = await importVault(device, { 'Soup.md': 'Tomatoes', [name]: text })
+      expect(report.refused).toEqual([])
+      return report.warnings.map(({ reason }) => reason).join()
+    },
+    async emptyTrash() {
+      await settled()
+      for (const file of await device.files.list({ note: null, unused: null }))
+        if (file.isTrashed) value(await device.files.mark(file.path, 'purged'))
+    },
+  }
+}
+
+test('a canvas that has changed on both sides is merged, and a card stays where Quire has it', async (context) => {
+  const { device, read, save, bring } = await opened(context)
+  const name = 'Board.canvas'
+  await bring(name, board('a'))
+  await save(name, canvasText([card('a', { x: 100 }), card('b')]))
+  const changed = canvasText([card('a', { x: 200 }), card('c')])
+  expect(await bring(name, changed)).toContain('were merged')
+  expect(await bring(name, changed)).toContain('keeps its newer version')
+  const { text } = await read(name)
+  expect(nodeValues(text)?.toSorted()).toEqual(['a', 'b', 'c'])
+  expect(nodeValues(text, 'x')).toContain(100)
+  await until('only the canvas is listed', async () => (await filesOn(device)).length === 1)
+})
+
+test.for([
+  ['Board.canvas', board('a'), board('ab'), 'no canvas'],
+  ['Books.base', 'filters: a', 'filters: b', 'filters: c'],
+])(
+  'after the trash was emptied, %s keeps Quire’s changes, and a file that cannot be merged is put beside it',
+  async ([name, first, ours, theirs], context) => {
+    const { device, read, save, bring, emptyTrash } = await opened(context)
+    await bring(name, first)
+    await save(name, ours)
+    await emptyTrash()
+    expect(await bring(name, first)).toContain('keeps its newer version')
+    expect(await bring(name, theirs)).toContain('“conflict” in its name')
+    await bring(name, theirs)
+    expect((await read(name)).text).toBe(ours)
+    const copies = (await filesOn(device)).filter((path) => path.includes('(conflict '))
+    expect(copies).toHaveLength(1)
+    expect((await read(copies[0].slice('Vault/'.length))).text).toBe(theirs)
+  },
+)
+
+test('a base that has changed only in the vault is replaced each time', async (context) => {
+  const { read, bring } = await opened(context)
+  await bring('Books.base', 'filters: a')
+  for (const text of ['filters: b', 'filters: c']) {
+    expect(await bring('Books.base', text)).toContain('replaced the attachment')
+    expect((await read('Books.base')).text).toBe(text)
+  }
+})
+
+test('repeated imports lose no card of either side, and bring no deleted one back', async (context) => {
+  const { read, save, bring } = await opened(context)
+  const step = fc.record({ isInQuire: fc.boolean(), deletes: fc.boolean() })
+  const histories = fc.sample(fc.array(step, { minLength: 5, maxLength: 5 }), {
+    seed: Number(process.env.SEED ?? 1),
+    numRuns: Number(process.env.RUNS ?? 2),
+  })
+  for (const [run, steps] of histories.entries()) {
+    const name = `Board ${run}.canvas`
+    const inVault = new Set(['first'])
+    const expected = new Set(inVault)
+    await bring(name, board(inVault))
+    for (const [at, { isInQuire, deletes }] of steps.entries()) {
+      const side = isInQuire ? expected : inVault
+      const deleted = deletes ? [...side].at(-1) : undefined
+      for (const cards of [side, expected]) {
+        if (deleted !== undefined) cards.delete(deleted)
+        cards.add(`card ${at}`)
+      }
+      await (isInQuire ? save : bring)(name, board(side))
+      expect(new Set(nodeValues((await read(name)).text))).toEqual(expected)
+    }
+  }
+})
