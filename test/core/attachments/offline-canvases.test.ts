@@ -72,7 +72,7 @@ test('[P5] saves of a device that was away merge with the group’s, although th
   }
 })
 
-test('a removed device warns of its changed and new canvases before it is erased', async () => {
+test('a removed device warns of its changed and new canvases, and brings them into another group', async () => {
   const [startDesktop, startThinkPad, startLaptop] = await Promise.all(
     ['Desktop', 'ThinkPad', 'Laptop'].map(starterOf),
   )
@@ -96,4 +96,9 @@ test('a removed device warns of its changed and new canvases before it is erased
   await until('it knows', async () => (await removed.group.erasing()).allowed)
   expect((await removed.group.erasing()).lines).toContain('2 unsynced edits will be lost.')
   expect((await removed.status()).steady.sentence).toContain('2 edits were never synced')
+
+  const other = await household.start('Other')
+  await household.pair(other, removed)
+  await shown(other, 'ab')
+  expect((await listed(other)).filter((file) => file.path.startsWith('New-'))).toHaveLength(1)
 })
