@@ -122,7 +122,7 @@ test('beside 1b9a311 new contents wait, also over a restart, a backup and Recove
   await send(one, 'POST', '/v1/recover', { confirm: 'One' })
   const files = [former('1'), former('2'), '3: plan.txt']
   await soon(() => filesOf(one)).toEqual(files)
-  expect((await statusOf(one)).replacements).toBeUndefined()
+  await soon(async () => (await statusOf(one)).replacements).toBeUndefined()
   const { code, address } = await send(late, 'POST', '/v1/pairing')
   const { status, body } = await one.call('POST', '/v1/devices', { code, address })
   expect([status, body.detail]).toEqual([
