@@ -19,6 +19,17 @@ async function starterOf(name: string): Promise<() => Promise<Device>> {
   return () => household.start(name, folder, { listen })
 }
 
+async function groupWithBoard() {
+  const [startDesktop, startThinkPad, startLaptop] = await Promise.all(
+    ['Desktop', 'ThinkPad', 'Laptop'].map(starterOf),
+  )
+  const group = [await startDesktop(), await startThinkPad(), await startLaptop()]
+  for (const other of group.slice(1)) await household.pair(group[0], other)
+  await household.settled(group)
+  value(await group[0].files.put(path, [Buffer.from(board('a'))], wait))
+  return { group, startDesktop, startThinkPad, startLaptop }
+}
+
 /** Waits until the device shows these cards, and returns the hash. */
 function shown(device: Device, ids: string): Promise<string> {
   return until(`${path} has ${ids}`, async () => {
@@ -33,13 +44,7 @@ async function save(device: Device, before: string, after: string): Promise<void
 }
 
 test('[P5] saves of a device that was away merge with the group’s, although their base was deleted', async () => {
-  const [startDesktop, startThinkPad, startLaptop] = await Promise.all(
-    ['Desktop', 'ThinkPad', 'Laptop'].map(starterOf),
-  )
-  const group = [await startDesktop(), await startThinkPad(), await startLaptop()]
-  for (const other of group.slice(1)) await household.pair(group[0], other)
-  await household.settled(group)
-  value(await group[0].files.put(path, [Buffer.from(board('a'))], wait))
+  const { group, startDesktop, startThinkPad, startLaptop } = await groupWithBoard()
   for (const device of group) await shown(device, 'a')
   for (const device of group.slice(0, 2)) await household.stop(device)
 
@@ -73,15 +78,9 @@ test('[P5] saves of a device that was away merge with the group’s, although th
 })
 
 test('a removed device warns of its changed and new canvases, and brings them into another group', async () => {
-  const [startDesktop, startThinkPad, startLaptop] = await Promise.all(
-    ['Desktop', 'ThinkPad', 'Laptop'].map(starterOf),
-  )
-  const group = [await startDesktop(), await startThinkPad(), await startLaptop()]
-  for (const other of group.slice(1)) await household.pair(group[0], other)
-  await household.settled(group)
-  value(await group[0].files.put(path, [Buffer.from(board('a'))], wait))
+  const { group, startDesktop, startThinkPad, startLaptop } = await groupWithBoard()
   const laptop = group[2]
-  await shown(laptop, 'a')
+  for (const device of group) await shown(device, 'a')
   for (const device of group.slice(0, 2)) await household.stop(device)
   await until('nobody leads', async () => (await laptop.status()).cluster.leaderId === null)
   await save(laptop, 'a', 'ab')
