@@ -10,7 +10,7 @@ import {
   type NamedFile,
 } from '../../../src-shared/files/file.ts'
 import { FileNames, type LinkHome } from '../../../src-shared/files/links.ts'
-import { isBase, isCanvas } from '../../../src-shared/files/media.ts'
+import { isEditedInQuire } from '../../../src-shared/files/media.ts'
 import type { Text } from '../../../src-shared/i18n/fields.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
 import { nameOf } from '../../../src-shared/notes/file-path.ts'
@@ -140,10 +140,11 @@ export class Attachments {
     const { hasPending, unshared, carried, replacements } = this.naming
     if (!hasPending) return 0
     const { selfId, memberIds } = this.#ports
-    const isEdited = (file: NamedFile) => isCanvas(file) || isBase(file)
-    const shared = carried.records.filter((file) => file.client === selfId && isEdited(file))
+    const shared = carried.records.filter((file) => file.client === selfId && isEditedInQuire(file))
     const added = [
-      ...unshared.filter((file) => isEdited(file) && this.committedAt(addressOf(file)) === null),
+      ...unshared.filter(
+        (file) => isEditedInQuire(file) && this.committedAt(addressOf(file)) === null,
+      ),
       ...shared.filter((file) => !memberIds().some((id) => this.#exchange.has(id, file))),
     ]
     return new Set([...added, ...replacements.latest].map(fileKey)).size

@@ -7,7 +7,7 @@ import {
   sourceOf,
   validatePath,
 } from '../../../../src-shared/files/file.ts'
-import { isBase, isCanvas } from '../../../../src-shared/files/media.ts'
+import { isEditedInQuire } from '../../../../src-shared/files/media.ts'
 import { isFormerContent } from '../../../../src-shared/files/replacing.ts'
 import { causeOf } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
@@ -122,7 +122,7 @@ export class AttachmentImporter {
   async #replace(file: NamedFile): Promise<Outcome<Reason, Reason>> {
     const attachments = this.#attachments
     const present = attachments.at(addressOf(file))
-    if (present !== null && (isCanvas(file) || isBase(file))) {
+    if (present !== null && isEditedInQuire(file)) {
       const done = await attachments.reimport(file, present)
       return done.ok ? ok(reimportReasons[done.value]) : fail(causeOf(done.error))
     }
