@@ -13,7 +13,9 @@ export const headings: Construct = {
     const marks = node.getChildren('HeaderMark')
     const isUnderlined = node.name.startsWith('Setext')
     const from = isUnderlined ? node.from : (marks[0]?.to ?? node.from)
-    const text = rendering.read(from, marks[isUnderlined ? 0 : 1]?.from ?? node.to)
+    const source = rendering.read(from, marks[isUnderlined ? 0 : 1]?.from ?? node.to)
+    // In a quote, the underline's line begins with the quote's marks.
+    const text = isUnderlined ? source.slice(0, source.lastIndexOf('\n')) : source
     const start = from + text.length - text.trimStart().length
     made.append(renderInlines(rendering, node, start, start + text.trim().length))
     made.dir = 'auto'

@@ -30,6 +30,8 @@ test.each([
   ['&alpha; &check; &rArr; &DoubleRightArrow; &nosuch;', 'α ✓ ⇒ ⇒ &amp;nosuch;'],
   ['| a |\n|---|\n| <ul><li>x</li></ul> |', '<td><ul><li>x</li></ul></td>'],
   ['[Top](#plan)\n\n## Plan', '<a href="#heading-1">Top</a></p><h2 id="heading-1">Plan</h2>'],
+  ['> Plan\n> ---', '<blockquote><h2>Plan</h2></blockquote>'],
+  ['> > Plan *B* >\n> > ===', '<h1>Plan <em>B</em> &gt;</h1>'],
   ['# Q\n# A\n## Q\n[[#A#Q|it]]', '<a href="#heading-3">it</a>'],
   ['<u onclick="alert(1)">a</u> <a href="javascript:alert(1)">b</a>', '<p><u>a</u> <a>b</a></p>'],
 ])('%j is rendered with %j', (markdown, html) => {
