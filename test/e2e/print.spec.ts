@@ -75,6 +75,7 @@ test('a note with pasted pictures is printed and saved as HTML, and a property i
     await expect(page.locator('.window')).toBeHidden()
     await expect(page.locator('.paper').getByText('Shown on paper')).toBeVisible()
     await expect(page.locator('.paper h1')).toHaveCSS('color', 'rgb(35, 33, 29)')
+    await expect(page.locator('.paper .rendered-callout-title')).toHaveCSS('break-after', 'avoid')
     await expect(page.locator('.paper img')).toHaveCount(2)
     await page.emulateMedia({ media: 'screen' })
 
