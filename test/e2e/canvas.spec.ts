@@ -156,7 +156,8 @@ test('a canvas goes before loose matches of its name, and a card grows, and is c
   page,
   device,
 }) => {
-  await device.add({ title: 'Inside the pantry shelves', body: 'Jam' })
+  const notebook = `Home/${'Kitchen and cellar/'.repeat(7)}Stores`
+  await device.add({ title: 'Inside the pantry shelves', notebook, body: 'Jam' })
   await editor.open('Plans', { 'Ideas.canvas': '{}' })
   await runCommand(page, 'Go to note')
   await page.getByRole('combobox').fill('ideas')
@@ -212,7 +213,8 @@ test('a canvas goes before loose matches of its name, and a card grows, and is c
   await editor.press('n')
   await field.pressSequentially('See [[pantry')
   const suggestions = page.getByRole('listbox', { name: 'Suggestions' }).getByRole('option')
-  await expect(suggestions).toHaveText(['Inside the pantry shelves'])
+  await expect(suggestions).toHaveText([`Inside the pantry shelves${notebook}`])
+  await expect(suggestions).toBeInViewport({ ratio: 0.99 })
   await suggestions.click()
   await expect(field).toHaveValue('See [[Inside the pantry shelves]]')
   await field.pressSequentially(' [[')

@@ -67,9 +67,13 @@ function List({ field, typed, onClose }: ListProps) {
     <NodeToolbar
       isVisible={matches.length > 0}
       position={sideWithRoom(field.current)}
-      align="start"
+      align={edgeWithRoom(field.current)}
     >
-      <div className="menu nodrag nopan" role="listbox" aria-label={t('Suggestions')}>
+      <div
+        className="menu canvas-suggestions nodrag nopan"
+        role="listbox"
+        aria-label={t('Suggestions')}
+      >
         {matches.map((match, index) => (
           // biome-ignore lint/a11y: the card's field has the focus and the keys
           <div
@@ -94,6 +98,13 @@ function List({ field, typed, onClose }: ListProps) {
 function sideWithRoom(area: HTMLElement | null): Position {
   const { top, bottom } = area?.getBoundingClientRect() ?? new DOMRect()
   return top > window.innerHeight - bottom ? Position.Top : Position.Bottom
+}
+
+/** The edge of the card at which the list begins. It extends toward the middle of the canvas. */
+function edgeWithRoom(area: HTMLElement | null): 'start' | 'end' {
+  const card = area?.getBoundingClientRect() ?? new DOMRect()
+  const surface = area?.closest('.canvas-surface')?.getBoundingClientRect() ?? card
+  return surface.right - card.left < card.right - surface.left ? 'end' : 'start'
 }
 
 /** Null: the caret is not behind the start of a link, or the link is closed already. */
