@@ -15,7 +15,7 @@ import { elementToMarkdown } from '../../../../src-shared/html/to-markdown.ts'
 import { type Message, message } from '../../../../src-shared/i18n/message.ts'
 import { decodeText, systemLanguage } from '../../../core/note-files/reading/encoding.ts'
 import { declaredEncoding } from '../text/html-note.ts'
-import { frontMatterFor, ownAddressOf, publishedIn, titleOf } from './page-facts.ts'
+import { frontMatterFor, ownAddressOf, publishedIn, titleOf, typeable } from './page-facts.ts'
 import { preparePage, wordsOf } from './prepare-page.ts'
 import { runReadability } from './readability.ts'
 
@@ -77,9 +77,9 @@ function articleIn(root: HtmlElement, url: string | null): Outcome<Article, Mess
   const found = runReadability(root)
   const content = parseHtml(found?.content ?? '')
   if (found === null || proseBytesIn(content) < articleBytesMin) return fail(noArticle)
-  const title = titleOf(found.title ?? '', headings)
+  const title = titleOf(found.title ?? '', headings.map(typeable))
   const heading = content.querySelector('h2')
-  if (heading && wordsOf(heading) === title) remove(heading)
+  if (heading && typeable(wordsOf(heading)) === title) remove(heading)
   resolveLinks(content, base)
   escapeOpenBrackets(content)
   const frontMatter = frontMatterFor({

@@ -37,9 +37,14 @@ export function publishedIn(root: HtmlElement): readonly string[] {
   ])
 }
 
+/** Some sites mark their titles with invisible characters, which nobody could type in a link. Joiners belong to words and emoji. */
+export function typeable(title: string): string {
+  return onOneLine(title.replace(/[\u200b\u202a-\u202e\u2060-\u2064\ufeff]/g, ''))
+}
+
 /** A title that only adds the site's name to one of the main `headings` loses it. */
 export function titleOf(written: string, headings: readonly string[]): string | null {
-  const whole = onOneLine(written)
+  const whole = typeable(written)
   const isWithoutSite = (heading: string): boolean =>
     whole.startsWith(heading) && /^ ?[-|·•–—»_] ?\S/.test(whole.slice(heading.length).trimStart())
   const title =

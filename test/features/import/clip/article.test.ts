@@ -35,6 +35,14 @@ test('a note has the article and its properties, and nothing of the page around 
   expect(text).toBe(`${[properties, prose, prose, prose, prose].join('\n\n')}\n`)
 })
 
+test('a title loses invisible marks, and keeps its joiners', () => {
+  const words = 'Bread with 👩\u200d🍳'
+  const head = `<title>\u200b\u2061\ufeff\u202c${words} | The Daily</title>`
+  const { title, text } = read(pageOf(`<h1>${words}\u2062</h1>`, head))
+  expect(title).toBe(words)
+  expect(text).not.toContain('Bread')
+})
+
 test.each([
   ['<time datetime="2023-05-04T23:00">yesterday</time>', '2023-05-04'],
   ['<span itemprop="datePublished">March 5, 2021 at 11:59 pm</span>', '2021-03-05'],
