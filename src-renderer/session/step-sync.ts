@@ -41,6 +41,7 @@ export class StepSync {
   #early: { readonly text: string; readonly doc: Text } | null = null
   #held: StepBatch[] = []
   #pushing = false
+  #isPurgedDuringPush = false
   #resuming = false
   /** Counts calls of `resume`. One that comes while a long text is being opened may mean a new connection. */
   #resumes = 0
@@ -137,6 +138,7 @@ export class StepSync {
       return unlessLost(error) // the steps are kept; the next connection resumes
     } finally {
       this.#pushing = false
+      if (this.#isPurgedDuringPush) this.purged()
     }
     await this.push()
   }
@@ -150,7 +152,10 @@ export class StepSync {
     })
   }
 
+  /** Waits for the answer to a push: the device saves the steps that it has taken, and the window must not save them again. */
   purged(): void {
+    this.#isPurgedDuringPush = this.#pushing
+    if (this.#pushing) return
     this.#cancelRetry?.()
     this.#status.merge({ phase: this.#isOpening ? 'missing' : 'gone' })
   }

@@ -389,6 +389,22 @@ test('a purged note ends the session, which keeps its text if there was any', as
   expect(other.status.get().phase).toBe('missing')
 })
 
+test.each([
+  ['took', null, 0],
+  ['refused', { kind: 'not-found', message: 'gone' }, 1],
+])('a purge waits for the push under way, which the device %s', async (_, refusal, unsent) => {
+  const authority = new Authority('a')
+  const view = await openView(authority)
+  // The purge overtakes the event of these steps.
+  authority.sessions.length = 0
+  authority.refusal = refusal
+  view.type(1, 'b')
+  view.session.purged()
+  await authority.settle()
+  expect(view.session.status.get()).toMatchObject({ phase: 'gone', unsent })
+  expect(view.text).toBe('ab')
+})
+
 test('a push carries at most its limit of steps, and the rest follows', async () => {
   const authority = new Authority('')
   const view = await openView(authority)
