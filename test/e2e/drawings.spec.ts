@@ -118,7 +118,7 @@ test('a new drawing takes shapes, text, a pen and a picture, keeps what another 
   await page.locator('.cm-content[contenteditable="true"]').focus()
   await press(page, 'ControlOrMeta+End')
   await page.keyboard.type('/drawing')
-  await page.getByRole('option', { name: 'Drawing' }).click()
+  await page.getByRole('option', { name: 'Drawing', exact: true }).click()
   await expect(page.locator('.excalidraw:focus')).toBeVisible()
   const drawing = async () => value(readDrawing(await device.text(1)))
   const types = async () => (await drawing()).elements.map(({ type }) => type).sort()

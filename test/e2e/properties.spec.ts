@@ -161,7 +161,7 @@ test('the slash menu says why a note with TOML gets no property', async ({ page,
   await page.goto(device.open)
   await page.locator('.cm-content').press('ControlOrMeta+End')
   await page.keyboard.type('/prop')
-  await page.getByRole('option', { name: 'Property' }).click()
+  await page.getByRole('option', { name: 'Property', exact: true }).click()
   await expect(page.locator('.notice')).toContainText('front matter is TOML')
   await expect.poll(() => device.text(id)).toBe(body)
 })
