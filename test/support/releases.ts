@@ -14,7 +14,7 @@ const cache = join(tmpdir(), `quire-releases-${process.getuid?.() ?? 'user'}`)
 type BuildKind = 'headless' | 'whole'
 
 /** Oldest first. */
-export const releases = ['7101224', '64d3656', '1b9a311', '7250330'] as const
+export const releases = ['7101224', '64d3656', '1b9a311', '7250330', '85a4073'] as const
 
 /** Why a release cannot be built here (a shallow clone, a source archive), or null if it can. */
 export function unavailableReason(commit: string): string | null {
@@ -92,6 +92,12 @@ async function build(commit: string, folder: string, kind: BuildKind): Promise<v
 async function borrowPackages(source: string): Promise<void> {
   await symlink(realpathSync(join(root, 'node_modules')), join(source, 'node_modules'), 'junction')
   await writeFile(join(source, 'src-renderer/index.html'), '<!doctype html><title>Quire</title>')
+  // From 0.5.0 on, the build looks for the script of the phone's page.
+  await mkdir(join(source, 'src-renderer/public'), { recursive: true })
+  await writeFile(
+    join(source, 'src-renderer/public/phone.html'),
+    '<!doctype html><script src="./phone.js"></script>',
+  )
   await writeFile(
     join(source, 'src-renderer/vite.config.ts'),
     'export default { root: import.meta.dirname }',
