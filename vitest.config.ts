@@ -1,6 +1,8 @@
 import { defineConfig } from 'vitest/config'
-import { failureReporter } from './test/suites/failures.ts'
-import { filesOf, suiteOfRun } from './test/suites/files.ts'
+import { BaseSequencer, type TestSpecification } from 'vitest/node'
+import { testFiles } from './test/suites/files.ts'
+import { filesOfRun, projectPath } from './test/suites/run-folder.ts'
+import { expectedSeconds } from './test/suites/schedule.ts'
 import { workersFor } from './test/suites/workers.ts'
 import { skipReporter } from './test/support/skip-reporter.ts'
 
@@ -20,36 +22,51 @@ const unit = [
   'test/storage/{contents,disk,store}/**/*.test.ts',
 ]
 
-/** Each project leaves out the files of the other suite. */
-const others = { quick: filesOf('slow'), slow: filesOf('quick'), all: [] }[suiteOfRun()]
+const selected = new Set(filesOfRun())
+const others = testFiles().filter((file) => !selected.has(file))
+
+/** A project's files stay together, because a worker is reused only within a project. */
+class LongestFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const seconds = ({ moduleId }: TestSpecification) => expectedSeconds(projectPath(moduleId))
+    return files.toSorted(
+      (a, b) =>
+        a.project.name.localeCompare(b.project.name) ||
+        seconds(b) - seconds(a) ||
+        a.moduleId.localeCompare(b.moduleId),
+    )
+  }
+}
+
+/** Projects do not extend the root, whose `maxWorkers` would then override the command line's. */
+function defineFiles(name: string, include: string[], exclude: string[] = []) {
+  return {
+    test: {
+      name,
+      include,
+      exclude: [...exclude, ...others],
+      // The other projects share a process among their files, which loads the code once.
+      isolate: name === 'own',
+      // Against what hangs for good. How long a sound test takes depends on what else the machine does.
+      testTimeout: 300_000,
+      hookTimeout: 300_000,
+      setupFiles: ['test/support/seed.ts'],
+      pool: 'forks',
+    },
+  }
+}
 
 export default defineConfig({
   test: {
-    // Against what hangs for good. How long a sound test takes depends on what else the machine does.
-    testTimeout: 300_000,
-    hookTimeout: 300_000,
-    setupFiles: ['test/support/seed.ts'],
-    pool: 'forks',
-    // More than the cores: tests with real devices wait much of their time, and the slow suite has most of them.
-    maxWorkers: workersFor() + (suiteOfRun() === 'slow' ? 2 : 1),
-    reporters: ['default', skipReporter, failureReporter],
+    // More than the cores: tests with real devices wait much of their time.
+    maxWorkers: workersFor() + 1,
+    sequence: { sequencer: LongestFirst },
+    reporters: ['default', skipReporter],
     projects: [
-      // The first three share a process among their files, which loads the code once.
-      { extends: true, test: { name: 'unit', include: unit, exclude: others, isolate: false } },
-      {
-        extends: true,
-        test: {
-          name: 'shared',
-          include: ['test/**/*.test.ts'],
-          exclude: [...own, ...groups, ...unit, ...others],
-          isolate: false,
-        },
-      },
-      {
-        extends: true,
-        test: { name: 'groups', include: groups, exclude: [...own, ...others], isolate: false },
-      },
-      { extends: true, test: { name: 'own', include: own, exclude: others } },
+      defineFiles('unit', unit),
+      defineFiles('shared', ['test/**/*.test.ts'], [...own, ...groups, ...unit]),
+      defineFiles('groups', groups, own),
+      defineFiles('own', own),
     ],
   },
 })

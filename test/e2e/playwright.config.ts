@@ -1,11 +1,16 @@
 import { defineConfig } from '@playwright/test'
-import { filesOf, isBrowserTest, suiteOfRun } from '../suites/files.ts'
+import { isBrowserTest } from '../suites/files.ts'
+import { filesOfRun } from '../suites/run-folder.ts'
+import { splitLongFromShort } from '../suites/schedule.ts'
 import { workersFor } from '../suites/workers.ts'
 import { findTestBrowser } from './support/chromium.ts'
 
 export default defineConfig({
   testDir: '..',
-  testMatch: filesOf(suiteOfRun()).filter(isBrowserTest),
+  // Playwright runs projects in this order, and the files of each by name.
+  projects: splitLongFromShort(filesOfRun().filter(isBrowserTest)).map((testMatch) => ({
+    testMatch,
+  })),
   outputDir: '../../test-results',
   globalSetup: './support/build.ts',
   fullyParallel: true,

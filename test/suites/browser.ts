@@ -34,10 +34,6 @@ export async function obtainBrowser(ports: BrowserPorts = realPorts): Promise<Br
   return { path: null, reason }
 }
 
-export function skipLine(reason: string): string {
-  return `The browser tests were skipped: ${reason}. Install Chromium, Chrome or Edge, or run “npx playwright install --with-deps chromium”.`
-}
-
 /** Runs a Node program for a limited time. Playwright downloads in a process of its own, which ends with its parent. */
 export async function succeedsWithin(args: readonly string[], ms: number): Promise<boolean> {
   const child = spawn(process.execPath, args, { stdio: 'ignore', timeout: ms })

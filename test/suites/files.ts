@@ -1,3 +1,4 @@
+import { resolve } from 'node:path'
 import { projectFiles } from '../support/project-files.ts'
 import { quick, slow } from './table.ts'
 
@@ -31,8 +32,14 @@ export function filesOf(suite: Suite | 'all'): string[] {
   return testFiles().filter((file) => suite === 'all' || suiteOf(file) === suite)
 }
 
-/** The suite that main.ts has asked Vitest or Playwright for. Started directly, they run any file. */
-export function suiteOfRun(): Suite | 'all' {
-  const suite = process.env.QUIRE_SUITE
-  return suite === 'quick' || suite === 'slow' ? suite : 'all'
+/** The files whose path contains one of the names, or matches it as a regular expression. Throws for a name that fits none. */
+export function filterByNames(files: readonly string[], names: readonly string[]): string[] {
+  const matches = names.flatMap((name) => {
+    const found = files.filter(
+      (file) => resolve(file).startsWith(resolve(name)) || new RegExp(name, 'i').test(file),
+    )
+    if (found.length === 0) throw new Error(`No test file of this suite has “${name}” in its path.`)
+    return found
+  })
+  return files.filter((file) => names.length === 0 || matches.includes(file))
 }

@@ -1,28 +1,71 @@
-/** `npm test`, `npm run test:slow` and `npm run test:all`. */
+/** `npm test`, `npm run test:slow`, `npm run test:all` and `npm run test:failed`. */
+import { join } from 'node:path'
+import { reportSkips } from '../support/expected-skips.ts'
 import { obtainBrowser } from './browser.ts'
-import { takeFailures } from './failures.ts'
-import { npmScript, playwrightTest, run, vitest } from './programs.ts'
+import { filesOf, filterByNames, testFiles } from './files.ts'
+import { filterFailed, saveResults } from './last-results.ts'
+import {
+  npmScript,
+  playwrightReporters,
+  playwrightTest,
+  root,
+  run,
+  vitest,
+  vitestReporters,
+} from './programs.ts'
+import { runFiles } from './run-folder.ts'
 import { runSuite } from './run-suite.ts'
+import { filesOfShard, parseShard } from './schedule.ts'
 
-const [suite, ...filters] = process.argv.slice(2)
-if (suite !== 'quick' && suite !== 'slow' && suite !== 'all')
-  throw new Error(`There is no suite ${suite}.`)
-const env = { QUIRE_SUITE: suite }
-// Node reads these certificates at every start, and Vitest's tests start many programs that reach no other machine.
-const vitestEnv = { ...env, NODE_EXTRA_CA_CERTS: undefined }
-// As in `npm run test:window -- NAME`, but either program may have no file of that name.
-const vitestFilters = filters.length > 0 ? [...filters, '--passWithNoTests'] : []
-const playwrightFilters = filters.length > 0 ? [...filters, '--pass-with-no-tests'] : []
-
-const isGreen = await runSuite({
+function planRun([suite, ...names]: readonly string[]): { files: string[]; needsCheck: boolean } {
+  if (suite === 'failed') {
+    const files = filterFailed(filterByNames(testFiles(), names))
+    if (files.length === 0) console.info('No test file failed in its last run.')
+    return { files, needsCheck: false }
+  }
+  if (suite !== 'quick' && suite !== 'slow' && suite !== 'all')
+    throw new Error(`There is no suite ${suite}.`)
+  const shard = parseShard(process.env.QUIRE_SHARD)
+  const all = filterByNames(filesOf(suite), names)
+  const files = filesOfShard(all, shard)
+  if (shard.count > 1)
+    console.info(`Shard ${shard.index}/${shard.count}: ${files.length} of ${all.length} files`)
   // `npm test` has checked types and lint before the slow suite.
-  check: suite === 'slow' ? null : () => run(npmScript('check')),
+  return { files, needsCheck: suite !== 'slow' && shard.index === 1 }
+}
+
+let plan: ReturnType<typeof planRun>
+try {
+  plan = planRun(process.argv.slice(2))
+} catch (error) {
+  console.error((error as Error).message)
+  process.exit(2)
+}
+
+const env = {
+  QUIRE_KEEP_DIST: join(root, 'dist'),
+  // Node reads these certificates at every start, and the tests start many programs that reach no other machine.
+  NODE_EXTRA_CA_CERTS: undefined,
+}
+
+const isGreen = await runSuite(plan.files, {
+  check: plan.needsCheck ? () => run(npmScript('check')) : null,
   build: () => run(npmScript('build')),
-  vitest: () => run([...vitest, ...vitestFilters], vitestEnv),
-  takeFailures,
+  vitest: (files, workers) =>
+    runFiles(
+      [...vitest, ...vitestReporters, '--allowOnly=false', `--maxWorkers=${workers}`],
+      files,
+      env,
+    ),
   obtainBrowser,
-  playwright: (path) =>
-    run([...playwrightTest, ...playwrightFilters], { ...env, QUIRE_CHROMIUM: path }),
+  playwright: (files, workers, browser) =>
+    runFiles(
+      [...playwrightTest, ...playwrightReporters, '--forbid-only', `--workers=${workers}`],
+      files,
+      { ...env, QUIRE_CHROMIUM: browser },
+    ),
+  reportSkips,
+  saveResults,
   env: process.env,
   print: console.info,
 })

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { resolve } from 'node:path'
 
-const root = resolve(import.meta.dirname, '../..')
+export const root = resolve(import.meta.dirname, '../..')
 
 export const vitest = ['node_modules/vitest/vitest.mjs', 'run']
 export const playwright = ['node_modules/@playwright/test/cli.js']
@@ -24,3 +24,10 @@ export async function run(args: readonly string[], env: NodeJS.ProcessEnv = {}):
   const [code] = await once(child, 'exit')
   return code === 0
 }
+
+// The first reporter prints only failures, and the second a line for each file, so that both programs can share a terminal.
+export const vitestReporters = [
+  '--reporter=minimal',
+  `--reporter=${resolve(import.meta.dirname, 'vitest-reporter.ts')}`,
+]
+export const playwrightReporters = ['--reporter=failures,./test/suites/playwright-reporter.ts']

@@ -1,45 +1,149 @@
-import { type BrowserSearch, skipLine } from './browser.ts'
+import type { BrowserSearch } from './browser.ts'
+import { isBrowserTest } from './files.ts'
+import {
+  countTests,
+  type FileResult,
+  failedResult,
+  formatCount,
+  formatFailures,
+  formatSlowest,
+  formatTotals,
+  mergeByFile,
+  remedyFor,
+} from './results.ts'
+import type { ProgramRun } from './run-folder.ts'
+import { totalSeconds } from './schedule.ts'
+import { shareWorkers } from './workers.ts'
 
 type Step = () => Promise<boolean>
 
 export interface SuitePorts {
   readonly check: Step | null
   readonly build: Step
-  readonly vitest: Step
-  /** What has failed in Vitest. */
-  takeFailures(): string
+  vitest(files: readonly string[], workers: number): Promise<ProgramRun>
   obtainBrowser(): Promise<BrowserSearch>
-  playwright(browser: string): Promise<boolean>
+  playwright(files: readonly string[], workers: number, browser: string): Promise<ProgramRun>
+  /** Prints the skips. False if they fail the run. */
+  reportSkips(skips: readonly { title: string; reason: string }[]): boolean
+  saveResults(results: readonly FileResult[]): void
   readonly env: NodeJS.ProcessEnv
   print(line: string): void
 }
 
-/** Runs the steps of a suite, and ends with their results and times. True if it passed. */
-export async function runSuite(ports: SuitePorts): Promise<boolean> {
-  const results: string[] = []
-  const timed = async (name: string, step: Step): Promise<boolean> => {
-    const start = performance.now()
-    const hasPassed = await step()
-    const seconds = Math.round((performance.now() - start) / 1000)
-    results.push(`${name} ${hasPassed ? 'passed' : 'FAILED'} in ${seconds} s`)
-    return hasPassed
-  }
-  if (ports.check !== null && !(await timed('check', ports.check))) return false
-  if (!(await timed('build', ports.build))) return false
-  const hasVitestPassed = await timed('Vitest', ports.vitest)
-  const failures = ports.takeFailures()
-  const browser = await ports.obtainBrowser()
-  const hasBrowserPassed =
-    browser.path === null
-      ? !isCi(ports.env)
-      : await timed('browser', () => ports.playwright(browser.path))
-  if (!hasVitestPassed) ports.print(`\nFailed in Vitest:\n${failures}`)
-  ports.print(`\n${results.join(', ')}`)
-  if (browser.path === null)
-    ports.print(`${hasBrowserPassed ? '' : 'Error in CI: '}${skipLine(browser.reason)}`)
-  return hasVitestPassed && hasBrowserPassed
+/** Runs the files, and ends with a summary. True if each of them ran, and nothing failed. */
+export async function runSuite(files: readonly string[], ports: SuitePorts): Promise<boolean> {
+  const start = performance.now()
+  const steps = new Steps()
+  // The tests also run after a failed check, so that one run shows all failures.
+  if (ports.check !== null) await steps.runScript('check', ports.check)
+  const isBuilt = await steps.runScript('build', ports.build)
+  if (isBuilt) await runTests(files, steps, ports)
+
+  const slowest = formatSlowest(steps.results)
+  if (slowest.length > 0) ports.print(`\nSlowest files:\n${slowest.join('\n')}`)
+  const results = mergeByFile([...steps.results, ...checkSkips(steps.results, ports)])
+  const failures = formatFailures(results)
+  if (failures.length > 0) ports.print(`\nFailures:\n${failures.join('\n')}`)
+  const fileResults = results.filter(({ file }) => files.includes(file))
+  ports.saveResults(fileResults)
+  if (hasFailure(fileResults))
+    ports.print('\nRun “npm run test:failed” to repeat the failed files.')
+  const tests = formatCount(countTests(fileResults), 'test')
+  ports.print(`\n${steps.times.join(', ')}`)
+  ports.print(
+    `${tests} in ${formatCount(fileResults.length, 'file')}, ${secondsSince(start)} s in all`,
+  )
+  ports.print(formatTotals(results))
+  return failures.length === 0
 }
 
-function isCi(env: NodeJS.ProcessEnv): boolean {
-  return env.QUIRE_STRICT_SKIPS === '1' || !['', '0', 'false'].includes(env.CI ?? '')
+/** Collects the results and times of a run's steps. */
+class Steps {
+  readonly results: FileResult[] = []
+  readonly times: string[] = []
+
+  runScript(name: string, step: Step): Promise<boolean> {
+    return this.run(name, [], async () => ({ hasSucceeded: await step(), results: [] }))
+  }
+
+  async run(
+    name: string,
+    files: readonly string[],
+    program: () => Promise<ProgramRun>,
+  ): Promise<boolean> {
+    const start = performance.now()
+    const run = await program()
+    const ran = new Set(
+      run.results.filter((each) => countTests([each]) > 0).map(({ file }) => file),
+    )
+    const results = [...run.results]
+    for (const file of files)
+      if (!ran.has(file))
+        results.push(failedResult(file, 'The file did not run to its end, or has no test.'))
+    if (!run.hasSucceeded && !hasFailure(results))
+      results.push(failedResult(name, 'This step failed. Its output is above.'))
+    this.results.push(...results)
+    this.times.push(
+      `${name} ${hasFailure(results) ? 'FAILED' : 'passed'} in ${secondsSince(start)} s`,
+    )
+    return !hasFailure(results)
+  }
+}
+
+/** Runs Vitest and Playwright side by side. */
+async function runTests(files: readonly string[], steps: Steps, ports: SuitePorts): Promise<void> {
+  const vitestFiles = files.filter((file) => !isBrowserTest(file))
+  const browserFiles = files.filter(isBrowserTest)
+  const workers = shareWorkers(totalSeconds(vitestFiles), totalSeconds(browserFiles))
+  const runVitest = async (): Promise<void> => {
+    if (vitestFiles.length === 0) return
+    await steps.run('Vitest', vitestFiles, () => ports.vitest(vitestFiles, workers.vitest))
+  }
+  const runPlaywright = async (): Promise<void> => {
+    if (browserFiles.length === 0) return
+    const browser = await ports.obtainBrowser()
+    if (browser.path === null)
+      steps.results.push(
+        ...browserFiles.map((file) => resultWithoutBrowser(file, browser.reason, ports.env)),
+      )
+    else
+      await steps.run('browser', browserFiles, () =>
+        ports.playwright(browserFiles, workers.browser, browser.path),
+      )
+  }
+  await Promise.all([runVitest(), runPlaywright()])
+}
+
+/** The file is not loaded, so it counts as one test. */
+function resultWithoutBrowser(file: string, reason: string, env: NodeJS.ProcessEnv): FileResult {
+  const isCi = env.QUIRE_STRICT_SKIPS === '1' || !['', '0', 'false'].includes(env.CI ?? '')
+  if (isCi) return failedResult(file, `CI needs a browser: ${reason}. ${remedyFor(reason)}`)
+  return { file, ms: 0, passed: 0, failures: [], skips: [reason] }
+}
+
+/** Prints the skips, grouped by their remedy. Returns a failure for each that the run does not allow. */
+function checkSkips(results: readonly FileResult[], ports: SuitePorts): FileResult[] {
+  const groups = results.flatMap(({ file, skips }) =>
+    [...new Set(skips)].map((reason) => {
+      const tests = formatCount(skips.filter((each) => each === reason).length, 'test')
+      return { file, title: `${file} (${tests})`, reason, remedy: remedyFor(reason) }
+    }),
+  )
+  const failed: FileResult[] = []
+  for (const remedy of new Set(groups.map((group) => group.remedy))) {
+    ports.print('')
+    for (const group of groups.filter((each) => each.remedy === remedy))
+      if (!ports.reportSkips([group]))
+        failed.push(failedResult(group.file, `Unexpected skip: ${group.reason}`))
+    ports.print(remedy)
+  }
+  return failed
+}
+
+function hasFailure(results: readonly FileResult[]): boolean {
+  return results.some(({ failures }) => failures.length > 0)
+}
+
+function secondsSince(start: number): number {
+  return Math.round((performance.now() - start) / 1000)
 }

@@ -168,5 +168,6 @@ export const slow = [
   'storage/wal/short-write.test.ts',
   'storage/outbox/damage.test.ts',
   'storage/store/state-file.test.ts',
+  'suites/reporters.test.ts',
   'support/linearizable.test.ts',
 ]

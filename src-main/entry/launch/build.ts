@@ -224,7 +224,9 @@ async function writeLicenses(into: string): Promise<void> {
 }
 
 const deadline = Date.now() + waitMsMax
-while (!isFresh(fingerprint())) {
+// Set by the test runner: a source that is edited during a run must not replace the build under the running tests.
+const isInUse = process.env.QUIRE_KEEP_DIST === dist
+while (!isInUse && !isFresh(fingerprint())) {
   if (!acquireLock()) {
     if (Date.now() > deadline)
       exitWith(`Another build is still running. If it isn’t, delete ${lock}.`)

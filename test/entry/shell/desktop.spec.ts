@@ -65,7 +65,10 @@ test('Ctrl-C in the terminal of npm start shuts the app down once, and cleanly',
 }) => {
   const app = machine.start([], {
     command: [...nodeWithTypes, join(root, 'src-main/entry/launch/start.ts')],
-    env: { ELECTRON_OVERRIDE_DIST_PATH: dirname(runtime ?? '') },
+    env: {
+      ELECTRON_OVERRIDE_DIST_PATH: dirname(runtime ?? ''),
+      QUIRE_KEEP_DIST: join(root, 'dist'),
+    },
   })
   await machine.display.drawn(await machine.display.window('Quire'))
   expect(existsSync(join(machine.notes, 'lock'))).toBe(true)

@@ -1,0 +1,66 @@
+import { expect, test } from 'vitest'
+import { filterByNames, isBrowserTest, testFiles } from './files.ts'
+import {
+  expectedSeconds,
+  filesOfShard,
+  parseShard,
+  splitLongFromShort,
+  totalSeconds,
+} from './schedule.ts'
+import { shareWorkers } from './workers.ts'
+
+const files = testFiles()
+
+function shardsOf(among: readonly string[], count: number): string[][] {
+  return Array.from({ length: count }, (_, at) =>
+    filesOfShard(among, parseShard(`${at + 1}/${count}`)),
+  )
+}
+
+test.each([1, 2, 3, 4, 7, 16])('%i shards cover every file exactly once', (count) => {
+  for (const among of [files, files.slice(0, 2)])
+    expect(shardsOf(among, count).flat().sort()).toEqual(among)
+})
+
+test('shards have about the same work, and do not depend on the order of the files', () => {
+  const seconds = shardsOf(files, 4).map(totalSeconds)
+  expect(Math.max(...seconds) / Math.min(...seconds)).toBeLessThan(1.1)
+  expect(shardsOf(files.toReversed(), 4)).toEqual(shardsOf(files, 4))
+})
+
+test('without a shard, all files run', () => {
+  for (const text of [undefined, '']) expect(parseShard(text)).toEqual({ index: 1, count: 1 })
+})
+
+test.each(['0/4', '5/4', '1/0', '2', '2/4/6', '1.5/4'])('the shard %s is an error', (text) => {
+  expect(() => parseShard(text)).toThrow(`not “${text}”`)
+})
+
+test('the longer browser files come first, and none is left out', () => {
+  const ordered = splitLongFromShort(files.filter(isBrowserTest)).flat()
+  const seconds = ordered.map(expectedSeconds)
+  expect(seconds).toEqual(seconds.toSorted((a, b) => b - a))
+  expect(ordered.sort()).toEqual(files.filter(isBrowserTest))
+})
+
+test.each([
+  [400, 600, 2, { vitest: 2, browser: 2 }],
+  [900, 100, 2, { vitest: 3, browser: 1 }],
+  [0, 100, 2, { vitest: 1, browser: 3 }],
+  [400, 600, 1, { vitest: 1, browser: 2 }],
+  [350, 650, 8, { vitest: 4, browser: 6 }],
+])(
+  '%i s of Vitest and %i s of browser tests on %i cores get %o workers',
+  (vitest, browser, cores, workers) => {
+    expect(shareWorkers(vitest, browser, cores)).toEqual(workers)
+  },
+)
+
+test('names select files by a part of their path, and a name that fits none is an error', () => {
+  const among = ['test/a/list.test.ts', 'test/b/list.spec.ts', 'test/b/tabs.spec.ts']
+  expect(filterByNames(among, [])).toEqual(among)
+  expect(filterByNames(among, ['List', 'a/list'])).toEqual(among.slice(0, 2))
+  expect(filterByNames(among, ['./test/b'])).toEqual(among.slice(1))
+  expect(filterByNames(among, ['b/(list|tabs)'])).toEqual(among.slice(1))
+  expect(() => filterByNames(among, ['list', 'tbas'])).toThrow('“tbas”')
+})

@@ -1,0 +1,47 @@
+import type { Reporter, SerializedError, TestModule } from 'vitest/node'
+import { failedResult } from './results.ts'
+import { projectPath, reportResult } from './run-folder.ts'
+
+/** Reports each file to the runner as it ends. */
+// biome-ignore lint/style/noDefaultExport: Vitest loads a reporter's default export.
+export default class VitestReporter implements Reporter {
+  #fileCount = 0
+  #endedCount = 0
+
+  onTestRunStart(files: readonly unknown[]): void {
+    this.#fileCount = files.length
+  }
+
+  onTestModuleEnd(module: TestModule): void {
+    const failures = [module, ...module.children.allSuites()].flatMap((suite) =>
+      suite
+        .errors()
+        .map(({ message }) => ({
+          title: suite.type === 'suite' ? suite.fullName : '',
+          message: String(message),
+        })),
+    )
+    const hasSetUpFailed = failures.length > 0
+    const skips: string[] = []
+    let passed = 0
+    for (const test of module.children.allTests()) {
+      const result = test.result()
+      if (result.state === 'passed') passed++
+      else if (result.state !== 'skipped') {
+        const message = result.errors?.map((error) => error.message).join('\n')
+        failures.push({ title: test.fullName, message: message ?? 'The test did not end.' })
+      } else if (result.note || !hasSetUpFailed) skips.push(result.note ?? 'no reason is given')
+    }
+    const file = projectPath(module.moduleId)
+    const { duration, collectDuration } = module.diagnostic()
+    const progress = `Vitest ${++this.#endedCount}/${this.#fileCount}`
+    reportResult({ file, ms: duration + collectDuration, passed, failures, skips }, progress)
+  }
+
+  onTestRunEnd(_modules: unknown, unhandled: readonly SerializedError[]): void {
+    for (const { VITEST_TEST_PATH: path, message } of unhandled) {
+      const file = typeof path === 'string' ? projectPath(path) : 'Vitest'
+      reportResult(failedResult(file, `Unhandled error: ${message}`))
+    }
+  }
+}
