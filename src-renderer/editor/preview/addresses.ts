@@ -36,8 +36,7 @@ export const addresses: Construct = {
     const { from, to } = url.parent?.name === 'Autolink' ? url.parent : url
     if (draw.isRevealed(from, to)) return draw.mark(url.from, url.to, 'md-link is-bare')
     draw.clickable(url.from, url.to, 'md-link is-bare is-external')
-    draw.hide(from, url.from)
-    draw.hide(url.to, to)
+    draw.hideAround({ from, to }, url)
   },
   follow: (url, { state }) => {
     const address = bareAddress(url, state)

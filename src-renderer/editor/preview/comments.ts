@@ -34,8 +34,7 @@ export const comments: Construct = {
     draw.mark(from, to, name === 'LinkReference' ? 'md-definition' : 'md-comment')
     if (name === 'PercentComment') hideEnclosingMarks(node, draw)
     if (name === 'Comment' && !draw.isRevealed(from, to) && draw.text(from + 4, to - 3).trim()) {
-      draw.hide(from, from + 4)
-      draw.hide(to - 3, to)
+      draw.hideAround(node, { from: from + 4, to: to - 3 })
     }
     return true
   },

@@ -2,7 +2,7 @@ import { type EditorState, Facet, type Line } from '@codemirror/state'
 import type { Decoration, EditorView, WidgetType } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
 import type { ContextItem } from '../../../src-shared/ipc/desktop.ts'
-import type { Read } from '../../../src-shared/markdown/span.ts'
+import type { Read, Span } from '../../../src-shared/markdown/span.ts'
 import type { Html } from '../../markdown/rendering.ts'
 import type { LineLayout } from './line-layout.ts'
 import type { EditorMode } from './mode.ts'
@@ -40,6 +40,8 @@ export interface InlineDraw extends Draw {
   clickable(from: number, to: number, classes: string, title?: string): void
   /** Hides text within one line, or in the reading view on each of its lines. The cursor skips it. */
   hide(from: number, to: number): void
+  /** Hides the marks on both sides of `inner`. */
+  hideAround(outer: Span, inner: Span): void
   /** Like `hide`, with a widget in its place. */
   replace(from: number, to: number, widget: WidgetType): void
   /** A picture or a player: instead of its link, or behind it while the link is edited. */

@@ -6,10 +6,9 @@ import type { Construct, InlineDraw } from './construct.ts'
 
 /** Hides the first and the last child, unless the cursor touches the node. */
 export function hideEnclosingMarks(node: SyntaxNode, draw: InlineDraw): void {
-  if (draw.isRevealed(node.from, node.to)) return
-  for (const mark of [node.firstChild, node.lastChild]) {
-    if (mark !== null) draw.hide(mark.from, mark.to)
-  }
+  const { firstChild: open, lastChild: close } = node
+  if (open === null || close === null || draw.isRevealed(node.from, node.to)) return
+  draw.hideAround(node, { from: open.to, to: close.from })
 }
 
 const classes: Readonly<Record<string, string>> = {

@@ -4,7 +4,6 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import { renderInlines } from '../../markdown/content.ts'
 import { between } from '../../markdown/rendering.ts'
 import type { Construct } from './construct.ts'
-import { hideEnclosingMarks } from './emphasis.ts'
 import { editorButton, element, PropsWidget } from './widgets.ts'
 
 /** An emoji after the opening mark chooses the color. Without one it is yellow. */
@@ -32,10 +31,12 @@ export const highlights: Construct = {
     const color = colorOf(draw.text(start, start + emojiLength))
     const name = color?.name ?? 'yellow'
     draw.mark(node.from, node.to, `md-highlight md-highlight-${name}`)
-    hideEnclosingMarks(node, draw)
     if (draw.isRevealed(node.from, node.to)) {
       if (!draw.state.readOnly) draw.widget(node.to, new Swatch({ color: name }))
-    } else if (color !== undefined) draw.hide(start, start + emojiLength)
+    } else {
+      const from = color === undefined ? start : start + emojiLength
+      draw.hideAround(node, { from, to: node.to - markLength })
+    }
   },
   html: (rendering, node) => {
     const color = colorOf(between(rendering, node))

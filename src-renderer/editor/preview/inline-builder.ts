@@ -1,6 +1,6 @@
 /** Draws the visible part of a note: one walk over the syntax tree that hands each node to its constructs. */
 import { syntaxTree } from '@codemirror/language'
-import type { Extension, Line, Range } from '@codemirror/state'
+import type { EditorState, Extension, Line, Range } from '@codemirror/state'
 import {
   Decoration,
   type DecorationSet,
@@ -27,20 +27,27 @@ function markOf(classes: string): Decoration {
   return mark
 }
 
+/** Words between hidden marks, such as a link's label. */
+interface Enclosure {
+  readonly outer: Span
+  readonly inner: Span
+}
+
 class Drawing implements InlineDraw {
   readonly state
   readonly mode
   readonly ranges: Range<Decoration>[] = []
   readonly atomic: Range<Decoration>[] = []
+  readonly enclosures: Enclosure[] = []
   readonly layouts = new Map<number, LineLayout>()
   /** The lines that are being drawn. */
   part: Span = { from: 0, to: 0 }
-  readonly #view: EditorView
+  readonly drawnLineEnd: (at: number) => number
 
-  constructor(view: EditorView) {
-    this.#view = view
-    this.state = view.state
-    this.mode = modeOf(view.state)
+  constructor(state: EditorState, drawnLineEnd: (at: number) => number) {
+    this.state = state
+    this.mode = modeOf(state)
+    this.drawnLineEnd = drawnLineEnd
   }
 
   isRevealed(from: number, to: number): boolean {
@@ -74,6 +81,12 @@ class Drawing implements InlineDraw {
     this.eachLine(from, to, (_, line) =>
       this.#replace(Math.max(from, line.from), Math.min(to, line.to), hidden),
     )
+  }
+
+  hideAround(outer: Span, inner: Span): void {
+    this.hide(outer.from, inner.from)
+    this.hide(inner.to, outer.to)
+    this.enclosures.push({ outer, inner })
   }
 
   replace(from: number, to: number, widget: WidgetType): void {
@@ -110,10 +123,6 @@ class Drawing implements InlineDraw {
       at = Math.max(line.to, this.drawnLineEnd(line.from)) + 1
     }
   }
-
-  drawnLineEnd(at: number): number {
-    return this.#view.lineBlockAt(at).to
-  }
 }
 
 function walk(drawing: Drawing, part: Span, visible: readonly Span[]): void {
@@ -138,7 +147,7 @@ function walk(drawing: Drawing, part: Span, visible: readonly Span[]): void {
 }
 
 function draw(view: EditorView): { decorations: DecorationSet; atomic: DecorationSet } {
-  const drawing = new Drawing(view)
+  const drawing = new Drawing(view.state, (at) => view.lineBlockAt(at).to)
   const { viewport, visibleRanges, state } = view
   walk(drawing, viewport, visibleRanges)
   // The cursor's line stays in the DOM when it scrolls away, and must keep its height.
@@ -149,6 +158,17 @@ function draw(view: EditorView): { decorations: DecorationSet; atomic: Decoratio
     decorations: Decoration.set(drawing.ranges, true),
     atomic: Decoration.set(drawing.atomic, true),
   }
+}
+
+/** How far before a position the opening tag of an HTML pair is looked for. Other marks are found at any distance. */
+export const openingTagDistanceMax = 2_000
+
+/** The hidden marks that hold the position, from the inside out. */
+export function enclosuresAround(state: EditorState, at: number): Enclosure[] {
+  const drawing = new Drawing(state, (from) => state.doc.lineAt(from).to)
+  const part = { from: Math.max(state.doc.lineAt(at).from, at - openingTagDistanceMax), to: at }
+  walk(drawing, part, [part])
+  return drawing.enclosures.filter(({ outer }) => outer.from < at && at < outer.to).reverse()
 }
 
 const plugin = ViewPlugin.define((view) => ({

@@ -78,6 +78,5 @@ function drawPair(open: SyntaxNode, name: string, tag: string, draw: InlineDraw)
   const tagName = name === 'a' ? 'span' : name
   draw.add(Decoration.mark({ tagName, class: 'md-element', attributes }), open.to, close.from)
   if (isRevealed || draw.mode === 'reading') return
-  draw.hide(open.from, open.to)
-  draw.hide(close.from, close.to)
+  draw.hideAround({ from: open.from, to: close.to }, { from: open.to, to: close.from })
 }

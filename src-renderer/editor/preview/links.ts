@@ -24,9 +24,7 @@ export const links: Construct = {
   inline: (node, draw) => {
     const link = linkOf(draw.state, node)
     if (link === null && draw.mode === 'reading' && isEmptyLink(node)) {
-      const label = markdownLabel(node)
-      draw.hide(node.from, label.from)
-      draw.hide(label.to, node.to)
+      draw.hideAround(node, markdownLabel(node))
     }
     if (link === null) return true
     if (link.isEmbed && isVideoAddress(link.path)) return drawVideo(node, link, draw)
@@ -109,10 +107,10 @@ function drawVideo(node: SyntaxNode, link: MarkdownLink, draw: InlineDraw): fals
     const address = node.getChild('URL')
     const words = markdownLabel(node)
     draw.clickable(link.from, link.to, classes, link.path)
-    draw.hide(link.from, words.from)
-    if (address !== null && words.from < words.to) draw.replace(words.to, address.from, colon)
-    else draw.hide(words.to, address?.from ?? link.to)
-    if (address !== null) draw.hide(address.to, link.to)
+    if (address !== null && words.from < words.to) {
+      draw.hideAround(link, { from: words.from, to: address.to })
+      draw.replace(words.to, address.from, colon)
+    } else draw.hideAround(link, address ?? words)
   }
   return false
 }
@@ -130,8 +128,8 @@ function drawLabel(node: SyntaxNode, link: MarkdownLink, isFile: boolean, draw: 
   }
   // A label may name another address than the one that it opens.
   draw.clickable(link.from, link.to, classes, link.isExternal ? link.path : undefined)
-  draw.hide(link.from, label.from)
-  draw.hide(label.to, link.to)
+  const isLocal = isWiki && !label.isAlias && draw.text(label.from, label.from + 1) === '#'
+  draw.hideAround(link, isLocal ? { from: label.from + 1, to: label.to } : label)
   if (!isWiki || label.isAlias) return
   const page = pageLabel(link)
   for (const { index } of draw.text(label.from, label.to).matchAll(/#/g)) {
@@ -140,8 +138,7 @@ function drawLabel(node: SyntaxNode, link: MarkdownLink, isFile: boolean, draw: 
       draw.replace(at, at + 1, separator)
       return draw.replace(at + 1, label.to, new TextWidget({ text: page, className: '' }))
     }
-    if (index === 0) draw.hide(at, at + 1)
-    else draw.replace(at, at + 1, separator)
+    if (index > 0) draw.replace(at, at + 1, separator)
   }
 }
 

@@ -8,6 +8,7 @@ import { firstParse } from './first-parse.ts'
 import { following } from './following.ts'
 import { footnoteHover } from './footnotes.ts'
 import { inlineBuilder } from './inline-builder.ts'
+import { lineEdges } from './line-edges.ts'
 import { mediaKeys } from './media.ts'
 import { modes } from './mode.ts'
 import { modeSwitch } from './mode-switch.ts'
@@ -23,6 +24,7 @@ export function livePreview(): Extension {
     calloutFolds,
     blockBuilder,
     inlineBuilder,
+    lineEdges,
     firstParse,
     tokenClasses,
     footnoteHover,

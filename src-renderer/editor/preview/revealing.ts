@@ -13,15 +13,18 @@ import { EditorView } from '@codemirror/view'
 import { scopedPlugin } from '../scoped-plugin.ts'
 import { modeOf } from './mode.ts'
 
+/** What the mouse is pressed on; null while it is up. */
+type Press = 'marked-text' | 'other' | null
+
 interface Revealing {
   readonly isFocused: boolean
   /** Marks that appeared under a pressed mouse would move the text, and turn the click into a drag. */
-  readonly isPressed: boolean
+  readonly press: Press
   readonly ranges: readonly SelectionRange[]
 }
 
 export const setFocused = StateEffect.define<boolean>()
-const setPressed = StateEffect.define<boolean>()
+const setPressed = StateEffect.define<Press>()
 
 /** Draws everything again, because something outside the text has changed. */
 export const redraw = StateEffect.define<null>()
@@ -29,22 +32,26 @@ export const redraw = StateEffect.define<null>()
 const none: readonly SelectionRange[] = []
 
 const revealingField = StateField.define<Revealing>({
-  create: () => ({ isFocused: false, isPressed: false, ranges: none }),
+  create: () => ({ isFocused: false, press: null, ranges: none }),
   update: (before, { effects, changes, docChanged, newSelection }) => {
-    let { isFocused, isPressed, ranges } = before
+    let { isFocused, press, ranges } = before
     for (const effect of effects) {
       if (effect.is(setFocused)) isFocused = effect.value
-      if (effect.is(setPressed)) isPressed = effect.value
+      if (effect.is(setPressed)) press = effect.value
     }
-    if (isPressed) ranges = docChanged ? ranges.map((range) => range.map(changes)) : ranges
+    if (press !== null) ranges = docChanged ? ranges.map((range) => range.map(changes)) : ranges
     // A match of the find panel is selected while the focus is in the panel.
     else ranges = isFocused || !newSelection.main.empty ? newSelection.ranges : none
-    return { isFocused, isPressed, ranges }
+    return { isFocused, press, ranges }
   },
 })
 
 export function revealingRanges(state: EditorState): readonly SelectionRange[] {
   return modeOf(state) === 'reading' ? none : (state.field(revealingField, false)?.ranges ?? none)
+}
+
+export function isPressedOnMarkedText(state: EditorState): boolean {
+  return state.field(revealingField).press === 'marked-text'
 }
 
 /** Whether the range shows its source. Only the ends of a selection count, so selecting a passage leaves it as it looks. */
@@ -91,13 +98,13 @@ const tracking = scopedPlugin((view, signal) => {
       if (!signal.aborted && isStale()) view.dispatch({ effects: setFocused.of(view.hasFocus) })
     })
   const release = (): void => {
-    if (signal.aborted || !view.state.field(revealingField).isPressed) return
+    if (signal.aborted || view.state.field(revealingField).press === null) return
     // The browser reports a tap's cursor only after `mouseup`, and a redraw before that would put the former one back.
     view.dom.ownerDocument.dispatchEvent(new Event('selectionchange'))
     const { main } = view.state.selection
     const isSlip = !main.empty && !hasWidth(view, main)
     const cursor = isSlip ? { selection: EditorSelection.cursor(main.head) } : {}
-    view.dispatch({ effects: setPressed.of(false), ...cursor })
+    view.dispatch({ effects: setPressed.of(null), ...cursor })
   }
   for (const name of releaseEvents) window.addEventListener(name, release, { signal })
   view.contentDOM.addEventListener('focus', syncFocus, { signal })
@@ -108,8 +115,10 @@ const tracking = scopedPlugin((view, signal) => {
 })
 
 const observers = EditorView.domEventObservers({
-  mousedown: (event, view) => {
-    if (event.button === 0) view.dispatch({ effects: setPressed.of(true) })
+  mousedown: ({ button, target }, view) => {
+    if (button !== 0) return
+    const isMarked = target instanceof Element && getComputedStyle(target).display === 'inline'
+    view.dispatch({ effects: setPressed.of(isMarked ? 'marked-text' : 'other') })
   },
   compositionend: (_event, view) => void setTimeout(() => requestRedraw(view), afterCompositionMs),
 })
