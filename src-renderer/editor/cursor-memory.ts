@@ -7,6 +7,8 @@ export interface SavedPosition {
   readonly head: number
   /** Position of the first line on the screen. */
   readonly top: number
+  /** The length of the front matter, which a view can change while the note is closed. */
+  readonly textFrom?: number
 }
 
 export const savedPositionsMax = 100

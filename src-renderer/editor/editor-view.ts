@@ -1,9 +1,11 @@
+import { EditorSelection } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
 import { type PresenceStore, typingReportGapMs } from '../session/presence-store.ts'
 import type { NoteSession } from '../session/session.ts'
 import { type SavedPosition, savedPositionOf, savePosition } from './cursor-memory.ts'
 import { busyWith, watchHangs } from './hang-mark.ts'
 import { inMainText, onScreen, otherCursors, setOthers } from './other-cursors.ts'
+import { propertiesField } from './properties/properties-state.ts'
 
 /** CodeMirror reads the last change of an IME composition from the DOM shortly after the composition ends. */
 const afterCompositionMs = 80
@@ -89,14 +91,25 @@ function topAt(session: NoteSession, { top }: SavedPosition) {
 function restoreCursor(view: EditorView, stored: SavedPosition | null): void {
   const { main } = view.state.selection
   if (stored === null || main.anchor !== 0 || main.head !== 0) return
-  const end = view.state.doc.length
-  view.dispatch({
-    selection: { anchor: Math.min(stored.anchor, end), head: Math.min(stored.head, end) },
-  })
+  view.dispatch({ selection: selectionAt(view, stored) })
+}
+
+/** The saved selection in today's text: it keeps its distance from the properties. */
+export function selectionAt(view: EditorView, stored: SavedPosition): EditorSelection {
+  const textFrom = frontMatterLength(view)
+  const former = stored.textFrom ?? textFrom
+  const place = (at: number): number =>
+    Math.min(at < former ? at : at - former + textFrom, view.state.doc.length)
+  return EditorSelection.single(place(stored.anchor), place(stored.head))
+}
+
+function frontMatterLength({ state }: EditorView): number {
+  return state.field(propertiesField, false)?.properties?.source.length ?? 0
 }
 
 export function positionIn(view: EditorView): SavedPosition {
   const { anchor, head } = view.state.selection.main
   const top = view.lineBlockAtHeight(view.scrollDOM.scrollTop - view.documentPadding.top).from
-  return { anchor, head, top: view.scrollDOM.scrollTop < 4 ? 0 : top }
+  const textFrom = frontMatterLength(view)
+  return { anchor, head, top: view.scrollDOM.scrollTop < 4 ? 0 : top, textFrom }
 }

@@ -2,6 +2,7 @@
 import { EditorView } from '@codemirror/view'
 import { findBlock, findSection } from '../../src-shared/links/anchors.ts'
 import type { SavedPosition } from '../editor/cursor-memory.ts'
+import { selectionAt } from '../editor/editor-view.ts'
 import { offerFreshLine } from '../editor/fresh-line.ts'
 import type { Target } from './open-options.ts'
 
@@ -34,11 +35,11 @@ function offsetOf(text: string, target: Exclude<Target, { offset: number }>): nu
   return findBlock(text, target.block)?.from ?? null
 }
 
-export function restorePosition(view: EditorView, { anchor, head, top }: SavedPosition): void {
-  const within = (offset: number): number => Math.min(offset, view.state.doc.length)
+export function restorePosition(view: EditorView, position: SavedPosition): void {
+  const top = Math.min(position.top, view.state.doc.length)
   const yMargin = top === 0 ? view.documentPadding.top : 0
   view.dispatch({
-    selection: { anchor: within(anchor), head: within(head) },
-    effects: EditorView.scrollIntoView(within(top), { y: 'start', yMargin }),
+    selection: selectionAt(view, position),
+    effects: EditorView.scrollIntoView(top, { y: 'start', yMargin }),
   })
 }

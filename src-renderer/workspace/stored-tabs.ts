@@ -115,14 +115,16 @@ function watchMainWindow(): void {
 }
 
 export function serializeTabs({ panes, active }: Tabs): string {
-  return JSON.stringify({
+  const stored = {
     version: tabsVersion,
     active: panes.findIndex(({ key }) => key === active),
     panes: panes.map((pane) => ({
       active: pane.tabs.indexOf(activeTab(pane)),
       tabs: pane.tabs.map(({ back, page, forward }) => ({ back, page, forward })),
     })),
-  })
+  }
+  // The stored form of a position has no `textFrom`.
+  return JSON.stringify(stored, (key, value) => (key === 'textFrom' ? undefined : value))
 }
 
 /** Null if nothing usable is stored. */

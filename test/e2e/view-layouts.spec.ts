@@ -279,6 +279,33 @@ test('a board uses the pane, and a column’s New adds cards in place', async ({
   expect(await note.text()).toBe(before)
 })
 
+test('what is typed into a new card goes below its title, also after the card has moved', async ({
+  page,
+  device,
+  note,
+}) => {
+  await device.addAll(library)
+  await note.open(shelf(['type: board', 'order: [file.name]', 'groupBy: status']))
+  const board = await page.evaluate(() => location.hash)
+  const typeInto = async (card: string, words: string) => {
+    await page.getByRole('article').getByText(card).click()
+    await expect(page.locator('.rows-board')).toHaveCount(0)
+    await page.keyboard.type(words)
+    await expect.poll(() => device.text(-1)).toContain(words)
+    await page.evaluate((hash) => location.assign(hash), board)
+  }
+  for (const title of ['Card *one*', 'Card two']) {
+    await page.getByRole('button', { name: 'New note in “Planned”' }).click()
+    await page.keyboard.type(`${title}\n`)
+    await typeInto(title.replaceAll('*', ''), 'Details')
+    expect((await device.text(-1)).split('---\n')[2]).toBe(`${title}\nDetails`)
+  }
+  await setProperty(device, (await device.note(-1)).id, 'status', 'Waiting for a reply')
+  await page.getByRole('group', { name: 'Waiting for a reply', exact: true }).waitFor()
+  await typeInto('Card two', ' follow')
+  expect((await device.text(-1)).split('---\n')[2]).toBe('Card two\nDetails follow')
+})
+
 test('a card’s links work as in a note, and its image from the web waits to be asked for', async ({
   page,
   device,

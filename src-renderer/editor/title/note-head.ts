@@ -5,6 +5,7 @@ import { createStore, type Store } from '../../ui/store.ts'
 import { element } from '../preview/widgets.ts'
 import { panelOf, propertiesField } from '../properties/properties-state.ts'
 import {
+  openingPosition,
   ownTitleOf,
   setOwnTitle,
   type TitleDisplay,
@@ -87,7 +88,10 @@ export function showOwnTitle(view: EditorView, title: string | null): void {
   const display = titleDisplayOf(titled)
   const first = display.kind === 'instead' ? display.line.from : textStart(titled)
   const isAtStart = known === undefined && state.selection.main.to <= first
-  view.dispatch({ effects, ...(isAtStart ? { selection: { anchor: typingStart(titled) } } : {}) })
+  view.dispatch({
+    effects,
+    ...(isAtStart ? { selection: { anchor: openingPosition(titled) } } : {}),
+  })
 }
 
 /** False if the first line is the title. */

@@ -152,6 +152,18 @@ export function typingStart(state: EditorState): number {
   return Math.max(start, lineMarks(state, state.doc.lineAt(start)).textFrom)
 }
 
+/** Where the cursor stands when a note opens for the first time. In a note that has only its title, that is below the title. */
+export function openingPosition(state: EditorState): number {
+  const { doc } = state
+  const words = titleLineWords(state)
+  const below = words === null ? 0 : doc.lines - doc.lineAt(words.to).number
+  const isTitleAlone =
+    below > 0 &&
+    below <= blankLinesMax &&
+    state.sliceDoc(doc.line(doc.lines - below).to).trim() === ''
+  return isTitleAlone ? doc.length : typingStart(state)
+}
+
 const asTitle = Decoration.line({ class: 'title-line' })
 const hidden = Decoration.replace({ block: true })
 

@@ -6,6 +6,7 @@ import { modes, setMode } from '../../../src-renderer/editor/preview/mode.ts'
 import { propertiesField } from '../../../src-renderer/editor/properties/properties-state.ts'
 import {
   blankLinesMax,
+  openingPosition,
   setOwnTitle,
   titleDisplay,
   titleDisplayOf,
@@ -85,4 +86,18 @@ test('a hidden line has only the words of the title, and a line follows it', () 
     ),
     { numRuns: 300 },
   )
+})
+
+test.each([
+  'Plums\n‸',
+  '# Plums\r\n\r\n‸',
+  `${matter}Plums\n‸`,
+  `${matter}Ask [[Anna]]\n‸`,
+  `Plums${'\n'.repeat(blankLinesMax)}‸`,
+  `‸Plums${'\n'.repeat(blankLinesMax + 1)}`,
+  '‸Plums',
+  '‸Plums\nripe\n',
+  '‸\n',
+])('a note opens with its cursor at %j', (marked) => {
+  expect(openingPosition(stateOf(marked.replace('‸', ''), null))).toBe(marked.indexOf('‸'))
 })

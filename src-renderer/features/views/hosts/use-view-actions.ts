@@ -93,7 +93,9 @@ export function useViewActions(view: View, index: number, writer: BaseWriter | n
     const add: ViewActions['addNote'] = async (group, title) => {
       const draft = await draftIn(group)
       if (draft === null) return false
-      const body = draft.body.slice(0, draft.anchor) + title + draft.body.slice(draft.anchor)
+      // The cursor needs a line below the title when the note opens.
+      const rest = draft.body.slice(draft.anchor) || '\n'
+      const body = draft.body.slice(0, draft.anchor) + title + rest
       const created = await bridge.call('notes/create', { body, notebook: draft.notebook })
       if (!created.ok) return notices.report(errorText(created.error))
       const undo = undoAction(await undoOfAdding(store, [created.value.id]))
