@@ -9,6 +9,7 @@ export const quick = [
   'app/',
   'consensus/',
   'core/',
+  'data/',
   'entry/cli/',
   'entry/launch/',
   'entry/operations/',
