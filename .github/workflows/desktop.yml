@@ -14,17 +14,42 @@ concurrency:
   group: desktop-${{ github.ref }}
   cancel-in-progress: true
 
+env:
+  # A missing runtime fails the tests instead of skipping them.
+  QUIRE_REQUIRE_ELECTRON: '1'
+
 jobs:
-  test:
-    name: Tests on ${{ matrix.os }}
-    runs-on: ${{ matrix.os }}
-    timeout-minutes: 90
+  linux:
+    name: Tests on Linux, shard ${{ matrix.shard }}
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    # Debian and root, as .ci/run expects. The tests of the LAN and the phone make network namespaces.
+    container:
+      image: node:24-bookworm
+      options: --privileged --init --shm-size 2g
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest, macos-latest]
+        shard: [1, 2, 3, 4]
+    env:
+      QUIRE_SHARD: ${{ matrix.shard }}/${{ strategy.job-total }}
+      QUIRE_TEST_DATA: /var/cache/quire-test-data
     steps:
       # The upgrade tests build earlier releases from the history.
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0
+      - name: Let root read the history
+        run: git config --system --add safe.directory '*'
+      - run: npm ci --ignore-scripts
+      - run: npm run test:data
+      - run: bash .ci/run
+
+  macos:
+    name: Tests on macOS
+    runs-on: macos-latest
+    timeout-minutes: 90
+    steps:
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0
@@ -35,16 +60,8 @@ jobs:
       - run: npm ci
       - name: Download Electron
         run: node node_modules/electron/install.js
-      - name: Prepare the desktop tests
-        if: runner.os == 'Linux'
-        run: |
-          sudo apt-get update -qq
-          sudo apt-get install -y -qq --no-install-recommends dbus dunst gnome-keyring imagemagick libglib2.0-bin libnotify4 libsecret-tools openbox poppler-utils x11-utils xdotool xvfb
-          # Ubuntu forbids the user namespaces that Chromium's sandbox needs.
-          sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-      - run: npm test
-      - run: npm run test:slow
-        if: ${{ !cancelled() }}
+      - run: npm run test:data
+      - run: npm run test:all
 
   desktop:
     name: ${{ matrix.os }}
@@ -62,10 +79,9 @@ jobs:
     defaults:
       run:
         shell: bash
-    env:
-      # A missing runtime fails the tests instead of skipping them.
-      QUIRE_REQUIRE_ELECTRON: '1'
     steps:
+      - name: Keep the line ends of the sources
+        run: git config --global core.autocrlf false
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
@@ -75,6 +91,9 @@ jobs:
       - name: Download Electron
         run: node node_modules/electron/install.js
       - run: npm run build
+      - name: Test the storage and a pair of devices
+        if: runner.os != 'Linux'
+        run: npx vitest run test/storage/ test/processes/portable-pair.test.ts
 
       - name: Prepare the display
         if: runner.os == 'Linux'
@@ -105,3 +124,46 @@ jobs:
             release/*.deb
             release/*.dmg
             release/*.exe
+
+  release:
+    name: Draft the release
+    if: startsWith(github.ref, 'refs/tags/v')
+    needs: [linux, macos, desktop]
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 24
+      - name: Check that the tag names this version
+        run: |
+          version=$(node -p 'require("./package.json").version')
+          if [ "$GITHUB_REF_NAME" != "v$version" ]; then
+            echo "The tag is $GITHUB_REF_NAME, but package.json says $version." >&2
+            exit 1
+          fi
+      - uses: actions/download-artifact@v4
+        with:
+          pattern: quire-*
+          merge-multiple: true
+          path: release
+      - run: npm ci
+      - run: npm pack --pack-destination release
+      - name: Write the checksums
+        working-directory: release
+        shell: bash
+        run: |
+          # GitHub renames files with spaces, and the checksums would not find them.
+          shopt -s nullglob
+          for file in *' '*; do mv -- "$file" "${file// /-}"; done
+          files=(*)
+          sha256sum -- "${files[@]}" > SHA256SUMS
+      - name: Upload the draft
+        run: gh release create "$GITHUB_REF_NAME" release/* --draft --verify-tag --title "Quire ${GITHUB_REF_NAME#v}" --notes ''
+        env:
+          GH_TOKEN: ${{ github.token }}

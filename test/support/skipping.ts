@@ -16,6 +16,11 @@ export function testIf(
 
 export const testOnLinux = testIf(process.platform === 'linux', 'it needs Linux')
 
+export const testOnPosix = testIf(
+  process.platform !== 'win32',
+  'it needs the permissions, signals or open files of POSIX',
+)
+
 export function isInstalled(program: string, argument = '--version'): boolean {
   return spawnSync(program, [argument]).status === 0
 }

@@ -19,7 +19,7 @@ import { createInterface } from 'node:readline'
 import { afterAll, expect, test, vi } from 'vitest'
 import { lockDirectory } from '../../../src-main/storage/host/directory-lock.ts'
 import { readOwnerRecord } from '../../../src-main/storage/host/owner-record.ts'
-import { testOnLinux } from '../../support/skipping.ts'
+import { testOnLinux, testOnPosix } from '../../support/skipping.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'quire-lock-'))
 const children: ChildProcess[] = []
@@ -61,7 +61,7 @@ test('a directory is locked once, named when it is in use, and free after its re
   if (second.ok) await second.value.release()
 })
 
-test('the directory is made private', async () => {
+testOnPosix('the directory is made private', async () => {
   const path = fresh()
   const locked = await lockDirectory(path)
   expect(statSync(path).mode & 0o777).toBe(0o700)
@@ -73,7 +73,7 @@ test('[scenario 48] a sleeping process keeps its directory, a killed one leaves 
   const child = await holdElsewhere(path)
   const inUse = { ok: false, error: { kind: 'in-use', pid: child.pid } }
   expect(await lockDirectory(path)).toEqual(inUse)
-  child.kill('SIGSTOP')
+  if (process.platform !== 'win32') child.kill('SIGSTOP')
   expect(await lockDirectory(path)).toEqual(inUse)
   child.kill('SIGKILL')
   await once(child, 'exit')
@@ -86,7 +86,7 @@ test('another path to the same directory does not get around the lock', async ()
   const path = fresh()
   const locked = await lockDirectory(path)
   const other = fresh()
-  symlinkSync(path, other)
+  symlinkSync(path, other, 'junction')
   expect((await lockDirectory(other)).ok).toBe(false)
   if (locked.ok) await locked.value.release()
 })
@@ -115,20 +115,23 @@ testOnLinux('a process in another network namespace is detected by its lock reco
   })
 })
 
-test('taking over from a silent owner renews the files, so its late writes change nothing', async () => {
-  const path = fresh()
-  mkdirSync(join(path, 'wal'), { recursive: true })
-  const file = join(path, 'wal', '1')
-  writeFileSync(file, 'as it was')
-  // An owner that had no lock of the system, and that cannot be seen from here.
-  writeFileSync(join(path, 'lock'), '999999999 - before none 0\n')
-  const late = openSync(file, 'r+')
-  const locked = await lockDirectory(path)
-  writeSync(late, 'too late!')
-  closeSync(late)
-  expect(readFileSync(file, 'utf8')).toBe('as it was')
-  if (locked.ok) await locked.value.release()
-})
+testOnPosix(
+  'taking over from a silent owner renews the files, so its late writes change nothing',
+  async () => {
+    const path = fresh()
+    mkdirSync(join(path, 'wal'), { recursive: true })
+    const file = join(path, 'wal', '1')
+    writeFileSync(file, 'as it was')
+    // An owner that had no lock of the system, and that cannot be seen from here.
+    writeFileSync(join(path, 'lock'), '999999999 - before none 0\n')
+    const late = openSync(file, 'r+')
+    const locked = await lockDirectory(path)
+    writeSync(late, 'too late!')
+    closeSync(late)
+    expect(readFileSync(file, 'utf8')).toBe('as it was')
+    if (locked.ok) await locked.value.release()
+  },
+)
 
 test('heartbeats during a takeover get into no data file', async () => {
   const path = fresh()

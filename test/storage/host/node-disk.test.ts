@@ -6,7 +6,7 @@ import { diskFailure } from '../../../src-main/storage/host/disk-failure.ts'
 import { NodeDisk } from '../../../src-main/storage/host/node-disk.ts'
 import { openFilesMax } from '../../../src-main/storage/host/open-files.ts'
 import { diskContract } from '../../support/contracts/disk.ts'
-import { testOnLinux } from '../../support/skipping.ts'
+import { testOnLinux, testOnPosix } from '../../support/skipping.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'quire-disk-'))
 let made = 0
@@ -21,7 +21,7 @@ async function freshRoot(): Promise<string> {
 
 diskContract('the real disk', async () => new NodeDisk(await freshRoot()))
 
-test('files are private to their owner', async () => {
+testOnPosix('files are private to their owner', async () => {
   const path = await freshRoot()
   const disk = new NodeDisk(path)
   await disk.makeDir('dir')

@@ -1,0 +1,36 @@
+# The suites try the same seeds every time. This tries new ones; a failed run prints its seed.
+name: Long runs
+
+on:
+  schedule:
+    - cron: '23 2 * * *'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  seeds:
+    name: ${{ matrix.command }}
+    runs-on: ubuntu-latest
+    timeout-minutes: 180
+    strategy:
+      fail-fast: false
+      matrix:
+        command:
+          - npm run sim -- --minutes 30
+          - npm run sim -- joining --seeds 500
+          - npm run sim -- guests --seeds 500
+          - npm run sim -- editing --runs 500
+          - npm run sim -- carrying --runs 500
+          - SEED=${{ github.run_number }} npm run test:unit
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 24
+          cache: npm
+      - run: npm ci
+      - run: ${{ matrix.command }}
