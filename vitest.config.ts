@@ -1,3 +1,4 @@
+import { join } from 'node:path'
 import { defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import { testFiles } from './test/suites/files.ts'
@@ -38,6 +39,12 @@ class LongestFirst extends BaseSequencer {
   }
 }
 
+/** Each source file is transformed once, for all projects and for later runs. The key is its content. */
+const experimental = {
+  fsModuleCache: true,
+  fsModuleCachePath: join(import.meta.dirname, '.data/vitest-modules'),
+}
+
 /** Projects do not extend the root, whose `maxWorkers` would then override the command line's. */
 function defineFiles(name: string, include: string[], exclude: string[] = []) {
   return {
@@ -52,6 +59,7 @@ function defineFiles(name: string, include: string[], exclude: string[] = []) {
       hookTimeout: 300_000,
       setupFiles: ['test/support/seed.ts'],
       pool: 'forks',
+      experimental,
     },
   }
 }
@@ -62,6 +70,7 @@ export default defineConfig({
     maxWorkers: workersFor() + 1,
     sequence: { sequencer: LongestFirst },
     reporters: ['default', skipReporter],
+    experimental,
     projects: [
       defineFiles('unit', unit),
       defineFiles('shared', ['test/**/*.test.ts'], [...own, ...groups, ...unit]),
