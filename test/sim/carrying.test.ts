@@ -1,10 +1,17 @@
 import { expect, test } from 'vitest'
 import { runCarrying } from './carrying.ts'
 
-// `npm run sim -- carrying --runs N` runs as many as there is time for.
-test('20 worlds of devices that meet in pairs: every acknowledged word is kept exactly once', async () => {
-  const { counts, failed } = await runCarrying(20)
-  expect(failed).toEqual([])
+/** They catch the mutants that name this file, and have every kind of fault. `npm run sim -- carrying` tries new ones. */
+const seeds = [1, 2, 3, 4, 5, 8, 14, 16, 18]
+
+test('worlds of devices that meet in pairs: every acknowledged word is kept exactly once', async () => {
+  const counts: Record<string, number> = {}
+  for (const seed of seeds) {
+    const totals = await runCarrying(1, seed)
+    expect(totals.failed).toEqual([])
+    for (const [name, count] of Object.entries(totals.counts))
+      counts[name] = (counts[name] ?? 0) + count
+  }
   // Guards against a vacuous pass: the simulation must really have carried edits and injected each kind of fault.
   expect(counts.carried).toBeGreaterThan(1_000)
   for (const name of [
@@ -23,7 +30,7 @@ test('20 worlds of devices that meet in pairs: every acknowledged word is kept e
   for (const name of ['rescues', 'returnsByLog', 'returnsBySnapshot']) {
     expect(counts[name], name).toBeGreaterThan(0)
   }
-}, 240_000)
+})
 
 test('a deleted item stays deleted when the parcels before its deletion are committed out of order', async () => {
   expect((await runCarrying(1, 5_900_194)).failed).toEqual([])

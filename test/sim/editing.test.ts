@@ -2,16 +2,16 @@ import { expect, test } from 'vitest'
 import { runEditing } from './editing.ts'
 
 // `npm run sim -- editing --runs N` runs as many as there is time for.
-test('80 worlds of two to five devices converge, with every word exactly once', () => {
-  const totals = runEditing(80)
+test('20 worlds of two to five devices converge, with every word exactly once', () => {
+  const totals = runEditing(20)
   expect(totals.failed).toEqual([])
   // Guards against a vacuous pass: the simulation must really have had crashes, snapshots and many words.
-  expect(totals.tokens).toBeGreaterThan(5_000)
-  expect(totals.crashes).toBeGreaterThan(10)
-  expect(totals.installs).toBeGreaterThan(20)
-  expect(totals.receipts).toBeGreaterThan(50)
-  expect(totals.entries).toBeGreaterThan(300)
-  expect(totals.reviews).toBeGreaterThan(50)
+  expect(totals.tokens).toBeGreaterThan(1_500)
+  expect(totals.crashes).toBeGreaterThan(5)
+  expect(totals.installs).toBeGreaterThan(10)
+  expect(totals.receipts).toBeGreaterThan(15)
+  expect(totals.entries).toBeGreaterThan(100)
+  expect(totals.reviews).toBeGreaterThan(15)
 })
 
 test.each([

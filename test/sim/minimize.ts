@@ -1,7 +1,6 @@
 /** `npm run sim -- --seed N --minimise`: removes faults from a failing seed one by one, as long as it still fails. */
-import { Dice } from './editing/dice.ts'
-import { drawProfile, type Profile, quietProfile } from './profile.ts'
-import { runSeed } from './run.ts'
+import { type Profile, quietProfile } from './profile.ts'
+import { profileOf, runSeed } from './run.ts'
 
 /** Returns the invariant that a run violates, or null. */
 export type Breaks = (profile: Profile) => Promise<string | null>
@@ -53,7 +52,7 @@ export async function minimizeSeed(seed: number): Promise<string> {
     const { violations } = await runSeed(seed, undefined, profile)
     return violations[0]?.split(':')[0] ?? null
   }
-  const profile = await minimized(drawProfile(new Dice(seed ^ 0x5eed)), breaks)
+  const profile = await minimized(profileOf(seed), breaks)
   if (profile === null) return `seed ${seed} breaks no rule`
   const { violations, events } = await runSeed(seed, undefined, profile)
   const again = `npm run sim -- --seed ${seed} --trace --profile '${JSON.stringify(faultsOf(profile))}'`

@@ -43,7 +43,7 @@ export async function runSeed(
   log?: (line: string) => void,
   given?: Profile,
 ): Promise<Report> {
-  const profile = given ?? drawProfile(new Dice(seed ^ 0x5eed))
+  const profile = given ?? profileOf(seed)
   const world = new World({ seed, profile, log })
   world.log(JSON.stringify(profile))
   for (const member of world.all) if (member.isFounder) world.start(member)
@@ -246,4 +246,8 @@ function describe(member: Member): string {
   const { machine, proposer, leader } = process ?? {}
   const pendingCount = proposer?.sizes.commands
   return `${id} ${standing}${isLeader ? ' leads' : ''} term ${term} last ${believed.last} applied ${machine?.index} leader ${leader} pending ${pendingCount} conf ${formatConfState(member.confState())}`
+}
+
+export function profileOf(seed: number): Profile {
+  return drawProfile(new Dice(seed ^ 0x5eed))
 }

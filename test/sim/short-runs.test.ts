@@ -6,7 +6,7 @@ import { runJoining } from './joining/run.ts'
 import { runSeeds } from './seeds.ts'
 
 test('3 groups with faults violate no invariant and lose nothing acknowledged', async () => {
-  const totals = await runSeeds(301, 3)
+  const totals = await runSeeds([301, 302, 303])
   expect(totals.acknowledged).toBeGreaterThan(0)
 })
 
@@ -17,7 +17,7 @@ test('8 worlds of devices that edit one note converge, with every word exactly o
 })
 
 test('2 worlds of devices that meet in pairs: every acknowledged word is kept exactly once', async () => {
-  const { counts, failed } = await runCarrying(2, 1_001)
+  const { counts, failed } = await runCarrying(2, 11)
   expect(failed).toEqual([])
   expect(counts.carried).toBeGreaterThan(0)
 })

@@ -1,20 +1,34 @@
 import { expect, test } from 'vitest'
-import { runSeed } from './run.ts'
+import { faultsOf } from './minimize.ts'
+import { quietProfile } from './profile.ts'
+import { profileOf, runSeed } from './run.ts'
 import { runSeeds } from './seeds.ts'
 
-// The other half is in more-seeds.test.ts, so that two can run at once.
-test('seeds 1 to 20 violate no invariant and lose nothing acknowledged', {
+/** A few that have every kind of fault between them. `npm run sim` tries new ones. */
+const seeds = [1, 2, 3, 4, 5, 6, 13, 18, 153, 154, 159, 161, 167]
+
+test('each setting of the profile is used by one of the seeds', () => {
+  const used = seeds.flatMap((seed) => Object.keys(faultsOf(profileOf(seed))))
+  expect(Object.keys(quietProfile).filter((name) => !used.includes(name))).toEqual([])
+})
+
+test('groups with faults violate no invariant and lose nothing acknowledged', {
   timeout: 900_000,
 }, async () => {
-  const totals = await runSeeds(1, 20)
-  expect(totals.seeds).toBe(20)
+  const totals = await runSeeds(seeds)
+  expect(totals.seeds).toBe(seeds.length)
+  expect(totals.partitions).toBeGreaterThan(1)
   expect(totals.crashRestarts).toBeGreaterThan(10)
   expect(totals.acknowledged).toBeGreaterThan(50)
 })
 
 test('the same seed gives the same run, and another seed a different one', async () => {
   const hashes: number[] = []
-  for (const seed of [7, 7, 8, 8]) hashes.push((await runSeed(seed)).hash)
+  for (const seed of [7, 7, 8, 8]) {
+    const { hash, violations } = await runSeed(seed)
+    expect(violations).toEqual([])
+    hashes.push(hash)
+  }
   expect(hashes[0]).toBe(hashes[1])
   expect(hashes[2]).toBe(hashes[3])
   expect(hashes[0]).not.toBe(hashes[2])
