@@ -57,6 +57,7 @@ function defineFiles(name: string, include: string[], exclude: string[] = []) {
       // Against what hangs for good. How long a sound test takes depends on what else the machine does.
       testTimeout: 300_000,
       hookTimeout: 300_000,
+      expect: { poll: { timeout: 60_000 } },
       setupFiles: ['test/support/seed.ts'],
       pool: 'forks',
       experimental,

@@ -19,6 +19,7 @@ export const messageCharactersMax = 600
 /** How to get what a skipped test needs. The first pattern that fits the reason counts. */
 const remedies: readonly (readonly [RegExp, string])[] = [
   [/third-party data/, 'Run “npm run test:data” to download the public test data.'],
+  [/no public source/, 'These cannot be downloaded: see “Third-party data” in test/README.md.'],
   [/git history/, 'Use a whole clone, or run “git fetch --unshallow”.'],
   [/Electron’s runtime/, 'Run “node node_modules/electron/install.js”.'],
   [
@@ -26,7 +27,8 @@ const remedies: readonly (readonly [RegExp, string])[] = [
     'Install Chromium, Chrome or Edge, or run “npx playwright install --with-deps chromium”.',
   ],
 ]
-const generalRemedy = 'As root on Debian, “.ci/run” installs the programs that the tests need.'
+const generalRemedy =
+  'Run “.ci/run” as root on Debian: it installs the programs that the tests need.'
 
 export function remedyFor(reason: string): string {
   return remedies.find(([pattern]) => pattern.test(reason))?.[1] ?? generalRemedy

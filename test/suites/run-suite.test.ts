@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { missingData } from '../support/expected-skips.ts'
+import { downloadFolder } from '../support/third-party.ts'
 import { filterFailed, saveResults } from './last-results.ts'
 import { type FileResult, failedResult, messageCharactersMax } from './results.ts'
 import { runSuite, type SuitePorts } from './run-suite.ts'
@@ -116,7 +117,7 @@ test('the summary lists the ten slowest files', async () => {
 })
 
 test('skips are listed with their reason and remedy, and fail their file if they are not allowed', async () => {
-  const reason = missingData('raft/interaction')
+  const reason = missingData(join(downloadFolder(), 'raft/interaction'))
   const vitest = reporting(resultOf('a.test.ts', { skips: [reason, reason] }))
   expect(await runWith({ vitest })).toMatchObject({
     isGreen: true,

@@ -12,7 +12,6 @@ import {
   remedyFor,
 } from './results.ts'
 import type { ProgramRun } from './run-folder.ts'
-import { totalSeconds } from './schedule.ts'
 import { shareWorkers } from './workers.ts'
 
 type Step = () => Promise<boolean>
@@ -34,10 +33,11 @@ export interface SuitePorts {
 export async function runSuite(files: readonly string[], ports: SuitePorts): Promise<boolean> {
   const start = performance.now()
   const steps = new Steps()
-  // The tests also run after a failed check, so that one run shows all failures.
-  if (ports.check !== null) await steps.runScript('check', ports.check)
+  // Parts of the check, the build and Vitest's start each use only one core, so they overlap.
+  const checked = ports.check === null ? null : steps.runScript('check', ports.check)
   const isBuilt = await steps.runScript('build', ports.build)
   if (isBuilt) await runTests(files, steps, ports)
+  await checked
 
   const slowest = formatSlowest(steps.results)
   if (slowest.length > 0) ports.print(`\nSlowest files:\n${slowest.join('\n')}`)
@@ -63,7 +63,11 @@ class Steps {
   readonly times: string[] = []
 
   runScript(name: string, step: Step): Promise<boolean> {
-    return this.run(name, [], async () => ({ hasSucceeded: await step(), results: [] }))
+    return this.run(name, [], async () => {
+      const hasSucceeded = await step()
+      const failure = failedResult(name, `“npm run ${name}” failed. Its output is above.`)
+      return { hasSucceeded, results: hasSucceeded ? [] : [failure] }
+    })
   }
 
   async run(
@@ -94,7 +98,7 @@ class Steps {
 async function runTests(files: readonly string[], steps: Steps, ports: SuitePorts): Promise<void> {
   const vitestFiles = files.filter((file) => !isBrowserTest(file))
   const browserFiles = files.filter(isBrowserTest)
-  const workers = shareWorkers(totalSeconds(vitestFiles), totalSeconds(browserFiles))
+  const workers = shareWorkers(vitestFiles.length, browserFiles.length)
   const runVitest = async (): Promise<void> => {
     if (vitestFiles.length === 0) return
     await steps.run('Vitest', vitestFiles, () => ports.vitest(vitestFiles, workers.vitest))

@@ -1,12 +1,6 @@
 import { expect, test } from 'vitest'
 import { filterByNames, isBrowserTest, testFiles } from './files.ts'
-import {
-  expectedSeconds,
-  filesOfShard,
-  parseShard,
-  splitLongFromShort,
-  totalSeconds,
-} from './schedule.ts'
+import { expectedSeconds, filesOfShard, parseShard, splitLongFromShort } from './schedule.ts'
 import { shareWorkers } from './workers.ts'
 
 const files = testFiles()
@@ -23,7 +17,9 @@ test.each([1, 2, 3, 4, 7, 16])('%i shards cover every file exactly once', (count
 })
 
 test('shards have about the same work, and do not depend on the order of the files', () => {
-  const seconds = shardsOf(files, 4).map(totalSeconds)
+  const seconds = shardsOf(files, 4).map((shard) =>
+    shard.reduce((sum, file) => sum + expectedSeconds(file), 0),
+  )
   expect(Math.max(...seconds) / Math.min(...seconds)).toBeLessThan(1.1)
   expect(shardsOf(files.toReversed(), 4)).toEqual(shardsOf(files, 4))
 })
@@ -44,13 +40,14 @@ test('the longer browser files come first, and none is left out', () => {
 })
 
 test.each([
-  [400, 600, 2, { vitest: 2, browser: 2 }],
-  [900, 100, 2, { vitest: 3, browser: 1 }],
-  [0, 100, 2, { vitest: 1, browser: 3 }],
-  [400, 600, 1, { vitest: 1, browser: 2 }],
-  [350, 650, 8, { vitest: 4, browser: 6 }],
+  [700, 100, 2, { vitest: 3, browser: 2 }],
+  [500, 1, 2, { vitest: 4, browser: 1 }],
+  [500, 0, 2, { vitest: 4, browser: 0 }],
+  [0, 1, 2, { vitest: 0, browser: 3 }],
+  [700, 100, 1, { vitest: 3, browser: 1 }],
+  [700, 100, 8, { vitest: 6, browser: 5 }],
 ])(
-  '%i s of Vitest and %i s of browser tests on %i cores get %o workers',
+  '%i files of Vitest and %i of Playwright on %i cores get %o workers',
   (vitest, browser, cores, workers) => {
     expect(shareWorkers(vitest, browser, cores)).toEqual(workers)
   },

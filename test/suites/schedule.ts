@@ -13,10 +13,6 @@ export function expectedSeconds(file: string): number {
   return durations[file] ?? defaultSeconds[isBrowserTest(file) ? 'browser' : 'vitest']
 }
 
-export function totalSeconds(files: readonly string[]): number {
-  return files.reduce((sum, file) => sum + expectedSeconds(file), 0)
-}
-
 function sortLongestFirst(files: readonly string[]): string[] {
   return files.toSorted().sort((a, b) => expectedSeconds(b) - expectedSeconds(a))
 }

@@ -9,19 +9,17 @@ export function workersFor(cores = availableParallelism(), memoryBytes = totalme
 }
 
 /**
- * Shares the workers between Vitest and Playwright, by the seconds of work that each has. There are two more than cores, because
- * tests with real devices wait much of their time. The smaller share is rounded up, so the program that ends last has at least
- * half of the workers, and the cores stay busy.
+ * Shares the workers between Vitest and Playwright, by the number of files that each has. A browser test computes most of its
+ * time, and a test with real devices waits for much of it, so Vitest gets more. On two cores, either keeps both busy after
+ * the other has ended.
  */
 export function shareWorkers(
-  vitestSeconds: number,
-  browserSeconds: number,
+  vitestFiles: number,
+  browserFiles: number,
   cores = workersFor(),
 ): { vitest: number; browser: number } {
-  const total = cores + 2
-  const share = Math.min(vitestSeconds, browserSeconds) / (vitestSeconds + browserSeconds || 1)
-  const fewer = Math.max(1, Math.min(Math.ceil(total * share), Math.floor(total / 2)))
-  return vitestSeconds < browserSeconds
-    ? { vitest: fewer, browser: total - fewer }
-    : { vitest: total - fewer, browser: fewer }
+  if (vitestFiles === 0) return { vitest: 0, browser: cores + 1 }
+  if (browserFiles === 0) return { vitest: cores + 2, browser: 0 }
+  const browser = Math.min(browserFiles, Math.floor(cores / 2) + 1)
+  return { vitest: cores + 3 - browser, browser }
 }
