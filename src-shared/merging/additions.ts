@@ -2,7 +2,13 @@
 
 import { countsOf, pushTo } from '../base/collections.ts'
 import type { Fragment, TextVersion } from './fragments.ts'
-import { isBreakBefore, sharesLineWith, textOfRange } from './fragments.ts'
+import {
+  hasBlankLine,
+  isBreakBefore,
+  sharesLineWith,
+  spaceBefore,
+  textOfRange,
+} from './fragments.ts'
 import { type Item, match, type Pair } from './matching.ts'
 import { isListed, keyOf, levelOf, type Segment } from './segments.ts'
 import { extended, isTicked, itemComparisonKey, textOf, tokensOf, withoutEnd } from './tokens.ts'
@@ -76,10 +82,11 @@ function introducedBy(version: TextVersion, from: number): string {
   return textOfRange(version, { from, to })
 }
 
+/** The rank of sentences that begin an old line. They sort last, and so stay next to the rest of that line. */
+export const closesAll = 1000
+
 function closedBy(version: TextVersion, at: number): number {
   const segment = version.segments[at] as Segment
-  // Sort last, so that the start of a line stays next to the rest of that line.
-  if (sharesLineWith(version, at, at + 1)) return 1000
   if (sharesLineWith(version, at, at - 1)) return 0
   switch (segment.form) {
     case 'row':
@@ -93,7 +100,8 @@ function closedBy(version: TextVersion, at: number): number {
       return 310 - levelOf(segment)
     default:
       if (segment.indent >= 2) return 100 - Math.min(segment.indent, 80)
-      return isBreakBefore(version, at) ? 200 : 10
+      if (!isBreakBefore(version, at)) return 10
+      return at === 0 || hasBlankLine(spaceBefore(version, at)) ? 200 : 150
   }
 }
 

@@ -115,7 +115,7 @@ function reworded(
   })
   const links: SegmentLink[] = []
   for (const both of withoutMovesInside(linked, contested)) add(links, both.segment, both.other)
-  return withRows(old, other, range, links)
+  return links
 }
 
 /**
@@ -173,24 +173,6 @@ function add(links: SegmentLink[], segment: number, other: number): void {
     const to = Math.max(last.to, segment + 1)
     links[links.length - 1] = { ...last, to, otherTo: Math.max(last.otherTo, other + 1) }
   } else links.push({ from: segment, to: segment + 1, otherFrom: other, otherTo: other + 1 })
-}
-
-/** If both sides have the same number of rows and none are similar, links the rows by position. */
-function withRows(
-  old: readonly Segment[],
-  other: readonly Segment[],
-  { from, to, otherFrom, otherTo }: SegmentLink,
-  links: readonly SegmentLink[],
-): readonly SegmentLink[] {
-  const areRows = (segments: readonly Segment[]) => segments.every(({ form }) => form === 'row')
-  const isTable = areRows(old.slice(from, to)) && areRows(other.slice(otherFrom, otherTo))
-  if (links.length > 0 || !isTable || to - from !== otherTo - otherFrom) return links
-  return Array.from({ length: to - from }, (_, at) => ({
-    from: from + at,
-    to: from + at + 1,
-    otherFrom: otherFrom + at,
-    otherTo: otherFrom + at + 1,
-  }))
 }
 
 function wordsOf(segments: readonly Segment[], from: number, to: number): readonly Word[] {

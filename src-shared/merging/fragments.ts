@@ -1,6 +1,7 @@
 /** The fragments of the merged text, and the white space between them. */
 import { assert } from '../base/assert.ts'
 import { isListed, type Segment } from './segments.ts'
+import { otherSide, type Side } from './three.ts'
 
 export interface Range {
   readonly from: number
@@ -88,7 +89,7 @@ export function structureOf(segment: Segment): Segment['form'] {
     : segment.form
 }
 
-function hasBlankLine(space: string): boolean {
+export function hasBlankLine(space: string): boolean {
   return space.indexOf('\n') < space.lastIndexOf('\n')
 }
 
@@ -134,13 +135,18 @@ function inOneList(
 
 /** The widest white space that either side has between `next` and the nearest earlier fragment from that side. */
 function widest(versions: TextVersions, before: readonly Fragment[], next: Fragment): string {
-  const { committed, ours } = before.at(-1) as Fragment
+  const last = before.at(-1) as Fragment
+  const { committed, ours } = last
   // The white space after an own addition goes before the committed version, which stands between it and the own one.
   const isParted = ours !== null && committed === null && next.isVersion && next.ours === null
   let found = isParted ? spaceBefore(versions.ours, ours.to) : ''
   for (const side of ['committed', 'ours'] as const) {
     const to = next[side]?.from
     if (to === undefined) continue
+    // A new first line that moved with its paragraph takes the white space that the mover put before that.
+    const mover = otherSide(side)
+    if (to === 0 && next.base === null && last[side] && last[mover])
+      return spaceBefore(versions[mover], last[mover].to)
     const from =
       before.findLast((fragment) => (fragment[side]?.to ?? to + 1) <= to)?.[side]?.to ?? 0
     for (let at = Math.max(from, 1); at <= to; at++) {
@@ -158,8 +164,14 @@ function widthOf(space: string): number {
 /** Only sentences may share a line. Two newly adjacent sentences do so if either shared a line before. */
 function fitting(versions: TextVersions, last: Fragment, next: Fragment, space: string): string {
   if (space.includes('\n')) return space
-  const one = sourceRange(last)
-  const other = sourceRange(next)
+  // A line has the form of the side whose text stands.
+  const writtenBy = (fragment: Fragment) => {
+    const isOf = (side: Side) =>
+      fragment[side] && textOfRange(versions[side], fragment[side]) === fragment.text
+    return sourceRange(isOf('committed') && !isOf('ours') ? { ...fragment, ours: null } : fragment)
+  }
+  const one = writtenBy(last)
+  const other = writtenBy(next)
   const end = one.to - 1
   const start = other.from
   const segments = [versions[one.side].segments[end], versions[other.side].segments[start]]

@@ -1,12 +1,20 @@
 /** What each side inserted or moved between the blocks of the base. */
-import { type Addition, additionOf } from './additions.ts'
+
+import { pushTo } from '../base/collections.ts'
+import { type Addition, additionOf, closesAll } from './additions.ts'
 import { isHeading, type Result, versionsIn } from './block-result.ts'
 import type { Block } from './blocks.ts'
 import { inOldLists } from './entries.ts'
-import { sharesLineWith, type TextVersion, type TextVersions } from './fragments.ts'
+import {
+  hasBlankLine,
+  sharesLineWith,
+  spaceBefore,
+  type TextVersion,
+  type TextVersions,
+} from './fragments.ts'
 
 /** The block index of each segment of a side; -1 for a new segment. */
-function blocksBySide(
+export function blocksBySide(
   { segments }: TextVersion,
   side: 'committed' | 'ours',
   blocks: readonly Block[],
@@ -19,7 +27,7 @@ function blocksBySide(
   return blockOf
 }
 
-/** Segments that one side added to a section or line that the other side moved. They move too. Keyed by the preceding block. */
+/** Segments that one side added to a section, paragraph or line that the other side moved, by the block that they move with. */
 export function followersOf(
   versions: TextVersions,
   side: 'committed' | 'ours',
@@ -28,21 +36,58 @@ export function followersOf(
   const followers = new Map<number, Addition[]>()
   const mover = side === 'ours' ? 'committed' : 'ours'
   if (!blocks.some((block) => block[mover]?.isMoved)) return followers
-  const blockOf = blocksBySide(versions[side], side, blocks)
-  let last = -1
-  let isSectionMoved = false
-  blockOf.forEach((index, at) => {
-    const block = blocks[index]
-    if (block !== undefined) {
-      const isMoved = block[mover]?.isMoved === true && block[side]?.isMoved !== true
-      if (isHeading(versions.base, block.from)) isSectionMoved = isMoved
-      last = isMoved ? index : -1
-    } else if (isHeading(versions[side], at)) isSectionMoved = false
-    else if (last >= 0 && (isSectionMoved || sharesLineWith(versions[side], at, at - 1))) {
-      followers.set(last, [...(followers.get(last) ?? []), additionOf(side, versions[side], at)])
+  const version = versions[side]
+  const blockOf = blocksBySide(version, side, blocks)
+  const blockAt = (at: number) => blocks[blockOf[at] as number]
+  const isMoved = (at: number) => blockAt(at)?.[mover]?.isMoved && !blockAt(at)?.[side]?.isMoved
+  const follow = (neighbor: number, from: number, to: number) => {
+    for (let at = from; at < to; at++) {
+      if (blockOf[at] === -1)
+        pushTo(followers, blockOf[neighbor] as number, additionOf(side, version, at))
     }
-  })
+  }
+  let above = -1
+  let isSectionMoved = false
+  for (let below = 0; below <= blockOf.length; below++) {
+    if (below < blockOf.length && !blockAt(below)?.[mover]) continue
+    const from = above + 1
+    if (isHeading(version, above)) isSectionMoved = isMoved(above) === true
+    const { sectionEnd, end, start } = attachedParts(version, from, below)
+    const isEnclosed =
+      isMoved(below) && blockAt(above)?.[mover]?.to === blockAt(below)?.[mover]?.from
+    const to = isEnclosed ? below : isSectionMoved ? sectionEnd : end
+    if (isMoved(above)) follow(above, from, to)
+    if (isMoved(below)) follow(below, isMoved(above) ? Math.max(start, to) : start, below)
+    isSectionMoved &&= sectionEnd === below
+    above = below
+  }
   return followers
+}
+
+/**
+ * Of the segments [from, to), those before `end` continue the line or paragraph above, and those from `start` on begin the one
+ * below. The first heading is at `sectionEnd`.
+ */
+function attachedParts(version: TextVersion, from: number, to: number) {
+  const partsBy = (isJoined: (at: number) => boolean) => {
+    let end = from
+    while (end <= to && isJoined(end)) end++
+    let start = to
+    while (start > end && isJoined(start)) start--
+    return { end, start }
+  }
+  const byParagraph = partsBy(
+    (at) =>
+      at > 0 &&
+      version.segments[at]?.form === 'sentence' &&
+      !hasBlankLine(spaceBefore(version, at)),
+  )
+  // In the middle of a paragraph, only a shared line tells where a segment belongs.
+  const { end, start } =
+    byParagraph.end > to ? partsBy((at) => sharesLineWith(version, at, at - 1)) : byParagraph
+  let sectionEnd = from
+  while (sectionEnd < to && !isHeading(version, sectionEnd)) sectionEnd++
+  return { end: Math.min(end, to), start, sectionEnd }
 }
 
 interface Settled {
@@ -62,10 +107,13 @@ export function additionsOf(
   const isDeleted = new Set(
     [...followers.values()].flat().flatMap(({ fragments }) => fragments[0]?.[side]?.from ?? []),
   )
-  const isInOldList = inOldLists(
-    versions[side],
-    (at) => blocks[blockOf[at] as number]?.[side]?.isMoved === false,
-  )
+  const isInPlace = (at: number) => blocks[blockOf[at] as number]?.[side]?.isMoved === false
+  const isInOldList = inOldLists(versions[side], isInPlace)
+  const beginsOldLine = new Set<number>()
+  for (let at = blockOf.length - 2; at >= 0; at--) {
+    const isBeforeOld = isInPlace(at + 1) || beginsOldLine.has(at + 1)
+    if (isBeforeOld && sharesLineWith(versions[side], at, at + 1)) beginsOldLine.add(at)
+  }
   let point = 0
   versions[side].segments.forEach((_, at) => {
     const index = blockOf[at] as number
@@ -73,6 +121,7 @@ export function additionsOf(
     const addition = (): Addition => ({
       ...additionOf(side, versions[side], at),
       isInOldList: isInOldList[at] === 1,
+      ...(beginsOldLine.has(at) && { closes: closesAll }),
     })
     if (block === undefined) {
       if (!isDeleted.has(at)) found[point]?.push(addition())
@@ -81,7 +130,10 @@ export function additionsOf(
     else if (block[side].from === at && (side === 'committed' || !block.committed?.isMoved)) {
       const moved = movedTo(versions, addition(), block, results[index] as Result)
       const along = (followers.get(index) ?? []).flatMap(({ fragments }) => fragments)
-      found[point]?.push({ ...moved, line: null, fragments: [...moved.fragments, ...along] })
+      const other = side === 'ours' ? 'committed' : 'ours'
+      const before = along.filter((each) => (each[other]?.from ?? 0) < (block[other]?.from ?? 0))
+      const fragments = [...before, ...moved.fragments, ...along.slice(before.length)]
+      found[point]?.push({ ...moved, line: null, fragments })
     }
   })
   return found

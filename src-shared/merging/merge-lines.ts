@@ -9,7 +9,7 @@ import {
   type Stretch,
   versionsIn,
 } from './block-result.ts'
-import { type Block, blocksOf } from './blocks.ts'
+import { blocksOf } from './blocks.ts'
 import { withBulletsOfList } from './bullets.ts'
 import type { TextVersions } from './fragments.ts'
 import { additionsOf, followersOf, outdatedFields } from './insertions.ts'
@@ -24,8 +24,9 @@ import {
   rivalTo,
   stretchAt,
 } from './points.ts'
-import { listsOf, restoredLines, rewordedBy } from './repeated-lines.ts'
+import { listsOf, rewordedBy } from './repeated-lines.ts'
 import { retainedBlocks } from './retained-blocks.ts'
+import { withRewrittenLines } from './rewritten-lines.ts'
 import { segmentsOf } from './segments.ts'
 import type { Three } from './three.ts'
 import { written } from './write-text.ts'
@@ -43,9 +44,10 @@ export function mergeLines([base, committed, ours]: Three<string>): MergedText {
 }
 
 function settle(given: TextVersions): readonly Stretch[] {
-  const blocks = blocksOf(given)
-  const versions = withBulletsOfList(given, blocks)
-  const retained = retainedBlocks(versions, blocks)
+  const linked = blocksOf(given)
+  const versions = withBulletsOfList(given, linked)
+  const retained = retainedBlocks(versions, linked)
+  const blocks = withRewrittenLines(versions, linked, retained)
   const results = blocks.map((block, at) => resultOf(versions, block, retained.has(at)))
   const followers = new Map([
     ...followersOf(versions, 'committed', blocks),
@@ -57,7 +59,6 @@ function settle(given: TextVersions): readonly Stretch[] {
   // Blocks that are unchanged or merged into one text go to `standing`, each between two points.
   const points: Point[] = []
   const standing: Stretch[] = []
-  const restored = new Map<number, Block>()
   let point = newPoint()
   const endPoint = (next: Point, between: Stretch = { fragments: [], conflict: null }) => {
     points.push(point)
@@ -92,7 +93,6 @@ function settle(given: TextVersions): readonly Stretch[] {
       point.blocks.push(block)
       point.areVersions = true
     } else if (result.kind === 'stands') {
-      if (isContested(block, result)) restored.set(at, block)
       endPoint(newPoint(), result)
     } else if (block.committed === null && block.ours === null) {
       point.blocks.push(block)
@@ -106,9 +106,7 @@ function settle(given: TextVersions): readonly Stretch[] {
     committed: rewordedBy(versions, 'committed', blocks),
     ours: rewordedBy(versions, 'ours', blocks),
   })
-  const isRestored = restoredLines(versions, restored, lists)
-  const once = (all: readonly PositionedAddition[]) =>
-    all.filter((each) => !twice.has(each) && !isRestored(each))
+  const once = (all: readonly PositionedAddition[]) => all.filter((each) => !twice.has(each))
   return points.flatMap((each, at) => {
     const stretch = { ...each, committed: once(each.committed), ours: once(each.ours) }
     return [stretchAt(versions, stretch), ...standing.slice(at, at + 1)]

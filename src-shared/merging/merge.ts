@@ -2,16 +2,21 @@
 
 import { isDrawing } from '../drawings/layout.ts'
 import { withBothVersions } from './check/both-versions.ts'
+import { comparedSegments } from './check/compared.ts'
 import { withDoublesListed } from './check/doubles.ts'
 import { faultsIn } from './check/faults.ts'
+import { withDisorderListed } from './check/order.ts'
 import { mergeDrawing } from './drawings/merge-drawing.ts'
 import { withHalfTyped } from './half-typed.ts'
 import { mergeLines } from './merge-lines.ts'
 import type { MergedText } from './merged-text.ts'
 import { type Outline, outlineOf } from './outline.ts'
+import { mergePlain } from './plain/merge-plain.ts'
 import { withProperties } from './properties.ts'
 import { withBases, withLists, withTables } from './structures/by-structure.ts'
 import { areAllDifferent, changed, mapThree, type Three } from './three.ts'
+
+type GetOutline = (text: string) => Outline
 
 /**
  * Merges by words and whole segments, never by letters. `committed` is the group's text and comes first where both versions are
@@ -39,12 +44,27 @@ function mergeBody(texts: Three<string>): MergedText {
     return known.get(text) as Outline
   }
   const versions = mapThree(texts, outline)
+  const plain = checkedPlain(versions, outline)
+  if (plain !== null) return plain
   const { text, conflicts } = mergeChecked(versions, outline)
-  return withDoublesListed(outline(text), conflicts, versions)
+  const segments = comparedSegments(outline(text), versions)
+  return { text, conflicts: withDisorderListed(segments, withDoublesListed(segments, conflicts)) }
 }
 
-function mergeChecked(versions: Three<Outline>, outline: (text: string) => Outline): MergedText {
-  const byLists = (rest: Three<string>) => withLists(mapThree(rest, outline), mergeLines)
+/** A plain merge cannot double or reorder anything, so only its structure is checked. */
+function checkedPlain(versions: Three<Outline>, outline: GetOutline): MergedText | null {
+  const text = mergePlain(versions)
+  if (text === null || faultsIn(outline(text), versions).length > 0) return null
+  return { text, conflicts: [] }
+}
+
+function mergeChecked(versions: Three<Outline>, outline: GetOutline): MergedText {
+  // Once tables, lists and views are merged, the remaining changes may lie apart.
+  const byLines = (rest: Three<string>) => {
+    const isReduced = rest[0] !== versions[0].text && areAllDifferent(rest)
+    return (isReduced ? checkedPlain(mapThree(rest, outline), outline) : null) ?? mergeLines(rest)
+  }
+  const byLists = (rest: Three<string>) => withLists(mapThree(rest, outline), byLines)
   const byTables = (rest: Three<string>) => withTables(mapThree(rest, outline), byLists)
   const checked = (sides: Three<Outline>) => {
     const merged = withBases(sides, byTables)

@@ -5,29 +5,6 @@ import type { Block } from './blocks.ts'
 import { type TextVersions, textOfRange } from './fragments.ts'
 import { isListed } from './segments.ts'
 
-/** Whether an added line is one that its side deleted nearby, and that the other side's edit brings back. */
-export function restoredLines(
-  versions: TextVersions,
-  restored: ReadonlyMap<number, Block>,
-  lists: readonly Lists[],
-): (addition: PositionedAddition) => boolean {
-  const names = new Set<string>()
-  for (const [at, block] of restored) {
-    const isOurDeletion = block.ours === null
-    for (const { line, fragments } of versionsIn(
-      versions,
-      isOurDeletion ? 'committed' : 'ours',
-      block,
-    )) {
-      if (line !== null) names.add(`${isOurDeletion} ${lists[at]?.stretch} ${fragments[0]?.text}`)
-    }
-  }
-  return ({ line, isLine, position, fragments: [fragment] }) =>
-    line !== null &&
-    !isLine &&
-    names.has(`${fragment?.ours !== null} ${lists[position >> 1]?.stretch} ${fragment?.text}`)
-}
-
 /** The lines that one side reworded and the other side left unchanged. Ticking a checkbox is no rewording. */
 export function rewordedBy(
   versions: TextVersions,

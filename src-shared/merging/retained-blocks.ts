@@ -3,9 +3,8 @@ import { countsOf } from '../base/collections.ts'
 import type { Became, Block } from './blocks.ts'
 import { isBreakBefore, type TextVersion, type TextVersions, textOfRange } from './fragments.ts'
 import { isListed, levelOf, type Segment } from './segments.ts'
+import type { Side } from './three.ts'
 import { comparisonKey, isWord, tokensOf } from './tokens.ts'
-
-type Side = 'committed' | 'ours'
 
 /** Indexes of the blocks that are kept although one side deleted them. */
 export function retainedBlocks(
@@ -133,7 +132,7 @@ function rewritesOf(base: string, later: string): (part: string) => number {
 
 /**
  * Whether a side moved a block under another heading or into another list. Reordering within a list does not count, and neither
- * does adding or removing a heading.
+ * does adding or removing a heading, or moving a block with both its neighbors within its section.
  */
 function movesOf(
   versions: TextVersions,
@@ -155,7 +154,13 @@ function movesOf(
   }
   const above = leadsOf(base)
   const aboveNow = leadsOf(segments)
-  return ({ from }, became) => {
+  const headings = outlineOf(base).heading
+  const headingsNow = outlineOf(segments).heading
+  return ({ from, to }, became) => {
+    const keepsNeighbors = baseOf[became.from - 1] === from - 1 && baseOf[became.to] === to
+    const heading = baseOf[headingsNow[became.from] as number] ?? -1
+    const isTopLevel = base[from]?.head === -1 && segments[became.from]?.head === -1
+    if (isTopLevel && keepsNeighbors && heading === headings[from]) return false
     const before = above[from] as number
     const lead = aboveNow[became.from] as number
     const now = lead < 0 ? lead : (baseOf[lead] as number)

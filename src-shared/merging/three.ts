@@ -1,6 +1,12 @@
 /** One value for each of the three texts of a merge. */
 export type Three<T> = readonly [base: T, committed: T, ours: T]
 
+export type Side = 'committed' | 'ours'
+
+export function otherSide(side: Side): Side {
+  return side === 'ours' ? 'committed' : 'ours'
+}
+
 export function mapThree<T, U>(
   [base, committed, ours]: Three<T>,
   change: (each: T, side: 0 | 1 | 2) => U,

@@ -6,11 +6,11 @@
 import { countsOf, pushTo } from '../../base/collections.ts'
 import type { Span } from '../../markdown/span.ts'
 import { itemFor, match } from '../matching.ts'
-import type { MergeConflict, MergedText } from '../merged-text.ts'
-import type { Outline } from '../outline.ts'
-import { type Segment, segmentsOf, unnumberedText } from '../segments.ts'
+import type { MergeConflict } from '../merged-text.ts'
+import { type Segment, unnumberedText } from '../segments.ts'
 import { wordsOf } from '../structures/pairing.ts'
-import { mapThree, type Three } from '../three.ts'
+import type { Three } from '../three.ts'
+import { outside, type Segments } from './compared.ts'
 
 /** Fewer doubled letters than this are chance, unless they are a third of their segment. */
 const doubledLettersMin = 4
@@ -26,17 +26,10 @@ interface Line extends Span {
 
 type Lines = Readonly<Record<keyof MergeConflict, Set<Line>>>
 
-type Segments = Readonly<Record<keyof MergeConflict, readonly Segment[]>>
-
 export function withDoublesListed(
-  merged: Outline,
+  { base, committed, ours, merged }: Segments,
   listed: readonly MergeConflict[],
-  versions: Three<Outline>,
-): MergedText {
-  // A view merges by key, and one of its lines cannot be chosen without the others.
-  const segmentsIn = ({ text, bases }: Outline) => outside(segmentsOf(text), bases)
-  const [base, committed, ours] = mapThree(versions, segmentsIn)
-  const result = segmentsIn(merged)
+): readonly MergeConflict[] {
   let conflicts = listed
   const spansIn = (name: keyof MergeConflict) => conflicts.map((conflict) => conflict[name])
   for (const find of [editedTwice, addedTwice]) {
@@ -44,11 +37,11 @@ export function withDoublesListed(
       base: outside(base, spansIn('base')),
       committed: outside(committed, spansIn('committed')),
       ours: outside(ours, spansIn('ours')),
-      merged: outside(result, spansIn('merged')),
+      merged: outside(merged, spansIn('merged')),
     })
     conflicts = [...conflicts, ...found].sort((a, b) => a.merged.from - b.merged.from)
   }
-  return { text: merged.text, conflicts }
+  return conflicts
 }
 
 /** New segments that both sides put between the same old ones, and that other changes nearby made look like two additions. */
@@ -156,15 +149,6 @@ function closestTo(
 
 function spanOf({ from, to }: Span): Span {
   return { from, to }
-}
-
-function outside(segments: readonly Segment[], spans: readonly Span[]): readonly Segment[] {
-  const sorted = spans.filter(({ from, to }) => from < to).sort((a, b) => a.from - b.from)
-  let next = 0
-  return segments.filter(({ from, to }) => {
-    while ((sorted[next]?.to ?? Infinity) <= from) next++
-    return (sorted[next]?.from ?? to) >= to
-  })
 }
 
 /** The words that the result has more often than the base and both sides' additions together, and by how much. */

@@ -19,6 +19,8 @@ export interface WrittenItem {
   readonly text: string
   /** The blank lines before it. */
   readonly gap: number
+  /** Nothing follows its bullet, not even a space. */
+  readonly isBare: boolean
   readonly style: Style | undefined
   readonly items: readonly WrittenItem[]
 }
@@ -51,6 +53,7 @@ export function listOf(lines: readonly string[], starts: readonly ItemStart[]): 
     parent: -1,
     text: '',
     gap: 0,
+    isBare: false,
     style: undefined,
     lines: [0, 0],
     items: [],
@@ -82,6 +85,7 @@ export function listOf(lines: readonly string[], starts: readonly ItemStart[]): 
       parent: parent.at,
       text,
       gap,
+      isBare: marker.length === 1,
       style: undefined,
       lines: [line, end],
       items: [],
@@ -95,9 +99,7 @@ export function listOf(lines: readonly string[], starts: readonly ItemStart[]): 
 
 /** Whether writing the list gives these lines again. Only then may it be merged as a tree. */
 export function isWrittenAs([root]: List, lines: readonly string[]): boolean {
-  const trimmed = (all: readonly string[]) =>
-    all.join('\n').replace(/^([ \t]*[-*+\d.)]+) $/gm, '$1')
-  return trimmed(written(root).lines) === trimmed(lines)
+  return written(root).lines.join('\n') === lines.join('\n')
 }
 
 const plain: Style = { indent: '', marker: '- ', start: null, step: 1 }
@@ -114,7 +116,7 @@ export function written(root: WrittenItem) {
       const [first, ...more] = item.text.split('\n')
       for (let gap = lines.length === 0 ? 0 : item.gap; gap > 0; gap--) lines.push('')
       ranges.set(item, [lines.length, lines.length + 1 + more.length])
-      lines.push(indent + marker + first)
+      lines.push(indent + (item.isBare && first === '' ? marker.trimEnd() : marker + first))
       for (const line of more) lines.push(line === '' ? '' : indent + line)
       write(item, indent, marker.length)
     })

@@ -91,6 +91,7 @@ function merged(versions: Versions): MergedLines | null {
     const made = texts.map((text, at) => ({
       text: boxOf({ text }) === '' ? box + text : text,
       gap: at === 0 ? gap : 0,
+      isBare: changedOrKept(mapThree(each, (item) => item?.isBare)) === true,
       style,
       items: at === texts.length - 1 ? items : [],
     }))

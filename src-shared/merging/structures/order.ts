@@ -16,6 +16,16 @@ export function ascending(numbers: readonly number[]): ReadonlySet<number> {
   return found
 }
 
+/** For each of the distinct numbers, whether all before it are smaller and all after it are greater. */
+export function uncrossed(numbers: readonly number[]): readonly boolean[] {
+  const sorted = numbers.toSorted((a, b) => a - b)
+  let greatest = -Infinity
+  return numbers.map((number, at) => {
+    greatest = Math.max(greatest, number)
+    return number === greatest && number === sorted[at]
+  })
+}
+
 /** The fewest ids whose moves explain the side's order. */
 export function movedIn<Id>(base: readonly Id[], side: readonly Id[]): ReadonlySet<Id> {
   const positions = new Map(base.map((id, at) => [id, at]))

@@ -174,8 +174,8 @@ function mergedRow(
   const surplus = mapThree(versions, (each, side) => rows[side] && surplusOf(each, rows[side]))
   const lineOf = (cells: readonly string[], rest = '') => {
     const text = `${cells.join('|')}|${rest}`
-    const same = mapThree(rows, (row) =>
-      `${row?.cells.join('|')}|` === text ? row?.line : undefined,
+    const same = mapThree(rows, (row, side) =>
+      row && standsFor(row, versions[side], text) ? row.line : undefined,
     )
     return changedOrKept(same) ?? `|${text}`
   }
@@ -195,6 +195,13 @@ function mergedRow(
     )
   const isMixed = position !== 1 && !isOf(1) && !isOf(2)
   return { lines: [lineOf(result, changedOrKept(surplus))], isConflict: !isWhole || isMixed }
+}
+
+/** Whether a row says the same as `cells`, which are joined by bars. A short row stays short, and a line without a bar gets none. */
+function standsFor(row: Row, { head }: Table, cells: string): boolean {
+  if (!row.line.includes('|')) return cells.replaceAll('|', '').trim() === row.line.trim()
+  const missing = Math.max(0, head.cells.length - row.cells.length)
+  return `${row.cells.join('|')}|${'  |'.repeat(missing)}` === cells
 }
 
 /** Null on a conflict. */

@@ -10,6 +10,7 @@ import { everyday } from '../../../shared/merging/everyday.ts'
 import { humanCase, inventedWords } from '../../../shared/merging/human-edits.ts'
 import { lists } from '../../../shared/merging/lists.ts'
 import { markup } from '../../../shared/merging/markup.ts'
+import { neighbors } from '../../../shared/merging/neighbors.ts'
 import { splits } from '../../../shared/merging/splits.ts'
 import { tables } from '../../../shared/merging/tables.ts'
 import { Dice } from '../../../sim/editing/dice.ts'
@@ -66,7 +67,7 @@ test('the cases of cases.json', () => {
   return expectOneResult(cases.map(({ base, a, b }) => ({ base, first: a, second: b })))
 })
 
-test.each(Object.entries({ everyday, entries, markup, lists, splits, tables }))(
+test.each(Object.entries({ everyday, entries, markup, lists, neighbors, splits, tables }))(
   'the merge cases: %s',
   (_, cases) =>
     expectOneResult(cases.map(({ base, one, other }) => ({ base, first: one, second: other }))),

@@ -1,0 +1,132 @@
+/** One side's changes by lines. Where lines moved, or repeated lines can be aligned in several ways, one change spans all of them. */
+import { pushTo } from '../../base/collections.ts'
+import type { Hunk } from '../align.ts'
+import type { Pair } from '../matching.ts'
+import { uncrossed } from '../structures/order.ts'
+
+export interface LineChange extends Hunk {
+  readonly hasMoves: boolean
+}
+
+export interface Lines {
+  /** With their line ends. */
+  readonly texts: readonly string[]
+  /** Equal for lines that differ only in a tick, a number, case or outer white space. Empty for a blank line. */
+  readonly keys: readonly string[]
+}
+
+export function splitLines(text: string): Lines {
+  const texts = text.match(/[^\n]*\n|[^\n]+/g) ?? []
+  const keys = texts.map((line) =>
+    line
+      .trim()
+      .toLowerCase()
+      .replace(/^\d+[.)] /, '1. ')
+      .replace('[x]', '[ ]'),
+  )
+  return { texts, keys }
+}
+
+/** Which lines may be paired, of those that a range has equally often in both texts. */
+type Pass = (key: string, times: number) => boolean
+
+/** Unique lines divide the texts first. The repeated lines between them follow, and then the blank ones. */
+const passes: readonly Pass[] = [
+  (key, times) => key !== '' && times === 1,
+  (key) => key !== '',
+  (key) => key === '',
+]
+
+/** In order. */
+export function lineChanges(base: Lines, side: Lines): readonly LineChange[] {
+  const whole = { from: 0, to: base.texts.length, otherFrom: 0, otherTo: side.texts.length }
+  let gaps: readonly LineChange[] = [{ ...whole, hasMoves: false }]
+  for (const pass of passes)
+    gaps = gaps.flatMap((gap) => (gap.hasMoves ? gap : divide(base, side, gap, pass)))
+  return gaps.map((gap) => (gap.hasMoves ? gap : withoutEqualEnds(base, side, gap)))
+}
+
+/** The parts of `range` that differ, between the paired lines that stayed in place. */
+function divide(base: Lines, side: Lines, range: Hunk, pass: Pass): readonly LineChange[] {
+  const pairs = pairEqualKeys(base, side, range, pass)
+  const isInPlace = uncrossed(pairs.map(([, otherAt]) => otherAt))
+  const gaps: LineChange[] = []
+  let start = { from: range.from, otherFrom: range.otherFrom, hasMoves: false }
+  const endGap = (to: number, otherTo: number) => {
+    const before = base.texts.slice(start.from, to).join('')
+    const after = side.texts.slice(start.otherFrom, otherTo).join('')
+    if (before !== after) gaps.push({ ...start, to, otherTo })
+    start = { from: to + 1, otherFrom: otherTo + 1, hasMoves: false }
+  }
+  pairs.forEach(([at, otherAt], index) => {
+    if (!isInPlace[index]) start.hasMoves = true
+    else if (base.texts[at] === side.texts[otherAt]) endGap(at, otherAt)
+  })
+  endGap(range.to, range.otherTo)
+  return gaps
+}
+
+function pairEqualKeys(base: Lines, side: Lines, range: Hunk, pass: Pass): readonly Pair[] {
+  const inSide = positionsByKey(side, range.otherFrom, range.otherTo)
+  const pairs: Pair[] = []
+  const copied = new Set<string>()
+  for (const [key, positions] of positionsByKey(base, range.from, range.to)) {
+    const others = inSide.get(key)
+    if (others === undefined) continue
+    if (others.length !== positions.length) copied.add(key)
+    else if (pass(key, others.length))
+      for (const [index, at] of positions.entries()) pairs.push([at, others[index] as number])
+  }
+  const doubtful = itemsOfCopiedLists(base, range, copied)
+  return pairs.filter(([at]) => !doubtful.has(at)).sort(([one], [other]) => one - other)
+}
+
+/** If half of a list's items gained or lost a copy, the others may only seem unique because their copy was reworded. */
+function itemsOfCopiedLists(
+  { keys }: Lines,
+  range: Hunk,
+  copied: ReadonlySet<string>,
+): ReadonlySet<number> {
+  const found = new Set<number>()
+  for (let at = range.from; at < range.to; at++) {
+    const list: number[] = []
+    while (at < range.to && /^(?:[-*+]|1\.) /.test(keys[at] as string)) list.push(at++)
+    const copies = list.filter((item) => copied.has(keys[item] as string))
+    if (2 * copies.length >= list.length) for (const item of list) found.add(item)
+  }
+  return found
+}
+
+function positionsByKey({ keys }: Lines, from: number, to: number): ReadonlyMap<string, number[]> {
+  const positions = new Map<string, number[]>()
+  for (let at = from; at < to; at++) pushTo(positions, keys[at] as string, at)
+  return positions
+}
+
+/** A line that could stand at either end, like the blank one beside a new paragraph, remains part of the change. */
+function withoutEqualEnds(base: Lines, side: Lines, gap: LineChange): LineChange {
+  const { from, to, otherFrom, otherTo } = gap
+  const shorter = Math.min(to - from, otherTo - otherFrom)
+  const countWhile = (holds: (count: number) => boolean) => {
+    let count = 0
+    while (count < shorter && holds(count)) count++
+    return count
+  }
+  const leading = (by: keyof Lines) =>
+    countWhile((count) => base[by][from + count] === side[by][otherFrom + count])
+  const trailing = (by: keyof Lines) =>
+    countWhile((count) => base[by][to - 1 - count] === side[by][otherTo - 1 - count])
+  // Only a change that adds or removes lines can be aligned in several ways.
+  const alike = to - from === otherTo - otherFrom ? 'texts' : 'keys'
+  const start = Math.min(leading('texts'), shorter - trailing(alike))
+  let end = Math.min(trailing('texts'), shorter - leading(alike))
+  // Repeated lines belong to the date or heading above them, so they count as unchanged only from the start of a block on.
+  while (end > 0 && !/^(?:$|#+ )/.test(base.keys[to - end] as string)) end--
+  return {
+    ...gap,
+    from: from + start,
+    to: to - end,
+    otherFrom: otherFrom + start,
+    otherTo: otherTo - end,
+  }
+}
