@@ -1,16 +1,21 @@
-/** `npm run sim -- [NAME] [--option value …]`: the simulations by name; without one, whole groups. */
+/** `npm run sim -- [NAME] [OPERAND …] [--option value …]`: the simulations by name; without one, whole groups. */
 import { carrying } from './carrying.ts'
 import { editing } from './editing.ts'
 import { group } from './group.ts'
+import { histories } from './histories.ts'
 import { mutants } from './mutants.ts'
 
 const simulations: Readonly<
-  Record<string, (options: ReadonlyMap<string, string>) => number | Promise<number>>
+  Record<
+    string,
+    (options: ReadonlyMap<string, string>, operands: readonly string[]) => number | Promise<number>
+  >
 > = {
   carrying,
   editing,
-  group,
+  group: (options) => group(options),
   guests: (options) => group(options, 'guests'),
+  histories,
   joining: (options) => group(options, 'joining'),
   mutants,
 }
@@ -25,6 +30,10 @@ function optionsOf(args: readonly string[]): ReadonlyMap<string, string> {
   return options
 }
 
+function operandsOf(args: readonly string[]): readonly string[] {
+  return args.filter((word, at) => !word.startsWith('--') && !args[at - 1]?.startsWith('--'))
+}
+
 const given = process.argv.slice(2)
 const isNamed = given[0] !== undefined && !given[0].startsWith('--')
 const [name = '', ...args] = isNamed ? given : ['group', ...given]
@@ -34,4 +43,4 @@ if (simulation === undefined) {
     `There is no simulation "${name}". There are: ${Object.keys(simulations).join(', ')}.`,
   )
   process.exitCode = 2
-} else process.exitCode = await simulation(optionsOf(args))
+} else process.exitCode = await simulation(optionsOf(args), operandsOf(args))
