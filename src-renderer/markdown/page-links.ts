@@ -1,4 +1,4 @@
-import { headingKey } from '../../src-shared/links/anchors.ts'
+import { followChain } from '../../src-shared/links/anchors.ts'
 import type { MarkdownLink } from '../../src-shared/markdown/links.ts'
 
 /** Points the links that mean a heading of this page at it. Only headings that are linked get an id. */
@@ -7,16 +7,13 @@ export function linkWithinPage(
   links: ReadonlyMap<HTMLElement, MarkdownLink>,
 ): void {
   const headings = Array.from(root.querySelectorAll('h1, h2, h3, h4, h5, h6'))
-  const keys = headings.map((each) => headingKey(each.textContent ?? ''))
+  const outline = headings.map(({ textContent, tagName }) => ({
+    text: textContent ?? '',
+    level: Number(tagName.slice(1)),
+  }))
   for (const [anchor, { path, heading }] of links) {
     if (path !== '' || heading === null) continue
-    let index = keys.indexOf(headingKey(heading))
-    // `A#B` is B below A.
-    if (index < 0) {
-      index = heading
-        .split('#')
-        .reduce((from, part) => (from < 0 ? -1 : keys.indexOf(headingKey(part), from)), 0)
-    }
+    const index = followChain(outline, heading)?.at(-1)?.index ?? -1
     const target = headings[index]
     if (target === undefined) continue
     target.id = `heading-${index + 1}`

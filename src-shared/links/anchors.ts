@@ -1,9 +1,12 @@
 /** The headings and blocks of a note that links lead to. */
 
+import { fragmentStart } from '../markdown/destination.ts'
 import { frontMatterOf } from '../markdown/front-matter.ts'
+import type { MarkdownLink } from '../markdown/link.ts'
 import { parseMarkdown } from '../markdown/parse.ts'
 import type { Span } from '../markdown/span.ts'
 import { blockIdsOf, type Heading, headingsOf } from '../markdown/structure.ts'
+import { withSpaces } from '../markdown/wiki-spelling.ts'
 import { folded } from '../notes/scope.ts'
 
 export interface Anchor {
@@ -16,7 +19,42 @@ export function headingKey(text: string): string {
   return folded(text).replace(/[^\p{L}\p{N}\p{M}]+/gu, '') || text.trim()
 }
 
-/** The first heading that fits, and the end of its section. `A#B` is B below A. */
+/** Without what would end a link, or start code or math in it. */
+export function headingSpelling(text: string): string {
+  return withSpaces(text, /[#|[\]^\\`$]+|%%/g)
+}
+
+/** As GitHub names a heading: `first-steps`. */
+export function headingSlug(text: string): string {
+  return text
+    .toLowerCase()
+    .replace(/[^\p{L}\p{N}\p{M} _-]/gu, '')
+    .replaceAll(' ', '-')
+}
+
+function exactKey(text: string): string {
+  return folded(text).replace(/\s+/g, ' ').trim()
+}
+
+/** From strict to lenient, so that `C++` finds its own heading before `C`. */
+const comparisons: readonly ((heading: string, written: string) => boolean)[] = [
+  (heading, written) => exactKey(heading) === exactKey(written),
+  (heading, written) => exactKey(headingSpelling(heading)) === exactKey(written),
+  // A link may repeat the heading's marks for emphasis or code.
+  (heading, written) => exactKey(heading) === exactKey(written.replace(/[*_`~=]/g, '')),
+  (heading, written) => headingSlug(heading) === written,
+  (heading, written) => headingKey(heading) === headingKey(written),
+]
+
+/** The source of a link's heading or block, behind the `#`. Null: it names none. */
+export function anchorSpanOf(text: string, { kind, destinationSpan }: MarkdownLink): Span | null {
+  const { from, to } = destinationSpan
+  const destination = text.slice(from, to)
+  const mark = kind === 'wiki' ? destination.indexOf('#') : fragmentStart(destination)
+  return mark < 0 ? null : { from: from + mark + 1, to }
+}
+
+/** The heading that fits best, and the end of its section. `A#B` is B below A. */
 export function findSection(text: string, chain: string): (Span & { readonly end: number }) | null {
   const headings = headingsOf(text)
   const index = followChain(headings, chain)?.at(-1)?.index ?? -1
@@ -26,6 +64,8 @@ export function findSection(text: string, chain: string): (Span & { readonly end
   return { from: heading.from, to: heading.to, end }
 }
 
+type Outline = readonly Pick<Heading, 'text' | 'level'>[]
+
 interface ChainPart {
   readonly written: string
   /** Of the heading that it means. */
@@ -33,27 +73,34 @@ interface ChainPart {
 }
 
 /** Null if a part of the chain means no heading. */
-export function followChain(headings: readonly Heading[], chain: string): ChainPart[] | null {
+export function followChain(headings: Outline, chain: string): ChainPart[] | null {
   const follow = (parts: readonly string[]): ChainPart[] | null => {
     const found: ChainPart[] = []
     for (const written of parts) {
-      const key = headingKey(written)
-      const above = found.at(-1)?.index ?? -1
-      const end = sectionEnd(headings, above)
-      const index = headings.findIndex(
-        ({ text }, at) => at > above && at < end && headingKey(text) === key,
-      )
+      const index = findBelow(headings, found.at(-1)?.index ?? -1, written)
       if (index < 0) return null
       found.push({ written, index })
     }
     return found.length === 0 ? null : found
   }
   // The heading may itself hold a number sign.
+  if (headings.some(({ text }) => text !== '' && exactKey(text) === exactKey(chain)))
+    return follow([chain])
   return follow(chain.split('#').filter((part) => part.trim() !== '')) ?? follow([chain])
 }
 
+/** The first of the headings in that section that fit best; -1: none fits. */
+function findBelow(headings: Outline, above: number, written: string): number {
+  const section = headings.slice(above + 1, sectionEnd(headings, above))
+  for (const fits of comparisons) {
+    const at = section.findIndex(({ text }) => fits(text, written))
+    if (at >= 0) return above + 1 + at
+  }
+  return -1
+}
+
 /** The index of the first heading behind the section. -1 stands for the whole note. */
-function sectionEnd(headings: readonly Heading[], index: number): number {
+function sectionEnd(headings: Outline, index: number): number {
   const own = headings[index]?.level ?? 0
   const next = headings.findIndex(({ level }, at) => at > index && level <= own)
   return next < 0 ? headings.length : next

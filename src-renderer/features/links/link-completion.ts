@@ -15,7 +15,7 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { filePathLengthMax } from '../../../src-shared/files/file.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { paragraphLengthMax } from '../../../src-shared/ipc/links.ts'
-import { paragraphsOf } from '../../../src-shared/links/anchors.ts'
+import { followChain, paragraphsOf } from '../../../src-shared/links/anchors.ts'
 import { isInlineTag } from '../../../src-shared/links/inline-tags.ts'
 import { labelSource } from '../../../src-shared/links/link-spelling.ts'
 import { nameRanker, pathRank, searchForm } from '../../../src-shared/links/name-ranking.ts'
@@ -138,12 +138,21 @@ function withFiles(
 }
 
 function headingOptions(text: string, start: string): Completion[] {
-  return headingsOf(text)
+  const headings = headingsOf(text)
+  const reached = (chain: string) => followChain(headings, chain)?.at(-1)?.index
+  const spell = (heading: string): string => {
+    const plain = wikiSpelling(heading).replace(/^\^+/, '')
+    // Beside `C`, only its number sign leads to `C#`.
+    return /^[^|[\]^]*#[^|[\]^]*$/.test(heading) && reached(plain) !== reached(heading)
+      ? heading
+      : plain
+  }
+  return headings
     .filter((heading) => wikiSpelling(heading.text) !== '')
     .map(({ text: heading, level }) => ({
       label: escapeBidi(heading),
       detail: `H${level}`,
-      apply: inserting(start + wikiSpelling(heading).replace(/^\^+/, ''), null),
+      apply: inserting(start + spell(heading), null),
     }))
 }
 

@@ -73,11 +73,39 @@ test('links of every form follow a heading, others stay, and one undo restores t
   ])
 })
 
+test.each([
+  [
+    'C',
+    'Go',
+    '[[#C]] [[#c]] [[#C++]] [[#C#]] [x](#C%2B%2B) [x](#C%23)',
+    '[[#Go]] [[#Go]] [[#C++]] [[#C#]] [x](#C%2B%2B) [x](#C%23)',
+  ],
+  ['C++', 'Go', '[[#C]] [[#c++]] [[#**C++**]] [[#C#]]', '[[#C]] [[#Go]] [[#Go]] [[#C#]]'],
+  ['C#', 'Go', '[[#C]] [[#C++]] [[#C#]]', '[[#C]] [[#C++]] [[#Go]]'],
+  ['1.10', 'Go', '[[#1.10]] [[#11.0]]', '[[#Go]] [[#11.0]]'],
+  ['Set up', 'Go', '[x](#set-up) [x](#setup)', '[x](#go) [x](#setup)'],
+  ['Setup', 'C!', '[[#Setup]] [x](#setup) [[#C]]', '[[#C!]] [x](#C!) [[#C]]'],
+  ['Setup', 'Go', '# [Setup](#setup)\n[Setup](#setup)', '# [Setup](#go)\n[Go](#go)'],
+])(
+  'among similar headings, renaming %s to %s changes only its own links',
+  (from, to, before, after) => {
+    const headings = ['C', 'C++', 'C#', '11.0', '1.10', 'Setup', 'Set up']
+    for (const order of [headings, headings.toReversed()]) {
+      const text = order.map((words) => `## ${words}\n`).join('')
+      const plan = value(planHeading(text, { words: from, twins: 0 }, to))
+      expect(applyEdits(before, value(linkEdits(before, plan, () => true)))).toBe(after)
+    }
+  },
+)
+
 test('every link keeps its heading, and nothing else changes, unless the rename is refused', () => {
   const words = fc.constantFrom(
     'Notes',
     'notes',
     'To do',
+    'C',
+    'C++',
+    'C#',
     'C# (new)',
     '**Bold** `a|b`',
     '50% "Été"',

@@ -3,6 +3,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { withRewrites } from '../../../src-main/core/notes/writes/rewrites.ts'
 import { remerged } from '../../../src-main/features/history/remerge.ts'
+import { linkEdits, planHeading } from '../../../src-main/features/links/renaming/heading-plan.ts'
 import { advance } from '../../../src-main/logic/edits/advance.ts'
 import {
   recording,
@@ -56,6 +57,15 @@ const retag =
     desk.document = value(withRewrites(document, edits, now, (tag) => renamedTag(tag, from, to)))
   }
 
+/** Renames a heading of the note Garden, which may be named Yard or Plot by now. */
+const reheading =
+  (from: string, to: string): Step =>
+  (desk) => {
+    const plan = value(planHeading(`## ${from}\n### Old`, { words: from, twins: 0 }, to))
+    const edits = value(linkEdits(desk.text, plan, ({ path }) => /^(Garden|Yard|Plot)/.test(path)))
+    desk.document = value(withRewrites(desk.document, edits, desk.now))
+  }
+
 interface Scene {
   /** Steps that both devices have seen. */
   readonly earlier?: readonly Step[]
@@ -86,6 +96,8 @@ const yard = rename({ Garden: 'Yard' })
 const deletion = write((text) => text.replace(/\n\nSee .*/, ''))
 const tagged = '---\ntags: [home, work]\n---\nKeep.\n\nSee #home/roof today.'
 const house = retag('home', 'house')
+const section = 'Keep.\n\nSee [[Garden#Tools]] today.'
+const gear = reheading('Tools', 'Hand gear')
 
 test.each<[string, string, readonly Step[], readonly Step[], string]>([
   ['a deleted paragraph stays deleted', note, [yard], [deletion], 'Keep.'],
@@ -137,6 +149,56 @@ test.each<[string, string, readonly Step[], readonly Step[], string]>([
     [yard],
     [replace('place: "[[Garden]]"\n', '')],
     '---\nday: 1\n---\nText',
+  ],
+  ['a deleted link to a heading stays deleted', section, [gear], [deletion], 'Keep.'],
+  [
+    'a changed word stands beside the new heading',
+    section,
+    [gear],
+    [replace('today', 'soon')],
+    'Keep.\n\nSee [[Garden#Hand gear]] soon.',
+  ],
+  [
+    'a link that was turned to another note keeps its heading',
+    section,
+    [gear],
+    [replace('Garden', 'Shop')],
+    'Keep.\n\nSee [[Shop#Tools]] today.',
+  ],
+  [
+    'a link that was turned to another heading keeps its label',
+    '[Tools](Garden.md#tools)',
+    [gear],
+    [replace('#tools', '#seeds')],
+    '[Tools](Garden.md#seeds)',
+  ],
+  [
+    'a new link to the heading follows, but no tag and no link to another note',
+    section,
+    [gear],
+    [replace('Keep.', 'Keep [[Garden#tools]], #Tools, [[Shop#Tools]].')],
+    'Keep [[Garden#Hand gear]], #Tools, [[Shop#Tools]].\n\nSee [[Garden#Hand gear]] today.',
+  ],
+  [
+    'a link follows its note and its heading, renamed apart',
+    section,
+    [gear],
+    [yard],
+    'Keep.\n\nSee [[Yard#Hand gear]] today.',
+  ],
+  [
+    'labels and chains of headings yield',
+    'Keep.\n\nSee [Tools](Garden.md#tools), ![[Garden#Tools#Old]], [Garden](Garden.md#garden).',
+    [gear, yard],
+    [deletion],
+    'Keep.',
+  ],
+  [
+    'a label that names both the note and its heading yields',
+    'Keep.\n\nSee [Garden](Garden.md#garden).',
+    [reheading('Garden', 'Beds')],
+    [deletion],
+    'Keep.',
   ],
   ['two renames in a row yield', note, [yard, rename({ Yard: 'Plot' })], [deletion], 'Keep.'],
   [
@@ -244,7 +306,17 @@ test('a note keeps the newest records of each device, within the length of a fie
   expect(recording(fields, two, []).field).not.toBe(full.field)
 })
 
-const mentions = ['[[Garden]]', '[[Garden|plot]]', '[Garden](Garden.md)', '[[Shed]]', '#home', 'it']
+const mentions = [
+  '[[Garden]]',
+  '[[Garden|plot]]',
+  '[Garden](Garden.md)',
+  '[[Shed]]',
+  '#home',
+  'it',
+  '[[Garden#Tools]]',
+  '[Tools](Garden.md#tools)',
+  '[[Shed#Tools]]',
+]
 const line = fc
   .tuple(
     fc.constantFrom('- ', '- [ ] ', '\n'),
@@ -277,7 +349,13 @@ function editing([kind, place, added]: LineEdit): Step {
 }
 
 test('merging a rewrite gives what rewriting the merged text gives', () => {
-  const renames = fc.subarray([yard, house, rename({ Yard: 'Plot' }), retag('house', 'house/old')])
+  const renames = fc.subarray([
+    yard,
+    gear,
+    house,
+    rename({ Yard: 'Plot' }),
+    retag('house', 'house/old'),
+  ])
   const edits = fc.array(edit, { maxLength: 3 })
   const scene = fc.tuple(fc.array(line, { maxLength: 6 }), renames, edits, edits, fc.boolean())
   fc.assert(
@@ -285,7 +363,8 @@ test('merging a rewrite gives what rewriting the merged text gives', () => {
       // The renamer keeps one link of each kind. Without one, a rename does not touch the note.
       const top = '---\ntags: [home, work]\n---'
       const base = [top, ...lines].join('\n')
-      const end = '\n\n# Index\n\n[[Garden]] and [Garden](Garden.md)\n'
+      const end =
+        '\n\n# Index\n\n[[Garden]] and [Garden](Garden.md), [[Garden#Tools]] and [Tools](Garden.md#tools)\n'
       const inBody = (each: LineEdit): Step => {
         return (desk) => {
           const part = Desk.create(new Log(), one, desk.text.slice(0, -end.length))

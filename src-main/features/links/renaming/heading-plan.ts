@@ -1,7 +1,12 @@
 /** Works out the edits that rename a heading, and those that keep the links to it working. Pure. */
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
-import { followChain } from '../../../../src-shared/links/anchors.ts'
+import {
+  anchorSpanOf,
+  followChain,
+  headingSlug,
+  headingSpelling,
+} from '../../../../src-shared/links/anchors.ts'
 import {
   type HeadingName,
   type NamedHeading,
@@ -14,11 +19,10 @@ import {
 } from '../../../../src-shared/links/link-spelling.ts'
 import type { NameTable } from '../../../../src-shared/links/name-table.ts'
 import { anchorOf } from '../../../../src-shared/links/note-links.ts'
-import { fragmentStart } from '../../../../src-shared/markdown/destination.ts'
 import { applyEdits, disjointEdits, type Edit } from '../../../../src-shared/markdown/edits.ts'
 import { escapeForQuote } from '../../../../src-shared/markdown/front-matter-links.ts'
 import { linksOf, type MarkdownLink } from '../../../../src-shared/markdown/links.ts'
-import { withSpaces } from '../../../../src-shared/markdown/wiki-spelling.ts'
+import type { Span } from '../../../../src-shared/markdown/span.ts'
 
 /** `gone`: the note has no such heading. `invalid`: the words make none. `ambiguous`: a link would lead to another heading. */
 export type HeadingProblem = 'gone' | 'invalid' | 'ambiguous'
@@ -70,52 +74,63 @@ export function linkEdits(
   for (const link of linksOf(text)) {
     const chain = anchorOf(link).heading
     const parts = chain !== null && leadsThere(link) ? followChain(before, chain) : null
-    if (parts === null) continue
-    const renamed = parts.map((part) =>
-      part.index === index ? spelledLike(part.written, link, oldText, newText) : part.written,
+    const span = anchorSpanOf(text, link)
+    if (chain === null || parts === null || span === null) continue
+    const old = parts.find((part) => part.index === index)
+    const candidates =
+      old === undefined
+        ? [[chain]]
+        : spellingsOf(newText, link.kind !== 'wiki' && isSlug(old.written, oldText)).map(
+            (spelling) => parts.map((part) => (part === old ? spelling : part.written)),
+          )
+    const renamed = candidates.find(
+      (each) => followChain(after, each.join('#'))?.at(-1)?.index === parts.at(-1)?.index,
     )
-    if (followChain(after, renamed.join('#'))?.at(-1)?.index !== parts.at(-1)?.index)
-      return fail('ambiguous')
-    if (!parts.some((part) => part.index === index)) continue
-    edits.push(chainEdit(text, link, renamed), ...labelEdits(link, oldText, newText))
+    if (renamed === undefined) return fail('ambiguous')
+    if (old === undefined) continue
+    edits.push(
+      { ...span, insert: chainSource(link, renamed) },
+      ...labelEdits(text, link, oldText, newText),
+    )
   }
   return ok(disjointEdits(edits))
 }
 
-/** A Markdown link that names its heading as GitHub does, `#first-steps`, keeps that style. */
-function spelledLike(
-  written: string,
-  link: MarkdownLink,
-  oldText: string,
-  newText: string,
-): string {
-  const isSlug = link.kind !== 'wiki' && written !== oldText && !/[\s\p{Lu}]/u.test(written)
-  const slug = newText
-    .toLowerCase()
-    .replace(/[^\p{L}\p{N}\p{M} _-]/gu, '')
-    .replaceAll(' ', '-')
-  if (isSlug && /[\p{L}\p{N}]/u.test(slug)) return slug
-  // Links ignore punctuation, so what would end one, or start code or math in it, is left out.
-  return withSpaces(newText, /[#|[\]^\\`$]+|%%/g)
+function isSlug(written: string, heading: string): boolean {
+  return written !== heading && !/[\s\p{Lu}]/u.test(written)
 }
 
-function chainEdit(text: string, link: MarkdownLink, parts: readonly string[]): Edit {
-  const { from, to } = link.destinationSpan
-  const destination = text.slice(from, to)
-  const mark = link.kind === 'wiki' ? destination.indexOf('#') : fragmentStart(destination)
+/** The preferred one first. The later ones tell `C++` and `C#` from `C`. */
+function spellingsOf(heading: string, prefersSlug: boolean): readonly string[] {
+  const slug = headingSlug(heading)
+  const spellings = [headingSpelling(heading), heading.split('#').map(headingSpelling).join('#')]
+  return prefersSlug && /[\p{L}\p{N}]/u.test(slug) ? [slug, ...spellings] : spellings
+}
+
+function chainSource(link: MarkdownLink, parts: readonly string[]): string {
   const sourceOf = (part: string): string => {
     if (link.kind === 'wiki') return part
     return link.kind === 'html' ? attributeSource(part) : destinationSource(part, link.isAngled)
   }
-  const insert = escapeForQuote(parts.map(sourceOf).join('#'), link.quote)
-  return { from: from + mark + 1, to, insert }
+  return escapeForQuote(parts.map(sourceOf).join('#'), link.quote)
 }
 
-/** A label that is exactly the heading follows it. That of a reference may be what finds the definition. */
-function labelEdits(link: MarkdownLink, oldText: string, newText: string): readonly Edit[] {
-  const { kind, label, labelSpan, quote } = link
-  if (labelSpan === null || (kind !== 'wiki' && kind !== 'markdown')) return []
-  const insert = escapeForQuote(labelSource(kind, newText), quote)
+/** A label that is exactly the heading follows it. */
+function labelEdits(
+  text: string,
+  link: MarkdownLink,
+  oldText: string,
+  newText: string,
+): readonly Edit[] {
+  const span = changeableLabelOf(text, link)
+  const form = link.kind === 'wiki' ? 'wiki' : 'markdown'
   const isSafe = !/[`$<\\]|%%/.test(newText)
-  return isSafe && label === labelSource(kind, oldText) ? [{ ...labelSpan, insert }] : []
+  if (span === null || !isSafe || link.label !== labelSource(form, oldText)) return []
+  return [{ ...span, insert: escapeForQuote(labelSource(form, newText), link.quote) }]
+}
+
+/** The label of a reference may be what finds the definition, and one in a heading is part of that heading's name. */
+function changeableLabelOf(text: string, { kind, from, labelSpan }: MarkdownLink): Span | null {
+  const isInHeading = /^#{1,6}[ \t]/.test(text.slice(text.lastIndexOf('\n', from) + 1, from))
+  return (kind === 'wiki' || kind === 'markdown') && !isInHeading ? labelSpan : null
 }

@@ -8,8 +8,8 @@ import type { HeadingName } from '../../../../src-shared/links/heading-names.ts'
 import { detached, linkNameOf } from '../../../../src-shared/links/note-links.ts'
 import { applyEdits, type Edit as TextEdit } from '../../../../src-shared/markdown/edits.ts'
 import { derivedTitle } from '../../../../src-shared/notes/title.ts'
-import { keepingDate } from '../../../core/notes/writes/metadata-edit.ts'
 import { withTextEdits } from '../../../core/notes/writes/replacements.ts'
+import { withRewrites } from '../../../core/notes/writes/rewrites.ts'
 import { type ApiError, noSuchNote, notNow, type Result } from '../../../core/requests/errors.ts'
 import { type HeadingPlan, type HeadingProblem, linkEdits, planHeading } from './heading-plan.ts'
 import type { NoteRenames } from './note-renames.ts'
@@ -111,7 +111,7 @@ export class HeadingRenames {
       const written = write(source, (document, at) => {
         const edits = this.#editsIn(source, document.text, rename, plan)
         if (!edits.ok) return edits
-        const after = keepingDate(document, withTextEdits(document, edits.value, at), at)
+        const after = withRewrites(document, edits.value, at)
         return after.ok ? ok(withFormerName(this.#ports, document, after.value, at)) : after
       })
       writing.push(written)

@@ -27,7 +27,7 @@ export function followingRewrites(texts: Texts, rewrites: readonly Rewrite[]): T
   const committed = sideOf(base, versionOf(texts[1], graph), graph)
   const ours = sideOf(base, versionOf(texts[2], graph), graph)
 
-  /** Of two renames of a tag the first in the log wins, and of two renames of a note the later. */
+  /** Of two renames of a tag or a heading the first in the log wins, and of two renames of a note the later. */
   const latest = (source: string, first = source, second = source): string => {
     if (first === source || second === source) return first === source ? second : first
     if (graph.leads(second, first)) return first
@@ -76,8 +76,13 @@ function sideOf(base: Version, side: Version, graph: RewriteGraph): Side {
   const unchanged = new Set<string>()
   const grown = grownFamilies(base, side)
   for (const [site, now] of counterparts(base, side)) {
-    // A label follows only together with its path.
-    const mayFollow = grown.has(site.family) && (site.path === undefined || site.path !== now.path)
+    // A label follows only together with its destination.
+    const mayFollow =
+      grown.has(site.family) &&
+      (site.destination === undefined || site.destination !== now.destination)
+    // A label whose link was turned elsewhere counts as new.
+    if (site.source === now.source && site.key !== now.key && site.destination !== undefined)
+      continue
     if (site.source === now.source) unchanged.add(site.key)
     else if (!mayFollow || !graph.leads(site.source, now.source)) continue
     else if (!byKey.has(site.key)) byKey.set(site.key, now.source)

@@ -1,4 +1,6 @@
 /** Finds the links and tags in a text that a rewrite may have changed, and matches them between two versions. */
+import { anchorSpanOf, headingKey } from '../../../../src-shared/links/anchors.ts'
+import { anchorOf } from '../../../../src-shared/links/note-links.ts'
 import { linksOf } from '../../../../src-shared/markdown/links.ts'
 import { parseOnce } from '../../../../src-shared/markdown/parse.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
@@ -8,13 +10,13 @@ import { insertedLength } from '../../../../src-shared/notes/replicated/splice.t
 import { folded } from '../../../../src-shared/notes/scope.ts'
 import type { RewriteGraph } from './records.ts'
 
-/** A link's path or label, or a tag with its `#`. */
+/** A link's path or label; or, with its `#`, a link's heading or a tag. */
 export interface Site extends Span {
   readonly source: string
   /** Equal for sites that a rename rewrites alike. */
   readonly key: string
-  /** For a label, the path of its link. */
-  readonly path?: string
+  /** For a label, the destination of its link. */
+  readonly destination?: string
   readonly family: string
   /** Where it begins in `masked`. */
   readonly maskedAt: number
@@ -27,7 +29,10 @@ export interface Version {
   readonly masked: string
 }
 
-type Occurrence = Span & Pick<Site, 'key' | 'path'>
+interface Occurrence extends Span, Pick<Site, 'key' | 'destination'> {
+  /** For a heading, what stands for the linked note. The same words in a link to another are unrelated. */
+  readonly note?: string
+}
 
 export function tagKey(tag: string): string {
   return folded(`#${tag}`)
@@ -37,11 +42,12 @@ export function versionOf(text: string, graph: RewriteGraph): Version {
   const sites: Site[] = []
   let masked = ''
   let end = 0
-  for (const occurrence of occurrencesIn(text).sort((a, b) => a.from - b.from)) {
+  for (const occurrence of occurrencesIn(text, graph).sort((a, b) => a.from - b.from)) {
     const source = text.slice(occurrence.from, occurrence.to)
-    const family = graph.familyOf(source)
+    const related = graph.familyOf(source)
     // Reference links share the path of their definition, and a label may hold an image.
-    if (family === undefined || occurrence.from < end) continue
+    if (related === undefined || occurrence.from < end) continue
+    const family = related + (occurrence.note ?? '')
     masked += text.slice(end, occurrence.from)
     sites.push({ ...occurrence, source, family, maskedAt: masked.length })
     masked += family
@@ -50,20 +56,33 @@ export function versionOf(text: string, graph: RewriteGraph): Version {
   return { text, sites, masked: masked + text.slice(end) }
 }
 
-function occurrencesIn(text: string): Occurrence[] {
+function occurrencesIn(text: string, graph: RewriteGraph): Occurrence[] {
   const parse = parseOnce()
   const occurrences: Occurrence[] = tagsOf(text, parse).map((tag) => ({
     ...tag,
     key: tagKey(tag.name),
   }))
-  for (const { kind, quote, isAngled, pathSpan, labelSpan, to } of linksOf(text, parse)) {
-    const path = text.slice(pathSpan.from, pathSpan.to)
+  const sourceOf = ({ from, to }: Span): string => text.slice(from, to)
+  for (const link of linksOf(text, parse)) {
+    const { kind, quote, isAngled, pathSpan, labelSpan, destination, to } = link
     // Each of these forms escapes a name in its own way.
-    const key = JSON.stringify([kind, quote, isAngled, folded(path)])
-    occurrences.push({ ...pathSpan, key })
+    const keyOf = (name: string) => JSON.stringify([kind, quote, isAngled, folded(name)])
+    const path: Occurrence = { ...pathSpan, key: keyOf(sourceOf(pathSpan)) }
+    occurrences.push(path)
+    let labeled = path
+    const anchor = anchorSpanOf(text, link)
+    if (anchor !== null) {
+      const from = anchor.from - 1
+      const name = text.slice(pathSpan.from, from).trim()
+      const note = `:${graph.familyOf(name) ?? folded(name)}`
+      const heading = { from, to: anchor.to, note, key: keyOf(`${note}#${sourceOf(anchor)}`) }
+      occurrences.push(heading)
+      const chain = anchorOf(link).heading?.split('#').map(headingKey)
+      if (chain?.includes(headingKey(link.label ?? ''))) labeled = heading
+    }
     // In `[Plan]` and `[Plan][]` the label is what finds the definition.
     if (labelSpan === null || (kind === 'reference' && to - labelSpan.to <= '][]'.length)) continue
-    occurrences.push({ ...labelSpan, key: key + text.slice(labelSpan.from, labelSpan.to), path })
+    occurrences.push({ ...labelSpan, key: labeled.key + sourceOf(labelSpan), destination })
   }
   return occurrences
 }
