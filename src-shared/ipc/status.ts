@@ -151,6 +151,8 @@ export interface Status
   readonly caution: string | null
   /** Notes that stayed although this device deleted them permanently, until the user dismisses them. Absent: none. */
   readonly keptNotes?: readonly KeptNote[]
+  /** Changes whenever the result of `names/renames` does. */
+  readonly renamesStamp?: string
   readonly steady: DisplayStatus
   /** Technical details (log size, addresses, paths), in display order. */
   readonly details: readonly { readonly label: string; readonly value: string }[]

@@ -1,8 +1,6 @@
 /** The headings and blocks of a note that links lead to. */
 
-import { fragmentStart } from '../markdown/destination.ts'
 import { frontMatterOf } from '../markdown/front-matter.ts'
-import type { MarkdownLink } from '../markdown/link.ts'
 import { parseMarkdown } from '../markdown/parse.ts'
 import type { Span } from '../markdown/span.ts'
 import { blockIdsOf, type Heading, headingsOf } from '../markdown/structure.ts'
@@ -15,7 +13,7 @@ export interface Anchor {
 }
 
 /** Ignores case and punctuation, unless there is nothing else. */
-export function headingKey(text: string): string {
+function headingKey(text: string): string {
   return folded(text).replace(/[^\p{L}\p{N}\p{M}]+/gu, '') || text.trim()
 }
 
@@ -45,14 +43,6 @@ const comparisons: readonly ((heading: string, written: string) => boolean)[] = 
   (heading, written) => headingSlug(heading) === written,
   (heading, written) => headingKey(heading) === headingKey(written),
 ]
-
-/** The source of a link's heading or block, behind the `#`. Null: it names none. */
-export function anchorSpanOf(text: string, { kind, destinationSpan }: MarkdownLink): Span | null {
-  const { from, to } = destinationSpan
-  const destination = text.slice(from, to)
-  const mark = kind === 'wiki' ? destination.indexOf('#') : fragmentStart(destination)
-  return mark < 0 ? null : { from: from + mark + 1, to }
-}
 
 /** The heading that fits best, and the end of its section. `A#B` is B below A. */
 export function findSection(text: string, chain: string): (Span & { readonly end: number }) | null {

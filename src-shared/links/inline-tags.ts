@@ -25,8 +25,17 @@ export function planTagRename(text: string, from: string, to: string): readonly 
   })
 }
 
-export function propertyRenameEdits(text: string, from: string, to: string): readonly Edit[] {
-  return tagsPropertyEdits(text, (tag) => renamedTag(tag, from, to))
+/** Renames the tags of the `tags` property, and with `withInline` those in the text. */
+export function retaggingEdits(
+  text: string,
+  renamed: (tag: string) => string,
+  withInline: boolean,
+): readonly Edit[] {
+  const inline = (withInline ? tagsOf(text) : []).filter(({ name }) => renamed(name) !== name)
+  return [
+    ...tagsPropertyEdits(text, renamed),
+    ...inline.map(({ name, from, to }) => ({ from: from + 1, to, insert: renamed(name) })),
+  ]
 }
 
 export function renamedTag(tag: string, from: string, to: string): string {

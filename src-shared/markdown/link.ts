@@ -94,6 +94,14 @@ export function createLink(source: LinkSource): MarkdownLink {
   }
 }
 
+/** The source of a link's heading or block, behind the `#`. Null: it names none. */
+export function anchorSpanOf(text: string, { kind, destinationSpan }: MarkdownLink): Span | null {
+  const { from, to } = destinationSpan
+  const destination = text.slice(from, to)
+  const mark = kind === 'wiki' ? destination.indexOf('#') : fragmentStart(destination)
+  return mark < 0 ? null : { from: from + mark + 1, to }
+}
+
 /** Percent signs belong to an address. */
 function addressIn(text: string, kind: LinkKind): string {
   if (kind === 'wiki') return text

@@ -149,7 +149,7 @@ export function tidyAt(world: World, member: Member): void {
   if (wait.ms >= renameBelowMs) return
   const what = 'tags' in request ? 'tag' : 'notebook'
   process.renames
-    .rename({ what, from: tag, to: `t${wait.ms % 4}` }, wait)
+    .rename({ what, from: tag, to: `t${wait.ms % 4}` })
     .catch((error: unknown) => world.accuse('a rename does not throw', String(error)))
 }
 

@@ -411,7 +411,7 @@ export class Device {
       isUnreachable: this.#discovery.isUnreachable,
       isJoining: this.pairing.isJoining,
     })
-    const renaming = this.#memberships.current.allRenames.progress
+    const renaming = this.#memberships.current.links.progress()
     const phoneNames = this.phones.names()
     return {
       ...status,
@@ -432,9 +432,8 @@ export class Device {
       this.#settings.save({ name: memberName })
   }
 
-  #startLinks({ links, allRenames }: Membership): void {
+  #startLinks({ links }: Membership): void {
     links.start((event) => this.#events.emit({ name: 'links', event }))
-    allRenames.resume()
   }
 
   #replaced(before: Membership, now: Membership, isErased: boolean): void {

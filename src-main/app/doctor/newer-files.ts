@@ -10,10 +10,12 @@ import { intentFile, joiningDir } from '../../core/data-dir/layout.ts'
 import { parentFile } from '../../core/data-dir/parent-file.ts'
 import { unsentMarkFile } from '../../core/data-dir/unsent-mark.ts'
 import { keptNotesFile } from '../../core/notes/documents/kept-notes.ts'
-import { renameJobsFile } from '../../core/notes/renaming/bulk-renames.ts'
-import { renameRequestsFile } from '../../core/notes/renaming/rename-requests.ts'
+import {
+  earlierEntriesFile,
+  earlierRequestsFile,
+  renameFiles,
+} from '../../core/notes/renaming/rename-log.ts'
 import { namesDir } from '../../core/notes/stored-list.ts'
-import { renameFiles } from '../../features/links/renaming/rename-journal.ts'
 import { storedInvitationFile } from '../../features/pairing/invitation-file.ts'
 import { upgradeNoticeFile } from '../../features/upgrade/upgrade-notice.ts'
 import { decodeEntry } from '../../logic/replicated/command-codec.ts'
@@ -38,8 +40,8 @@ const required: readonly JsonFile<unknown, never>[] = [
   parentFile,
   unsentMarkFile,
   upgradeNoticeFile,
-  renameJobsFile,
-  renameRequestsFile,
+  earlierEntriesFile,
+  earlierRequestsFile,
   keptNotesFile,
   broughtTrashFile,
   batchFiles,

@@ -11,11 +11,6 @@ import { HistoryView } from '../../features/history/history-view.ts'
 import { LazyPast } from '../../features/history/past/load-past.ts'
 import { namesTag, withInlineTags } from '../../features/links/inline-tags.ts'
 import { createLinks, type Links } from '../../features/links/links.ts'
-import {
-  renameHeadingInCanvases,
-  renameInCanvases,
-} from '../../features/links/renaming/canvas-renames.ts'
-import { AllRenames } from '../../features/links/renaming/rename-all.ts'
 import { PdfTexts } from '../../features/pdf-text/pdf-texts.ts'
 import { BaseRenames } from '../../features/views/base-renames.ts'
 import { lazyViews } from '../../features/views/load-views.ts'
@@ -90,29 +85,19 @@ export function createFeatureParts(parts: NoteParts) {
     withFilesOf: ({ text, origin }, ids) => attachments.withFilesOf(text, homeOfNote(origin), ids),
     inlineTags: (id) => links.index.get(id)?.text?.tags ?? [],
   })
-  const ofCanvases = {
-    attachments,
-    self: parts.self,
-    warn: (error: unknown) => log.warn(`app: a canvas keeps a former name: ${String(error)}`),
-  }
   const links: Links = createLinks({
     ...parts,
-    disk,
     log,
     random: parts.options.random,
     attachments,
     derived,
     retagged: (id) => events.notes([id]),
-    renamed: async (renaming) => {
-      await baseRenames.followNotes(renaming)
-      if (!renaming.isPartial) await renameInCanvases(ofCanvases, renaming)
-    },
-    headingRenamed: (heading) => renameHeadingInCanvases(ofCanvases, heading),
+    progressed: () => events.status(),
+    bases: () => baseRenames,
   })
   const baseRenames: BaseRenames = new BaseRenames({
     links,
     attachments,
-    self: parts.self,
     warn: (error) => log.warn(`app: a base keeps a former name: ${String(error)}`),
   })
   return {
@@ -126,15 +111,6 @@ export function createFeatureParts(parts: NoteParts) {
     derived,
     view,
     links,
-    baseRenames,
-    allRenames: new AllRenames({
-      ...parts,
-      links,
-      baseRenames,
-      followInCanvases: (moved) => renameInCanvases(ofCanvases, moved),
-      progressed: () => events.status(),
-      warn: (error) => log.warn(`app: an interrupted rename was refused: ${String(error)}`),
-    }),
     views: lazyViews(() => ({
       ...links,
       attachments,

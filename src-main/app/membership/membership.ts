@@ -27,7 +27,7 @@ export interface Membership
     Pick<ReplicationParts, 'replica' | 'roster' | 'peers' | 'network' | 'replication' | 'isAlone'>,
     Omit<NoteParts, keyof ReplicationParts>,
     Pick<FeatureParts, 'view' | 'links' | 'views' | 'attachments' | 'historyView' | 'fetcher'>,
-    Pick<FeatureParts, 'pdfs' | 'deletedSearches' | 'derived' | 'baseRenames' | 'allRenames'>,
+    Pick<FeatureParts, 'pdfs' | 'deletedSearches' | 'derived'>,
     Pick<FeatureParts, 'past'>,
     Pick<GroupParts, 'group' | 'memberAddresses' | 'outdatedMembers' | 'arrivals'> {
   readonly lifecycle: Lifecycle

@@ -42,7 +42,7 @@ export async function closeFiles(parts: FeatureParts): Promise<void> {
   await hours.close()
   await parts.files.confirmedFile.close()
   await parts.chosenVoters.close()
-  await Promise.all([parts.renames.settled(), parts.keptNotes.settled()])
+  await Promise.all([parts.renames.log.settled(), parts.keptNotes.settled()])
   const history = closed('history', parts.history.close(storeCloseMs))
   await Promise.all([
     history.then(() => closed('state', parts.saver.close(stateCloseMs))),

@@ -3,7 +3,7 @@ import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import { fromUtf8, toUtf8 } from '../../../src-shared/base/utf8.ts'
 import { canvasLengthMax } from '../../../src-shared/canvas/canvas.ts'
 import { portableFileName } from '../../../src-shared/files/choosing.ts'
-import { addressOf } from '../../../src-shared/files/file.ts'
+import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
 import { isBase, isCanvas, isPdf } from '../../../src-shared/files/media.ts'
 import type { FileText } from '../../../src-shared/ipc/files.ts'
 import { baseLengthMax } from '../../../src-shared/ipc/views.ts'
@@ -39,7 +39,10 @@ export function listOpenable({ attachments }: Parts): readonly string[] {
     .map(addressOf)
 }
 
-export async function readText({ attachments }: Parts, path: string): Promise<FileText> {
+export async function readText(
+  { attachments }: Pick<Parts, 'attachments'>,
+  path: string,
+): Promise<FileText> {
   const record = attachments.at(path)
   if (record === null) return { kind: 'missing' }
   const { hash, size, state } = record
@@ -50,6 +53,27 @@ export async function readText({ attachments }: Parts, path: string): Promise<Fi
   const text = fromUtf8(bytes)
   if (text === null) return { kind: 'not-text' }
   return text.length > lengthMaxOf(path) ? { kind: 'too-large' } : { kind: 'text', hash, text }
+}
+
+/** What `rewrite` would change in the files of one type. Those in Trash, and those that cannot be read here, are left out. */
+export async function planTexts(
+  attachments: Attachments,
+  isOfType: (record: FileRecord) => boolean,
+  rewrite: (text: string, record: FileRecord) => string,
+  warn: (error: unknown) => void,
+): Promise<readonly NewText[]> {
+  const texts: NewText[] = []
+  const plan = async (record: FileRecord): Promise<void> => {
+    const path = addressOf(record)
+    const file = await readText({ attachments }, path)
+    if (file.kind !== 'text') return
+    const text = rewrite(file.text, record)
+    if (text !== file.text) texts.push({ path, baseHash: file.hash, text })
+  }
+  for (const record of [...attachments.records()].filter(isOfType)) {
+    if (record.state === 'active') await plan(record).catch(warn)
+  }
+  return texts
 }
 
 /** Resolves when the text is durable on this device. `isConflict`: the file had changed since `baseHash`, and that could not be merged. */

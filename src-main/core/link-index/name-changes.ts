@@ -20,6 +20,4 @@ export interface Renaming {
   readonly notes: readonly NoteNames[]
   readonly before: NameTable
   readonly after: NameTable
-  /** Only the linked notes of a notebook. Canvases follow all of them afterwards, in one step. */
-  readonly isPartial?: boolean | undefined
 }

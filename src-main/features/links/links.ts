@@ -1,41 +1,46 @@
 /** Puts the link index and the renames together, on one membership's notes. */
 
 import type { Clock } from '../../../src-shared/base/clock.ts'
-import { type NoteId, newNoteId } from '../../../src-shared/base/ids.ts'
+import { type NoteId, newEpoch } from '../../../src-shared/base/ids.ts'
 import type { Random } from '../../../src-shared/base/random.ts'
 import { timeSlices } from '../../../src-shared/base/time-slices.ts'
 import type { LinksChanged } from '../../../src-shared/ipc/links.ts'
+import type { RenameProgress } from '../../../src-shared/ipc/status.ts'
 import { splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
+import type { NameChange } from '../../../src-shared/notes/replicated/renaming.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
+import { replaceText } from '../../core/attachments/text-files.ts'
 import type { LocalMember } from '../../core/cluster/local-member.ts'
 import type { NotesByIndex } from '../../core/cluster/replication/notes-by-index.ts'
 import type { DerivedCache } from '../../core/derived/derived-cache.ts'
 import { LinkIndex } from '../../core/link-index/link-index.ts'
+import type { Renaming } from '../../core/link-index/name-changes.ts'
 import { createNoteReader } from '../../core/link-index/note-reader.ts'
 import { sliceMs } from '../../core/link-index/work-queue.ts'
 import type { Documents } from '../../core/notes/documents/documents.ts'
 import { homeOfNote } from '../../core/notes/note-home.ts'
 import type { BulkRenames } from '../../core/notes/renaming/bulk-renames.ts'
+import type { RenamePlan, Subject } from '../../core/notes/renaming/rename-job.ts'
 import type { Created, Writes } from '../../core/notes/writes/writes.ts'
 import type { StateMachine } from '../../core/state/machine.ts'
 import type { ConditionWaiter } from '../../logic/scheduling/condition-waiter.ts'
 import type { Offload } from '../../logic/scheduling/offload.ts'
-import type { Disk } from '../../storage/disk/disk.ts'
 import type { BacklinkPorts } from './backlinks.ts'
+import { planCanvases } from './renaming/canvas-renames.ts'
 import { HeadingRenames } from './renaming/heading-renames.ts'
 import { NoteRenames } from './renaming/note-renames.ts'
-import { RenameJournal } from './renaming/rename-journal.ts'
-import { RenameRunner, type RenamesPorts } from './renaming/rename-runner.ts'
+import { AllRenames, type AllRenamesPorts } from './renaming/rename-all.ts'
+import { type RenameKind, RenameRunner, type RenamesPorts } from './renaming/rename-runner.ts'
 import { watchCreation } from './renaming/reused-names.ts'
-import { TagRenames } from './renaming/tag-renames.ts'
 import { TypedTitles } from './renaming/typed-titles.ts'
 
 export interface Links extends BacklinkPorts, Pick<RenamesPorts, 'write' | 'isFile'> {
   readonly renames: NoteRenames
   readonly titles: TypedTitles
-  readonly tags: TagRenames
+  readonly allRenames: AllRenames
   readonly headings: HeadingRenames
+  progress(): RenameProgress | undefined
   /** For `Writes`, which every local creation goes through: a new note may take a former name that links still use. */
   watchCreation(): Created
   /** Resolves when the rename in progress is saved or refused. */
@@ -44,21 +49,24 @@ export interface Links extends BacklinkPorts, Pick<RenamesPorts, 'write' | 'isFi
   start(emit: (event: LinksChanged) => void): void
 }
 
-export interface LinksPorts extends Pick<RenamesPorts, 'renamed' | 'headingRenamed'> {
-  readonly disk: Disk
+export interface LinksPorts extends Pick<RenamesPorts, 'progressed'> {
   readonly clock: Clock
   readonly random: Random
   readonly log: Log
   readonly offload: Offload
-  readonly self: Pick<LocalMember, 'isClosed' | 'writeBlocker'>
+  readonly self: Pick<LocalMember, 'isClosed' | 'writeBlocker' | 'proposalBlocker'>
   readonly machine: Pick<StateMachine, 'state' | 'index'>
   readonly documents: Documents
   readonly derived: DerivedCache
   readonly byIndex: Pick<NotesByIndex, 'indexOf'>
-  readonly attachments: Pick<Attachments, 'names'>
-  readonly renames: Pick<BulkRenames, 'rename' | 'requests'>
+  readonly attachments: Attachments
+  readonly renames: BulkRenames
   readonly conditions: ConditionWaiter
   writes(): Writes
+  bases(): {
+    plan(renaming?: Renaming, change?: NameChange): Promise<RenamePlan>
+    planRestoring(change: NameChange): Promise<RenamePlan>
+  }
   /** The inline tags of a note have changed. */
   retagged(id: NoteId): void
 }
@@ -67,7 +75,7 @@ export interface LinksPorts extends Pick<RenamesPorts, 'renamed' | 'headingRenam
 const commitWaitMs = 3_600_000
 
 export function createLinks(member: LinksPorts): Links {
-  const { clock, offload, log, disk, random, retagged } = member
+  const { clock, offload, log, random, retagged } = member
   const { machine, documents, derived, conditions } = member
   const warn = (error: unknown) => log.warn(`app: links: ${String(error)}`)
   const notes = createNoteReader({
@@ -77,29 +85,37 @@ export function createLinks(member: LinksPorts): Links {
   })
   const index = new LinkIndex({ notes, clock, offload, retagged, failed: warn })
   const isCommitted = (id: NoteId) => documents.pending(id) === null
-  const ports: RenamesPorts = {
+  const ports: AllRenamesPorts = {
     index,
     notes,
     warn,
     isCommitted,
-    renamed: member.renamed,
-    headingRenamed: member.headingRenamed,
+    clock,
+    progressed: member.progressed,
     appliedIndex: () => machine.index,
-    journal: new RenameJournal(disk),
+    bulk: member.renames,
     slices: () => timeSlices(clock, sliceMs, () => offload.pause()),
     now: () => clock.wall(),
-    newToken: () => newNoteId(random),
+    newToken: () => newEpoch(random),
     writeBlocker: () => member.self.writeBlocker(),
     indexOf: (id) => member.byIndex.indexOf(id),
     isFile: (link, origin) =>
       splitNoteEnding(link.path).ending === '' &&
       member.attachments.names.resolve(link, homeOfNote(origin)) !== null,
     write: (id, edit) => member.writes().change(id, edit, { ms: 0 }),
-    retag: (change) => member.renames.rename({ what: 'tag', ...change }, { ms: 0 }),
-    isLeftAsRequest: ({ from, to }) =>
-      member.renames.requests.all.some(
-        (request) => request.what === 'tag' && request.from === from && request.to === to,
-      ),
+    writeFile: (file) => replaceText(member, file),
+    hashOf: (path) => member.attachments.at(path)?.hash,
+    withFiles: async ({ changes, repairs }, renames) => {
+      const bases = await member.bases().plan(renames.renaming, renames.change)
+      const canvases = await planCanvases(member.attachments, renames, warn)
+      return {
+        changes,
+        repairs: [...repairs, ...bases.repairs],
+        files: [...bases.files, ...canvases],
+      }
+    },
+    planRestoringBases: (change) => member.bases().planRestoring(change),
+    proposalBlocker: () => member.self.proposalBlocker(),
     committed: async (ids) => {
       while (!member.self.isClosed) {
         if (await conditions.until(() => ids.every(isCommitted), commitWaitMs)) return true
@@ -107,8 +123,23 @@ export function createLinks(member: LinksPorts): Links {
       return false
     },
   }
-  const runner = new RenameRunner(ports)
+  const kindOf = (subject: Subject): RenameKind => {
+    switch (subject.kind) {
+      case 'notes':
+        return {}
+      case 'heading':
+        return headings.kind(subject)
+      case 'notebook':
+      case 'tag':
+        return allRenames.kind({ what: subject.kind, from: subject.from, to: subject.to })
+      case 'earlier':
+        return allRenames.earlierKind(subject)
+    }
+  }
+  const runner = new RenameRunner(ports, kindOf)
   const renames = new NoteRenames(ports, runner)
+  const headings = new HeadingRenames(ports, runner, renames)
+  const allRenames = new AllRenames(ports, runner, renames)
   const { slices, write, isFile } = ports
   return {
     index,
@@ -118,8 +149,9 @@ export function createLinks(member: LinksPorts): Links {
     write,
     isFile,
     renames,
-    tags: new TagRenames(ports, runner),
-    headings: new HeadingRenames(ports, runner, renames),
+    allRenames,
+    headings,
+    progress: () => runner.progress,
     titles: new TypedTitles(ports, renames),
     watchCreation: () => watchCreation(ports, runner),
     settled: () => runner.settled(),

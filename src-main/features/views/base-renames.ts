@@ -1,10 +1,5 @@
-/**
- * Keeps the names in bases up to date when this device renames a notebook, a tag or a note. It comes after the rename, which stands
- * if a base cannot be written.
- */
-
+/** Works out what the rename of a notebook, a tag or a note changes in bases. */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { addressOf } from '../../../src-shared/files/file.ts'
 import { isBase } from '../../../src-shared/files/media.ts'
 import { pathLink, reaches, wikiLinkTo } from '../../../src-shared/links/link-spelling.ts'
@@ -12,29 +7,15 @@ import { type NameChange, renamedName } from '../../../src-shared/notes/replicat
 import { isSameName } from '../../../src-shared/notes/scope.ts'
 import { baseFenceEdits } from '../../../src-shared/views/editing/base-texts.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
-import { readText, replaceText } from '../../core/attachments/text-files.ts'
-import type { LocalMember } from '../../core/cluster/local-member.ts'
+import { planTexts } from '../../core/attachments/text-files.ts'
 import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
 import type { Renaming } from '../../core/link-index/name-changes.ts'
-import { keepingDate } from '../../core/notes/writes/metadata-edit.ts'
-import type { Edit } from '../../core/notes/writes/planned-edit.ts'
-import { withTextEdits } from '../../core/notes/writes/replacements.ts'
-import type { ApiError } from '../../core/requests/errors.ts'
-import type { Named } from '../../logic/evaluator/renamed-names.ts'
+import { emptyPlan, type RenamePlan, type Repair } from '../../core/notes/renaming/rename-job.ts'
 
 export interface BaseRenamesPorts {
-  readonly links: IndexedNotes & {
-    write(id: NoteId, edit: Edit): Promise<Outcome<unknown, ApiError>>
-  }
+  readonly links: IndexedNotes
   readonly attachments: Attachments
-  readonly self: Pick<LocalMember, 'writeBlocker'>
   warn(error: unknown): void
-}
-
-/** The notes with a fence, and the paths of the files. */
-interface Bases {
-  readonly notes: readonly NoteId[]
-  readonly files: readonly string[]
 }
 
 /** `home` is a note's id or a file's path. */
@@ -53,86 +34,82 @@ export class BaseRenames {
   }
 
   /** The link index must have been read since the start. */
-  async follow(change: NameChange): Promise<void> {
-    const renamed = (name: string): string => renamedName(name, change, isSameName)
-    const former = await this.#rename(this.#bases(), change.what, renamed)
-    this.#former.delete(keyOf(change))
-    this.#former.set(keyOf(change), former)
-    for (const old of [...this.#former.keys()].slice(0, -restorableMax)) this.#former.delete(old)
+  async plan(renaming?: Renaming, change?: NameChange): Promise<RenamePlan> {
+    if (this.#notes().length === 0 && ![...this.#ports.attachments.records()].some(isBase))
+      return emptyPlan
+    const { renamedInBase } = await import('../../logic/evaluator/renamed-names.ts')
+    const former = new Map<string, string>()
+    if (change !== undefined) {
+      this.#former.delete(keyOf(change))
+      this.#former.set(keyOf(change), former)
+      for (const old of [...this.#former.keys()].slice(0, -restorableMax)) this.#former.delete(old)
+    }
+    const renamedLink = renaming && linkRenamer(renaming)
+    return this.#plan((yaml, home) => {
+      const filed = change
+        ? renamedInBase(yaml, change.what, (name) => renamedName(name, change, isSameName))
+        : yaml
+      const linked = renamedLink ? renamedInBase(filed, 'note', renamedLink) : filed
+      // An undo moves the notes back first, which may restore the links.
+      if (filed !== yaml) for (const after of [filed, linked]) former.set(`${home}\n${after}`, yaml)
+      return linked
+    })
   }
 
-  /** Takes `follow` back in the bases that have not changed since. The reverse rename would not undo a merge. */
-  async restore(change: NameChange): Promise<void> {
+  /** Takes a rename back in the bases that have not changed since. The reverse rename would not undo a merge. */
+  async planRestoring(change: NameChange): Promise<RenamePlan> {
     const former = this.#former.get(keyOf(change))
     this.#former.delete(keyOf(change))
-    if (!former?.size) return
-    await this.#change(this.#bases(), (yaml, home) => former.get(`${home}\n${yaml}`) ?? yaml)
+    return former?.size
+      ? this.#plan((yaml, home) => former.get(`${home}\n${yaml}`) ?? yaml)
+      : emptyPlan
   }
 
-  /** A link in a base that meant one of the notes, and no longer finds it by its name, gets the new one. */
-  async followNotes({ notes, before, after }: Renaming): Promise<void> {
-    const ids = new Set(notes.map(({ id }) => id))
-    const from = { id: '', source: notes[0]?.source ?? '', folder: '' }
-    await this.#rename(this.#bases(), 'note', (name) => {
-      const like = { form: 'wiki', name } as const
-      const meant = before.resolve(from, like)
-      const note =
-        meant && meant.by !== 'alias' && ids.has(meant.note.id) && after.get(meant.note.id)
-      if (!note || reaches(after, from, like, note)) return name
-      return name.includes('/')
-        ? pathLink(after, from, note, { like, ending: '' })
-        : wikiLinkTo(after, from, note)
-    })
+  #notes() {
+    return [...this.#ports.links.index.all()].filter(
+      ({ text, trashed }) => text?.hasBase && !trashed,
+    )
   }
 
-  #bases(): Bases {
-    const { links, attachments } = this.#ports
-    return {
-      notes: [...links.index.all()]
-        .filter(({ text, trashed }) => text?.hasBase && !trashed)
-        .map(({ names }) => names.id),
-      files: [...attachments.records()]
-        .filter((record) => record.state === 'active' && isBase(record))
-        .map(addressOf),
-    }
-  }
-
-  async #rename(bases: Bases, what: Named, renamed: (name: string) => string) {
-    const former = new Map<string, string>()
-    if (bases.notes.length + bases.files.length === 0) return former
-    const { renamedInBase } = await import('../../logic/evaluator/renamed-names.ts')
-    await this.#change(bases, (yaml, home) => {
-      const after = renamedInBase(yaml, what, renamed)
-      if (after !== yaml) former.set(`${home}\n${after}`, yaml)
-      return after
-    })
-    return former
-  }
-
-  async #change({ notes, files }: Bases, change: Change): Promise<void> {
-    const { links, warn } = this.#ports
+  async #plan(change: Change): Promise<RenamePlan> {
+    const { links, attachments, warn } = this.#ports
     const slice = links.slices()
-    const inNote = async (id: NoteId) => {
-      const editsIn = (text: string) => baseFenceEdits(text, (yaml) => change(yaml, id))
-      if (editsIn((await links.notes.text(id)) ?? '').length === 0) return ok(null)
-      const edit: Edit = (document, at) =>
-        keepingDate(document, withTextEdits(document, editsIn(document.text), at), at)
-      return links.write(id, edit)
+    const repairs: Repair[] = []
+    const inNote = async (id: NoteId): Promise<void> => {
+      const replacements: [string, string][] = []
+      baseFenceEdits((await links.notes.text(id)) ?? '', (yaml) => {
+        const after = change(yaml, id)
+        if (after !== yaml) replacements.push([yaml, after])
+        return yaml
+      })
+      if (replacements.length > 0) repairs.push({ kind: 'bases', id, replacements })
     }
-    const inFile = async (path: string) => {
-      const file = await readText(this.#ports, path)
-      const text = file.kind === 'text' ? change(file.text, path) : ''
-      if (file.kind !== 'text' || text === file.text) return ok(null)
-      return replaceText(this.#ports, { path, text, baseHash: file.hash })
-    }
-    for (const write of [
-      ...notes.map((id) => () => inNote(id)),
-      ...files.map((path) => () => inFile(path)),
-    ]) {
-      const written = await write().catch(warn)
-      if (written?.ok === false) warn(written.error.message)
+    for (const { names } of this.#notes()) {
+      await inNote(names.id).catch(warn)
       await slice()
     }
+    const files = await planTexts(
+      attachments,
+      isBase,
+      (yaml, file) => change(yaml, addressOf(file)),
+      warn,
+    )
+    return { changes: [], repairs, files }
+  }
+}
+
+/** A link in a base that meant one of the notes, and no longer finds it by its name, gets the new one. */
+function linkRenamer({ notes, before, after }: Renaming): (name: string) => string {
+  const ids = new Set(notes.map(({ id }) => id))
+  const from = { id: '', source: notes[0]?.source ?? '', folder: '' }
+  return (name) => {
+    const like = { form: 'wiki', name } as const
+    const meant = before.resolve(from, like)
+    const note = meant && meant.by !== 'alias' && ids.has(meant.note.id) && after.get(meant.note.id)
+    if (!note || reaches(after, from, like, note)) return name
+    return name.includes('/')
+      ? pathLink(after, from, note, { like, ending: '' })
+      : wikiLinkTo(after, from, note)
   }
 }
 

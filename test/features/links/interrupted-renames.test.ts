@@ -5,8 +5,7 @@ import { afterEach, expect, test, vi } from 'vitest'
 import { LinkIndex } from '../../../src-main/core/link-index/link-index.ts'
 import { BulkRenames } from '../../../src-main/core/notes/renaming/bulk-renames.ts'
 import { renameJobsMax } from '../../../src-main/core/notes/renaming/rename-job.ts'
-import { RenameRequests } from '../../../src-main/core/notes/renaming/rename-requests.ts'
-import { RenameJournal } from '../../../src-main/features/links/renaming/rename-journal.ts'
+import { RenameLog } from '../../../src-main/core/notes/renaming/rename-log.ts'
 import { BaseRenames } from '../../../src-main/features/views/base-renames.ts'
 import { applied, errorOf, Household, until, value, wait } from '../../app/support/devices.ts'
 import { linksOn, notesOn } from '../../app/support/operations.ts'
@@ -52,6 +51,17 @@ function pauseAt(prototype, method: string) {
   return { reached: reached.promise, resume: resumed.resolve }
 }
 
+function pauseWhenSaved() {
+  const resumed = signal()
+  const { update } = RenameLog.prototype
+  vi.spyOn(RenameLog.prototype, 'update').mockImplementation(async function (...args) {
+    const isStored = await update.apply(this, args)
+    if (this.jobs[0]?.stage === 'saved') await resumed.promise
+    return isStored
+  })
+  return { resume: resumed.resolve }
+}
+
 /** The data directory as a kill would leave it now. */
 async function killed(dir: string): Promise<string> {
   const copy = await house.newDir()
@@ -61,20 +71,19 @@ async function killed(dir: string): Promise<string> {
 }
 
 async function finished(device): Promise<void> {
-  const { renames, links, allRenames } = await device.member()
-  await allRenames.resumed
+  const { renames, links } = await device.member()
   await links.settled()
   await until('the commit', async () => {
     return !renames.isRenaming && (await device.status()).outbox.pending === 0
   })
-  expect(renames.requests.all).toEqual([])
+  await until('the jobs to end', () => renames.log.jobs.every(({ stage }) => stage === 'done'))
 }
 
 const steps = [
   ['reading the links', LinkIndex.prototype, 'read'],
-  ['storing the plan', RenameJournal.prototype, 'begin'],
+  ['storing the plan', BaseRenames.prototype, 'plan'],
   ['moving the notes', BulkRenames.prototype, 'rename'],
-  ['ending the request', RenameRequests.prototype, 'remove'],
+  ['rewriting the texts', RenameLog.prototype, 'updateEntry'],
 ] as const
 
 // A rename into its own tree shows if any part of it is made twice.
@@ -108,8 +117,11 @@ test('a quit leaves the rename to the next start, where a new one waits for it',
   const { reached, resume } = pauseAt(LinkIndex.prototype, 'read')
   const renaming = notesOn(device).renameAll({ what: 'notebook', from: 'Work', to: 'Job' }, wait)
   await reached
-  await house.stop(device)
+  const { self } = await device.member()
+  const stopping = house.stop(device)
+  await until('the quit', () => self.isClosed)
   resume()
+  await stopping
   expect((await renaming).ok).toBe(false)
   const restarted = await house.start('Laptop', dir)
   value(await notesOn(restarted).renameAll({ what: 'notebook', from: 'Job', to: 'Firm' }, wait))
@@ -121,9 +133,8 @@ test('a rename that was refused is not made at the next start', async () => {
   const before = await shown(device)
   const rename = (what, from, to) => notesOn(device).renameAll({ what, from, to }, wait)
   expect(errorOf(await rename('tag', 'trip', 'two words')).kind).toBe('does-not-fit')
-  expect((await device.member()).renames.requests.all).toEqual([])
-  const obstacle = join(dir, 'names/rename-requests.json')
-  rmSync(obstacle)
+  expect((await device.member()).renames.log.jobs).toEqual([])
+  const obstacle = join(dir, 'renames/2.json')
   mkdirSync(obstacle)
   expect(errorOf(await rename('notebook', 'Work', 'Job')).message).toContain('Nothing was renamed')
   await house.stop(device)
@@ -148,19 +159,19 @@ test('stored requests of version 1 are carried out in their order', async () => 
 })
 
 test('at most `renameJobsMax` renames wait for their plan', async () => {
-  const { requests } = (await (await house.start('Laptop')).member()).renames
-  const add = () => requests.add({ what: 'tag', from: 'a', to: 'b' })
+  const { links, renames } = await (await house.start('Laptop')).member()
+  const add = () => links.allRenames.rename({ what: 'tag', from: 'a', to: 'b' }, wait)
   const added = await Promise.all(Array.from({ length: renameJobsMax + 1 }, add))
   expect(added.filter(({ ok }) => !ok)).toMatchObject([{ error: { kind: 'not-now' } }])
-  expect(requests.all).toHaveLength(renameJobsMax)
+  expect(renames.recent).toHaveLength(renameJobsMax)
 })
 
 test.each(changes)('the status has the progress of the %s %s', async (what, from, to) => {
   const { device } = await start()
   const pauses = [
     [0, pauseAt(LinkIndex.prototype, 'read')],
-    [50, pauseAt(RenameJournal.prototype, 'begin')],
-    [100, pauseAt(BaseRenames.prototype, 'follow')],
+    [50, pauseAt(BaseRenames.prototype, 'plan')],
+    [100, pauseWhenSaved()],
   ] as const
   let status = null
   device.subscribe(({ event }) => (status = event), ['status'])

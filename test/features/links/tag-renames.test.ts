@@ -1,7 +1,6 @@
-import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterEach, expect, test, vi } from 'vitest'
-import { RenameJournal } from '../../../src-main/features/links/renaming/rename-journal.ts'
+import { afterEach, expect, test } from 'vitest'
 import { RenameRunner } from '../../../src-main/features/links/renaming/rename-runner.ts'
 import { inlineTagsUndo } from '../../../src-shared/ipc/links.ts'
 import { applied, Household, until, value, wait } from '../../app/support/devices.ts'
@@ -14,6 +13,10 @@ afterEach(async () => {
 })
 
 const create = async (device, note) => applied(await device.notes.create(note, wait)).id
+async function untilDone(device): Promise<void> {
+  const { log } = (await device.member()).renames
+  await until('the renames to end', () => log.jobs.every(({ stage }) => stage === 'done'))
+}
 const rewrite = (before, after) => ({
   before: ['tag', before, null],
   after: ['tag', after, null],
@@ -45,7 +48,7 @@ test('a start finishes the tag renames that a crash interrupted, and renames no 
     writeFileSync(join(dir, `renames/${at + 1}.json`), stored)
   }
   device = await house.start('Laptop', dir)
-  await until('the renames to end', () => readdirSync(join(dir, 'renames')).length === 0)
+  await untilDone(device)
   const texts = await Promise.all([waiting, done, unbegun].map((id) => linksOn(device).text(id)))
   expect(texts).toEqual(['#p/x and #p/x/x', '#p/x and #p/x/x', 'Go #trips'])
   const tags = Object.fromEntries((await device.notes.all()).map(({ id, tags }) => [id, tags]))
@@ -78,7 +81,7 @@ test('a start finishes a tag rename in `tags` properties, each once', async () =
     writeFileSync(join(dir, `renames/${at + 1}.json`), stored)
   }
   device = await house.start('Laptop', dir)
-  await until('the renames to end', () => readdirSync(join(dir, 'renames')).length === 0)
+  await untilDone(device)
   const texts = await Promise.all(ids.map((id) => linksOn(device).text(id)))
   expect(texts).toEqual(cases.map(([, renamed]) => renamed))
 })
@@ -97,16 +100,22 @@ test.each([
   ['tag', 'too-large', false],
   ['tag', 'not-now', false],
   ['tag', 'not-found', true],
-  ['wiki', 'too-large', true],
+  ['heading', 'too-large', false],
+  ['links', 'too-large', true],
 ])('a %s rewrite that fails with %s gives ok: %s', async (form, kind, isOk) => {
   const runner = new RenameRunner({
-    journal: { begin: async () => null },
+    bulk: { log: { update: async () => false } },
+    clock: { after: () => () => undefined },
+    newToken: () => 'job',
+    progressed: () => undefined,
+    committed: async () => false,
     writeBlocker: () => null,
     slices: () => async () => undefined,
     write: async () => ({ ok: false, error: { kind } }),
   })
-  const rewrites = [{ ...rewrite('a', 'b'), before: [form, 'a', null] }]
-  expect((await runner.run({ changes: [], repairs: [{ id: 'n', rewrites }] })).ok).toBe(isOk)
+  expect(
+    (await runner.run({ changes: [], repairs: [{ kind: form, id: 'n' }], files: [] })).ok,
+  ).toBe(isOk)
 })
 
 test('a rename that was rejected, or not saved before a crash, changes nothing at the next start', async () => {
@@ -115,24 +124,31 @@ test('a rename that was rejected, or not saved before a crash, changes nothing a
   const id = await create(device, { title: 'Note', body: '#a', tags: ['a'], notebook: 'Work' })
   await create(device, { title: 'Home', body: '[[Work/Note]]' })
   const journal = join(dir, 'renames')
-  const obstacle = join(dir, 'names/renames.json')
-  mkdirSync(obstacle, { recursive: true })
-  // Keeps the plans, as a crash would.
-  const end = vi.spyOn(RenameJournal.prototype, 'end')
+  const { log } = (await device.member()).renames
+  const update = log.update.bind(log)
+  // The disk takes the request and the plan, but not the entry.
+  log.update = async (job, change) =>
+    change(log.jobs[0])?.entry === undefined && update(job, change)
   const changes = [
     { what: 'tag', from: 'a', to: 'b' },
     { what: 'tag', from: 'a', to: 'a/b' },
     { what: 'notebook', from: 'Work', to: 'Job' },
   ]
-  expect((await notesOn(device).renameAll(changes[0], wait)).error.kind).toBe('stopped')
-  expect(readdirSync(journal)).toEqual([])
-  end.mockResolvedValue(undefined)
   for (const change of changes)
-    expect((await notesOn(device).renameAll(change, wait)).ok).toBe(false)
-  end.mockRestore()
-  expect(readdirSync(journal)).toHaveLength(3)
+    expect((await notesOn(device).renameAll(change, wait)).error.kind).toBe('stopped')
+  expect(readdirSync(journal)).toEqual([])
   await house.stop(device)
-  rmSync(obstacle, { recursive: true })
+  // An earlier release left the plan of such a rename if it crashed then.
+  for (const [at, to] of ['b', 'a/b'].entries()) {
+    const plan = {
+      version: 2,
+      tag: { from: 'a', to },
+      witness: { id, filing: '["Work",["a"]]' },
+      changes: [],
+      repairs: [{ id, rewrites: [rewrite('a', to)] }],
+    }
+    writeFileSync(join(journal, `${at + 1}.json`), JSON.stringify(plan))
+  }
   device = await house.start('Laptop', dir)
   await until('the plans to go', () => readdirSync(journal).length === 0)
   expect(await linksOn(device).text(id)).toBe('#a')
@@ -154,7 +170,7 @@ test('a start rewrites the texts of a nested rename whose properties were rename
   mkdirSync(join(dir, 'renames'))
   writeFileSync(join(dir, 'renames/1.json'), JSON.stringify(plan))
   device = await house.start('Laptop', dir)
-  await until('the rename to end', () => readdirSync(join(dir, 'renames')).length === 0)
+  await untilDone(device)
   expect(await linksOn(device).text(id)).toBe('#a/b')
   expect(await notesOn(device).summaries([id])).toMatchObject([{ tags: ['a/b'] }])
 })

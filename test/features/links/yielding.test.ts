@@ -6,7 +6,7 @@ import { afterEach, expect, test } from 'vitest'
 import { DeskWindow } from '../../app/support/desk-window.ts'
 import { applied, Household, textOf, until, value, wait } from '../../app/support/devices.ts'
 import { FastClock } from '../../app/support/fast-clock.ts'
-import { linksOn, notesOn } from '../../app/support/operations.ts'
+import { linksOn, notesOn, run } from '../../app/support/operations.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -25,6 +25,14 @@ const cases = [
   ['See [[Garden]].', 'Dig [[Garden|it]].\n\n[[Garden]]', 'Dig [[Back yard|it]].\n\n[[Back yard]]'],
   ['[Garden](Garden.md)\n', '[Our plot](Garden.md)\n', '[Our plot](Back%20yard.md)\n'],
   ['- [p](Work/Plan.md)\n- [[Work/Plan]]\n', '- [[Work/Plan]]\n', '- [[Job/Plan]]\n'],
+  ['Keep.\n\nOil the [[Shop#Tools]] today.', 'Keep.', 'Keep.'],
+  ['Oil [[Shop#Tools]] today.', 'Oil [[Shop#Tools]] soon.', 'Oil [[Shop#Hand gear]] soon.'],
+  [
+    'Oil [Tools](Shop.md#tools).',
+    'Sell [Tools](Shop.md#tools).',
+    'Sell [Hand gear](Shop.md#hand-gear).',
+  ],
+  ['## Tools\n\nKeep.\n\nSee [[#Tools]] today.', '## Tools\n\nKeep.', '## Hand gear\n\nKeep.'],
   ['Keep.\n\nFix the #home roof.', 'Keep.', 'Keep.'],
   ['---\ntags: [home, a]\n---\nText', '---\ntags: [a]\n---\nText', '---\ntags: [a]\n---\nText'],
 ] as const
@@ -33,6 +41,7 @@ const results = cases.map(([, , result]) => result)
 async function prepare(device) {
   const garden = await create(device, { title: 'Garden' })
   await create(device, { title: 'Plan', notebook: 'Work' })
+  const shop = await create(device, { title: 'Shop', body: '## Tools' })
   const ids: string[] = []
   for (const [at, [body]] of cases.entries()) {
     ids.push(await create(device, { title: `Case ${at}`, body }))
@@ -40,6 +49,10 @@ async function prepare(device) {
   const rename = async (renamer) => {
     value(await linksOn(renamer).rename(garden, 'Yard'))
     value(await linksOn(renamer).rename(garden, 'Back yard'))
+    const heading = { words: 'Tools', twins: 0 }
+    for (const id of [shop, ids[cases.findIndex(([body]) => body.startsWith('## Tools'))]]) {
+      value(await run(renamer, 'links/rename-heading', { id, heading, words: 'Hand gear' }))
+    }
     value(await notesOn(renamer).renameAll({ what: 'notebook', from: 'Work', to: 'Job' }, saved))
     value(await notesOn(renamer).renameAll({ what: 'tag', from: 'home', to: 'house' }, saved))
   }

@@ -12,9 +12,11 @@ import { settingsFile } from '../../../src-main/core/data-dir/device-settings.ts
 import { intentFile } from '../../../src-main/core/data-dir/layout.ts'
 import { parentFile } from '../../../src-main/core/data-dir/parent-file.ts'
 import { unsentMarkFile } from '../../../src-main/core/data-dir/unsent-mark.ts'
-import { renameJobsFile } from '../../../src-main/core/notes/renaming/bulk-renames.ts'
+import {
+  earlierEntriesFile,
+  renameFiles,
+} from '../../../src-main/core/notes/renaming/rename-log.ts'
 import { settingsFile as backupsFile } from '../../../src-main/features/backup/settings.ts'
-import { renameFiles } from '../../../src-main/features/links/renaming/rename-journal.ts'
 import { settingsFile as mirrorFile } from '../../../src-main/features/mirror/settings.ts'
 import { storedInvitationFile } from '../../../src-main/features/pairing/invitation-file.ts'
 import { upgradeNoticeFile } from '../../../src-main/features/upgrade/upgrade-notice.ts'
@@ -69,8 +71,11 @@ test.each(
     [storedInvitationFile, '{"version":1,"host":"Desktop","members":[],"isHeard":true}'],
     [intentFile, '{"version":2,"aside":"1","outgoing":["wal"],"incoming":[],"isErasing":false}'],
     [intentFile, '{"version":1,"aside":"1","outgoing":[],"incoming":[],"isErasing":true}'],
-    [renameJobsFile, '{"version":1,"items":[]}'],
-    [renameFiles, '{"version":2,"tag":{"from":"a","to":"b"},"changes":[],"repairs":[]}'],
+    [earlierEntriesFile, '{"version":1,"items":[]}'],
+    [
+      renameFiles,
+      '{"version":3,"changes":[],"repairs":[],"files":[],"id":"a","subject":{"from":"a","to":"b","kind":"tag"},"stage":"requested"}',
+    ],
     [batchFiles, readFileSync(carried, 'utf8').trim()],
     [
       replacementFiles,

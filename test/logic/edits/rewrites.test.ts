@@ -11,12 +11,7 @@ import {
   rewritesMax,
 } from '../../../src-main/logic/edits/rewrites/records.ts'
 import { push } from '../../../src-main/logic/edits/window-steps.ts'
-import {
-  planTagRename,
-  propertyRenameEdits,
-  renamedTag,
-  tagEdits,
-} from '../../../src-shared/links/inline-tags.ts'
+import { renamedTag, retaggingEdits } from '../../../src-shared/links/inline-tags.ts'
 import type { Edit } from '../../../src-shared/markdown/edits.ts'
 import { linksOf } from '../../../src-shared/markdown/links.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
@@ -52,8 +47,7 @@ const retag =
   (from: string, to: string): Step =>
   (desk) => {
     const { text, document, now } = desk
-    const inline = tagEdits(text, planTagRename(text, from, to))
-    const edits = [...propertyRenameEdits(text, from, to), ...inline]
+    const edits = retaggingEdits(text, (tag) => renamedTag(tag, from, to), true)
     desk.document = value(withRewrites(document, edits, now, (tag) => renamedTag(tag, from, to)))
   }
 

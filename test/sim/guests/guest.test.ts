@@ -60,7 +60,7 @@ test('a committed note is only on the phone until the host has the bytes of its 
 
 test('a guest refuses what only a member can propose, and keeps nothing of it pending', async () => {
   const home = await Home.withNote('- tea #home\n')
-  const { writes, allRenames, attachments, documents, renames } = home.guest.current
+  const { writes, links, attachments, documents, renames } = home.guest.current
   const { value: file } = await home.done(attachments.put({ source: '', path: 'a.png' }, photo))
   await home.done(writes().editMetadata(id, { kind: 'trash' }, now))
   await home.sync()
@@ -68,15 +68,15 @@ test('a guest refuses what only a member can propose, and keeps nothing of it pe
   const attempts = [
     writes().editMetadata(id, { kind: 'purge' }, now),
     writes().editMetadata(id, { kind: 'forget', before: 1, text: '' }, now),
-    allRenames.rename({ what: 'tag', from: 'home', to: 'house' }, now),
-    allRenames.rename({ what: 'notebook', from: 'Trips', to: 'Travel' }, now),
+    links.allRenames.rename({ what: 'tag', from: 'home', to: 'house' }, now),
+    links.allRenames.rename({ what: 'notebook', from: 'Trips', to: 'Travel' }, now),
     attachments.replace(file.path, photo),
     attachments.mark(attachments.at(file.path), 'trashed'),
   ]
   for (const { error } of await home.done(Promise.all(attempts))) {
     expect(error).toMatchObject({ kind: 'not-now', message: expect.stringContaining('on a phone') })
   }
-  expect([documents.pending(id), renames.requests.all]).toEqual([null, []])
+  expect([documents.pending(id), renames.log.jobs]).toEqual([null, []])
 })
 
 test('what is typed into a note that was deleted permanently meanwhile becomes a new note', async () => {

@@ -40,6 +40,7 @@ export interface StatusParts {
   readonly comparison: Pick<StateComparison, 'last'>
   readonly proposer: Pick<Proposer, 'sizes' | 'pending'>
   readonly debounced: Pick<DebouncedStatus, 'waiting' | 'index'>
+  readonly renames: { readonly stamp: string }
   readonly keptNotes: Pick<KeptNotes, 'all'>
   readonly view: Pick<NotesView, 'total'>
   readonly attachments: Attachments

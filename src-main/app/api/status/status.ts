@@ -119,6 +119,7 @@ function statusOf(input: StatusInput): Status {
       replacements: waiting.map(({ path, reason }) => ({ path, ...textField('reason', reason) })),
     }),
     keptNotes: member.keptNotes.all,
+    renamesStamp: member.renames.stamp,
     ...textField('sentence', sentence(groupView(input, commands + waitingFilesOf(member)))),
     steady: displayStatusOf(input),
     version,

@@ -1,6 +1,5 @@
 import { type NoteId, newEpoch } from '../../../../src-shared/base/ids.ts'
-import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
-import type { Random } from '../../../../src-shared/base/random.ts'
+import { fail, ok } from '../../../../src-shared/base/outcome.ts'
 import { validateNotebook } from '../../../../src-shared/notes/fields.ts'
 import { validateTag } from '../../../../src-shared/notes/replicated/command-check.ts'
 import type { NameChange } from '../../../../src-shared/notes/replicated/renaming.ts'
@@ -11,27 +10,19 @@ import { unsealedOf } from '../../../logic/edits/queue.ts'
 import { encodeRename } from '../../../logic/replicated/command-codec.ts'
 import { isSoleMember, usesFormat2 } from '../../../logic/replicated/format.ts'
 import type { ConditionWaiter } from '../../../logic/scheduling/condition-waiter.ts'
-import type { ApiError } from '../../requests/errors.ts'
+import type { ApiError, Result } from '../../requests/errors.ts'
 import type { Wait } from '../../requests/wait.ts'
 import type { Documents } from '../documents/documents.ts'
 import { resendMs } from '../documents/proposer.ts'
-import { listFile, StoredList, type StoredListPorts } from '../stored-list.ts'
 import { doesNotFit } from '../writes/metadata-edit.ts'
 import { LateArrivals, type LateArrivalsPorts } from './late-arrivals.ts'
 import { LateTexts } from './late-texts.ts'
-import {
-  notStored,
-  type RenameJob,
-  renameJobSchema,
-  renameJobsMax,
-  tooManyRenames,
-} from './rename-job.ts'
-import { type RenameRequest, RenameRequests } from './rename-requests.ts'
+import { jobOf, notStored, type RenameEntry, renameJobsMax, tooManyRenames } from './rename-job.ts'
+import { RenameLog, type RenameLogPorts } from './rename-log.ts'
 
-export interface RenamesPorts extends StoredListPorts, LateArrivalsPorts {
-  readonly random: Random
+export interface RenamesPorts extends RenameLogPorts, LateArrivalsPorts {
   readonly conditions: ConditionWaiter
-  readonly documents: Pick<Documents, 'get' | 'withPending'>
+  readonly documents: Pick<Documents, 'get' | 'pending' | 'withPending'>
   /** Why writes are refused now; null: they are allowed. */
   writeBlocker(): ApiError | null
   isLed(): boolean
@@ -42,22 +33,13 @@ export interface RenamesPorts extends StoredListPorts, LateArrivalsPorts {
   released(): void
 }
 
-/** `notes`: those that had the name on this device. `index`: the log has the rename up to here; null: it is only saved. */
-export interface RenamedNames {
-  readonly notes: readonly NoteId[]
-  readonly index: number | null
-}
-
-export const renameJobsFile = listFile('renames.json', renameJobSchema)
-
 /**
  * Renames of notebooks and tags that are made on this device. Each is stored, and shown at once through a move on each note. When
  * the group is reached, one entry of format 2 takes the place of the moves; in format 1 the moves are sent.
  */
 export class BulkRenames {
   readonly #ports: RenamesPorts
-  readonly #jobs: StoredList<RenameJob>
-  readonly requests: RenameRequests
+  readonly log: RenameLog
   readonly lateArrivals: LateArrivals
   readonly lateTexts: LateTexts
   /** Renames are queued one at a time, because each works on the result of the one before. */
@@ -67,31 +49,44 @@ export class BulkRenames {
 
   constructor(ports: RenamesPorts) {
     this.#ports = ports
-    this.#jobs = new StoredList(ports, renameJobsFile)
-    this.requests = new RenameRequests(ports)
-    this.lateArrivals = new LateArrivals(ports, this.#jobs)
+    this.log = new RenameLog(ports)
+    this.lateArrivals = new LateArrivals(ports, this.log)
     this.lateTexts = new LateTexts(ports)
   }
 
-  /** Call after the outbox was resumed. Completes a rename that a crash interrupted. */
-  async open(): Promise<void> {
-    await this.requests.open()
-    await this.#jobs.open()
-    for (const job of this.#unsent) this.lateTexts.made(job.id, job.checked)
-    for (const job of this.#jobs.items) {
-      await this.requests.remove(job.id)
-      if (job.stage === 'moving') await this.#move(job)
-    }
-    if (!this.isRenaming) this.#ports.released()
+  /** Call after the outbox was resumed. Completes the moves that a crash interrupted. */
+  open(): Promise<void> {
+    return this.#inTurn(async () => {
+      await this.log.open()
+      for (const job of this.#unsent) this.lateTexts.made(job.id, job.checked)
+      for (const job of this.#unsent) if (job.stage === 'moving') await this.#move(job)
+      if (!this.isRenaming) this.#ports.released()
+    })
   }
 
-  async settled(): Promise<void> {
-    await Promise.all([this.requests.settled(), this.#jobs.settled()])
+  /** Resolves when the moves of the stored entries are queued. */
+  async moved(): Promise<void> {
+    await this.#queue
+  }
+
+  /** The latest renames of all devices, in the order in which they take effect. Those of format 1 are known only if made here. */
+  get recent(): readonly (NameChange & { readonly id: string })[] {
+    const { renames } = this.#ports.state()
+    const own = (...stages: RenameEntry['stage'][]) =>
+      this.log.entries.filter(({ stage }) => stages.includes(stage))
+    const waiting = own('waiting').filter((job) => !renames.some(({ id }) => id === job.id))
+    return [...own('watching', 'moved'), ...renames, ...waiting]
+  }
+
+  /** Changes whenever `recent` gains a rename. */
+  get stamp(): string {
+    const own = this.log.entries.findLast(({ stage }) => stage !== 'moving')
+    return [this.#ports.state().renames.at(-1)?.id, own?.id].join()
   }
 
   /** Whether a rename has not reached the group yet, or may not have. */
   get isRenaming(): boolean {
-    return !this.#jobs.isOpen || this.#unsent.length > 0
+    return !this.log.isOpen || this.#unsent.length > 0
   }
 
   /**
@@ -101,38 +96,42 @@ export class BulkRenames {
   mustPrecede(document: Document): boolean {
     if (!this.isRenaming) return false
     if (!unsealedOf(document.pending).some((each) => usesNames(each) && !isMove(each))) return false
-    if (!this.#jobs.isOpen) return true
+    if (!this.log.isOpen) return true
     const draft = draftOfDocument(document)
     return draft !== null && this.#unsent.some((job) => changesIn(draft, job).length > 0)
   }
 
-  get #unsent(): readonly RenameJob[] {
-    return this.#jobs.items.filter(({ stage }) => stage !== 'watching')
+  get #unsent(): readonly RenameEntry[] {
+    return this.log.entries.filter(({ stage }) => stage === 'moving' || stage === 'waiting')
   }
 
-  async rename(
-    change: NameChange | RenameRequest,
-    wait: Wait,
-  ): Promise<Outcome<RenamedNames, ApiError>> {
-    const { conditions, documents, applied } = this.#ports
-    const queuing = this.#queue.then(() => this.#begin(change))
-    this.#queue = queuing.catch(() => undefined) // the caller gets the error
-    const queued = await queuing
-    if (!queued.ok) return queued
-    const { id, notes } = queued.value
+  /** Gives the job `id` its entry, unless it has one. Resolves to the moved notes, when the moves are saved here. */
+  async rename(change: NameChange, id = newEpoch(this.#ports.random)): Result<readonly NoteId[]> {
+    const moved = await this.#inTurn(() => this.#begin(change, id))
     void this.#send()
-    const moving = [...notes]
+    return moved
+  }
+
+  /** A log index up to which the group has the rename, its moves, and all edits of `edited`; null: not within the wait. */
+  async appliedAt(
+    id: string,
+    moved: readonly NoteId[],
+    edited: readonly NoteId[],
+    wait: Wait,
+  ): Promise<number | null> {
+    const { conditions, documents, applied } = this.#ports
+    const moving = [...moved]
     const isApplied = (): boolean => {
       if (this.#unsent.some((job) => job.id === id)) return false
       for (let last = moving.at(-1); last !== undefined; last = moving.at(-1)) {
         if (documents.get(last)?.pending.commands.some(isMove)) return false
         moving.pop()
       }
-      return true
+      return edited.every((each) => documents.pending(each) === null)
     }
     const index = (await conditions.until(isApplied, wait.ms)) ? applied() : null
     this.lateArrivals.tick()
-    return ok({ notes, index })
+    return index
   }
 
   tick(): void {
@@ -140,16 +139,20 @@ export class BulkRenames {
     this.lateArrivals.tick()
   }
 
-  async #begin(
-    change: NameChange | RenameRequest,
-  ): Promise<Outcome<{ readonly id: string; readonly notes: readonly NoteId[] }, ApiError>> {
-    const { writeBlocker, random, clock, state, applied } = this.#ports
+  #inTurn<T>(work: () => Promise<T>): Promise<T> {
+    const result = this.#queue.then(work)
+    this.#queue = result.catch(() => undefined) // the caller gets the error
+    return result
+  }
+
+  async #begin(change: NameChange, id: string): Result<readonly NoteId[]> {
+    const { writeBlocker, clock, state, applied } = this.#ports
+    if (this.log.entries.some((entry) => entry.id === id)) return ok([])
     const error = writeBlocker() ?? this.#renameBlocker(change)
     if (error !== null) return fail(error)
     const { what, from, to } = change
-    const id = 'id' in change ? change.id : newEpoch(random)
-    if (from === to) return ok({ id, notes: [] })
-    const job: RenameJob = {
+    if (from === to) return ok([])
+    const entry: RenameEntry = {
       id,
       what,
       from,
@@ -161,13 +164,9 @@ export class BulkRenames {
       visibleAt: null,
       knownSince: {},
     }
-    this.lateTexts.made(id, job.checked)
-    // The oldest are dropped, and those are being watched: `#renameBlocker` limits the others.
-    if (!(await this.#jobs.update((jobs) => [...jobs, job].slice(-2 * renameJobsMax)))) {
-      return fail(notStored)
-    }
-    await this.requests.remove(id)
-    return ok({ id, notes: await this.#move(job) })
+    this.lateTexts.made(id, entry.checked)
+    const isStored = await this.log.update(id, (job = jobOf(entry, 'done')) => ({ ...job, entry }))
+    return isStored ? ok(await this.#move(entry)) : fail(notStored)
   }
 
   #renameBlocker(change: NameChange): ApiError | null {
@@ -194,7 +193,7 @@ export class BulkRenames {
   }
 
   /** If the disk refuses a move, the move stays in memory like any edit, and the rename goes on. */
-  async #move(job: RenameJob): Promise<readonly NoteId[]> {
+  async #move(job: RenameEntry): Promise<readonly NoteId[]> {
     const covered = [...this.#covered(job)]
     const moving = covered.map(([id, changes]) =>
       this.#ports.writes.change(
@@ -229,7 +228,7 @@ export class BulkRenames {
     released()
   }
 
-  async #trySending(job: RenameJob): Promise<boolean> {
+  async #trySending(job: RenameEntry): Promise<boolean> {
     const { state, catchUp, propose, conditions, selfId } = this.#ports
     const isInLog = () => state().renames.some(({ id }) => id === job.id)
     // The members, and the formats that they read, may have changed while this device was offline.
@@ -238,13 +237,12 @@ export class BulkRenames {
       propose(encodeRename({ ...job, kind: 'names.rename', client: selfId }, job.seen))
       if (!(await conditions.until(isInLog, resendMs))) return false
     }
-    return this.#reach(job, isInLog() || isSoleMember(state()) ? 'done' : 'watching')
+    if (isInLog()) return this.#reach(job, 'committed')
+    return this.#reach(job, isSoleMember(state()) ? 'moved' : 'watching')
   }
 
-  async #reach({ id }: RenameJob, stage: RenameJob['stage'] | 'done'): Promise<boolean> {
-    const isStored = await this.#jobs.update((jobs) =>
-      jobs.flatMap((job) => (job.id !== id ? [job] : stage === 'done' ? [] : [{ ...job, stage }])),
-    )
+  async #reach({ id }: RenameEntry, stage: RenameEntry['stage']): Promise<boolean> {
+    const isStored = await this.log.updateEntry(id, () => ({ stage }))
     if (!isStored) this.#retryAt = this.#ports.clock.now() + resendMs
     return isStored
   }

@@ -12,9 +12,9 @@ import { isMove, usesNames } from '../../../logic/edits/preconditions.ts'
 import { currentMembers } from '../../../logic/replicated/members/table.ts'
 import type { NotesState } from '../../../logic/replicated/state.ts'
 import type { Documents } from '../documents/documents.ts'
-import type { StoredList } from '../stored-list.ts'
 import type { Writes } from '../writes/writes.ts'
-import type { RenameJob } from './rename-job.ts'
+import type { RenameEntry } from './rename-job.ts'
+import type { RenameLog } from './rename-log.ts'
 
 /** The replication progress of the other members. */
 export interface MemberProgress {
@@ -57,7 +57,7 @@ const promptResponseMs = 200
  */
 export class LateArrivals {
   readonly #ports: LateArrivalsPorts
-  readonly #jobs: StoredList<RenameJob>
+  readonly #log: RenameLog
   #arrivals: Arrival[] = []
   /** For each member and rename (`keyOf`): the wall time (ms) when it last lacked the rename, if it has been reachable since. */
   readonly #behindAt = new Map<string, number>()
@@ -65,9 +65,9 @@ export class LateArrivals {
   #isMoving = false
   #isMarking = false
 
-  constructor(ports: LateArrivalsPorts, jobs: StoredList<RenameJob>) {
+  constructor(ports: LateArrivalsPorts, log: RenameLog) {
     this.#ports = ports
-    this.#jobs = jobs
+    this.#log = log
   }
 
   /** Call for each applied command. */
@@ -87,7 +87,7 @@ export class LateArrivals {
   /** Call when a snapshot has replaced the state. It shows only each device's last command on a note, which stands for all. */
   restored(): void {
     if (this.#isIdle) return
-    const checked = Math.min(...this.#jobs.items.map((job) => job.checked))
+    const checked = Math.min(...this.#jobs.map((job) => job.checked))
     for (const note of this.#ports.state().notes.values()) {
       const known = Math.max(checked, note.seqs[this.#ports.selfId]?.index ?? 0)
       for (const [client, { at, index }] of Object.entries(note.seqs)) {
@@ -102,7 +102,7 @@ export class LateArrivals {
   /** Call once per tick, and after each batch of applied entries. */
   tick(): void {
     if (this.#isIdle) this.#arrivals = []
-    if (this.#jobs.items.length === 0) return
+    if (this.#jobs.length === 0) return
     void this.#markVisible()
     for (const { id } of currentMembers(this.#ports.state().members)) void this.#request(id)
     void this.#moveArrivals()
@@ -113,14 +113,18 @@ export class LateArrivals {
     return this.#arrivals.length > 0 || this.#isMoving
   }
 
+  get #jobs(): readonly RenameEntry[] {
+    return this.#log.entries.filter(({ stage }) => stage !== 'moved' && stage !== 'committed')
+  }
+
   /** Until the jobs are read, the log that a start replays may hold arrivals. */
   get #isIdle(): boolean {
-    return this.#jobs.isOpen && this.#jobs.items.length === 0
+    return this.#log.isOpen && this.#jobs.length === 0
   }
 
   async #markVisible(): Promise<void> {
     const { documents, applied } = this.#ports
-    const ids = this.#jobs.items
+    const ids = this.#jobs
       .filter(({ stage, visibleAt }) => stage === 'watching' && visibleAt === null)
       .map(({ id }) => id)
     if (this.#isMarking || ids.length === 0) return
@@ -133,16 +137,14 @@ export class LateArrivals {
       for (const job of ids) this.#behindAt.set(keyOf(id, job), now)
     }
     this.#isMarking = true
-    await this.#jobs.update((jobs) =>
-      jobs.map((job) => (ids.includes(job.id) ? { ...job, visibleAt } : job)),
-    )
+    for (const id of ids) await this.#log.updateEntry(id, () => ({ visibleAt }))
     this.#isMarking = false
   }
 
   /** The renames that the member is not known to have seen, although it could. */
-  #unseenBy(id: DeviceId): readonly RenameJob[] {
+  #unseenBy(id: DeviceId): readonly RenameEntry[] {
     const addedAt = this.#ports.state().members.get(id)?.addedAt ?? 0
-    return this.#jobs.items.filter(
+    return this.#jobs.filter(
       ({ visibleAt, knownSince }) =>
         visibleAt !== null && addedAt <= visibleAt && !(id in knownSince),
     )
@@ -167,11 +169,11 @@ export class LateArrivals {
       if (isLinked && index !== null && !hasSeen) this.#behindAt.set(key, at)
       else this.#behindAt.delete(key)
     }
-    const withKnown = (job: RenameJob): RenameJob => {
-      const since = known.get(job.id)
-      return since === undefined ? job : { ...job, knownSince: { ...job.knownSince, [id]: since } }
+    for (const [job, since] of known) {
+      await this.#log.updateEntry(job, ({ knownSince }) => ({
+        knownSince: { ...knownSince, [id]: since },
+      }))
     }
-    if (known.size > 0) await this.#jobs.update((jobs) => jobs.map(withKnown))
     this.#inFlight.delete(id)
   }
 
@@ -187,15 +189,15 @@ export class LateArrivals {
     this.#isMoving = true
     await Promise.all(moving)
     const index = arrivals.at(-1)?.index ?? 0
-    await this.#jobs.update((jobs) =>
-      jobs.map((job) => ({ ...job, checked: Math.max(job.checked, index) })),
-    )
+    for (const { id, checked } of this.#jobs) {
+      if (checked < index) await this.#log.updateEntry(id, () => ({ checked: index }))
+    }
     this.#isMoving = false
   }
 
   /** Null: the arrival has no old name, or uses it knowingly. */
   #move(arrival: Arrival): Promise<unknown> | null {
-    const missed = this.#jobs.items.filter((job) => this.#isLate(arrival, job))
+    const missed = this.#jobs.filter((job) => this.#isLate(arrival, job))
     const changes = [
       ...changesOf('notebook', arrival.notebook, missed),
       ...changesOf('tag', arrival.tag, missed),
@@ -215,7 +217,7 @@ export class LateArrivals {
     )
   }
 
-  #isLate({ client, at, index }: Arrival, job: RenameJob): boolean {
+  #isLate({ client, at, index }: Arrival, job: RenameEntry): boolean {
     const { renames, members } = this.#ports.state()
     if (index <= job.checked || renames.some(({ id }) => id === job.id)) return false
     if (job.visibleAt === null || index <= job.visibleAt) return true

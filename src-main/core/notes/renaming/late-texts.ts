@@ -1,14 +1,16 @@
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { ok } from '../../../../src-shared/base/outcome.ts'
-import { isInlineTag, renamedTag } from '../../../../src-shared/links/inline-tags.ts'
+import {
+  isInlineTag,
+  renamedTag,
+  retaggingEdits,
+} from '../../../../src-shared/links/inline-tags.ts'
 import type { Edit as TextEdit } from '../../../../src-shared/markdown/edits.ts'
-import { tagsOf } from '../../../../src-shared/markdown/tags.ts'
 import type { NameChange, Rename } from '../../../../src-shared/notes/replicated/renaming.ts'
 import { isSameName, isUnderTag } from '../../../../src-shared/notes/scope.ts'
-import { tagsPropertyEdits } from '../../../../src-shared/notes/tags-property-edits.ts'
 import { draftOfDocument } from '../../../logic/edits/document.ts'
 import type { Edit } from '../writes/planned-edit.ts'
-import { withRewrites } from '../writes/rewrites.ts'
+import { isStepMade, withRewrites } from '../writes/rewrites.ts'
 import type { LateArrivalsPorts } from './late-arrivals.ts'
 
 export type LateTextsPorts = Pick<LateArrivalsPorts, 'selfId' | 'documents' | 'writes' | 'state'>
@@ -70,28 +72,24 @@ export class LateTexts {
   }
 }
 
-function following(rename: NameChange): Edit {
+function following(rename: Rename): Edit {
   return (document, at) => {
     const draft = draftOfDocument(document)
     if (draft === null || draft.purged) return ok(document)
     const edits = editsFor(document.text, rename, !draft.trashed)
-    return withRewrites(document, edits, at, (tag) => renamedOnce(tag, rename))
+    // The job may not have reached this note yet, and must not rename the result again.
+    const step = `${rename.id} tag`
+    const renamed = (tag: string) => renamedOnce(tag, rename)
+    return withRewrites(document, edits, at, renamed, isStepMade(document, step) ? undefined : step)
   }
 }
 
 function editsFor(text: string, rename: NameChange, withInline: boolean): readonly TextEdit[] {
-  const inline = withInline && isInlineTag(rename.to) ? tagsOf(text) : []
-  return [
-    ...tagsPropertyEdits(text, (tag) => renamedOnce(tag, rename)),
-    ...inline
-      .map(({ name, from, to }) => ({
-        name,
-        from: from + 1,
-        to,
-        insert: renamedOnce(name, rename),
-      }))
-      .filter(({ name, insert }) => name !== insert),
-  ]
+  return retaggingEdits(
+    text,
+    (tag) => renamedOnce(tag, rename),
+    withInline && isInlineTag(rename.to),
+  )
 }
 
 /** After a rename of `a` to `a/b`, an `a/b` in a text may be its result, and so stays. */

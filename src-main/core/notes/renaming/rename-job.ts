@@ -1,9 +1,11 @@
+/** A rename made on this device, as it is stored. */
 import { z } from 'zod'
+import { isNoteId } from '../../../../src-shared/base/ids.ts'
 import { userError } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { notNow } from '../../requests/errors.ts'
 
-/** Limit on the renames that wait for the group, and on those that are watched for late arrivals. */
+/** Limit on the renames that wait for their plan, and on those that wait for the group. */
 export const renameJobsMax = 64
 
 export const tooManyRenames = notNow(
@@ -19,7 +21,68 @@ export const notStored = userError(
   message('rename.disk', 'Couldn’t write to the disk. Nothing was renamed.'),
 )
 
-export const renameJobSchema = z.object({
+const id = z.string().refine(isNoteId)
+const names = z.object({ from: z.string(), to: z.string() })
+const path = z.object({ folder: z.string(), name: z.string() })
+const written = z
+  .tuple([z.enum(['wiki', 'markdown', 'tag']), z.string(), z.string().nullable()])
+  .readonly()
+const rewrites = z
+  .array(z.object({ before: written, after: written, target: id.nullable(), around: z.string() }))
+  .readonly()
+const replacements = z.array(z.tuple([z.string(), z.string()]).readonly()).readonly()
+const heading = z.object({ words: z.string(), twins: z.number() })
+const value = z.union([z.string(), z.number(), z.boolean(), z.null()])
+const nameEdit = z.union([
+  z.object({ kind: z.literal('title'), title: z.string().nullable() }),
+  z.object({ kind: z.literal('set'), field: z.string(), value }),
+])
+
+/** `witness`: a note that the rename of a tag or a notebook moves, with its notebook and tags before. */
+const earlier = z.object({
+  tag: names.optional(),
+  witness: z.object({ id, filing: z.string() }).optional(),
+})
+
+/** What is renamed. `earlier`: whatever a plan of version 1 or 2 renames. */
+const subject = z.discriminatedUnion('kind', [
+  z.object({ kind: z.literal('notes') }),
+  z.object({ kind: z.literal('heading'), id, heading, words: z.string() }),
+  names.extend({ kind: z.enum(['notebook', 'tag']) }),
+  earlier.extend({ kind: z.literal('earlier') }),
+])
+
+/** A note's new path. `wishes`: the edits that give it. `rivals`: the other notes that are known to have it. */
+const pathChange = z.object({
+  id,
+  from: path,
+  to: path,
+  wishes: z.array(nameEdit),
+  rivals: z.array(id),
+})
+
+/** What changes in a note's text. It holds no offsets, so it still fits after an edit. A plan has at most one of each kind for a note. */
+const repair = z.discriminatedUnion('kind', [
+  z.object({ kind: z.enum(['links', 'tag-undo']), id, rewrites }),
+  z.object({ kind: z.enum(['heading', 'bases']), id, replacements }),
+  names.extend({ kind: z.literal('tag'), id }),
+  names.extend({ kind: z.literal('earlier-tag'), id, rewrites }),
+])
+
+const plan = z.object({
+  changes: z.array(pathChange).readonly(),
+  repairs: z.array(repair).readonly(),
+  /** The new contents of bases and canvases. */
+  files: z.array(z.object({ path: z.string(), baseHash: z.string(), text: z.string() })).readonly(),
+})
+
+export const earlierPlanSchema = earlier.extend({
+  changes: z.array(pathChange),
+  repairs: z.array(z.object({ id, rewrites })),
+})
+
+/** The rename of a notebook or a tag on its way to the group. It has its job's id. */
+export const renameEntrySchema = z.object({
   id: z.string(),
   what: z.enum(['notebook', 'tag']),
   from: z.string(),
@@ -29,9 +92,10 @@ export const renameJobSchema = z.object({
   seen: z.number(),
   /**
    * `moving`: the moves are being queued. `waiting`: they are durable, and held back until the group is reached. `watching`: the
-   * group uses format 1, so the moves carry out the rename, and this device moves late arrivals.
+   * group uses format 1, so the moves carry out the rename, and this device moves late arrivals. `moved`: the same without
+   * other members. `committed`: the replicated state has the entry.
    */
-  stage: z.enum(['moving', 'waiting', 'watching']),
+  stage: z.enum(['moving', 'waiting', 'watching', 'moved', 'committed']),
   /** Commands up to this log index have been checked for the old name. */
   checked: z.number(),
   /** A device that has applied the log up to here has seen the rename; null: the moves are still pending. */
@@ -40,5 +104,27 @@ export const renameJobSchema = z.object({
   knownSince: z.record(z.string(), z.string()),
 })
 
-/** A rename made on this device, as it is stored. */
+export const renameJobSchema = plan.extend({
+  id: z.string(),
+  subject,
+  /** `requested`: nothing has changed. `planned`: the edits are being made. `saved`: they are in the outbox. `done`: the group has them. */
+  stage: z.enum(['requested', 'planned', 'saved', 'done']),
+  entry: renameEntrySchema.optional(),
+})
+
 export type RenameJob = Readonly<z.infer<typeof renameJobSchema>>
+export type RenameEntry = Readonly<z.infer<typeof renameEntrySchema>>
+export type RenamePlan = Readonly<z.infer<typeof plan>>
+export type Subject = Readonly<z.infer<typeof subject>>
+export type PathChange = Readonly<z.infer<typeof pathChange>>
+export type Repair = Readonly<z.infer<typeof repair>>
+
+export const emptyPlan: RenamePlan = { changes: [], repairs: [], files: [] }
+
+/** A job without a plan. */
+export function jobOf(
+  { id, what, from, to }: Pick<RenameEntry, 'id' | 'what' | 'from' | 'to'>,
+  stage: RenameJob['stage'],
+): RenameJob {
+  return { id, subject: { kind: what, from, to }, stage, ...emptyPlan }
+}

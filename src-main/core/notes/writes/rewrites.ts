@@ -3,20 +3,24 @@ import { ok } from '../../../../src-shared/base/outcome.ts'
 import type { Edit as TextEdit } from '../../../../src-shared/markdown/edits.ts'
 import { propertyTagsOf } from '../../../../src-shared/notes/tags-property.ts'
 import { type Document, draftOfDocument } from '../../../logic/edits/document.ts'
-import { recording } from '../../../logic/edits/rewrites/records.ts'
+import { hasStep, recording, stepRecord } from '../../../logic/edits/rewrites/records.ts'
 import { keepingDate, settingEdit, withMetadataEdits } from './metadata-edit.ts'
 import type { Edited } from './planned-edit.ts'
 import { withTextEdits } from './replacements.ts'
 
-/** Each edit replaces a link's path or label, or a tag's name. `renamed`: what the edits do to the `tags` property. */
+/**
+ * Each edit replaces a link's path, heading or label, or a tag's name. `renamed`: what the edits do to the `tags` property.
+ * `step`: names the edits, which are made only if the note has not had that step.
+ */
 export function withRewrites(
   document: Document,
   edits: readonly TextEdit[],
   at: string,
   renamed?: (tag: string) => string,
+  step?: string,
 ): Edited {
-  if (edits.length === 0) return ok(document)
-  const { text, client } = document
+  if (edits.length === 0 || (step !== undefined && isStepMade(document, step))) return ok(document)
+  const { text } = document
   const inText = edits.map(({ from, to, insert }) => {
     const mark = renamed !== undefined || text[from - 1] === '#' ? '#' : ''
     return [mark + text.slice(from, to), mark + insert] as const
@@ -25,9 +29,22 @@ export function withRewrites(
     (tag) => [`#${tag}`, `#${renamed?.(tag)}`] as const,
   )
   const replaced = [...inProperty, ...inText].filter(([before, after]) => before !== after)
-  const setting = recording(draftOfDocument(document)?.fields ?? {}, client, replaced)
+  const records = step === undefined ? replaced : [stepRecord(step), ...replaced]
   // The record goes first, so that no device gets the text without it.
-  const recorded = withMetadataEdits(document, [settingEdit(setting)], at)
+  const recorded = withRecords(document, records, at)
   if (!recorded.ok) return recorded
   return keepingDate(document, withTextEdits(recorded.value, edits, at), at)
+}
+
+export function isStepMade(document: Document, step: string): boolean {
+  return hasStep(draftOfDocument(document)?.fields ?? {}, document.client, step)
+}
+
+export function withRecords(
+  document: Document,
+  records: readonly (readonly [before: string, after: string])[],
+  at: string,
+): Edited {
+  const setting = recording(draftOfDocument(document)?.fields ?? {}, document.client, records)
+  return withMetadataEdits(document, [settingEdit(setting)], at)
 }

@@ -173,9 +173,9 @@ export const linkOperations = [
     (await linksOf(device)).titles.left(id),
   ),
   guest.fallible('links/undo', undoToken, async ({ undo }, device): Result<Renamed> => {
-    const { renames, tags } = await linksOf(device)
+    const { renames, allRenames } = await linksOf(device)
     if (undo !== inlineTagsUndo) return renames.undo(undo)
-    const undone = await tags.undo()
+    const undone = await allRenames.restoreInlineTags()
     return undone.ok ? ok({ updated: [], undo: null }) : undone
   }),
 ] as const

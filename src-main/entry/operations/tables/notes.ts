@@ -206,11 +206,19 @@ export const noteOperations = [
 
   // Renames a notebook or a tag, and those nested in it, also in notes that arrive later.
   guest.write('names/rename', nameChange, async (change, device, { wait }) =>
-    (await device.member()).allRenames.rename(change, wait),
+    (await device.member()).links.allRenames.rename(change, wait),
   ),
+  // The latest of those renames, from any device, oldest first.
+  guest.call('names/renames', nothing, async (_request, device) => {
+    const { selfId, renames } = await device.member()
+    return {
+      device: selfId,
+      renames: renames.recent.map(({ id, what, from, to }) => ({ id, what, from, to })),
+    }
+  }),
   // Takes a rename back in the views that have followed it.
   guest.write('names/restore-in-views', nameChange, async (change, device) => {
-    await (await device.member()).baseRenames.restore(change)
+    await (await device.member()).links.allRenames.restoreBases(change)
     return ok(null)
   }),
   renameRoute('notebook'),
@@ -231,7 +239,10 @@ function renameRoute<What extends 'notebook' | 'tag'>(what: What) {
     })),
     isPending,
     run: async (names, device, { wait }) => {
-      const renamed = await (await device.member()).allRenames.rename({ what, ...names }, wait)
+      const renamed = await (await device.member()).links.allRenames.rename(
+        { what, ...names },
+        wait,
+      )
       if (!renamed.ok) return renamed
       const { index } = renamed.value
       const progress = index === null ? ({ state: 'saved' } as const) : { index }

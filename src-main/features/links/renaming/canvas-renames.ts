@@ -1,8 +1,8 @@
-/** Keeps the cards of canvases pointing at their notes. It comes after the rename, which stands if a canvas cannot be written. */
+/** Keeps the cards of canvases pointing at their notes. */
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { type Item, readCanvas, textOf, writeCanvas } from '../../../../src-shared/canvas/canvas.ts'
 import { kindOf, markdownOf, wikiNameOf } from '../../../../src-shared/canvas/cards.ts'
-import { addressOf, type FileRecord } from '../../../../src-shared/files/file.ts'
+import type { FileRecord } from '../../../../src-shared/files/file.ts'
 import { type FileNames, homeOf } from '../../../../src-shared/files/links.ts'
 import { isCanvas } from '../../../../src-shared/files/media.ts'
 import { planRepair } from '../../../../src-shared/links/link-repair.ts'
@@ -13,59 +13,59 @@ import { type NoteNames, pathOf } from '../../../../src-shared/links/note-names.
 import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
 import { linksOf } from '../../../../src-shared/markdown/links.ts'
 import { splitNoteEnding } from '../../../../src-shared/notes/file-names.ts'
+import type { NameChange } from '../../../../src-shared/notes/replicated/renaming.ts'
 import type { Attachments } from '../../../core/attachments/attachments.ts'
-import { readText, replaceText } from '../../../core/attachments/text-files.ts'
-import type { LocalMember } from '../../../core/cluster/local-member.ts'
+import { type NewText, planTexts } from '../../../core/attachments/text-files.ts'
 import type { LinkIndex } from '../../../core/link-index/link-index.ts'
 import type { Renaming } from '../../../core/link-index/name-changes.ts'
-import { linkEdits, type RenamedHeading } from './heading-plan.ts'
+import { type HeadingPlan, linkEdits } from './heading-plan.ts'
 
-interface Ports {
-  readonly attachments: Attachments
-  readonly self: Pick<LocalMember, 'writeBlocker'>
-  warn(error: unknown): void
+/** All that one job renames. */
+export interface FileRenames {
+  readonly renaming?: Renaming
+  readonly change?: NameChange
+  /** Comes with a `renaming`, which may have no notes. */
+  readonly heading?: { readonly id: NoteId; readonly plan: HeadingPlan }
 }
 
-export function renameInCanvases(ports: Ports, renaming: Renaming): Promise<void> {
-  return rewrite(ports, (node, from) => renamedIn(node, from, renaming, ports.attachments.names))
+export async function planCanvases(
+  attachments: Attachments,
+  { renaming, heading }: FileRenames,
+  warn: (error: unknown) => void,
+): Promise<readonly NewText[]> {
+  if (renaming === undefined) return []
+  const rewrite = (text: string, record: FileRecord): string => {
+    const canvas = readCanvas(text)
+    if (canvas === null) return text
+    const from = { id: '', ...homeOf(record.source, record.path) }
+    const nodes = canvas.nodes
+      .map((node) => (heading ? withHeading(node, from, renaming.before, heading) : node))
+      .map((node) => renamedIn(node, from, renaming, attachments.names))
+    return nodes.every((node, at) => node === canvas.nodes[at])
+      ? text
+      : writeCanvas({ ...canvas, nodes })
+  }
+  return planTexts(attachments, isCanvas, rewrite, warn)
 }
 
 /** A link that could not tell the new heading from another one stays. */
-export function renameHeadingInCanvases(ports: Ports, heading: RenamedHeading): Promise<void> {
-  const { id, plan, names } = heading
-  return rewrite(ports, (node, from) => {
-    const kind = kindOf(node)
-    const before = markdownOf(node)
-    if ((kind !== 'text' && kind !== 'file') || !before.includes('#')) return node
-    const edits = linkEdits(before, plan, (link) => {
-      const name = linkNameOf(link)
-      return name !== null && names.resolve(from, name)?.note.id === id
-    })
-    if (!edits.ok || edits.value.length === 0) return node
-    const after = applyEdits(before, edits.value)
-    if (kind === 'text') return { ...node, text: after }
-    return { ...node, subpath: `#${linksOf(after)[0]?.heading}` }
+function withHeading(
+  node: Item,
+  from: LinkBase,
+  names: NameTable,
+  { id, plan }: NonNullable<FileRenames['heading']>,
+): Item {
+  const kind = kindOf(node)
+  const before = markdownOf(node)
+  if ((kind !== 'text' && kind !== 'file') || !before.includes('#')) return node
+  const edits = linkEdits(before, plan, (link) => {
+    const name = linkNameOf(link)
+    return name !== null && names.resolve(from, name)?.note.id === id
   })
-}
-
-/** `change` returns the same node to leave it alone. */
-async function rewrite(ports: Ports, change: (node: Item, from: LinkBase) => Item): Promise<void> {
-  const { attachments, warn } = ports
-  const follow = async (record: FileRecord): Promise<void> => {
-    const path = addressOf(record)
-    const file = await readText(ports, path)
-    const canvas = file.kind === 'text' ? readCanvas(file.text) : null
-    if (file.kind !== 'text' || canvas === null) return
-    const from = { id: '', ...homeOf(record.source, record.path) }
-    const nodes = canvas.nodes.map((node) => change(node, from))
-    if (nodes.every((node, at) => node === canvas.nodes[at])) return
-    const text = writeCanvas({ ...canvas, nodes })
-    const written = await replaceText(ports, { path, text, baseHash: file.hash })
-    if (!written.ok) warn(written.error.message)
-  }
-  for (const record of [...attachments.records()].filter(isCanvas)) {
-    if (record.state === 'active') await follow(record).catch(warn)
-  }
+  if (!edits.ok || edits.value.length === 0) return node
+  const after = applyEdits(before, edits.value)
+  if (kind === 'text') return { ...node, text: after }
+  return { ...node, subpath: `#${linksOf(after)[0]?.heading}` }
 }
 
 /** The `file` of a card for each of the notes. Null: there is no such note. */

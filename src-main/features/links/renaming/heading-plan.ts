@@ -1,12 +1,7 @@
 /** Works out the edits that rename a heading, and those that keep the links to it working. Pure. */
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import { pushTo } from '../../../../src-shared/base/collections.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
-import {
-  anchorSpanOf,
-  followChain,
-  headingSlug,
-  headingSpelling,
-} from '../../../../src-shared/links/anchors.ts'
+import { followChain, headingSlug, headingSpelling } from '../../../../src-shared/links/anchors.ts'
 import {
   type HeadingName,
   type NamedHeading,
@@ -17,10 +12,10 @@ import {
   destinationSource,
   labelSource,
 } from '../../../../src-shared/links/link-spelling.ts'
-import type { NameTable } from '../../../../src-shared/links/name-table.ts'
 import { anchorOf } from '../../../../src-shared/links/note-links.ts'
 import { applyEdits, disjointEdits, type Edit } from '../../../../src-shared/markdown/edits.ts'
 import { escapeForQuote } from '../../../../src-shared/markdown/front-matter-links.ts'
+import { anchorSpanOf } from '../../../../src-shared/markdown/link.ts'
 import { linksOf, type MarkdownLink } from '../../../../src-shared/markdown/links.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 
@@ -35,12 +30,8 @@ export interface HeadingPlan {
   readonly index: number
 }
 
-export interface RenamedHeading {
-  readonly id: NoteId
-  readonly plan: HeadingPlan
-  /** After the rename. */
-  readonly names: NameTable
-}
+/** The key of a link's heading or label, which says how the link is written, and the new source. */
+type Replacement = readonly [key: string, insert: string]
 
 export function planHeading(
   text: string,
@@ -94,6 +85,38 @@ export function linkEdits(
     )
   }
   return ok(disjointEdits(edits))
+}
+
+/** The edits of `linkEdits` in a form that still fits when the text has changed. */
+export function replacementsOf(text: string, edits: readonly Edit[]): readonly Replacement[] {
+  const sites = sitesOf(text)
+  return edits.map(({ from, insert }) => [sites.get(from)?.key ?? '', insert])
+}
+
+/** Equal links take their replacements in order, and a further copy takes the last. */
+export function replacementEdits(
+  text: string,
+  replacements: readonly Replacement[],
+): readonly Edit[] {
+  const waiting = new Map<string, string[]>()
+  for (const [key, insert] of replacements) pushTo(waiting, key, insert)
+  return [...sitesOf(text).values()].flatMap(({ from, to, key }) => {
+    const inserts = waiting.get(key) ?? []
+    const insert = inserts.length > 1 ? inserts.shift() : inserts[0]
+    return insert === undefined ? [] : { from, to, insert }
+  })
+}
+
+/** By their offsets, because reference links share a definition. */
+function sitesOf(text: string): ReadonlyMap<number, Span & { readonly key: string }> {
+  const sites = linksOf(text).flatMap((link) =>
+    [anchorSpanOf(text, link), changeableLabelOf(text, link)].flatMap((span, isLabel) => {
+      const { kind, quote, isAngled, destination, label } = link
+      const key = JSON.stringify([kind, quote, isAngled, destination, isLabel ? label : null])
+      return span === null ? [] : { ...span, key }
+    }),
+  )
+  return new Map(sites.map((site) => [site.from, site]))
 }
 
 function isSlug(written: string, heading: string): boolean {

@@ -8,13 +8,21 @@ import type { HeadingName } from '../../../../src-shared/links/heading-names.ts'
 import { detached, linkNameOf } from '../../../../src-shared/links/note-links.ts'
 import { applyEdits, type Edit as TextEdit } from '../../../../src-shared/markdown/edits.ts'
 import { derivedTitle } from '../../../../src-shared/notes/title.ts'
+import type { RenamePlan } from '../../../core/notes/renaming/rename-job.ts'
 import { withTextEdits } from '../../../core/notes/writes/replacements.ts'
-import { withRewrites } from '../../../core/notes/writes/rewrites.ts'
+import { isStepMade, withRecords } from '../../../core/notes/writes/rewrites.ts'
 import { type ApiError, noSuchNote, notNow, type Result } from '../../../core/requests/errors.ts'
-import { type HeadingPlan, type HeadingProblem, linkEdits, planHeading } from './heading-plan.ts'
+import { stepRecord } from '../../../logic/edits/rewrites/records.ts'
+import {
+  type HeadingPlan,
+  type HeadingProblem,
+  linkEdits,
+  planHeading,
+  replacementsOf,
+} from './heading-plan.ts'
 import type { NoteRenames } from './note-renames.ts'
-import type { Done, RenameRunner, RenamesPorts } from './rename-runner.ts'
-import { withFormerName } from './text-edits.ts'
+import { type PlannedRepair, planRename } from './rename-plan.ts'
+import type { RenameKind, RenameRunner, RenamesPorts } from './rename-runner.ts'
 
 export interface HeadingRequest {
   readonly id: NoteId
@@ -25,8 +33,14 @@ export interface HeadingRequest {
 /** For each note, in the order of its text: what the edits of its links have replaced, and with what. */
 type Replaced = Map<NoteId, readonly { readonly before: string; readonly after: string }[]>
 
-interface Rename extends HeadingRequest {
+/** Filled in while the rename is planned. */
+interface Undo {
   readonly replaced: Replaced
+  heading: HeadingName
+}
+
+interface Rename extends HeadingRequest {
+  readonly undo: Undo | undefined
   /** Of the rename that this one undoes. */
   readonly earlier: Replaced | null
 }
@@ -56,86 +70,81 @@ export class HeadingRenames {
     this.#renames = renames
   }
 
-  /** The heading changes last, so that a rename which was interrupted is finished by repeating it. */
   async rename(request: HeadingRequest, earlier: Replaced | null = null): Result<Renamed> {
-    const rename: Rename = { ...request, replaced: new Map(), earlier }
-    const { id, heading } = request
-    const begun = await this.#runner.inTurn(() => this.#updateOtherNotes(rename))
-    if (!begun.ok) return begun
-    const { text, plan } = begun.value
-    const write = () => this.#updateOwnNote(rename)
-    const after = applyEdits(text, [plan.edit])
-    // A first heading may be the note's name as well.
-    const done =
-      derivedTitle(after) === derivedTitle(text)
-        ? await write().then((written) => (written.ok ? ok({ updated: [] }) : written))
-        : await this.#renames.change([{ id, text: after }], { write })
-    if (!done.ok) return done
-    await this.#ports.index.named()
-    await this.#ports.headingRenamed({ id, plan, names: this.#ports.index.names })
-    const back = detached({
-      id,
-      heading: plan.after[plan.index]?.name ?? heading,
-      words: heading.words,
-    })
-    const { replaced } = rename
+    const { id, heading, words } = request
+    const undo: Undo = { replaced: new Map(), heading }
+    const updated = await this.#runner.request(
+      { kind: 'heading', id, heading, words },
+      this.kind(request, earlier, undo),
+    )
+    if (!updated.ok) return updated
+    const back = () =>
+      this.rename({ id, heading: undo.heading, words: heading.words }, undo.replaced)
     return ok({
-      updated: [...new Set([...replaced.keys(), ...done.value.updated])],
-      undo:
-        earlier === null ? this.#renames.keepUndo(this.rename.bind(this, back, replaced)) : null,
+      updated: updated.value,
+      undo: earlier === null ? this.#renames.keepUndo(back) : null,
     })
   }
 
-  /** Changes nothing if a link cannot follow. */
-  async #updateOtherNotes(rename: Rename): Result<{ text: string; plan: HeadingPlan }> {
-    const { index, notes, slices, write, writeBlocker } = this.#ports
-    const blocker = writeBlocker()
-    if (blocker !== null) return fail(blocker)
-    await index.read()
-    const text = await notes.text(rename.id)
-    const names = index.names.get(rename.id)
-    if (text === null || names === undefined) return fail(noSuchNote)
-    const planned = planHeading(text, rename.heading, rename.words)
+  kind(request: HeadingRequest, earlier: Replaced | null = null, undo?: Undo): RenameKind {
+    return {
+      plan: () => this.#plan({ ...request, earlier, undo }),
+      apply: (jobId) =>
+        this.#ports.write(request.id, (document, at) => {
+          if (isStepMade(document, jobId)) return ok(document)
+          const plan = planHeading(document.text, request.heading, request.words)
+          if (!plan.ok) return fail(errors[plan.error])
+          const recorded = withRecords(document, [stepRecord(jobId)], at)
+          return recorded.ok ? withTextEdits(recorded.value, [plan.value.edit], at) : recorded
+        }),
+    }
+  }
+
+  /** Refused if a link cannot follow. */
+  async #plan(rename: Rename): Result<RenamePlan> {
+    const { index, notes, slices, withFiles } = this.#ports
+    const { id, undo } = rename
+    const before = await notes.text(id)
+    const names = index.names.get(id)
+    if (before === null || names === undefined) return fail(noSuchNote)
+    const planned = planHeading(before, rename.heading, rename.words)
     if (!planned.ok) return fail(errors[planned.error])
     const plan = planned.value
+    if (undo) undo.heading = detached(plan.after[plan.index]?.name ?? undo.heading)
+    const after = applyEdits(before, [plan.edit])
+    const texts = new Map([[id, after]])
+    const textOf = (source: NoteId) => texts.get(source) ?? notes.text(source)
+    const repairs: PlannedRepair[] = []
     const slice = slices()
-    const linking: NoteId[] = []
-    for (const source of new Set([rename.id, ...index.sourcesOf([names])])) {
-      const edits = this.#editsIn(source, (await notes.text(source)) ?? '', rename, plan)
+    for (const source of new Set([id, ...index.sourcesOf([names])])) {
+      await slice()
+      const text = (await textOf(source)) ?? ''
+      const edits = this.#editsIn(source, text, rename, plan)
       if (!edits.ok) return edits
-      if (edits.value.length > 0 && source !== rename.id) linking.push(source)
-      await slice()
-    }
-    const writing: Promise<Done>[] = []
-    for (const source of linking) {
-      const written = write(source, (document, at) => {
-        const edits = this.#editsIn(source, document.text, rename, plan)
-        if (!edits.ok) return edits
-        const after = withRewrites(document, edits.value, at)
-        return after.ok ? ok(withFormerName(this.#ports, document, after.value, at)) : after
+      if (edits.value.length === 0) continue
+      const replacements = replacementsOf(text, edits.value)
+      repairs.push({
+        kind: 'heading',
+        id: source,
+        replacements,
+        ready: { text, edits: edits.value },
       })
-      writing.push(written)
-      await slice()
+      texts.set(source, applyEdits(text, edits.value))
     }
-    for (const result of await Promise.all(writing))
-      if (!result.ok && result.error.kind !== 'not-found') return result
-    return ok({ text, plan })
-  }
-
-  #updateOwnNote(rename: Rename): Promise<Done> {
-    return this.#ports.write(rename.id, (document, at) => {
-      const plan = planHeading(document.text, rename.heading, rename.words)
-      if (!plan.ok) return fail(errors[plan.error])
-      const edits = this.#editsIn(rename.id, document.text, rename, plan.value)
-      return edits.ok ? withTextEdits(document, [plan.value.edit, ...edits.value], at) : edits
-    })
+    // A first heading may be the note's name as well. Those links are repaired in the texts as they will be by then.
+    const requests = derivedTitle(after) === derivedTitle(before) ? [] : [{ id, text: after }]
+    const named = await planRename({ ...this.#ports, notes: { ...notes, text: textOf } }, requests)
+    repairs.push(...named.repairs)
+    return ok(
+      await withFiles({ ...named, repairs }, { renaming: named.renaming, heading: { id, plan } }),
+    )
   }
 
   /** Also records what they replace. An undo restores each link as it was written. */
   #editsIn(
     source: NoteId,
     text: string,
-    { id, replaced, earlier }: Rename,
+    { id, undo, earlier }: Rename,
     plan: HeadingPlan,
   ): Outcome<readonly TextEdit[], ApiError> {
     const { index, notes, isFile } = this.#ports
@@ -151,7 +160,7 @@ export class HeadingRenames {
       before: text.slice(edit.from, edit.to),
       after: edit.insert,
     }))
-    if (changes.length > 0) replaced.set(source, detached(changes))
+    if (changes.length > 0) undo?.replaced.set(source, detached(changes))
     const left = [...(earlier?.get(source) ?? [])]
     return ok(
       edits.value.map((edit, at) => {

@@ -10,10 +10,11 @@ import type { NameRequest } from '../../../core/link-index/name-changes.ts'
 import { doesNotFit } from '../../../core/notes/writes/metadata-edit.ts'
 import { type ApiError, noSuchNote, notNow } from '../../../core/requests/errors.ts'
 import {
+  type LinkRepair,
+  type NotesPlan,
   type OnProgress,
   type Precedents,
   planRename,
-  type Repair,
   undoing,
 } from './rename-plan.ts'
 import type { Done, RenameRunner, RenamesPorts } from './rename-runner.ts'
@@ -23,10 +24,6 @@ type Result = Outcome<Renamed, ApiError>
 export interface RenameOptions extends Precedents {
   /** See `RenameRunner.run`. */
   write?(): Promise<Done>
-  readonly moved?: NoteId | undefined
-  readonly onProgress?: OnProgress
-  /** See `Renaming`. */
-  readonly isPartial?: boolean
   /** Replaces the usual undo, which reverses the requests. */
   undo?(requests: readonly NameRequest[], precedents: Precedents): Promise<Result>
 }
@@ -41,7 +38,7 @@ export class NoteRenames {
   /** Moving the notes back undoes the latest move exactly. */
   #latest: {
     readonly reverse: readonly NameRequest[]
-    readonly preferred: readonly Repair[]
+    readonly preferred: readonly LinkRepair[]
   } | null = null
 
   constructor(ports: RenamesPorts, runner: RenameRunner) {
@@ -77,12 +74,29 @@ export class NoteRenames {
   change(requests: readonly NameRequest[], options: RenameOptions = {}): Promise<Result> {
     return this.#runner.inTurn(async () => {
       await this.#ports.index.read()
-      const last = this.#latest
-      const isReversal =
-        last !== null && requests.every(isMove) && movesOf(requests) === movesOf(last.reverse)
-      if (!isReversal || options.preferred !== undefined) return this.#run(requests, options)
-      return this.#run(last.reverse, { ...options, preferred: last.preferred })
+      return this.#run(requests, options)
     })
+  }
+
+  /** Call in turn, with a current index. */
+  async plan(
+    requests: readonly NameRequest[],
+    precedents: Precedents,
+    onProgress?: OnProgress,
+  ): Promise<NotesPlan> {
+    const last = precedents.preferred === undefined ? this.#latest : null
+    const isReversal =
+      last !== null && requests.every(isMove) && movesOf(requests) === movesOf(last.reverse)
+    const plan = await planRename(
+      this.#ports,
+      isReversal ? last.reverse : requests,
+      isReversal ? last : precedents,
+      onProgress,
+    )
+    const { undo: reverse, repairs } = plan
+    if (requests.length > 0)
+      this.#latest = reverse.every(isMove) ? { reverse, preferred: undoing(repairs) } : null
+    return plan
   }
 
   /** Returns the token for `undo`. */
@@ -103,14 +117,13 @@ export class NoteRenames {
   }
 
   async #run(requests: readonly NameRequest[], options: RenameOptions): Promise<Result> {
-    const { write, moved, onProgress } = options
-    const planned = await planRename(this.#ports, requests, options, onProgress)
-    const { undo: reverse, renaming, ...plan } = planned
-    const updated = await this.#runner.run(plan, write, moved, onProgress)
+    const { undo: reverse, renaming, ...plan } = await this.plan(requests, options)
+    const updated = await this.#runner.run(
+      await this.#ports.withFiles(plan, { renaming }),
+      options.write,
+    )
     if (!updated.ok) return updated
-    await this.#ports.renamed({ ...renaming, isPartial: options.isPartial })
     const preferred = undoing(plan.repairs)
-    this.#latest = reverse.every(isMove) ? { reverse, preferred } : null
     const back = options.undo ?? this.change.bind(this)
     return ok({ updated: updated.value, undo: this.keepUndo(() => back(reverse, { preferred })) })
   }

@@ -1,187 +1,174 @@
 /** Renames a notebook together with the links that name it, and a tag together with its uses in texts. */
-
-import type { Clock } from '../../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import { type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
-import type { RenameProgress } from '../../../../src-shared/ipc/status.ts'
+import { fail, ok } from '../../../../src-shared/base/outcome.ts'
+import { userError } from '../../../../src-shared/i18n/fields.ts'
+import { message } from '../../../../src-shared/i18n/message.ts'
+import { isInlineTag, planTagRename } from '../../../../src-shared/links/inline-tags.ts'
+import { inverted } from '../../../../src-shared/links/link-repair.ts'
+import { detached } from '../../../../src-shared/links/note-links.ts'
 import type { NoteNames } from '../../../../src-shared/links/note-names.ts'
 import { type NameChange, renamedName } from '../../../../src-shared/notes/replicated/renaming.ts'
-import { isSameName } from '../../../../src-shared/notes/scope.ts'
-import type { LocalMember } from '../../../core/cluster/local-member.ts'
-import type { Renaming as MovedNotes } from '../../../core/link-index/name-changes.ts'
-import type { Documents } from '../../../core/notes/documents/documents.ts'
-import type { BulkRenames, RenamedNames } from '../../../core/notes/renaming/bulk-renames.ts'
-import type { RenameRequest } from '../../../core/notes/renaming/rename-requests.ts'
-import type { ApiError } from '../../../core/requests/errors.ts'
+import { isSameName, isUnderTag } from '../../../../src-shared/notes/scope.ts'
+import type { IndexedNote } from '../../../core/link-index/link-index.ts'
+import {
+  emptyPlan,
+  type RenamePlan,
+  type Repair,
+  type Subject,
+} from '../../../core/notes/renaming/rename-job.ts'
+import { type ApiError, failWith, type Result } from '../../../core/requests/errors.ts'
 import type { Wait } from '../../../core/requests/wait.ts'
-import type { StateMachine } from '../../../core/state/machine.ts'
-import type { ConditionWaiter } from '../../../logic/scheduling/condition-waiter.ts'
-import type { Links } from '../links.ts'
+import type { NoteRenames } from './note-renames.ts'
 import type { OnProgress } from './rename-plan.ts'
+import type { Done, RenameKind, RenameRunner, RenamesPorts, Updated } from './rename-runner.ts'
 
-/** What renaming a notebook or a tag needs of the membership. */
-export interface RenameParts {
-  followInCanvases(moved: MovedNotes): Promise<void>
-  readonly renames: Pick<BulkRenames, 'rename' | 'isRenaming' | 'requests'>
-  readonly links: Pick<Links, 'index' | 'tags' | 'renames' | 'settled'>
-  readonly baseRenames: { follow(change: NameChange): Promise<void> }
-  readonly documents: Pick<Documents, 'pending'>
-  readonly machine: Pick<StateMachine, 'index'>
-  readonly self: Pick<LocalMember, 'writeBlocker'>
-  readonly conditions: ConditionWaiter
-  readonly clock: Clock
-  /** `progress` has changed. */
-  progressed(): void
-  warn(error: unknown): void
+export interface AllRenamesPorts extends RenamesPorts {
+  /** Why this device cannot propose an entry; null: it can. */
+  proposalBlocker(): ApiError | null
+  planRestoringBases(change: NameChange): Promise<RenamePlan>
 }
 
-type Renaming = Promise<Outcome<RenamedNames, ApiError>>
+/** `notes`: those that had the name on this device. `index`: the log has the rename up to here; null: it is only saved. */
+export interface RenamedNames {
+  readonly notes: readonly NoteId[]
+  readonly index: number | null
+}
 
-const saved = { ms: 0 } as const
-/** A quicker rename shows no progress. */
-const quietMs = 300
+/** What the response needs, filled in while the job runs. */
+interface Made {
+  jobId: string
+  notes: readonly NoteId[]
+  edited: readonly NoteId[]
+}
 
 export class AllRenames {
-  readonly #parts: RenameParts
-  readonly #running = new Map<RenameRequest, { percent: number; isShown: boolean }>()
-  /** Resolves when the requests of an earlier run are carried out. */
-  resumed: Promise<void> = Promise.resolve()
+  readonly #ports: AllRenamesPorts
+  readonly #runner: RenameRunner
+  readonly #renames: NoteRenames
+  /** Takes the latest rename of a tag back. */
+  #tagUndo: readonly Repair[] = []
 
-  constructor(parts: RenameParts) {
-    this.#parts = parts
+  constructor(ports: AllRenamesPorts, runner: RenameRunner, renames: NoteRenames) {
+    this.#ports = ports
+    this.#runner = runner
+    this.#renames = renames
   }
 
-  /** Of the oldest rename that is under way. */
-  get progress(): RenameProgress | undefined {
-    const [oldest] = this.#running
-    if (oldest === undefined) return undefined
-    const [{ what, from, to }, { percent, isShown }] = oldest
-    return isShown ? { what, from, to, percent } : undefined
+  async rename(change: NameChange, wait: Wait): Result<RenamedNames> {
+    const { bulk, writeBlocker, proposalBlocker } = this.#ports
+    const error = writeBlocker() ?? proposalBlocker()
+    if (error !== null) return fail(error)
+    const { what, from, to } = change
+    const made: Made = { jobId: '', notes: [], edited: [] }
+    const updated = await this.#runner.request({ kind: what, from, to }, this.kind(change, made))
+    if (!updated.ok) return updated
+    const notes = [...new Set(made.notes)]
+    return ok({ notes, index: await bulk.appliedAt(made.jobId, notes, made.edited, wait) })
   }
 
-  /** [E30] Call once, after the links have started. */
-  resume(): void {
-    const { renames, links, self, warn } = this.#parts
-    const left = renames.requests.all
-    const runAll = async (): Promise<void> => {
-      await links.settled()
-      for (const request of left) {
-        if (self.writeBlocker() !== null) return
-        const renamed = await this.#run(request, saved)
-        if (!renamed.ok) warn(renamed.error.message)
-      }
-    }
-    if (left.length > 0) this.resumed = runAll().catch(warn)
-  }
-
-  async rename(change: NameChange, wait: Wait): Renaming {
-    const request = await this.#parts.renames.requests.add(change)
-    if (!request.ok) return request
-    await this.resumed
-    return this.#run(request.value, wait)
-  }
-
-  async #run(request: RenameRequest, wait: Wait): Renaming {
-    const { renames, baseRenames, clock, progressed } = this.#parts
-    const state = { percent: 0, isShown: false }
-    this.#running.set(request, state)
-    const cancelShowing = clock.after(quietMs, () => {
-      state.isShown = true
-      progressed()
-    })
-    const onProgress: OnProgress = (step, done, total) => {
-      // The two steps take about equally long.
-      state.percent = (step === 'planning' ? 0 : 50) + Math.floor((50 * done) / total)
-      if (state.isShown) progressed()
-    }
-    try {
-      const rename = request.what === 'tag' ? renameTag : renameNotebook
-      const renamed = await rename(this.#parts, request, wait, onProgress)
-      if (renamed.ok) await baseRenames.follow(request)
-      return renamed
-    } finally {
-      cancelShowing()
-      this.#running.delete(request)
-      progressed()
-      await renames.requests.remove(request.id)
+  kind(change: NameChange, made: Made = { jobId: '', notes: [], edited: [] }): RenameKind {
+    return {
+      plan: async (onProgress) => {
+        const plan = await (change.what === 'tag'
+          ? this.#planTag(change, onProgress)
+          : this.#planNotebook(change, onProgress))
+        const { changes, repairs } = plan.ok ? plan.value : emptyPlan
+        made.edited = [...changes, ...repairs].map(({ id }) => id)
+        made.notes = repairs.filter(({ kind }) => kind === 'tag').map(({ id }) => id)
+        return plan
+      },
+      apply: async (jobId) => {
+        const moved = await this.#ports.bulk.rename(change, jobId)
+        made.jobId = jobId
+        if (moved.ok) made.notes = [...moved.value, ...made.notes]
+        else if (change.what === 'tag') this.#tagUndo = []
+        return moved
+      },
     }
   }
-}
 
-async function renameTag(
-  parts: RenameParts,
-  change: RenameRequest,
-  wait: Wait,
-  onProgress: OnProgress,
-): Renaming {
-  const { renames, links } = parts
-  const inline = await links.tags.affected(change)
-  if (!inline.ok) return inline
-  let renamed: RenamedNames = { notes: [], index: null }
-  const write = async () => {
-    const written = await renames.rename(change, inline.value.length === 0 ? wait : saved)
-    if (written.ok) renamed = written.value
-    return written
+  /** An earlier release stored plan, request and entry apart. Its plan counts only if the rename has begun. */
+  earlierKind({ tag, witness }: Extract<Subject, { kind: 'earlier' }>): RenameKind {
+    const { notes, bulk } = this.#ports
+    const isTag = (what: string, { from, to }: Pick<NameChange, 'from' | 'to'>) =>
+      what === 'tag' && from === tag?.from && to === tag.to
+    const apply = async (): Promise<Done> => {
+      const note = witness && notes.note(witness.id)
+      const isUnmoved =
+        witness?.filing === JSON.stringify([note?.fields.notebook, note?.tags.toSorted()])
+      const isRequested = bulk.log.jobs.some(
+        ({ stage, subject }) =>
+          stage === 'requested' && 'from' in subject && isTag(subject.kind, subject),
+      )
+      if (isUnmoved || isRequested) return failWith('not-now', 'It had not begun.')
+      if (witness || !tag || bulk.recent.some((each) => isTag(each.what, each))) return ok(null)
+      // Without a witness, the notes' own tags may not be renamed yet. A rename within the tag's own tree must not be repeated.
+      const isRepeatable = !isUnderTag(tag.to, tag.from) && !isUnderTag(tag.from, tag.to)
+      return isRepeatable ? bulk.rename({ what: 'tag', ...tag }) : ok(null)
+    }
+    return tag || witness ? { apply } : {}
   }
-  const done = await links.tags.rename(inline.value, change, write, onProgress)
-  if (!done.ok) return done
-  if (inline.value.length === 0) return ok(renamed)
-  const notes = [...new Set([...renamed.notes, ...inline.value])]
-  return ok({ notes, index: await appliedAt(parts, notes, wait) })
-}
 
-/** A note that only a canvas shows is not among those whose links are repaired, so canvases follow all notes afterwards. */
-async function renameNotebook(
-  parts: RenameParts,
-  change: RenameRequest,
-  wait: Wait,
-  onProgress: OnProgress,
-): Renaming {
-  const { index } = parts.links
-  await index.read()
-  const folderOf = ({ folder }: NoteNames) => folder && renamedName(folder, change, isSameName)
-  const notes = [...index.names.notes()].filter((note) => folderOf(note) !== note.folder)
-  const renamed = await moveNotes(parts, change, wait, onProgress)
-  if (!renamed.ok) return renamed
-  const after = index.names.with(notes.map((note) => ({ ...note, folder: folderOf(note) })))
-  await parts.followInCanvases({ notes, before: index.names.with(notes), after })
-  return renamed
-}
+  /** Restores the tags that the latest rename rewrote, in their own spelling. */
+  restoreInlineTags(): Promise<Updated> {
+    const repairs = this.#tagUndo
+    this.#tagUndo = []
+    return this.#runner.inTurn(() => this.#runner.run({ ...emptyPlan, repairs }))
+  }
 
-async function moveNotes(
-  parts: RenameParts,
-  change: RenameRequest,
-  wait: Wait,
-  onProgress: OnProgress,
-): Renaming {
-  const { index } = parts.links
-  const moves = [...index.names.notes()].flatMap((note) => {
-    const notebook = note.folder === '' ? '' : renamedName(note.folder, change, isSameName)
-    if (notebook === note.folder) return []
-    const isLinked = index.sourcesOf([note]).size > 0
+  restoreBases(change: NameChange): Promise<Updated> {
+    return this.#runner.inTurn(async () =>
+      this.#runner.run(await this.#ports.planRestoringBases(change)),
+    )
+  }
+
+  /** Refused if the new name cannot stand in the texts. Inline tags in the trash stay. */
+  async #planTag(change: NameChange, onProgress: OnProgress): Result<RenamePlan> {
+    const { index, notes, slices, withFiles } = this.#ports
+    const { from, to } = change
+    const has = (tags: readonly string[] = []) => tags.some((tag) => isUnderTag(tag, from))
+    const isInline = ({ trashed, text }: IndexedNote) => !trashed && has(text?.tags)
+    const tagged = [...index.all()].filter((note) => isInline(note) || has(note.text?.propertyTags))
+    if (!isInlineTag(to) && tagged.some(isInline)) return fail(notInline(change))
+    const slice = slices()
+    const undo: Repair[] = []
+    for (const { names, trashed } of tagged) {
+      const rewrites = trashed ? [] : planTagRename((await notes.text(names.id)) ?? '', from, to)
+      undo.push({ kind: 'tag-undo', id: names.id, rewrites: detached(inverted(rewrites)) })
+      onProgress(undo.length, tagged.length)
+      await slice()
+    }
+    this.#tagUndo = undo
+    const repairs = undo.map(({ id }): Repair => ({ kind: 'tag', id, from, to }))
+    return ok(await withFiles({ ...emptyPlan, repairs }, { change }))
+  }
+
+  async #planNotebook(change: NameChange, onProgress: OnProgress): Result<RenamePlan> {
+    const { index, withFiles } = this.#ports
+    const folderOf = ({ folder }: NoteNames) => folder && renamedName(folder, change, isSameName)
+    const notes = [...index.names.notes()].filter((note) => folderOf(note) !== note.folder)
     // Leaving out the others keeps the rename of a notebook without links one entry in the log.
-    return isLinked || index.get(note.id)?.text?.links.length ? { id: note.id, notebook } : []
-  })
-  if (moves.length === 0) return parts.renames.rename(change, wait)
-  let notes: readonly NoteId[] = []
-  const write = async () => {
-    const renamed = await parts.renames.rename(change, saved)
-    if (renamed.ok) notes = renamed.value.notes
-    return renamed
+    const moves = notes
+      .filter((note) => index.sourcesOf([note]).size > 0 || index.get(note.id)?.text?.links.length)
+      .map((note) => ({ id: note.id, notebook: folderOf(note) }))
+    const plan = await this.#renames.plan(moves, {}, onProgress)
+    // Bases and canvases may name any of the notes.
+    const moved = notes.map((note) => ({
+      ...(plan.renaming.after.get(note.id) ?? note),
+      folder: folderOf(note),
+    }))
+    const renaming = { notes, before: index.names.with(notes), after: index.names.with(moved) }
+    return ok(await withFiles(plan, { renaming, change }))
   }
-  const options = { write, moved: moves[0]?.id, onProgress, isPartial: true }
-  const moved = await parts.links.renames.change(moves, options)
-  if (!moved.ok) return moved
-  return ok({ notes, index: await appliedAt(parts, [...notes, ...moved.value.updated], wait) })
 }
 
-/** A log index up to which the group has the rename and these notes' edits; null: not within the wait. */
-async function appliedAt(
-  parts: RenameParts,
-  ids: readonly NoteId[],
-  wait: Wait,
-): Promise<number | null> {
-  const { renames, conditions, documents, machine } = parts
-  const isApplied = () => !renames.isRenaming && ids.every((id) => documents.pending(id) === null)
-  return (await conditions.until(isApplied, wait.ms)) ? machine.index : null
+function notInline({ from, to }: NameChange): ApiError {
+  return userError(
+    'does-not-fit',
+    message(
+      'tag.not-inline',
+      '“{from}” is also used in the text of notes, where “#{to}” wouldn’t be a tag. Use letters, digits, “_”, “-” and “/”.',
+      { from, to },
+    ),
+  )
 }

@@ -29,53 +29,34 @@ import type { LinkIndex } from '../../../core/link-index/link-index.ts'
 import type { Slices } from '../../../core/link-index/link-queries.ts'
 import type { NameRequest, Renaming } from '../../../core/link-index/name-changes.ts'
 import type { NoteReader, ReadNote } from '../../../core/link-index/note-reader.ts'
+import type { PathChange, RenamePlan, Repair } from '../../../core/notes/renaming/rename-job.ts'
 import { settingEdit } from '../../../core/notes/writes/metadata-edit.ts'
-import type { MetadataEdit } from '../../../logic/edits/metadata-edits.ts'
 
-type NameEdit = Extract<MetadataEdit, { kind: 'title' | 'set' }>
-
-export interface NameChange {
-  readonly id: NoteId
-  readonly from: NotePath
-  readonly to: NotePath
-  /** The edits; the journal stores this name. */
-  /** The edits to make. The rename journal stores them under this name. */
-  readonly wishes: readonly NameEdit[]
-  /** The other notes that are known to have the new path. */
-  readonly rivals: readonly NoteId[]
-}
-
-export interface Repair {
+export interface LinkRepair {
   readonly id: NoteId
   readonly rewrites: readonly LinkRewrite[]
-  /** Saves a second parse if the text is still this one. */
+}
+
+export type PlannedRepair = Repair & {
+  /** Saves a second parse if the text is still this one. It is not stored. */
   readonly ready?: { readonly text: string; readonly edits: readonly Edit[] }
-  /** Replaces `repairEdits`, which has to guess whether a text was rewritten already. Not used after a crash. */
-  editsOf?(text: string): readonly Edit[]
 }
 
-export interface TagChange {
-  readonly from: string
-  readonly to: string
-}
-
-export interface RenamePlan {
-  /** Present if the repairs rename a tag. */
-  readonly tag?: TagChange | undefined
-  /** A note that the rename of a tag or a notebook moves, with its `filingOf` before. It tells whether the rename has begun. */
-  readonly witness?: { readonly id: NoteId; readonly filing: string } | undefined
-  readonly changes: readonly NameChange[]
-  readonly repairs: readonly Repair[]
+export interface NotesPlan extends RenamePlan {
+  readonly repairs: readonly (PlannedRepair & LinkRepair)[]
+  /** The requests that reverse the plan. */
+  readonly undo: readonly NameRequest[]
+  readonly renaming: Renaming
 }
 
 /** Earlier link repairs that affect a new one; see `RepairContext`. */
 export interface Precedents {
-  readonly preferred?: readonly Repair[]
-  readonly earlier?: readonly Repair[]
+  readonly preferred?: readonly LinkRepair[]
+  readonly earlier?: readonly LinkRepair[]
 }
 
-/** Called after each note whose text is read for the plan, and then after each that is rewritten. */
-export type OnProgress = (step: 'planning' | 'rewriting', done: number, total: number) => void
+/** Called after each note. */
+export type OnProgress = (done: number, total: number) => void
 
 export interface PlanPorts {
   readonly index: LinkIndex
@@ -96,13 +77,13 @@ interface Step {
 /** A larger move records the new path only where it is taken: each record is one more command. */
 const recordedMovesMax = 20
 
-/** The index must be current. `undo` holds the requests that reverse the plan. */
+/** The index must be current. */
 export async function planRename(
   ports: PlanPorts,
   requests: readonly NameRequest[],
   precedents: Precedents = {},
   onProgress?: OnProgress,
-): Promise<RenamePlan & { readonly undo: readonly NameRequest[]; readonly renaming: Renaming }> {
+): Promise<NotesPlan> {
   const { index } = ports
   const steps: Step[] = []
   for (const request of requests) {
@@ -123,16 +104,11 @@ export async function planRename(
   }))
   const notes = listed.map(({ before }) => before)
   const renaming = { notes, before: index.names.with(notes), after: names }
-  return { changes, repairs, undo, renaming }
-}
-
-/** A note's notebook and property tags, for comparison. */
-export function filingOf(note: ReadNote | null): string {
-  return JSON.stringify([note?.fields.notebook, note?.tags.toSorted()])
+  return { changes, repairs, files: [], undo, renaming }
 }
 
 /** The inverse of these repairs. */
-export function undoing(repairs: readonly Repair[]): readonly Repair[] {
+export function undoing(repairs: readonly LinkRepair[]): readonly LinkRepair[] {
   return repairs.map(({ id, rewrites }) => ({ id, rewrites: inverted(rewrites) }))
 }
 
@@ -159,7 +135,7 @@ async function stepOf(ports: PlanPorts, request: NameRequest): Promise<Step | nu
   return { note, request, before, after: { ...names, since }, settings }
 }
 
-function changeOf(step: Step, names: NameTable, isFew: boolean): NameChange {
+function changeOf(step: Step, names: NameTable, isFew: boolean): PathChange {
   const { note, request, before, after, settings } = step
   const sharing = names.at(after, after.ending).map(({ id }) => id)
   const rivals = sharing.filter((id) => id !== note.id)
@@ -171,7 +147,9 @@ function changeOf(step: Step, names: NameTable, isFew: boolean): NameChange {
   // Links to `Plan (2)` must still find it when the first of that name has gone.
   const number = sharing.indexOf(note.id) + 1
   if (number > 1) records.push({ ...after, name: `${after.name} (${number})` })
-  const edits: NameEdit[] = [...remembering(note.fields, records), ...settings].map(settingEdit)
+  const edits: PathChange['wishes'] = [...remembering(note.fields, records), ...settings].map(
+    settingEdit,
+  )
   if (request.naming !== undefined) edits.push({ kind: 'title', title: request.naming.title })
   const path = ({ folder, name }: NotePath) => ({ folder, name })
   return { id: note.id, from: path(before), to: path(after), wishes: edits, rivals }
@@ -183,9 +161,9 @@ async function repairsOf(
   names: NameTable,
   { preferred = [], earlier }: Precedents,
   onProgress?: OnProgress,
-): Promise<readonly Repair[]> {
+): Promise<NotesPlan['repairs']> {
   const { index, slices } = ports
-  const byNote = (repairs: readonly Repair[]) => new Map(repairs.map((r) => [r.id, r.rewrites]))
+  const byNote = (repairs: readonly LinkRepair[]) => new Map(repairs.map((r) => [r.id, r.rewrites]))
   const preferredIn = byNote(preferred)
   const earlierIn = byNote(earlier ?? [])
   const moved = steps.filter(({ before, after }) => before.folder !== after.folder)
@@ -196,7 +174,7 @@ async function repairsOf(
     ...earlierIn.keys(),
   ])
   const slice = slices()
-  const repairs: Repair[] = []
+  const repairs: (PlannedRepair & LinkRepair)[] = []
   for (const [at, id] of [...ids].entries()) {
     const rules = {
       preferred: preferredIn.get(id) ?? [],
@@ -204,7 +182,7 @@ async function repairsOf(
     }
     const repair = await repairOf(ports, id, { before: index.names, after: names }, rules)
     if (repair !== null) repairs.push(repair)
-    onProgress?.('planning', at + 1, ids.size)
+    onProgress?.(at + 1, ids.size)
     await slice()
   }
   return repairs
@@ -216,7 +194,7 @@ export async function repairOf(
   id: NoteId,
   names: { readonly before: NameTable; readonly after: NameTable },
   rules: RepairRules,
-): Promise<Repair | null> {
+): Promise<(PlannedRepair & LinkRepair) | null> {
   const text = await notes.text(id)
   const before = names.before.get(id)
   const after = names.after.get(id)
@@ -228,5 +206,7 @@ export async function repairOf(
     isFile: (link) => isFile(link, origin),
     ...rules,
   })
-  return plan.length === 0 ? null : { id, rewrites: detached(plan), ready: { text, edits } }
+  return plan.length === 0
+    ? null
+    : { kind: 'links', id, rewrites: detached(plan), ready: { text, edits } }
 }

@@ -1,48 +1,51 @@
-/**
- * Carries out the plans of renames, and finishes them after a crash. All of it is ordinary edits, which merge with what others
- * type and which every release can apply. A note's former names are saved first, so links work at every point in between.
- */
+/** [E21] Carries out every kind of rename as one job, and finishes it after a crash. README.md lists the steps. */
+import type { Clock } from '../../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
-import { propertyRenameEdits, renamedTag } from '../../../../src-shared/links/inline-tags.ts'
-import { repairEdits } from '../../../../src-shared/links/link-repair.ts'
+import type { RenameProgress } from '../../../../src-shared/ipc/status.ts'
 import { isSamePath, type NotePath, namesOf } from '../../../../src-shared/links/note-names.ts'
-import { isSameName, isUnderTag } from '../../../../src-shared/notes/scope.ts'
-import { propertyTagsOf } from '../../../../src-shared/notes/tags-property.ts'
-import type { Renaming } from '../../../core/link-index/name-changes.ts'
+import type { NewText } from '../../../core/attachments/text-files.ts'
+import type { BulkRenames } from '../../../core/notes/renaming/bulk-renames.ts'
+import {
+  emptyPlan,
+  notStored,
+  type PathChange,
+  type RenameJob,
+  type RenamePlan,
+  renameJobsMax,
+  type Subject,
+  tooManyRenames,
+} from '../../../core/notes/renaming/rename-job.ts'
 import { withMetadataEdits } from '../../../core/notes/writes/metadata-edit.ts'
 import type { Edit } from '../../../core/notes/writes/planned-edit.ts'
-import { withRewrites } from '../../../core/notes/writes/rewrites.ts'
 import { notSaved } from '../../../core/notes/writes/write-errors.ts'
-import type { ApiError } from '../../../core/requests/errors.ts'
+import type { ApiError, Result } from '../../../core/requests/errors.ts'
 import { draftOfDocument } from '../../../logic/edits/document.ts'
-import { DiskFailed } from '../../../storage/disk/disk.ts'
-import type { RenamedHeading } from './heading-plan.ts'
-import type { JournalEntry, RenameJournal } from './rename-journal.ts'
-import {
-  filingOf,
-  type NameChange,
-  type OnProgress,
-  type PlanPorts,
-  planRename,
-  type RenamePlan,
-  type Repair,
-  type TagChange,
-} from './rename-plan.ts'
-import { withFormerName } from './text-edits.ts'
+import type { FileRenames } from './canvas-renames.ts'
+import { type OnProgress, type PlannedRepair, type PlanPorts, planRename } from './rename-plan.ts'
+import { withRepair } from './text-edits.ts'
 
 export type Done = Outcome<unknown, ApiError>
-/** The notes whose texts were rewritten. */
+/** The notes whose links or tags were rewritten. */
 export type Updated = Outcome<readonly NoteId[], ApiError>
 
+/** What differs between the kinds of rename. */
+export interface RenameKind {
+  /** Changes nothing. Absent: a job of this kind is stored with its plan. */
+  plan?(onProgress: OnProgress): Result<RenamePlan>
+  /** Renames the subject itself, at most once for this job. If that is refused, nothing else is done. Absent: the plan does it. */
+  apply?(jobId: string): Promise<Done>
+}
+
 export interface RenamesPorts extends PlanPorts {
-  readonly journal: RenameJournal
+  readonly clock: Clock
+  readonly bulk: BulkRenames
   /** Resolves when the edit is saved here. */
   write(id: NoteId, edit: Edit): Promise<Done>
-  /** Renames the tag where it is a note's property. Resolves when that is saved here. */
-  retag(change: TagChange): Promise<Done>
-  /** Whether an earlier run has left this rename of a tag as a request, which has changed nothing yet. */
-  isLeftAsRequest(change: TagChange): boolean
+  /** The plan with what the rename changes in bases and canvases. */
+  withFiles(plan: RenamePlan, renames: FileRenames): Promise<RenamePlan>
+  writeFile(file: NewText): Promise<Done>
+  hashOf(path: string): string | undefined
   /** Why writes are refused now; null: they are allowed. */
   writeBlocker(): ApiError | null
   /** Whether the note has no pending edits. */
@@ -53,33 +56,55 @@ export interface RenamesPorts extends PlanPorts {
   indexOf(id: NoteId): number
   appliedIndex(): number
   newToken(): string
-  /** Notes have been renamed or moved, and the links in texts are updated. */
-  renamed(renaming: Renaming): Promise<void>
-  headingRenamed(heading: RenamedHeading): Promise<void>
+  /** `progress` has changed. */
+  progressed(): void
   warn(error: unknown): void
 }
 
+/** A quicker rename shows no progress. */
+const quietMs = 300
+
 export class RenameRunner {
   readonly #ports: RenamesPorts
+  readonly #kindOf: (subject: Subject) => RenameKind
   #last: Promise<unknown> = Promise.resolve()
   #isResumed = false
+  #requests = 0
+  #percent = 0
+  #shown: Subject | null = null
 
-  constructor(ports: RenamesPorts) {
+  constructor(ports: RenamesPorts, kindOf: (subject: Subject) => RenameKind) {
     this.#ports = ports
+    this.#kindOf = kindOf
   }
 
-  /** Finishes the renames that an earlier run left. */
+  /** Of the notebook or tag that is being renamed. */
+  get progress(): RenameProgress | undefined {
+    if (this.#shown === null || !('from' in this.#shown)) return undefined
+    const { kind: what, from, to } = this.#shown
+    return { what, from, to, percent: this.#percent }
+  }
+
+  /** Finishes the jobs that an earlier run left. Those that have begun go first, because the others are planned on their result. */
   resume(): void {
     if (this.#isResumed) return
     this.#isResumed = true
+    const { bulk, warn } = this.#ports
     this.inTurn(async () => {
-      for (const entry of await this.#ports.journal.open()) await this.#continue(entry)
-    }).catch(this.#ports.warn)
+      const jobs = await bulk.log.opened
+      await bulk.moved()
+      const at = (stage: RenameJob['stage']) => jobs.filter((job) => job.stage === stage)
+      for (const job of at('saved')) this.#finish(job).catch(warn)
+      for (const job of [...at('planned'), ...at('requested')]) {
+        const updated = await this.#advance(this.#remainderOf(job), this.#kindOf(job.subject), true)
+        if (!updated.ok) warn(`an interrupted rename was not finished: ${updated.error.message}`)
+      }
+    }).catch(warn)
   }
 
   /** Resolves when the rename in progress is saved or refused. */
   async settled(): Promise<void> {
-    await this.#last
+    if (this.#ports.bulk.log.isOpen) await this.#last
   }
 
   /** One rename at a time, each planned on the result of the one before. */
@@ -90,38 +115,106 @@ export class RenameRunner {
     return result
   }
 
-  /** Call in turn. `write` makes the change itself, in place of the plan's notebooks. If it is refused, nothing else is done. `moved`: see `RenamePlan.witness`. */
-  async run(
-    planned: RenamePlan,
-    write?: () => Promise<Done>,
-    moved?: NoteId,
-    onProgress?: OnProgress,
-  ): Promise<Updated> {
-    const { journal, notes, writeBlocker } = this.#ports
-    const error = writeBlocker()
+  /** [E30] Stores the job at once, since planning can take seconds, and carries it out in turn. */
+  async request(subject: Subject, kind: RenameKind): Promise<Updated> {
+    const { bulk, newToken, writeBlocker } = this.#ports
+    const error = writeBlocker() ?? (this.#requests < renameJobsMax ? null : tooManyRenames)
     if (error !== null) return fail(error)
-    // What is kept holds no text.
-    const plan = {
-      ...planned,
-      witness: moved === undefined ? undefined : { id: moved, filing: filingOf(notes.note(moved)) },
-      repairs: planned.repairs.map(({ id, rewrites }) => ({ id, rewrites })),
-    }
+    const job: RenameJob = { id: newToken(), subject, stage: 'requested', ...emptyPlan }
+    const storing = bulk.log.update(job.id, () => job)
+    const work = async () => ((await storing) ? this.#advance(job, kind) : fail(notStored))
+    this.#requests++
+    return this.inTurn(work).finally(() => this.#requests--)
+  }
+
+  /** Call in turn, with a plan for notes. `write` makes the change itself, in place of the plan's notebooks. */
+  async run(plan: RenamePlan, write?: () => Promise<Done>): Promise<Updated> {
+    const error = this.#ports.writeBlocker()
+    if (error !== null) return fail(error)
+    const job = plannedJob({ id: this.#ports.newToken(), subject: { kind: 'notes' } }, plan)
     // Without the file a crash leaves some links unrepaired, and former names keep those working.
-    const number = await this.#onDisk(journal.begin(plan))
-    const written = (await write?.()) ?? ok(null)
-    const changes = write === undefined ? plan.changes : plan.changes.map(withoutNotebook)
-    const named = written.ok ? await this.#name(changes, write !== undefined) : written
-    const updated = named.ok ? await this.#repair(planned.repairs, plan.tag, onProgress) : named
-    if (number === null) return updated
-    const isRejected = !written.ok && written.error !== notSaved
-    if (updated.ok) await this.#saved({ number, plan, isSaved: false })
-    // What the disk did not take is made at the next start.
-    else if (isRejected || !isStopped(updated)) await this.#onDisk(journal.end(number))
+    await this.#store(job)
+    return this.#advance(job, write === undefined ? {} : { apply: write })
+  }
+
+  async #advance(job: RenameJob, kind: RenameKind, isResumed = false): Promise<Updated> {
+    const { clock, progressed } = this.#ports
+    this.#percent = 0
+    const cancelShowing = clock.after(quietMs, () => {
+      this.#shown = job.subject
+      progressed()
+    })
+    try {
+      const begun = await this.#begin(job, kind)
+      const updated = begun.ok ? await this.#edit(begun.value, kind.apply !== undefined) : begun
+      if (updated.ok) return updated
+      // What the disk did not take is made at the next start, unless the caller hears that nothing has changed.
+      const isOwed = isStopped(updated) && (begun.ok || isResumed || updated.error === notSaved)
+      if (!isOwed) await this.#end(job)
+      return updated
+    } finally {
+      cancelShowing()
+      this.#shown = null
+      progressed()
+    }
+  }
+
+  /** Resolves to the job with its plan, when the subject is renamed. */
+  async #begin(job: RenameJob, kind: RenameKind): Result<RenameJob> {
+    const planned = job.stage === 'requested' ? await this.#plan(job, kind) : ok(job)
+    const applied = planned.ok ? await kind.apply?.(job.id) : undefined
+    return applied?.ok === false ? applied : planned
+  }
+
+  async #plan(request: RenameJob, kind: RenameKind): Result<RenameJob> {
+    await this.#ports.index.read()
+    const error = this.#ports.writeBlocker()
+    if (error !== null) return fail(error)
+    const plan = (await kind.plan?.(this.#progressFrom(0))) ?? ok(emptyPlan)
+    if (!plan.ok) return plan
+    const job = plannedJob(request, plan.value)
+    return (await this.#store(job)) ? ok(job) : fail(this.#ports.writeBlocker() ?? notStored)
+  }
+
+  #store(job: RenameJob): Promise<boolean> {
+    return this.#ports.bulk.log.update(job.id, () => ({
+      ...job,
+      repairs: job.repairs.map(withoutText),
+    }))
+  }
+
+  /** Without the files that are written already, and the notes and files that have changed otherwise since. */
+  #remainderOf(job: RenameJob): RenameJob {
+    return {
+      ...job,
+      changes: job.changes.filter(({ id, from, to }) => this.#isAt(id, from) || this.#isAt(id, to)),
+      files: job.files.filter(({ path, baseHash }) => this.#ports.hashOf(path) === baseHash),
+    }
+  }
+
+  async #edit(job: RenameJob, isApplied: boolean): Promise<Updated> {
+    const { bulk, writeFile, warn } = this.#ports
+    const named = await this.#name(
+      isApplied ? job.changes.map(withoutNotebook) : job.changes,
+      isApplied,
+    )
+    if (!named.ok) return named
+    // The rename stands if a file cannot be written.
+    for (const file of job.files) {
+      const written = await writeFile(file).catch(warn)
+      if (written?.ok === false) warn(written.error.message)
+    }
+    const updated = await this.#repair(job)
+    if (!updated.ok) return updated
+    const repairs = job.repairs.filter(({ kind }) => kind === 'links').map(withoutText)
+    const saved = { stage: 'saved', repairs, files: [] } as const
+    await bulk.log.update(job.id, (stored) => stored && { ...stored, ...saved })
+    this.#finish({ ...job, ...saved }).catch(warn)
     return updated
   }
 
   /** `keepsDate`: another write has made the change, and has set the time of the note's last edit. */
-  async #name(changes: readonly NameChange[], keepsDate = false): Promise<Done> {
+  async #name(changes: readonly PathChange[], keepsDate: boolean): Promise<Done> {
     const results = await Promise.all(
       changes.map(({ id, wishes: edits }) =>
         this.#ports.write(id, (document, at) => {
@@ -137,69 +230,46 @@ export class RenameRunner {
     return results.find((result) => !result.ok && result.error.kind !== 'not-found') ?? ok(null)
   }
 
-  async #repair(
-    repairs: readonly Repair[],
-    tag?: TagChange,
-    onProgress?: OnProgress,
-  ): Promise<Updated> {
-    const renamed = tag && ((name: string) => renamedTag(name, tag.from, tag.to))
-    const updated: NoteId[] = []
+  async #repair({ id: jobId, repairs }: RenameJob): Promise<Updated> {
+    const updated = new Set<NoteId>()
     const slice = this.#ports.slices()
+    const onProgress = this.#progressFrom(50)
     const writing: Promise<Done>[] = []
-    for (const { id, rewrites, ready, editsOf } of repairs) {
+    for (const repair of repairs) {
       const edit: Edit = (document, at) => {
-        const { text } = document
-        const edits =
-          ready?.text === text ? ready.edits : (editsOf?.(text) ?? repairEdits(text, rewrites))
-        const after = withRewrites(document, edits, at, renamed)
-        if (!after.ok || after.value === document) return after
-        updated.push(id)
-        // A link or a tag in a first line is part of that note's name.
-        return ok(withFormerName(this.#ports, document, after.value, at))
+        const after = withRepair(this.#ports, document, repair, jobId, at)
+        if (after.ok && after.value !== document && repair.kind !== 'bases') updated.add(repair.id)
+        return after
       }
-      writing.push(this.#ports.write(id, edit))
-      onProgress?.('rewriting', writing.length, repairs.length)
+      writing.push(this.#ports.write(repair.id, edit))
+      onProgress(writing.length, repairs.length)
       await slice()
     }
     const failures = (await Promise.all(writing)).filter((result) => !result.ok)
-    // A note that is full keeps its link, which the former name serves. A tag has no former name.
-    const isTag = repairs.some(
-      ({ rewrites, editsOf }) => editsOf !== undefined || rewrites[0]?.before[0] === 'tag',
-    )
-    const missed = failures.find(({ error }) => isTag && error.kind !== 'not-found')
-    return failures.find(isStopped) ?? missed ?? ok(updated)
+    // A note that is full keeps its link, which the former name serves. Tags and headings have no former names.
+    const isNeeded = repairs.some(({ kind }) => kind !== 'links' && kind !== 'bases')
+    const missed = failures.find(({ error }) => isNeeded && error.kind !== 'not-found')
+    return failures.find(isStopped) ?? missed ?? ok([...updated])
   }
 
-  async #continue(entry: JournalEntry): Promise<void> {
-    if (!entry.isSaved) {
-      const { changes, repairs, tag, witness } = entry.plan
-      // The rename was refused, or the crash came before it was saved: nothing has changed.
-      const isUnmoved = witness && witness.filing === filingOf(this.#ports.notes.note(witness.id))
-      if (isUnmoved || (tag && this.#ports.isLeftAsRequest(tag))) {
-        await this.#onDisk(this.#ports.journal.end(entry.number))
-        return
-      }
-      // Without a witness, the properties may not be renamed yet. A rename within the tag's own tree must not be repeated.
-      const isRepeatable = tag && !isUnderTag(tag.to, tag.from) && !isUnderTag(tag.from, tag.to)
-      if (!witness && isRepeatable && !(await this.#ports.retag(tag)).ok) return
-      const isDue = ({ id, from, to }: NameChange) => this.#isAt(id, from) || this.#isAt(id, to)
-      const named = await this.#name(changes.filter(isDue))
-      const rest = tag ? repairs.map((repair) => resumed(repair, tag)) : repairs
-      if (!named.ok || isStopped(await this.#repair(rest, tag))) return
+  /** Planning and rewriting take about equally long. */
+  #progressFrom(percent: 0 | 50): OnProgress {
+    return (done, total) => {
+      this.#percent = percent + Math.floor((50 * done) / total)
+      if (this.#shown !== null) this.#ports.progressed()
     }
-    await this.#saved(entry)
   }
 
-  async #saved({ number, plan, isSaved }: JournalEntry): Promise<void> {
-    const { journal, committed, warn } = this.#ports
-    if (!isSaved) await this.#onDisk(journal.saved(number))
-    const finish = async () => {
-      if (!(await committed(plan.changes.map(({ id }) => id)))) return
-      await this.inTurn(() => this.#yieldTakenPaths(plan))
-      for (const { id } of plan.repairs) if (!(await committed([id]))) return
-      if (this.#ports.writeBlocker() === null) await this.inTurn(() => journal.end(number))
-    }
-    finish().catch(warn)
+  async #finish(job: RenameJob): Promise<void> {
+    const { committed, writeBlocker } = this.#ports
+    if (!(await committed(job.changes.map(({ id }) => id)))) return
+    await this.inTurn(() => this.#yieldTakenPaths(job))
+    for (const { id } of job.repairs) if (!(await committed([id]))) return
+    if (writeBlocker() === null) await this.#end(job)
+  }
+
+  async #end({ id }: RenameJob): Promise<void> {
+    await this.#ports.bulk.log.update(id, (job) => job && { ...job, ...emptyPlan, stage: 'done' })
   }
 
   /**
@@ -223,43 +293,33 @@ export class RenameRunner {
     })
     if (requests.length === 0) return
     await index.read()
-    const plan = await planRename(this.#ports, requests, { earlier: repairs })
-    await this.run({ changes: plan.changes, repairs: plan.repairs })
+    const earlier = repairs.filter((repair) => 'rewrites' in repair)
+    await this.run(await planRename(this.#ports, requests, { earlier }))
   }
 
   #isAt(id: NoteId, path: NotePath): boolean {
     const note = this.#ports.notes.note(id)
     return note !== null && isSamePath(namesOf(note), path)
   }
-
-  #onDisk<T>(writing: Promise<T>): Promise<T | null> {
-    return writing.catch((error: unknown) => {
-      if (!(error instanceof DiskFailed)) throw error
-      this.#ports.warn(error)
-      return null
-    })
-  }
 }
 
-/** The journal lists no edits of `tags` properties, so they are worked out again. */
-function resumed(repair: Repair, { from, to }: TagChange): Repair {
-  const isNested = isUnderTag(to, from) && !isSameName(to, from)
-  const editsOf = (text: string) => {
-    const tags = propertyTagsOf(text).filter((tag) => isUnderTag(tag, from))
-    const isDone = isNested && tags.every((tag) => isUnderTag(tag, to))
-    return [
-      ...(isDone ? [] : propertyRenameEdits(text, from, to)),
-      ...repairEdits(text, repair.rewrites),
-    ]
-  }
-  return { ...repair, editsOf }
+function plannedJob(
+  { id, subject }: Pick<RenameJob, 'id' | 'subject'>,
+  plan: RenamePlan,
+): RenameJob {
+  const { changes, repairs, files } = plan
+  return { id, subject, stage: 'planned', changes, repairs, files }
+}
+
+function withoutText({ ready: _ready, ...repair }: PlannedRepair): PlannedRepair {
+  return repair
 }
 
 function isStopped(result: Done): boolean {
   return !result.ok && result.error.kind === 'stopped'
 }
 
-function withoutNotebook(change: NameChange): NameChange {
+function withoutNotebook(change: PathChange): PathChange {
   const edits = change.wishes.filter((edit) => edit.kind !== 'set' || edit.field !== 'notebook')
   return { ...change, wishes: edits }
 }

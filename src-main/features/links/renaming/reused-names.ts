@@ -6,8 +6,9 @@
  * log then finds that the name is no longer a former one.
  */
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { Repair } from '../../../core/notes/renaming/rename-job.ts'
 import type { Created } from '../../../core/notes/writes/writes.ts'
-import { type Repair, repairOf } from './rename-plan.ts'
+import { repairOf } from './rename-plan.ts'
 import type { RenameRunner, RenamesPorts } from './rename-runner.ts'
 
 /** Call before notes are created, and call the result with their ids. */
@@ -17,7 +18,7 @@ export function watchCreation(ports: RenamesPorts, runner: RenameRunner): Create
     if (ids.length === 0 || !(await ports.committed(ids))) return
     await runner.inTurn(async () => {
       const repairs = await planRepairs(ports, ids, since)
-      if (repairs.length > 0) await runner.run({ changes: [], repairs })
+      if (repairs.length > 0) await runner.run({ changes: [], repairs, files: [] })
     })
   }
   return (ids) => void repair(ids).catch(ports.warn)

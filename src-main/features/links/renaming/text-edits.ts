@@ -1,9 +1,67 @@
-/** Records a note's former name when an edit changes it. */
+/** What a rename does to one note's text, and the former name that an edit leaves. */
+import { ok } from '../../../../src-shared/base/outcome.ts'
+import { renamedTag, retaggingEdits, tagEdits } from '../../../../src-shared/links/inline-tags.ts'
+import { repairEdits } from '../../../../src-shared/links/link-repair.ts'
 import { namesOf, remembering } from '../../../../src-shared/links/note-names.ts'
+import type { Edit } from '../../../../src-shared/markdown/edits.ts'
+import { isSameName, isUnderTag } from '../../../../src-shared/notes/scope.ts'
+import { propertyTagsOf } from '../../../../src-shared/notes/tags-property.ts'
+import { baseFenceEdits } from '../../../../src-shared/views/editing/base-texts.ts'
 import type { LinkIndex } from '../../../core/link-index/link-index.ts'
 import { readDocument } from '../../../core/link-index/note-reader.ts'
 import { settingEdit, withMetadataEdits } from '../../../core/notes/writes/metadata-edit.ts'
+import type { Edited } from '../../../core/notes/writes/planned-edit.ts'
+import { withRewrites } from '../../../core/notes/writes/rewrites.ts'
 import type { Document } from '../../../logic/edits/document.ts'
+import { replacementEdits } from './heading-plan.ts'
+import type { PlannedRepair } from './rename-plan.ts'
+
+/** The same document if it has had this repair of this job. */
+export function withRepair(
+  ports: { readonly index: LinkIndex },
+  document: Document,
+  repair: PlannedRepair,
+  jobId: string,
+  at: string,
+): Edited {
+  const edits =
+    repair.ready?.text === document.text ? repair.ready.edits : editsOf(document, repair)
+  const renamed = 'from' in repair ? retagging(repair) : undefined
+  const after = withRewrites(document, edits, at, renamed, `${jobId} ${repair.kind}`)
+  // A link or a tag in a first line is part of that note's name.
+  return after.ok ? ok(withFormerName(ports, document, after.value, at)) : after
+}
+
+function editsOf(document: Document, repair: PlannedRepair): readonly Edit[] {
+  const { text } = document
+  switch (repair.kind) {
+    case 'links':
+      return repairEdits(text, repair.rewrites)
+    case 'heading':
+      return replacementEdits(text, repair.replacements)
+    case 'bases':
+      return baseFenceEdits(text, (yaml) => new Map(repair.replacements).get(yaml) ?? yaml)
+    case 'tag':
+      return retaggingEdits(text, retagging(repair), !readDocument(document)?.trashed)
+    case 'tag-undo':
+      return tagEdits(text, repair.rewrites)
+    case 'earlier-tag': {
+      // Earlier releases did not record their steps, so only the text can tell whether it was rewritten.
+      const { from, to, rewrites } = repair
+      const tags = propertyTagsOf(text).filter((tag) => isUnderTag(tag, from))
+      const isNested = isUnderTag(to, from) && !isSameName(to, from)
+      const isDone = isNested && tags.every((tag) => isUnderTag(tag, to))
+      return [
+        ...(isDone ? [] : retaggingEdits(text, retagging(repair), false)),
+        ...repairEdits(text, rewrites),
+      ]
+    }
+  }
+}
+
+function retagging({ from, to }: { readonly from: string; readonly to: string }) {
+  return (tag: string): string => renamedTag(tag, from, to)
+}
 
 /**
  * If the edit from `before` to `after` gave the note another name, records both, so that links to the old one keep working. A

@@ -9,7 +9,7 @@ import type { FieldMap, FieldSetting } from '../../../../src-shared/notes/replic
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
 import { folded } from '../../../../src-shared/notes/scope.ts'
 
-/** The `markOf` a link's path, a label or a `#tag`, and that of what replaced it. */
+/** The `markOf` a link's path or heading, a label or a `#tag`, and that of what replaced it. */
 export type Rewrite = readonly [before: string, after: string]
 
 /** For one note and device, so that the field stays within `fieldLengthMax`. The oldest are dropped. */
@@ -43,12 +43,28 @@ export function recording(
   device: DeviceId,
   replaced: readonly (readonly [before: string, after: string])[],
 ): FieldSetting {
-  // Field names hold letters only.
-  const letters = textHash(device).replace(/\d/g, (digit) => 'ABCDEFGHIJ'.charAt(Number(digit)))
-  const field = prefix + letters.slice(0, 8)
+  const field = fieldOf(device)
   const added = replaced.map(([before, after]) => markOf(before) + markOf(after))
   const earlier = decoded(fields[field] ?? '').map((marks) => marks.join(''))
   return { field, value: [...new Set([...added, ...earlier])].slice(0, rewritesMax).join('') }
+}
+
+/** A record that matches no text. It is saved together with one step of a rename, so that the step is not made again after a crash. */
+export function stepRecord(step: string): readonly [before: string, after: string] {
+  return [`before ${step}`, `after ${step}`]
+}
+
+export function hasStep(fields: FieldMap, device: DeviceId, step: string): boolean {
+  const [first, second] = stepRecord(step).map(markOf)
+  return decoded(fields[fieldOf(device)] ?? '').some(
+    ([before, after]) => before === first && after === second,
+  )
+}
+
+function fieldOf(device: DeviceId): string {
+  // Field names hold letters only.
+  const letters = textHash(device).replace(/\d/g, (digit) => 'ABCDEFGHIJ'.charAt(Number(digit)))
+  return prefix + letters.slice(0, 8)
 }
 
 function decoded(value: FieldMap[string]): readonly Rewrite[] {

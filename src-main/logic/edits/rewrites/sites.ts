@@ -1,6 +1,6 @@
 /** Finds the links and tags in a text that a rewrite may have changed, and matches them between two versions. */
-import { anchorSpanOf, headingKey } from '../../../../src-shared/links/anchors.ts'
-import { anchorOf } from '../../../../src-shared/links/note-links.ts'
+import { decodePercents } from '../../../../src-shared/markdown/destination.ts'
+import { anchorSpanOf } from '../../../../src-shared/markdown/link.ts'
 import { linksOf } from '../../../../src-shared/markdown/links.ts'
 import { parseOnce } from '../../../../src-shared/markdown/parse.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
@@ -77,14 +77,18 @@ function occurrencesIn(text: string, graph: RewriteGraph): Occurrence[] {
       const note = `:${graph.familyOf(name) ?? folded(name)}`
       const heading = { from, to: anchor.to, note, key: keyOf(`${note}#${sourceOf(anchor)}`) }
       occurrences.push(heading)
-      const chain = anchorOf(link).heading?.split('#').map(headingKey)
-      if (chain?.includes(headingKey(link.label ?? ''))) labeled = heading
+      const chain = decodePercents(sourceOf(anchor)).split('#').map(lettersOf)
+      if (chain.includes(lettersOf(link.label ?? ''))) labeled = heading
     }
     // In `[Plan]` and `[Plan][]` the label is what finds the definition.
     if (labelSpan === null || (kind === 'reference' && to - labelSpan.to <= '][]'.length)) continue
     occurrences.push({ ...labelSpan, key: labeled.key + sourceOf(labelSpan), destination })
   }
   return occurrences
+}
+
+function lettersOf(words: string): string {
+  return folded(words).replace(/[^\p{L}\p{N}]/gu, '')
 }
 
 /** Maps each site of `base` to the site at the same position in `side`, or in the same line if that line was moved. */

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
 import { renameJobsMax } from '../../../../src-main/core/notes/renaming/rename-job.ts'
 import { applied, errorOf, Household, until, value, wait } from '../../../app/support/devices.ts'
-import { notesOn, versionsOf } from '../../../app/support/operations.ts'
+import { notesOn, run, versionsOf } from '../../../app/support/operations.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -68,6 +68,7 @@ test('renames made offline apply in order, up to their limit, and history follow
     await a.notes.create({ body: 'One', notebook: 'Left', tags: ['p', 'p/x'] }, wait),
   )
   applied(await a.notes.create({ body: 'Two', notebook: 'Right' }, wait))
+  const stamp = (await offline.status()).renamesStamp
   await house.stop(offline)
   const swap = [
     ['Left', 'Spare'],
@@ -87,6 +88,9 @@ test('renames made offline apply in order, up to their limit, and history follow
   applied(await a.notes.putText(id, { body: 'One\nmore', baseRev: null }, wait))
   value(await b.notes.read(id, { linearizable: true }))
   expect([await visibleNotes(a), await visibleNotes(b)]).toEqual([expected, expected])
+  const feed = await run(b, 'names/renames', null)
+  expect(feed.renames.slice(0, swap.length).map(({ from, to }) => [from, to])).toEqual(swap)
+  expect((await b.status()).renamesStamp).not.toBe(stamp)
   const history = value(await versionsOf(b).list(id, { limit: 10, cursor: null }))
   expect(history.versions).toHaveLength(2)
 })

@@ -12,9 +12,9 @@ function watching({ isLinked = true, aheadMs = 0 } = {}) {
   const job = { id: 'a', what: 'notebook', from: 'Work', to: 'Job', stage: 'watching' }
   const jobs = {
     isOpen: true,
-    items: [{ ...job, checked: 9, visibleAt: null, knownSince: {} }],
-    update: async (change) => {
-      jobs.items = change(jobs.items)
+    entries: [{ ...job, checked: 9, visibleAt: null, knownSince: {} }],
+    updateEntry: async (_id, change) => {
+      jobs.entries = jobs.entries.map((entry) => ({ ...entry, ...change(entry) }))
     },
   }
   const other = { isLinked, answer: null }

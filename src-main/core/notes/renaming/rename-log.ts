@@ -1,0 +1,213 @@
+/** The stored renames of this device, one numbered file each. */
+import { newEpoch } from '../../../../src-shared/base/ids.ts'
+import type { Random } from '../../../../src-shared/base/random.ts'
+import {
+  makeDurableDir,
+  removeForGood,
+  replaceFile,
+  SyncFailed,
+  temporarySuffix,
+} from '../../../storage/disk/durable.ts'
+import {
+  encodeJsonFile,
+  type JsonFile,
+  memberOf,
+  readJsonFile,
+  readJsonFileOrNull,
+} from '../../../storage/disk/json-file.ts'
+import { listFile, type StoredListPorts } from '../stored-list.ts'
+import {
+  earlierPlanSchema,
+  jobOf,
+  type RenameEntry,
+  type RenameJob,
+  renameEntrySchema,
+  renameJobSchema,
+  renameJobsMax,
+} from './rename-job.ts'
+
+const renamesDir = 'renames'
+
+/** In format 1 only these jobs record a rename, for late arrivals and for windows. The oldest are dropped. */
+export const finishedJobsMax = 2 * renameJobsMax
+
+/** The log gives it an id. */
+const earlierJob = earlierPlanSchema.transform(
+  ({ changes, repairs, tag, witness }): RenameJob => ({
+    id: '',
+    subject: { kind: 'earlier', tag, witness },
+    stage: 'planned',
+    changes,
+    repairs: repairs.map((each) =>
+      tag ? { kind: 'earlier-tag', ...tag, ...each } : { kind: 'links', ...each },
+    ),
+    files: [],
+  }),
+)
+
+export const renameFiles: JsonFile<RenameJob> = {
+  path: `${renamesDir}/*.json`,
+  version: 3,
+  schema: renameJobSchema,
+  migrations: { 1: earlierJob, 2: earlierJob },
+}
+
+/** Releases up to 0.5.0 wrote these two. */
+export const earlierEntriesFile = listFile('renames.json', renameEntrySchema)
+export const earlierRequestsFile = listFile(
+  'rename-requests.json',
+  renameEntrySchema.pick({ id: true, what: true, from: true, to: true }),
+)
+
+export interface RenameLogPorts extends StoredListPorts {
+  readonly random: Random
+}
+
+export class RenameLog {
+  readonly #ports: RenameLogPorts
+  /** By id, oldest first. `name`: the `*` of its file. */
+  readonly #stored = new Map<string, { readonly name: string; readonly job: RenameJob }>()
+  /** What remains to be written of a migration. It comes before any other write, so no job advances while an old file has it too. */
+  readonly #migration: (() => Promise<void>)[] = []
+  #lastNumber = 0
+  #queue: Promise<unknown>
+  #resolveOpened: (jobs: readonly RenameJob[]) => void = () => undefined
+  #isBroken = false
+  /** Resolves to the jobs that an earlier run has left. */
+  readonly opened: Promise<readonly RenameJob[]>
+  isOpen = false
+  /** Those of all jobs, oldest first. */
+  entries: readonly RenameEntry[] = []
+
+  constructor(ports: RenameLogPorts) {
+    this.#ports = ports
+    this.opened = new Promise((resolve) => {
+      this.#resolveOpened = resolve
+    })
+    this.#queue = this.opened
+  }
+
+  /** What is durable, oldest first. */
+  get jobs(): readonly RenameJob[] {
+    return Array.from(this.#stored.values(), ({ job }) => job)
+  }
+
+  async open(): Promise<void> {
+    await this.#readJobs()
+    await this.#readEarlierList(earlierEntriesFile, (entry) => ({ ...jobOf(entry, 'done'), entry }))
+    await this.#readEarlierList(earlierRequestsFile, (request) => jobOf(request, 'requested'))
+    await this.#write(async () => undefined)
+    this.isOpen = true
+    this.#resolveOpened(this.jobs)
+  }
+
+  /**
+   * Stores what `change` makes of the job; undefined stands for none. Changes run in order, after `open`. Resolves to false if the
+   * disk refuses or the device is closing, so the next start carries out what a quit has interrupted.
+   */
+  update(
+    id: string,
+    change: (job: RenameJob | undefined) => RenameJob | undefined,
+  ): Promise<boolean> {
+    const store = async (): Promise<void> => {
+      const stored = this.#stored.get(id)
+      const job = change(stored?.job)
+      if (job === stored?.job) return
+      const isNeedless = job?.stage === 'done' && (job.entry?.stage ?? 'committed') === 'committed'
+      if (job === undefined || isNeedless) return this.#remove(id)
+      await this.#put(stored?.name ?? String(++this.#lastNumber), job)
+      for (const old of this.jobs.filter(isFinished).slice(0, -finishedJobsMax))
+        await this.#remove(old.id)
+    }
+    const done = this.#queue.then(() => this.#write(store))
+    this.#queue = done
+    return done
+  }
+
+  updateEntry(id: string, change: (entry: RenameEntry) => Partial<RenameEntry>): Promise<boolean> {
+    return this.update(id, (job) =>
+      job?.entry ? { ...job, entry: { ...job.entry, ...change(job.entry) } } : job,
+    )
+  }
+
+  /** Resolves when no write is under way. */
+  async settled(): Promise<void> {
+    if (this.isOpen) await this.#queue
+  }
+
+  /** A damaged file is dropped: former names keep its links working. */
+  async #readJobs(): Promise<void> {
+    const { disk, random } = this.#ports
+    const numberOf = (name: string) => Number.parseInt(name, 10) || 0
+    for (const file of (await disk.names(renamesDir)).toSorted(
+      (a, b) => numberOf(a) - numberOf(b),
+    )) {
+      const remove = () => removeForGood(disk, `${renamesDir}/${file}`)
+      if (file.endsWith(temporarySuffix)) this.#migration.push(remove)
+      // Before version 3, the name said that a plan was saved.
+      const [, name, saved] = /^(\d+(\.saved)?)\.json$/.exec(file) ?? []
+      if (name === undefined) continue
+      this.#lastNumber = numberOf(name)
+      const read = await readJsonFile(disk, memberOf(renameFiles, name))
+      if (!read.ok && read.error.kind === 'unreadable') this.#migration.push(remove)
+      const job = read.ok ? read.value : null
+      if (job?.id === '')
+        this.#adopt(name, { ...job, id: newEpoch(random), stage: saved ? 'saved' : 'planned' })
+      else if (job !== null) this.#stored.set(job.id, { name, job })
+    }
+  }
+
+  /** An item whose id has a job already was migrated before a crash, or is a request that had got its entry. */
+  async #readEarlierList<Item>(
+    file: JsonFile<{ readonly items: readonly Item[] }>,
+    toJob: (item: Item) => RenameJob,
+  ): Promise<void> {
+    const list = await readJsonFileOrNull(this.#ports.disk, file)
+    if (list === null) return
+    for (const job of list.items.map(toJob)) {
+      if (!this.#stored.has(job.id)) this.#adopt(String(++this.#lastNumber), job)
+    }
+    this.#migration.push(() => removeForGood(this.#ports.disk, file.path))
+  }
+
+  #adopt(name: string, job: RenameJob): void {
+    this.#stored.set(job.id, { name, job })
+    this.#migration.push(() => this.#put(name, job))
+  }
+
+  async #write(work: () => Promise<void>): Promise<boolean> {
+    try {
+      if (this.#isBroken || this.#ports.isClosed()) return false
+      while (this.#migration[0] !== undefined) {
+        await this.#migration[0]()
+        this.#migration.shift()
+      }
+      await work()
+      return true
+    } catch (error) {
+      this.#isBroken = error instanceof SyncFailed
+      this.#ports.log.warn(`app: ${renamesDir}: ${String(error)}`)
+      return false
+    } finally {
+      this.entries = this.jobs.flatMap(({ entry }) => entry ?? [])
+    }
+  }
+
+  async #put(name: string, job: RenameJob): Promise<void> {
+    await makeDurableDir(this.#ports.disk, renamesDir)
+    const file = memberOf(renameFiles, name)
+    // No newer file has this name, and looking for one would parse a large plan again.
+    await replaceFile(this.#ports.disk, file.path, encodeJsonFile(file, job))
+    this.#stored.set(job.id, { name, job })
+  }
+
+  async #remove(id: string): Promise<void> {
+    const name = this.#stored.get(id)?.name
+    if (name !== undefined) await removeForGood(this.#ports.disk, memberOf(renameFiles, name).path)
+    this.#stored.delete(id)
+  }
+}
+
+function isFinished({ stage, entry }: RenameJob): boolean {
+  return stage === 'done' && (entry?.stage === 'watching' || entry?.stage === 'moved')
+}

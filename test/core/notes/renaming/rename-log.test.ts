@@ -1,0 +1,81 @@
+import { expect, test } from 'vitest'
+import { jobOf } from '../../../../src-main/core/notes/renaming/rename-job.ts'
+import { finishedJobsMax, RenameLog } from '../../../../src-main/core/notes/renaming/rename-log.ts'
+import { LyingDisk, luck } from '../../../support/lying-disk.ts'
+import { seededRandom } from '../../../support/seeded-random.ts'
+
+const random = seededRandom(1)
+const request = (id: string) => ({ id, what: 'tag', from: 'a', to: 'a/b' }) as const
+const entry = (id: string, stage: string) => ({
+  ...request(id),
+  stage,
+  at: '',
+  seen: 0,
+  checked: 0,
+  visibleAt: null,
+  knownSince: {},
+})
+
+async function open(disk: LyingDisk): Promise<RenameLog> {
+  const log = new RenameLog({ disk, random, log: { warn: () => undefined }, isClosed: () => false })
+  await log.open()
+  return log
+}
+
+async function earlierDisk(): Promise<LyingDisk> {
+  const disk = new LyingDisk()
+  const files = {
+    'renames/9.saved.json': { version: 1, changes: [], repairs: [] },
+    'renames/10.json': { version: 2, changes: [], repairs: [] },
+    'names/renames.json': { version: 1, items: [entry('a', 'watching'), entry('b', 'moving')] },
+    'names/rename-requests.json': { version: 1, items: [request('b'), request('c')] },
+  }
+  for (const dir of ['renames', 'names']) await disk.makeDir(dir)
+  for (const [path, fields] of Object.entries(files))
+    disk.tamper(path, Buffer.from(JSON.stringify(fields)))
+  return disk.copy()
+}
+
+const migrated = [
+  { stage: 'saved' },
+  { stage: 'planned' },
+  { id: 'a', entry: entry('a', 'watching') },
+  { id: 'b', stage: 'done', entry: entry('b', 'moving') },
+  { id: 'c', stage: 'requested' },
+]
+
+test('a power cut at any point of the migration leaves each job once, in its order', async () => {
+  const whole = await earlierDisk()
+  await open(whole)
+  for (let point = 1; point <= whole.calls; point++) {
+    const disk = await earlierDisk()
+    disk.fault = ({ number }) => (number === point ? { kind: 'cut' } : null)
+    await open(disk).catch(() => undefined)
+    const after = disk.crash(luck(random))
+    expect((await open(after)).jobs).toMatchObject(migrated)
+    expect(await after.names('names')).toEqual([])
+    expect(await after.names('renames')).toHaveLength(migrated.length)
+  }
+})
+
+test('a migration that the disk refuses is finished before any job ends', async () => {
+  const disk = await earlierDisk()
+  disk.isReadOnly = true
+  const log = await open(disk)
+  expect(await log.update('c', () => undefined)).toBe(false)
+  expect(log.jobs).toMatchObject(migrated)
+  disk.isReadOnly = false
+  expect(await log.update('c', () => undefined)).toBe(true)
+  expect((await open(disk)).jobs).toMatchObject(migrated.slice(0, -1))
+})
+
+test('the latest `finishedJobsMax` finished jobs stay, beside the unfinished ones', async () => {
+  const log = await open(new LyingDisk())
+  const add = (id, stage) =>
+    log.update(id, () => ({ ...jobOf(request(id), 'done'), entry: entry(id, stage) }))
+  await add('unsent', 'waiting')
+  const ids = Array.from({ length: finishedJobsMax + 1 }, (_, at) => String(at))
+  for (const id of ids) await add(id, 'moved')
+  await add('replicated', 'committed')
+  expect(log.jobs.map(({ id }) => id)).toEqual(['unsent', ...ids.slice(1)])
+})
