@@ -25,10 +25,11 @@ interface RenamePorts {
   readonly notices: Notices
   readonly empty: Readable<readonly string[]>
   readonly follow: NameFollower
+  readonly renameAll: NotesStore['renameAll']
 }
 
 export function createRename(ports: RenamePorts): (change: NameChange) => Promise<void> {
-  const { store, browse, notices, empty, follow } = ports
+  const { store, browse, notices, empty, follow, renameAll } = ports
   /** The device can restore the texts only of its latest rename of a tag. */
   let latestOfTag: NameChange | null = null
 
@@ -39,7 +40,7 @@ export function createRename(ports: RenamePorts): (change: NameChange) => Promis
     const reverse = { what, from: to, to: from }
     const merges = isMerge(notes, empty.get(), change)
     const done = describe(change, isVisibleMerge(notes, empty.get(), change))
-    if (!notices.report(await store.renameAll(change))) return
+    if (!notices.report(await renameAll(change))) return
     if (what === 'tag') latestOfTag = change
     const unfollow = follow(what, renamer(change))
     const show = (name: string): void =>
@@ -82,7 +83,7 @@ export function createRename(ports: RenamePorts): (change: NameChange) => Promis
         if (!names.some((name) => isInNotebook(name, to))) return expired
       }
       // Renaming it back takes along what was filed there since.
-      const error = await store.renameAll(reverse)
+      const error = await renameAll(reverse)
       if (error !== null) return error
       follow(what, renamer(reverse))
       followBack()
@@ -92,7 +93,7 @@ export function createRename(ports: RenamePorts): (change: NameChange) => Promis
   }
 }
 
-function renamer(change: NameChange): (name: string) => string {
+export function renamer(change: NameChange): (name: string) => string {
   return (name) => renamedName(name, change, isSameName)
 }
 

@@ -56,8 +56,12 @@ export interface Organize {
   isOnlyInTexts(tag: string): boolean
   /** Whether the rename would join two notebooks or tags. */
   merges(change: NameChange): boolean
-  /** Adds a follower of this window's renames. */
+  /** Adds a follower of renames. */
   onRename(follower: NameFollower): void
+  /** Calls all followers. */
+  readonly follow: NameFollower
+  /** Sends this window's renames through `send`, so that they can be told from those of others. */
+  renameWith(send: NotesStore['renameAll']): void
 }
 
 export const [useOrganize, provideOrganize] = createService<Organize>()
@@ -77,7 +81,7 @@ interface More {
 }
 
 export function createOrganize(store: NotesStore, browse: BrowseStore, notices: Notices): Organize {
-  const empty = createStored(key, { read: storedNames })
+  const empty = createStored(key, { read: storedNames, isShared: true })
   const notesOf = (ids: readonly NoteId[]): readonly NoteSummary[] =>
     ids.flatMap((id) => store.get().byId.get(id) ?? [])
   const every = (): readonly NoteSummary[] => [...store.get().byId.values()]
@@ -102,7 +106,9 @@ export function createOrganize(store: NotesStore, browse: BrowseStore, notices: 
       for (const undo of undos) undo()
     }
   }
-  const rename = createRename({ store, browse, notices, empty, follow })
+  let sendRename = store.renameAll
+  const renameAll = (change: NameChange) => sendRename(change)
+  const rename = createRename({ store, browse, notices, empty, follow, renameAll })
   const countInTexts = (tag: string): number =>
     every().filter(
       ({ trashed, inlineTags = [] }) =>
@@ -238,6 +244,10 @@ export function createOrganize(store: NotesStore, browse: BrowseStore, notices: 
       !every().some(({ tags }) => tags.some((each) => isUnderTag(each, tag))),
     merges: (change) => isVisibleMerge(every(), empty.get(), change),
     onRename: (follower) => void followers.push(follower),
+    follow,
+    renameWith: (send) => {
+      sendRename = send
+    },
   }
 }
 

@@ -8,6 +8,7 @@ import type { Feature } from '../../workspace/feature.tsx'
 import type { Services } from '../../workspace/services.ts'
 import { type MenuRequest, provideMenu } from './context-menu.tsx'
 import { followMovedPins } from './moved-pins.ts'
+import { followRenames } from './rename-feed.ts'
 import { createSavedSearches, provideSearches, searchNameLengthMax } from './saved-searches.ts'
 import { provideSearchField } from './search-field.tsx'
 import { followPins } from './sidebar-pins.ts'
@@ -21,12 +22,14 @@ export function listFeature({
   layout,
   dialogs,
   organize,
+  status,
   store,
 }: Services): Feature {
   const searches = createSavedSearches(browse, notices)
   organize.onRename(searches.follow)
   organize.onRename(followPins)
   followMovedPins(store)
+  followRenames({ bridge, status, store, browse, organize })
   const field = createRef<HTMLInputElement>()
   const show = (kind: 'all' | 'pinned' | 'archive' | 'trash') => (): void => {
     browse.show({ kind })

@@ -1,5 +1,5 @@
 /**
- * Lets a pin follow a rename that this window did not make: one through the API, on another device, or by a restoration. The window
+ * Lets a pin follow a rename of which the device has no record: a restoration, or another device's in format 1. The window
  * sees only its result, which is that all notes have left a name and make up most of another.
  */
 import type { NoteId } from '../../../src-shared/base/ids.ts'

@@ -1,0 +1,76 @@
+/** Lets the list, saved searches and pins follow the renames of notebooks and tags that this window did not make. */
+import type { NameChange } from '../../../src-shared/notes/replicated/renaming.ts'
+import { unlessLost, whenConnected } from '../../bridge/bridge.ts'
+import { renamer } from '../../notes/name-changes.ts'
+import { storedArray, tryToStore } from '../../ui/storage.ts'
+import type { Services } from '../../workspace/services.ts'
+import { renamedSearch } from './renamed-search.ts'
+
+/** Holds the device's id, and those of the renames that the stored names have followed. All windows share it. */
+const key = 'quire.renames'
+
+interface Rename extends NameChange {
+  readonly id: string
+}
+
+type Ports = Pick<Services, 'bridge' | 'status' | 'store' | 'browse' | 'organize'>
+
+export function followRenames({ bridge, status, store, browse, organize }: Ports): void {
+  /** The same for what this window shows. */
+  let shownIds: readonly unknown[] = []
+  let last: Promise<unknown> = Promise.resolve()
+  /** One window at a time, so that the one which renames is the one which can undo what has followed. */
+  const inTurn = <T>(work: () => Promise<T>): Promise<T> => {
+    const result = last.then(() => globalThis.navigator?.locks?.request(key, work) ?? work())
+    last = result.catch(() => undefined) // the caller gets the error
+    return result
+  }
+
+  /** `own` is left to the action that made it. */
+  const catchUp = async (own?: NameChange): Promise<void> => {
+    const { device, renames } = await bridge.call('names/renames', null)
+    const skipped = renames.findLast(
+      ({ what, from, to }) => what === own?.what && from === own.from && to === own.to,
+    )
+    const others = renames.filter((rename) => rename !== skipped)
+    // What was renamed before the first start in a group is older than any name that is kept here.
+    const missedBy = (ids: readonly unknown[]) => (ids.includes(device) ? missed(others, ids) : [])
+    const shown = { ...browse.get() }
+    for (const change of missedBy(shownIds))
+      Object.assign(shown, renamedSearch(shown, change.what, renamer(change)))
+    const { query, filter } = shown
+    const due = missedBy(storedArray(localStorage, key))
+    shownIds = [device, ...renames.map(({ id }) => id)]
+    tryToStore(localStorage, key, JSON.stringify(shownIds))
+    for (const change of due) organize.follow(change.what, renamer(change))
+    if (JSON.stringify(filter) !== JSON.stringify(browse.get().filter)) browse.show(filter)
+    if (query !== browse.get().query) browse.search(query)
+  }
+
+  organize.renameWith((change) =>
+    inTurn(async () => {
+      const error = await store.renameAll(change)
+      if (error === null) await catchUp(change).catch(unlessLost)
+      return error
+    }),
+  )
+  const refresh = (): Promise<void> => inTurn(() => catchUp())
+  let stamp: string | undefined
+  status.subscribe(() => {
+    const now = `${status.get()?.device.id} ${status.get()?.renamesStamp}`
+    if (now !== stamp) refresh().catch(unlessLost)
+    stamp = now
+  })
+  whenConnected(bridge, refresh)
+}
+
+/** A rename made offline is followed before those that precede it in the log, so these apply to its result. */
+function missed(renames: readonly Rename[], ids: readonly unknown[]): readonly NameChange[] {
+  const followed = new Set(ids)
+  return renames.flatMap(({ id, what, from, to }, at) => {
+    if (followed.has(id)) return []
+    const ahead = renames.slice(at).filter((each) => each.what === what && followed.has(each.id))
+    const renamed = (name: string) => ahead.reduce((now, each) => renamer(each)(now), name)
+    return { what, from: renamed(from), to: renamed(to) }
+  })
+}

@@ -1,0 +1,104 @@
+import { setImmediate as turn } from 'node:timers/promises'
+import { afterEach, expect, test, vi } from 'vitest'
+import { followRenames } from '../../../src-renderer/features/list/rename-feed.ts'
+import { createSavedSearches } from '../../../src-renderer/features/list/saved-searches.ts'
+import { createOrganize } from '../../../src-renderer/notes/organize.ts'
+import { createNotices } from '../../../src-renderer/ui/announce.ts'
+import { createStore } from '../../../src-renderer/ui/store.ts'
+
+afterEach(() => vi.unstubAllGlobals())
+
+const search = (notebook: string, tag = 'trip') => ({
+  query: `#${tag}/rail`,
+  filter: { kind: 'notebook', notebook },
+})
+
+/** A device with one saved search, which each window shows when it opens. */
+function start() {
+  const storage = new Map([
+    ['quire.searches', JSON.stringify([{ name: 'Mine', ...search('Work/Q1') }])],
+  ])
+  vi.stubGlobal('localStorage', {
+    getItem: (key) => storage.get(key) ?? null,
+    setItem: (key, text) => storage.set(key, text),
+  })
+  vi.stubGlobal('navigator', {})
+  const feed = { device: '1', renames: [] }
+  const statuses = []
+  const rename = async (what, from, to, at = feed.renames.length) => {
+    const id = `r${feed.renames.length}`
+    feed.renames = feed.renames.toSpliced(at, 0, { id, what, from, to })
+    for (const status of statuses) status.set({ device: { id: feed.device }, renamesStamp: id })
+    await turn()
+    return null
+  }
+  const open = async () => {
+    const shown = createStore({})
+    const browse = {
+      get: shown.get,
+      show: (filter) => shown.merge({ filter }),
+      search: (query) => shown.merge({ query }),
+    }
+    const store = {
+      get: () => ({ byId: new Map() }),
+      renameAll: ({ what, from, to }) => rename(what, from, to),
+    }
+    const bridge = { connection: createStore({ kind: 'open' }), call: async () => feed }
+    const status = createStore(null)
+    statuses.push(status)
+    const organize = createOrganize(store, browse, createNotices())
+    const searches = createSavedSearches(browse, createNotices())
+    organize.onRename(searches.follow)
+    shown.set({ query: '', filter: { kind: 'all' } })
+    followRenames({ bridge, status, store, browse, organize })
+    await turn()
+    searches.show(searches.get()[0])
+    return { shown: shown.get, organize }
+  }
+  const saved = () => JSON.parse(storage.get('quire.searches'))[0]
+  return { feed, rename, open, saved, closeAll: () => statuses.splice(0) }
+}
+
+test('two windows and their saved search follow each rename once', async () => {
+  const { rename, open, saved } = start()
+  const windows = [await open(), await open()]
+  await rename('notebook', 'work', 'Work/Old')
+  await rename('tag', 'trip', 'trip/old')
+  await rename('notebook', 'Wor', 'Other')
+  for (const each of [saved(), ...windows.map(({ shown }) => shown())])
+    expect(each).toMatchObject(search('Work/Old/Q1', 'trip/old'))
+})
+
+test('a window’s own rename is followed once', async () => {
+  const { open, saved } = start()
+  await (await open()).organize.renameNotebook('Work', 'Work/Old')
+  await turn()
+  expect(saved()).toMatchObject(search('Work/Old/Q1'))
+})
+
+test('a window follows what was renamed while it was closed, but not before its first start in a group', async () => {
+  const { feed, rename, open, saved, closeAll } = start()
+  await rename('notebook', 'Work', 'Long ago')
+  await open()
+  closeAll()
+  await rename('notebook', 'Work', 'Job')
+  await rename('notebook', 'Job/Q1', 'Spring')
+  await open()
+  feed.device = '2'
+  await rename('notebook', 'Spring', 'In another group')
+  expect(saved()).toMatchObject(search('Spring'))
+})
+
+test.each([
+  ['Work', 'Firm', 'Firm/Q1'],
+  ['Work/Q1', 'Work/Q2', 'Job/Q2'],
+])(
+  'after an offline rename, the names follow %s to %s, which reached the log first',
+  async (from, to, result) => {
+    const { rename, open, saved } = start()
+    const { shown } = await open()
+    await rename('notebook', 'Work', 'Job')
+    await rename('notebook', from, to, 0)
+    expect([saved(), shown()]).toMatchObject([search(result), search(result)])
+  },
+)
