@@ -17,6 +17,7 @@ import {
 import { wholeLineInsertions } from '../../src-shared/merging/line-order.ts'
 import { mapOnce } from './equal-steps.ts'
 import { mergeOnce } from './scene-steps.ts'
+import { recordUndoGroup } from './undo-groups.ts'
 
 interface Step {
   readonly author: string
@@ -83,12 +84,13 @@ export function confirmSteps(state: EditorState, steps: readonly Step[]): boolea
 
 /**
  * A step with our author id confirms the oldest unconfirmed step. Any other step changes the text. `base` is the text without
- * the unconfirmed steps.
+ * the unconfirmed steps. `isUndoable`: the steps enter the undo history, which keeps the earlier edits of the text that they replace.
  */
 export function receiveUpdates(
   state: EditorState,
   steps: readonly Step[],
   base: Text,
+  isUndoable = false,
 ): Transaction {
   let { author, version, unconfirmed, confirmed } = current(state.field(synced))
   let changes = state.changes()
@@ -112,9 +114,11 @@ export function receiveUpdates(
   }
   const after = received.of({ author, version: version + steps.length, unconfirmed, confirmed })
   if (changes.empty) return state.update({ annotations: after })
-  const annotations = [after, Transaction.addToHistory.of(false), Transaction.remote.of(true)]
+  const annotations = [after, Transaction.addToHistory.of(isUndoable), Transaction.remote.of(true)]
   const selection = belowNewLines(state, changes)
-  return state.update({ changes, selection, annotations, filter: false })
+  const spec = { changes, selection, annotations, filter: false }
+  if (!isUndoable) return state.update(spec)
+  return recordUndoGroup(state, { before: state.doc, after: changes.apply(state.doc) }, spec)
 }
 
 /** A cursor stays on its line if lines arrive at that line's start. Undefined if none do: the usual mapping is right. */

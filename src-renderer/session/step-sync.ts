@@ -1,5 +1,5 @@
 /** The exchange of steps with the main process: opens the note, pushes local steps, receives remote ones, and catches up. */
-import type { EditorState, Text, Transaction } from '@codemirror/state'
+import type { EditorState, Text } from '@codemirror/state'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { type CallError, errorText } from '../../src-shared/i18n/fields.ts'
 import type { OpenedNote, StepBatch } from '../../src-shared/ipc/contract.ts'
@@ -11,7 +11,6 @@ import { pushEnds } from './resynchronize.ts'
 import { isDeleted, type SessionPorts, type SessionStatus } from './session-ports.ts'
 import { historyOwner } from './shared-history.ts'
 import type { SyncedDocument } from './synced-document.ts'
-import { recordUndoGroup } from './undo-groups.ts'
 
 /** Minimum interval between updates of `status.remoteEdit` for the same author, in ms. */
 const remoteEditGapMs = 1_000
@@ -22,7 +21,6 @@ interface SyncedSession {
   readonly id: NoteId | null
   readonly status: Store<SessionStatus>
   readonly summary: Store<OpenedNote['summary'] | undefined>
-  change(make: (state: EditorState) => Transaction): void
   resume(): Promise<void>
 }
 
@@ -220,17 +218,17 @@ export class StepSync {
     const requested = steps.findIndex((step) => step.author === this.#ports.window())
     if (requested < 0) return this.#applyAll(steps)
     this.#applyAll(steps.slice(0, requested))
-    const before = this.#document.state.doc
-    this.#applyAll(steps.slice(requested, requested + 1))
     // Every session of the note gets the step, and the one that has their history records it.
-    if (historyOwner(this.#document.state) === null)
-      this.#session.change((state) => recordUndoGroup(state, { before, after: state.doc }))
+    this.#applyAll(
+      steps.slice(requested, requested + 1),
+      historyOwner(this.#document.state) === null,
+    )
     this.#apply(steps.slice(requested + 1))
   }
 
-  #applyAll(steps: StepBatch['steps']): void {
+  #applyAll(steps: StepBatch['steps'], isUndoable = false): void {
     if (steps.length === 0) return
-    if (!this.#document.receive(steps)) return void this.#session.resume() // our base text is out of sync
+    if (!this.#document.receive(steps, isUndoable)) return void this.#session.resume() // our base text is out of sync
     const remote = steps.findLast((step) => step.author !== this.#ports.author)
     if (remote !== undefined) this.#recordRemoteEdit(remote.author, Date.now())
   }

@@ -76,7 +76,7 @@ export class SyncedDocument {
   }
 
   /** Applies steps that follow our version. False, with nothing changed, if they do not fit our base text. */
-  receive(steps: StepBatch['steps']): boolean {
+  receive(steps: StepBatch['steps'], isUndoable = false): boolean {
     const received = []
     let doc = this.#base
     for (const step of steps) {
@@ -88,7 +88,7 @@ export class SyncedDocument {
     const base = this.#base
     this.#base = doc
     if (confirmSteps(this.state, received)) this.#onReceived()
-    else this.#dispatch(receiveUpdates(this.state, received, base))
+    else this.#dispatch(receiveUpdates(this.state, received, base, isUndoable))
     return true
   }
 

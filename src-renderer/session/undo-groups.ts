@@ -12,6 +12,7 @@ import {
 } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
 import { merge } from '../../src-shared/merging/merge.ts'
+import { withConcurrentEdits } from '../../src-shared/merging/undoing.ts'
 import { difference, textOf } from './difference.ts'
 import { historyOwner, takeOver } from './shared-history.ts'
 
@@ -71,9 +72,13 @@ export function asUndoGroup(
   return state.update({ changes, scrollIntoView, ...grouped(state.doc, changes.apply(state.doc)) })
 }
 
-/** Records a change that the main process has already made at this window's request, so that it can be undone. */
-export function recordUndoGroup(state: EditorState, { before, after }: UndoGroup): Transaction {
-  return state.update(grouped(before, after))
+/** Records a change that the main process has already made at this window's request, so that it can be undone. `spec` applies it. */
+export function recordUndoGroup(
+  state: EditorState,
+  { before, after }: UndoGroup,
+  spec: TransactionSpec = {},
+): Transaction {
+  return state.update(spec, grouped(before, after))
 }
 
 /** Wraps a command so that its changes form one undo group. */
@@ -139,5 +144,8 @@ function preservingRemoteEdits(transaction: Transaction): readonly Transaction[]
 
 /** `now` with the changes from `base` to `target`. */
 export function merged(base: Text, now: Text, target: Text): Text {
-  return textOf(merge(base.toString(), now.toString(), target.toString()).text)
+  const current = now.toString()
+  const undone = { before: target.toString(), after: base.toString() }
+  const { before, after } = withConcurrentEdits(undone, current)
+  return textOf(merge(after, current, before).text)
 }

@@ -183,6 +183,8 @@ export const mergeReview = z.union([
     places: z.array(conflict).nullable(),
     /** Another app's save, which may be stale, removed words. The text lacks them, and `theirs` has them. */
     isRemoval: z.literal(true).optional(),
+    /** Such a save brought deleted words back. The text has them, and `theirs` lacks them. */
+    isReturn: z.literal(true).optional(),
   })),
   object(() => ({
     ...merge,

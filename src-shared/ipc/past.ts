@@ -25,6 +25,8 @@ export function isUnknown(mark: HistoryMark | undefined): mark is 'missing' | 'd
 export interface PastSummary extends NoteSummary {
   /** Absent: all of it is known. Otherwise today's values stand for those that are not. */
   readonly history?: HistoryMark
+  /** With `missing`: the note was on a device that had not been paired or had not synced yet, so no history has that moment. */
+  readonly arrivedLater?: true
 }
 
 /** Changes that follow each other without a pause. */
@@ -51,6 +53,8 @@ export interface PastChange {
   readonly title: string
   /** What has happened since. A note that was `added` or `recovered` from Trash goes there; an unknown one stays as it is. */
   readonly kind: 'edited' | 'trashed' | 'added' | 'recovered' | 'missing' | 'deleted'
+  /** As in `PastSummary`. */
+  readonly arrivedLater?: true
   /** What restoring sets back. */
   readonly aspects: readonly Aspect[]
   /** Present if the note has come into the notebook that is restored, and only leaves it again. */

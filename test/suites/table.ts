@@ -120,6 +120,7 @@ export const slow = [
   'features/history/history.test.ts',
   'features/history/past/any-history.test.ts',
   'features/history/past/devices.test.ts',
+  'features/history/restoring-apart.test.ts',
   'storage/history-files/history.test.ts',
   'features/import/apply/batches.test.ts',
   'features/import/apply/large-notes.test.ts',

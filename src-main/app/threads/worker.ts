@@ -8,10 +8,11 @@ import { deriveText } from '../../core/derived/derive-text.ts'
 import { decodedMarkdown } from '../../core/note-files/markdown-file.ts'
 import { reinsertion } from '../../features/history/deleted/reinsertion.ts'
 import { remerged } from '../../features/history/remerge.ts'
-import { reverted } from '../../features/history/reverted.ts'
+import { reverted, revertedByMerge } from '../../features/history/reverted.ts'
 import { advance } from '../../logic/edits/advance.ts'
 import { receive, replayAll } from '../../logic/edits/parcels/carrying.ts'
 import { rebased, rebasedFile } from '../../logic/edits/rebase.ts'
+import { returnedPassages } from '../../logic/edits/removal.ts'
 import { assemble } from '../../logic/replicated/apply-entry.ts'
 import { encodeCommand } from '../../logic/replicated/command-codec.ts'
 import { encodeNote } from '../../logic/replicated/snapshot-codec.ts'
@@ -42,7 +43,9 @@ export const works: readonly ((...args: never) => unknown)[] = [
   reinsertion,
   remerged,
   replayAll,
+  returnedPassages,
   reverted,
+  revertedByMerge,
   textHash,
   walked,
   writeJson,

@@ -8,6 +8,7 @@ import type { BackedUpNote, MissingPart, Restored } from '../../../src-shared/ip
 import { isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import { fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
 import { byAge } from '../../../src-shared/notes/list-order.ts'
+import { withField } from '../../../src-shared/notes/replicated/field-map.ts'
 import { restoredId } from '../../../src-shared/notes/restored-id.ts'
 import { headOf } from '../../../src-shared/notes/title.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
@@ -20,6 +21,7 @@ import type { Writes } from '../../core/notes/writes/writes.ts'
 import type { ApiError } from '../../core/requests/errors.ts'
 import type { StateMachine } from '../../core/state/machine.ts'
 import { draftOf, type NoteDraft } from '../../logic/edits/draft.ts'
+import { backupField, markOf } from '../../logic/edits/restorations/records.ts'
 import type { Identity } from '../../network/identity/identity.ts'
 import { BackupError } from './errors.ts'
 import { isIntact, type OpenedBackup, refuseDamage } from './read.ts'
@@ -112,11 +114,13 @@ async function restoreNote(
 ): Promise<NoteId> {
   const { title, text: body, tags, fields, origin, createdAt } = draft
   if (member.view.summary(id) === null) {
-    return idOf(await writes.create({ title, body, tags, fields, origin, createdAt }, saved, id))
+    const marked = withField(fields, { field: backupField, value: markOf(body) })
+    const note = { title, body, tags, fields: marked, origin, createdAt }
+    return idOf(await writes.create(note, saved, id))
   }
   if (member.view.summary(id)?.trashed)
     idOf(await writes.editMetadata(id, { kind: 'restore' }, saved))
-  const written = idOf(await writes.putText(id, { body, baseRev: null }, saved))
+  const written = idOf(await writes.restoreText(id, body, saved))
   if (!hasDetails) return written
   return idOf(
     await writes.edit(id, { title, tags, keepsText: true, ...fieldsWithDefaults(fields) }, saved),

@@ -1,4 +1,6 @@
 /** Connects a note's committed versions with the text on the screen. */
+
+import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'
 import type { Document } from '../../logic/edits/document.ts'
@@ -27,4 +29,18 @@ export function changesSince(
   const { note } = document
   const committed = note === null ? null : changesBetween(historyWith(history, note), rev, note.rev)
   return committed && [...committed, ...pendingChanges(document)]
+}
+
+/** Whether a device other than `author` has written to the note since the revision `rev`. */
+export function isEditedByOthers(
+  { note, pending }: Document,
+  author: DeviceId,
+  rev: number,
+): boolean {
+  const applied = Object.entries(note?.seqs ?? {}).filter(([, last]) => last.rev > rev)
+  const carried = pending.carried?.parcels.map(({ command }) => command) ?? []
+  return (
+    applied.some(([client]) => client !== author) ||
+    [...carried, ...pending.commands].some(({ client }) => client !== author)
+  )
 }

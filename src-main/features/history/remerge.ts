@@ -6,7 +6,12 @@ import { merge } from '../../../src-shared/merging/merge.ts'
 import type { TextConflictRecord } from '../../../src-shared/notes/replicated/note.ts'
 import { type Changes, misfit, splice } from '../../../src-shared/notes/replicated/splice.ts'
 import { mapRange } from '../../logic/edits/map-range.ts'
-import { isRemoval, removedPassages } from '../../logic/edits/removal.ts'
+import {
+  isRemoval,
+  type RemovedPassage,
+  removedPassages,
+  returnedPassages,
+} from '../../logic/edits/removal.ts'
 import { followingRewrites } from '../../logic/edits/rewrites/follow.ts'
 import { type Rewrite, rewritesIn } from '../../logic/edits/rewrites/records.ts'
 import { type Offload, offloadFor } from '../../logic/scheduling/offload.ts'
@@ -59,7 +64,12 @@ function mergeOf(
   const result = textAt(history, rev)
   if (theirs === null || result === null) return null
   if (isRemoval(record)) {
-    const removal = Promise.resolve(removalOf(theirs, result))
+    if (base > 0 && text === null) return null
+    const passages =
+      base === 0
+        ? Promise.resolve(removedPassages(theirs, result))
+        : offloadFor(offload, result.length).run(returnedPassages, text ?? '', theirs, result)
+    const removal = passages.then((found) => removalOf(found, result))
     known.set(record, removal)
     return removal
   }
@@ -120,8 +130,8 @@ export function remerged(
   return { conflicts }
 }
 
-function removalOf(before: string, after: string): Remerged {
-  const conflicts = removedPassages(before, after).map((passage) => {
+function removalOf(passages: readonly RemovedPassage[], after: string): Remerged {
+  const conflicts = passages.map((passage) => {
     const { from, to, theirs } = passage
     const rejected = { from, to, text: after.slice(from, to) }
     return { ...passage, swaps: { mine: [], theirs: [{ rejected, chosen: theirs }] } }

@@ -4,8 +4,8 @@ import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { RevertPreview } from '../../../src-shared/ipc/history.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { splice } from '../../../src-shared/notes/replicated/splice.ts'
-import { pushed } from '../../core/notes/writes/based-edit.ts'
 import { offloaded } from '../../core/notes/writes/planned-edit.ts'
+import { pushRestoration } from '../../core/notes/writes/restoring.ts'
 import type { Written } from '../../core/notes/writes/write-requests.ts'
 import type { Writes } from '../../core/notes/writes/writes.ts'
 import { type ApiError, noSuchNote } from '../../core/requests/errors.ts'
@@ -13,7 +13,7 @@ import type { Wait } from '../../core/requests/wait.ts'
 import type { Document } from '../../logic/edits/document.ts'
 import { spliceAll } from '../../logic/edits/text.ts'
 import { type Offload, offloadFor } from '../../logic/scheduling/offload.ts'
-import { changesSince } from './current-text.ts'
+import { changesSince, isEditedByOthers } from './current-text.ts'
 import type { HistoryView, OldChange, RevisionRange } from './history-view.ts'
 import { reverted } from './reverted.ts'
 
@@ -47,7 +47,7 @@ export async function revert(
   const change = await historyView.change(id, range)
   if (!change.ok) return change
   const edit = offloaded(offload, (document) =>
-    ok({ ...plan(change.value, document), work: reverted, finish: pushed }),
+    ok({ ...plan(change.value, document), work: reverted, finish: pushRestoration }),
   )
   return writes.changeAmended(id, edit, wait)
 }
@@ -56,6 +56,12 @@ function plan({ history, before, changes, to }: OldChange, document: Document) {
   const later = changesSince(history, document, to) ?? [
     diff(spliceAll(before, changes), document.text),
   ]
-  const args: Parameters<typeof reverted> = [before, changes, later]
+  const author = history.known.get(to)?.version.deviceId ?? document.client
+  const args: Parameters<typeof reverted> = [
+    before,
+    changes,
+    later,
+    isEditedByOthers(document, author, to),
+  ]
   return { args, length: Math.max(before.length, document.text.length) }
 }

@@ -1,8 +1,9 @@
-/** Reverts an old change in the current text [H6] [H7]. */
+/** Reverts an old change in the current text [H6] [H7] [H15]. */
 
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { sharesScene } from '../../../src-shared/merging/drawings/live-scenes.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
+import { type TextChange, withConcurrentEdits } from '../../../src-shared/merging/undoing.ts'
 import {
   type Changes,
   invert,
@@ -11,6 +12,8 @@ import {
   type Section,
   splice,
 } from '../../../src-shared/notes/replicated/splice.ts'
+import { followingRewrites } from '../../logic/edits/rewrites/follow.ts'
+import type { Rewrite } from '../../logic/edits/rewrites/records.ts'
 import { composed, type Replacement, replacementsOf } from './replacements.ts'
 
 export interface Reverted {
@@ -20,11 +23,15 @@ export interface Reverted {
   readonly isOverlapping: boolean
 }
 
-/** `change` applies to the text `before`, and `later` leads from that result to the current text. */
+/**
+ * `change` applies to the text `before`, and `later` leads from that result to the current text. `isShared`: other devices made some
+ * of the later edits, perhaps before they saw the change.
+ */
 export function reverted(
   before: string,
   change: readonly Changes[],
   later: readonly Changes[],
+  isShared = false,
 ): Reverted {
   const made = composed(before, change)
   const after = splice(before, made)
@@ -33,12 +40,28 @@ export function reverted(
   const undoing = replacementsOf(after, back)
   const kept = replacementsOf(after, since)
   const now = splice(after, since)
-  const isOverlapping = overlap(after, undoing, kept)
+  const texts = isShared ? withConcurrentEdits({ before, after }, now) : { before, after }
+  const isOverlapping = texts.before !== before || overlap(after, undoing, kept)
   if (isOverlapping || sharesScene(after, back, since)) {
     // Today's text is `ours`, whose value of a property wins.
-    return { changes: diff(now, merge(after, before, now).text), isOverlapping }
+    return { changes: diff(now, merge(texts.after, texts.before, now).text), isOverlapping }
   }
   return { changes: shifted(undoing, kept, now.length), isOverlapping: false }
+}
+
+/** Undoes a change of which only the texts are known, by a merge. */
+export function revertedByMerge(
+  change: TextChange,
+  now: string,
+  rewrites: readonly Rewrite[],
+  isShared: boolean,
+): { readonly changes: Changes; readonly hasConflict: boolean } {
+  const edited = withConcurrentEdits(change, now)
+  const { before, after } = isShared ? edited : change
+  const { text, conflicts } = merge(...followingRewrites([after, now, before], rewrites))
+  // A similar sentence from the same device may be a new one, so both stay.
+  const isDoubtful = !isShared && edited !== change
+  return { changes: diff(now, text), hasConflict: conflicts.length > 0 || isDoubtful }
 }
 
 function overlap(

@@ -70,7 +70,8 @@ export function reviewsOf(history: ReviewedHistory, document: Document): readonl
     const others = authorsOf(history, { ...record, client: deviceId })
     const reviewConflicts =
       conflicts === null ? null : conflicts.map((conflict) => toReviewConflict(conflict, text))
-    const removal = isRemoval(record) && { isRemoval: true as const }
+    const removal =
+      isRemoval(record) && (base === 0 ? { isRemoval: true as const } : { isReturn: true as const })
     const othersAt = history.known.get(over[1])?.version.at
     const merged = { base, over, others, ...(othersAt !== undefined && { othersAt }) }
     return { kind: 'text', ...common, ...merged, places: reviewConflicts, ...removal }

@@ -73,6 +73,28 @@ export function chooseBase(
   return texts[index]?.text === saved ? { index: last, isUnsure: true } : { index, isUnsure }
 }
 
+/**
+ * [I12] A save has words of the text at `index` that the note has lost since. Either its program has not reloaded, or they were typed
+ * again. Returns the newest text that it may then have started from: one that adds no word which the save lacks. Null: there is none.
+ */
+export function baseIfTypedAgain(
+  texts: readonly SeenText[],
+  index: number,
+  saved: string,
+): number | null {
+  if (index >= texts.length - 1) return null
+  const parts = withoutSharedLines([saved, ...texts.slice(index).map(({ text }) => text)])
+  const [save = new Map(), old = save, ...later] = parts.map(countWords)
+  const exceeds = (words: WordCounts) =>
+    [...words].some(([word, count]) => count > Math.max(old.get(word) ?? 0, save.get(word) ?? 0))
+  const at = later.findLastIndex((words) => !exceeds(words))
+  const newest = later[at]
+  if (newest === undefined) return null
+  const isBack = ([word, count]: [string, number]) =>
+    Math.min(count, save.get(word) ?? 0) > (newest.get(word) ?? 0)
+  return [...old].some(isBack) ? index + 1 + at : null
+}
+
 /** Whether the save ends within a line and lacks further lines, as when its writer has stalled or failed. */
 function isCutOff(text: string, saved: string): boolean {
   if (!text.startsWith(saved) || !/[^\r\n]$/.test(saved)) return false

@@ -46,6 +46,15 @@ export interface Move {
   readonly to: string
 }
 
+/** The text that a save is merged from. */
+export interface SaveBase {
+  readonly text: string
+  /** The program may not have seen all of it, so a conflict holds the words that the save removes. */
+  readonly isUnsure: boolean
+  /** The program may have had this older text instead, so a conflict shows the words that the save brings back. */
+  readonly staleText?: string | undefined
+}
+
 /** What the mirror needs of the current membership. */
 export interface MirrorParts {
   readonly source: NoteSource
@@ -141,15 +150,16 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
       known.add(id)
       return id
     },
-    /**
-     * Merges the change from `base` to `text`, and takes the note out of the trash. False: it was deleted permanently.
-     * `listsRemoved`: a conflict holds the words that it removes.
-     */
-    async merge(id: NoteId, base: string, text: string, listsRemoved: boolean): Promise<boolean> {
+    /** Merges the change from `seen` to `body`, and takes the note out of the trash. False: it was deleted permanently. */
+    async merge(id: NoteId, seen: SaveBase, body: string): Promise<boolean> {
+      const { text: base, isUnsure: listsRemoved, staleText } = seen
+      const stale = staleText !== undefined && {
+        staleRev: await historyView.revisionOf(id, staleText),
+      }
       if (!exists(id)) return false
-      if (base === text) return true
+      if (base === body) return true
       await restore(id)
-      accepted(await writes.mergeText(id, { base, body: text, listsRemoved }, saved))
+      accepted(await writes.mergeText(id, { base, body, listsRemoved, ...stale }, saved))
       return true
     },
     /** One change, so that links among the moved notes stay as they are. */

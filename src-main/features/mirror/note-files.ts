@@ -11,7 +11,8 @@ import type { FileToMatch } from '../../logic/matching/match-files.ts'
 import { sha256 } from '../../storage/contents/content-file.ts'
 import { chooseDrawingBase, withoutScene } from './drawing-base.ts'
 import { type FoundFile, MirrorError, partsOf, timeStepMs } from './folder.ts'
-import { chooseBase } from './merge-base.ts'
+import { baseIfTypedAgain, chooseBase } from './merge-base.ts'
+import type { SaveBase } from './mirrored-notes.ts'
 import type { Base } from './record-codec.ts'
 import type { NewEntry } from './records.ts'
 import type { Session } from './session.ts'
@@ -123,8 +124,7 @@ export async function mergeSaved(
     id === null || !notes.exists(id) ? null : await seenBy(session, path, saved, id, isLatest)
   const links = seen?.links ?? []
   const text = withOriginalLinks(saved.text, links)
-  const isMerged =
-    id !== null && seen !== null && (await notes.merge(id, seen.text, text, seen.isUnsure))
+  const isMerged = id !== null && seen !== null && (await notes.merge(id, seen, text))
   const hadFile = (each: NoteId) => records.pathsOf(each).length > 0
   const noteId = isMerged
     ? id
@@ -148,7 +148,7 @@ async function seenBy(
   saved: Saved,
   id: NoteId,
   isLatest: boolean,
-): Promise<Base & { readonly isUnsure: boolean }> {
+): Promise<Base & SaveBase> {
   const entries = (await session.records.entriesOf(id)).flatMap((entry) =>
     entry.base === null ? [] : [{ ...entry, ...entry.base }],
   )
@@ -163,12 +163,17 @@ async function seenBy(
     return { ...same, isUnsure: false }
   const text = withOriginalLinks(saved.text, (same ?? last).links)
   const mayUndo = isLatest && !isOlderThan(last)
-  const chosen = chooseDrawingBase(entries, text, mayUndo) ?? chooseBase(entries, text, mayUndo)
-  const base = entries[chosen.index] ?? last
+  const ofDrawing = chooseDrawingBase(entries, text, mayUndo)
+  const chosen = ofDrawing ?? chooseBase(entries, text, mayUndo)
+  // A save that equals an older text is applied as it is, but may come from a program that has not reloaded.
+  const older = same !== undefined && chosen.isUnsure ? entries.indexOf(same) : chosen.index
+  const newer = mayUndo && !ofDrawing ? baseIfTypedAgain(entries, older, text) : null
+  const base = entries[Math.max(newer ?? 0, chosen.index)] ?? last
+  const staleText = newer === null ? undefined : entries[older]?.text
   // One text may have been written twice, with other paths in its links.
   const { links } = entries.findLast((entry) => entry.text === base.text) ?? base
   const isUnsure = chosen.isUnsure || isOlderThan(base)
-  return { text: isUnsure ? withoutScene(base.text, text) : base.text, links, isUnsure }
+  return { text: isUnsure ? withoutScene(base.text, text) : base.text, links, isUnsure, staleText }
 }
 
 /** For a note that the mirror has no text of. Merging from the empty text keeps all words. */

@@ -22,7 +22,7 @@ import {
   weightOf,
 } from '../../../src-shared/notes/replicated/splice.ts'
 import { type Document, withSteps } from './document.ts'
-import { type CommonStart, commonFile } from './file-creation.ts'
+import { type CommonStart, commonFile, isFromFile } from './file-creation.ts'
 import { followingDate } from './kept-date.ts'
 import {
   type EarlierMerge,
@@ -199,7 +199,7 @@ function dropCreation(walk: Walk, create: CreateNote, { text, rev, later }: Comm
   const { note, client } = walk
   const { noteId, at } = create
   // The file would have become a new note, had this device known that the other is in the trash.
-  const isRestored = note.trashed && create.origin !== null
+  const isRestored = note.trashed && isFromFile(create)
   walk.commands = isRestored
     ? [{ kind: 'note.restore', noteId, client, at, seq: 0 }, ...later]
     : later
@@ -326,7 +326,7 @@ function remoteChangeOf(
 ): RemoteChange {
   const { text, base, offlineUpTo, note, commands } = walk
   const rewrites = commands.length === 0 ? [] : rewritesIn(note.fields, commands)
-  return { text, base, foreign, over, offlineUpTo, isGuess: false, rewrites }
+  return { text, base, foreign, over, offlineUpTo, isGuess: false, rewrites, note }
 }
 
 function show(walk: Walk, changes: Changes, author: string): void {

@@ -1,8 +1,9 @@
-/** Two devices that import the same file choose the same id for its note. The file's text is then the merge base of both notes. */
+/** Two devices that import the same file, or restore a note from a backup, choose the same id. That text is then the merge base. */
 import type { CreateNote, NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { invert, splice } from '../../../src-shared/notes/replicated/splice.ts'
+import { backupField, markOf } from './restorations/records.ts'
 import { spliceAll } from './text.ts'
 
 export interface CommonStart {
@@ -11,6 +12,18 @@ export interface CommonStart {
   readonly rev: number
   /** The commands that were made after the creation. */
   readonly later: readonly NoteCommand[]
+}
+
+export type NoteSource = Pick<Note, 'origin' | 'fields'>
+
+/** Whether the note comes from an imported file or from a backup. */
+export function isFromFile({ origin, fields }: NoteSource): boolean {
+  return origin !== null || backupField in fields
+}
+
+/** Whether the note was created with this text, from a file or a backup. */
+export function beganWith({ origin, fields }: NoteSource, text: string): boolean {
+  return origin?.imported.text === textHash(text) || fields[backupField] === markOf(text)
 }
 
 /**
@@ -22,12 +35,11 @@ export function commonFile(
   rest: readonly NoteCommand[],
   note: Note,
 ): CommonStart | null {
-  const hash = create.origin?.imported.text
-  if (hash === undefined || note.origin === null) return null
+  if (!isFromFile(create) || !isFromFile(note)) return null
   let text = create.body
   let chunks = 0
   // A long text is created in several commands (creation.ts).
-  for (; textHash(text) !== hash; chunks++) {
+  for (; !beganWith(create, text); chunks++) {
     const chunk = rest[chunks]
     if (chunk?.kind !== 'note.change' || chunk.at !== create.at) return null
     text = splice(text, chunk.changes)
@@ -35,8 +47,19 @@ export function commonFile(
   const rev = chunks + 1
   // Chunks that are still on their way would look like a deletion.
   if (note.rev < rev) return null
-  const isCommon = note.origin.imported.text === hash || recentText(note, rev) === text
+  const isCommon = beganWith(note, text) || recentText(note, rev) === text
   return isCommon ? { text, rev, later: rest.slice(chunks) } : null
+}
+
+/** The newest of the note's recent revisions that has this text. */
+export function recentRevisionOf({ rev, body, recent }: Note, text: string): number | null {
+  if (body === text) return rev
+  let earlier = body
+  for (const change of recent.toReversed()) {
+    earlier = splice(earlier, invert(change.changes, change.removed))
+    if (earlier === text) return change.rev - 1
+  }
+  return null
 }
 
 function recentText(note: Note, rev: number): string | null {

@@ -10,6 +10,7 @@ import type {
   NoteCommand,
 } from '../../../src-shared/notes/replicated/command.ts'
 import { conflictRecordLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
+import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import {
   type Changes,
   isIdle,
@@ -18,9 +19,12 @@ import {
   splice,
   weightOf,
 } from '../../../src-shared/notes/replicated/splice.ts'
+import { recentRevisionOf } from './file-creation.ts'
 import { garblesBase } from './live-bases.ts'
 import { collide } from './mapping.ts'
 import { mapOver, splitSectionsMax, textAfter } from './queue.ts'
+import { baseAfter } from './restorations/common-base.ts'
+import { concurrentWith, restorationOf, restorationsIn } from './restorations/records.ts'
 import { followingRewrites, type Texts } from './rewrites/follow.ts'
 import type { Rewrite } from './rewrites/records.ts'
 import { compose, composeAll } from './text.ts'
@@ -37,6 +41,8 @@ export interface RemoteChange {
   /** Commands up to this seq were made offline. */
   readonly offlineUpTo: number
   readonly rewrites: readonly Rewrite[]
+  /** The applied note, which has the remote change. */
+  readonly note: Note
 }
 
 /**
@@ -95,14 +101,17 @@ export function rebaseOnRemote(
   return { commands: rebased, foreign, offlineMerges }
 }
 
-/** Mapping a live edit by characters would garble a view or a scene, or leave a rewritten name behind in the place of a deleted link. */
+/** Mapping a live edit by characters would garble a view, a scene or two restorations, or leave a rewritten name in the place of a deleted link. */
 function needsMerge(
   commands: readonly NoteCommand[],
-  { text, foreign, offlineUpTo, rewrites }: RemoteChange,
+  { text, foreign, offlineUpTo, rewrites, note }: RemoteChange,
 ): boolean {
   const edits = commands.filter((each) => each.kind === 'note.change')
   const [first, ...rest] = edits.map(({ changes }) => changes)
   if (first === undefined || edits.every(({ seq }) => seq <= offlineUpTo)) return false
+  const restorations = restorationsIn(note.fields, commands)
+  const own = edits.flatMap((each) => restorationOf(each, restorations) ?? [])
+  if (own.some((each) => concurrentWith(each, restorations).length > 0)) return true
   const local = composeAll([first, ...rest])
   if (sharesScene(text, local, foreign) || garblesBase(text, local, foreign)) return true
   if (rewrites.length === 0 || !collide(local, foreign)) return false
@@ -152,21 +161,28 @@ function mergedSpell(
   const edits = spell.filter((each) => each.kind === 'note.change')
   const remaining = edits.filter((each) => sent.has(each) || !isIdle(each.changes))
   const before = knownParts(remaining, known)
-  const parts = before ?? partsOf(remaining, sent, remote)
+  const restorations = restorationsIn(remote.note.fields, spell)
+  const standsAlone = (command: NoteCommand) =>
+    sent.has(command) || restorationOf(command, restorations) !== undefined
+  const parts = before ?? partsOf(remaining, standsAlone, remote)
   const theirs = splice(text, foreign)
+  const start = parts[0]?.before ?? text
+  let base = start
   let merged: MergedText = { text: theirs, conflicts: [] }
   const results = new Map<NoteCommand, Part & EarlierMerge>()
   /** For each part, our versions in the conflicts so far. */
   const conflicting: string[] = []
   for (const part of parts) {
     const earlier = merged.text
-    const texts = followingRewrites([parts[0]?.before ?? text, theirs, part.after], rewrites)
+    base = baseAfter(part.command, [base, theirs, part.after], restorations)
+    const texts = followingRewrites([base, theirs, part.after], rewrites)
     merged = merge(...texts)
     const versions = merged.conflicts.map(({ ours }) => texts[2].slice(ours.from, ours.to))
     conflicting.push(JSON.stringify(versions))
     if (results.size > 0)
       merged = { ...merged, text: inOrderOf(earlier, { ...part, theirs }, merged.text) }
-    results.set(part.command, { ...part, result: between(earlier, merged.text) })
+    const origin = base === start ? {} : editSince(base, part, remote)
+    results.set(part.command, { ...part, ...origin, result: between(earlier, merged.text) })
   }
   const recording = edits.findLast((each) => each.receipt)
   const recorded = recording?.receipt
@@ -178,7 +194,9 @@ function mergedSpell(
   const recordAt = isNew ? completeAt : Math.max(completeAt, partIndexOf(recording, parts))
   const receipt =
     (isRedone ? null : extended(recorded, over)) ??
-    (merged.conflicts.length > 0 ? conflictRecordOf(parts[recordAt], over) : null) ??
+    (merged.conflicts.length > 0
+      ? conflictRecordOf([...results.values()][recordAt], over)
+      : null) ??
     // The part that met the conflict may be applied by now, and its record travels with a later one.
     (isRest(parts, known) ? recorded : null) ??
     null
@@ -197,6 +215,12 @@ function mergedSpell(
   })
   const displayChanges = between(textAfter(text, spell), merged.text)
   return { commands, foreign: displayChanges, offlineMerges: [...results.values()] }
+}
+
+/** A review shows an edit from the text that both devices restored, if the note still has that revision. */
+function editSince(restored: string, { after }: Part, { note }: RemoteChange): Partial<Part> {
+  const base = recentRevisionOf(note, restored)
+  return base === null ? { edit: null } : { base, from: base + 1, edit: between(restored, after) }
 }
 
 /**
@@ -252,10 +276,10 @@ function knownParts(
   return parts
 }
 
-/** One part for each sent command, and one for all unsent commands. */
+/** One part for each command that stands alone, and one for all commands between them. */
 function partsOf(
   edits: readonly ChangeNote[],
-  sent: ReadonlySet<NoteCommand>,
+  standsAlone: (command: NoteCommand) => boolean,
   { text, base, over, isGuess }: RemoteChange,
 ): readonly Part[] {
   const parts: Part[] = []
@@ -263,7 +287,8 @@ function partsOf(
   let edit: Changes | null = null
   for (const command of edits) {
     const last = parts.at(-1)
-    const joined = last === undefined || sent.has(last.command) ? null : last
+    const joined =
+      last === undefined || standsAlone(last.command) || standsAlone(command) ? null : last
     const before = joined?.before ?? after
     after = splice(after, command.changes)
     edit = edit === null ? command.changes : compose(edit, command.changes)

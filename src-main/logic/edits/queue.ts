@@ -20,8 +20,10 @@ import {
   split,
   weightOf,
 } from '../../../src-shared/notes/replicated/splice.ts'
+import { isFromFile } from './file-creation.ts'
 import { mapBoth } from './mapping.ts'
 import type { PendingNote } from './pending.ts'
+import { restorationOf, restorationsIn } from './restorations/records.ts'
 import { isBareTemplate } from './template-creation.ts'
 import { compose, spliceAll } from './text.ts'
 
@@ -45,7 +47,9 @@ export function addChanges(
 ): PendingNote {
   if (isIdle(changes)) return pending
   const last = pending.commands.at(-1)
-  const mayJoin = merged === undefined && last !== undefined
+  // A restored text may become the base of a merge [D7].
+  const restorations = restorationsIn({}, pending.commands.slice(-2))
+  const mayJoin = merged === undefined && last !== undefined && !restorationOf(last, restorations)
   if (mayJoin && pending.commands.length > pending.sentCount) {
     const joined = joinedTo(last, changes, header.at)
     if (joined !== null) return withCommands(pending, [...pending.commands.slice(0, -1), joined])
@@ -62,8 +66,8 @@ export function addChanges(
 
 function joinedTo(last: NoteCommand, changes: Changes, at: string): NoteCommand | null {
   if (last.kind === 'note.create') {
-    // Another device may create the same note, and then the template or the file is the base of both.
-    if (isBareTemplate(last) || last.origin !== null) return null
+    // Another device may create the same note, and then the template, file or backup is the base of both.
+    if (isBareTemplate(last) || isFromFile(last)) return null
     const body = splice(last.body, changes)
     return fitsInBytes(body, bodyBytesMax) ? { ...last, body } : null
   }

@@ -1,10 +1,11 @@
-/** Records the text that a change removed as a conflict, because its writer may not have seen that text. */
+/** Records the text that a change removed or brought back as a conflict, because its writer may have had an older text. */
 
 import { countsOf } from '../../../src-shared/base/collections.ts'
 import { isDrawing, layoutOf } from '../../../src-shared/drawings/layout.ts'
 import { parseDrawing } from '../../../src-shared/drawings/stored.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { diffLines } from '../../../src-shared/merging/diff.ts'
+import { merge } from '../../../src-shared/merging/merge.ts'
 import type { MergedFrom } from '../../../src-shared/notes/replicated/command.ts'
 
 export interface RemovedPassage extends Span {
@@ -13,13 +14,28 @@ export interface RemovedPassage extends Span {
   readonly theirs: string
 }
 
-/** The conflict record for a change to revision `rev`. It is an empty change of the empty text, which no real merge produces. */
-export function removalFrom(rev: number): MergedFrom {
-  return { base: 0, changes: [], over: [rev, rev] }
+/**
+ * The conflict record for a change to revision `rev`. It is an empty change of the empty text, which no real merge produces. With
+ * `staleRev`, the disputed removal is an earlier one: the change brings back words that the note has lost since that revision.
+ */
+export function removalFrom(rev: number, staleRev = 0): MergedFrom {
+  return { base: staleRev, changes: [], over: [rev, rev] }
 }
 
-export function isRemoval({ base, changes }: MergedFrom): boolean {
-  return base === 0 && changes?.length === 0
+export function isRemoval({ changes }: MergedFrom): boolean {
+  return changes?.length === 0
+}
+
+/** The runs of lines in `after` that would differ, had its writer started from `stale` and not from `before`. */
+export function returnedPassages(
+  stale: string,
+  before: string,
+  after: string,
+): readonly RemovedPassage[] {
+  const { text } = merge(stale, before, after)
+  return diffLines(after, text).map(({ from, to, otherFrom, otherTo }) => {
+    return { from, to, mine: after.slice(from, to), theirs: text.slice(otherFrom, otherTo) }
+  })
 }
 
 /** The runs of lines that lose a word, with their ranges in `after`. Lines put back into a readable scene would garble it. */

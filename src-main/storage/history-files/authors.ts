@@ -7,6 +7,8 @@ import type { NoteCommand } from '../../../src-shared/notes/replicated/command.t
 import type { AuthorOf } from '../../logic/edits/parcels/authors.ts'
 
 export const authorField = 'versionAuthor'
+/** Of a note that was created by such a replay: the time of its last replayed version. */
+export const broughtField = 'broughtUntil'
 
 /** The device that wrote a version. `deviceName` is given if it was no member of this group. */
 export interface Author {

@@ -3,13 +3,12 @@ import { useEffect, useMemo, useRef, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import type { NoteVersion } from '../../../src-shared/ipc/history.ts'
-import { attempt, useBridge } from '../../bridge/bridge.ts'
+import { attempt, errorMessageOf, useBridge } from '../../bridge/bridge.ts'
 import { useNameOf, useReadOnlyReason, useStatusStore } from '../../bridge/status.ts'
 import { useQueries } from '../../bridge/use-call.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
-import { difference, textOf } from '../../session/difference.ts'
+import { textOf } from '../../session/difference.ts'
 import type { NoteSession } from '../../session/session.ts'
-import { asUndoGroup } from '../../session/undo-groups.ts'
 import { useNotices } from '../../ui/announce.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions, type DialogProps } from '../../ui/dialog.tsx'
@@ -96,7 +95,8 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
     if (!found.ok) return notices.notify(found.error, null, [note.id])
     const text = textOf(found.value.text)
     const before = session.state.doc
-    session.change((state) => asUndoGroup(state, difference(state.doc, text)))
+    const failure = await errorMessageOf(bridge.call('notes/restore-version', { id: note.id, rev }))
+    if (failure !== null) return notices.notify(failure, null, [note.id])
     const time = relativeTimePhrase(at, Date.now())
     notices.notify(
       t('Restored the version saved {time}.', { time }),

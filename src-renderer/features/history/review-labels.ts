@@ -36,6 +36,18 @@ export function labelsOf(review: Review, nameOf: NameOf, now: number): ReviewLab
       inUse: null,
     }
   }
+  if (review.kind === 'text' && review.isReturn) {
+    return {
+      summary: t(
+        'Another app saved this note {time} with text that had been deleted. It may have had an older version open.',
+        { time: relativeTimePhrase(review.at, now) },
+      ),
+      mine: null,
+      theirs: { name: t('Without the deleted text'), action: t('Delete it again') },
+      current: { name: t('Current text'), action: t('Keep current text') },
+      inUse: null,
+    }
+  }
   const { summary, mine, theirs } = sidesOf(review, nameOf)
   const used = review.kind === 'text' ? (review.places ?? []).map(sideInUse) : []
   const action = used.some((side) => side !== null) ? t('Keep current text') : t('Keep both')

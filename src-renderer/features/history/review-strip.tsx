@@ -80,7 +80,7 @@ function PendingReviews({ note }: { readonly note: NoteSummary }) {
   if (review === undefined || reviews === null) return null
   const place = wanted?.review === review.id ? wanted.place : null
   const isByHand = edited === review.id
-  const isMerge = review.kind === 'text' && !review.isRemoval
+  const isMerge = review.kind === 'text' && !review.isRemoval && !review.isReturn
   const editByHand = (): void => {
     // Close first: the dialog restores the previous focus, and only then can the editor take it.
     flushSync(close)

@@ -52,6 +52,8 @@ export function reviewSentence(reviews: readonly Review[]): string {
   if (texts.length === 0) return t('This note was renamed on two devices.')
   if (texts.some(({ isRemoval }) => isRemoval))
     return t('A save from another app removed text. You can restore it.')
+  if (texts.some(({ isReturn }) => isReturn))
+    return t('A save from another app brought back deleted text.')
   const titles = reviews.length - texts.length
   const count = texts.reduce((sum, { places }) => sum + Math.max(1, places?.length ?? 1), titles)
   const oneSided = titles + texts.flatMap(({ places }) => places ?? []).filter(sideInUse).length

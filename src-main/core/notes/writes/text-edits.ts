@@ -17,12 +17,14 @@ export interface TextMerge {
   readonly body: string
   /** The writer may not have seen all of the base, so a conflict holds the words that the edit removes. */
   readonly listsRemoved?: boolean
+  /** The writer may have had this older revision, so a conflict shows the deleted words that return. Null: its number is unknown. */
+  readonly staleRev?: number | null
 }
 
 /** Plans a three-way merge of `body` into the current text. Where both changed one passage, both versions are kept. */
 export function planMerge(
   document: Document,
-  { base, body, listsRemoved }: TextMerge,
+  { base, body, listsRemoved, staleRev }: TextMerge,
   baseRev: number | null,
 ) {
   const error = validateBody(body)
@@ -35,9 +37,17 @@ export function planMerge(
   const length = Math.max(body.length, document.text.length)
   const finish = (now: Document, merge: RebasedFile, at: string): Edited => {
     const { changes } = merge
-    if (!listsRemoved || removedPassages(now.text, splice(now.text, changes)).length === 0)
+    const rev = revAfter(now.pending)
+    if (listsRemoved && removedPassages(now.text, splice(now.text, changes)).length > 0)
+      return pushed(now, { changes, merged: removalFrom(rev) }, at)
+    if (staleRev === undefined || merge.conflicting !== null)
       return pushingMerge(baseRev)(now, merge, at)
-    return pushed(now, { changes, merged: removalFrom(revAfter(now.pending)) }, at)
+    const isKnown = staleRev !== null && staleRev < rev
+    return pushed(
+      now,
+      { changes, merged: isKnown ? removalFrom(rev, staleRev) : withoutSides(rev) },
+      at,
+    )
   }
   return ok({ work: rebasedFile, args, length, finish })
 }

@@ -15,6 +15,7 @@ import { type IsLive, planChanges, planText } from './based-edit.ts'
 import { type ImportedFile, planFile } from './imported-file.ts'
 import { doesNotFit, keepingDate, withMetadataEdits, withTrashRecord } from './metadata-edit.ts'
 import { type Edit, offloaded, type PlannedEdit } from './planned-edit.ts'
+import { restoringText } from './restoring.ts'
 import { withNoteEdit, withoutDroppedTags } from './tag-edits.ts'
 import { appended, planMerge, type TextMerge } from './text-edits.ts'
 import { notSaved, unreadable, writeResult } from './write-errors.ts'
@@ -110,6 +111,11 @@ export class Writes {
       return withNoteEdit(document, after.value, request, at)
     }
     return this.#edit(id, wait, edit, this.#amending(request.keepsPatchedTags))
+  }
+
+  /** Replaces the text by one that the note had before. */
+  restoreText(id: NoteId, body: string, wait: Wait): Promise<Result> {
+    return this.#edit(id, wait, restoringText(this.#ports.offload, body))
   }
 
   mergeText(id: NoteId, merge: TextMerge, wait: Wait): Promise<Result> {

@@ -19,8 +19,12 @@ import {
   stringOrNull,
 } from '../../../../src-shared/ipc/public-schema.ts'
 import { bodyBytesMax, sectionsMax } from '../../../../src-shared/notes/replicated/limits.ts'
+import type { Device } from '../../../app/device/open-device.ts'
 import type { NotesDevice } from '../../../app/guest/notes-device.ts'
 import { listLimitDefault, listLimitMax } from '../../../core/notes/reading/note-list.ts'
+import type { Edit } from '../../../core/notes/writes/planned-edit.ts'
+import { restoringText } from '../../../core/notes/writes/restoring.ts'
+import { withoutDroppedTags } from '../../../core/notes/writes/tag-edits.ts'
 import { noSuchNote } from '../../../core/requests/errors.ts'
 import type { Wait } from '../../../core/requests/wait.ts'
 import { historyPageVersions } from '../../../features/history/history-view.ts'
@@ -110,15 +114,18 @@ export const historyOperations = [
     output: object(() => ({ id: string, ...versionFields(), body: string })),
     present: (found, { id }) => ({ ...found, id, body: found.text }),
   }),
+  write(
+    'notes/restore-version',
+    oneNote.extend({ rev: int.min(1) }),
+    ({ id, rev }, device, { window }) => restoreInWindow(device, id, rev, window),
+  ),
   route('POST /v1/notes/{id}/history/{rev}/restore', 'Restore a text as a new version', {
     params: { id: note, rev: revision, wait },
     ...written,
     run: async ({ id, rev }, device, { wait }) => {
       const { historyView, writes } = await device.member()
       const found = await historyView.version(id, rev)
-      return found.ok
-        ? writes().putText(id, { body: found.value.text, baseRev: null }, wait)
-        : found
+      return found.ok ? writes().restoreText(id, found.value.text, wait) : found
     },
   }),
   write('notes/forget', olderVersions, async ({ id, before }, device, { wait }) => {
@@ -173,4 +180,19 @@ async function resolveIn(
   const note = await texts.note(id)
   if (note === undefined) return fail(noSuchNote)
   return resolveReview(writes(by), await historyView.forReview(note), request, wait)
+}
+
+/** Restores a version as the window's own edit: it can undo that, and links follow a changed title as after typing. */
+async function restoreInWindow(device: Device, id: NoteId, rev: number, window: WindowId) {
+  const { historyView, offload, links, writes } = await device.member()
+  const found = await historyView.version(id, rev)
+  if (!found.ok) return found
+  const restore = restoringText(offload, found.value.text)
+  const edit: Edit = (before, at) => {
+    const after = restore(before, at)
+    if (after instanceof Promise || !after.ok) return after
+    links.titles.typed(before, after.value, window)
+    return ok(withoutDroppedTags(before, after.value, at))
+  }
+  return writes(window).change(id, edit, { ms: 0 })
 }

@@ -16,8 +16,8 @@ import {
   isInsidePair,
   splice,
 } from '../../../../src-shared/notes/replicated/splice.ts'
-import { pushed } from '../../../core/notes/writes/based-edit.ts'
 import { offloaded } from '../../../core/notes/writes/planned-edit.ts'
+import { pushRestoration } from '../../../core/notes/writes/restoring.ts'
 import type { Writes } from '../../../core/notes/writes/writes.ts'
 import { type ApiError, noSuchNote } from '../../../core/requests/errors.ts'
 import type { Document } from '../../../logic/edits/document.ts'
@@ -55,7 +55,7 @@ export async function putBack(
   let range: Span = { from: 0, to: 0 }
   const finish = (now: Document, found: Reinsertion, time: string) => {
     range = found.range
-    return pushed(now, { changes: found.changes }, time)
+    return pushRestoration(now, { changes: found.changes }, time)
   }
   const edit = offloaded(offload, (now) => {
     const oldest = oldestShownRev(now.note ?? history.note, now)

@@ -57,7 +57,8 @@ export async function planOf(
   const isWaiting = hasWaitingText(past.ports.documents.pending(id))
   const plan = (kind: PastChange['kind'], target: Plan['target']): Plan => {
     const title = view.summary(id)?.title ?? ''
-    return { change: { id, title, kind, aspects: [], isWaiting }, target }
+    const late = then?.arrivedLater && { arrivedLater: then.arrivedLater }
+    return { change: { id, title, kind, aspects: [], isWaiting, ...late }, target }
   }
   if (isUnknown(then?.history)) return plan(then.history, null)
   if (then === null || then.trashed) {

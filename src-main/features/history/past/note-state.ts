@@ -15,6 +15,7 @@ import type { HistoryFrame, StepFrame } from '../../../storage/history-files/fra
 export interface NoteState
   extends Omit<Note, 'body' | 'recent' | 'seqs' | 'conflicts' | 'chain' | 'historyStart'> {
   readonly history?: HistoryMark
+  readonly arrivedLater?: true
 }
 
 export function stateOf(note: HeldNote): NoteState {

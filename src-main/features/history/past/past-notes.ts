@@ -1,6 +1,7 @@
 /** The notes of a past moment, as rows and texts. What was deleted permanently is checked at each use [H13]. */
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { userError } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { type NoteSummary, summariesPerRequestMax } from '../../../../src-shared/ipc/contract.ts'
 import { isUnknown, type Moment, type PastSummary } from '../../../../src-shared/ipc/past.ts'
@@ -40,6 +41,14 @@ export interface PastNote {
   readonly row: PastRow
   readonly text: string
 }
+
+export const arrivedLater: ApiError = userError(
+  'not-now',
+  message(
+    'past.arrived-later',
+    'This note came from a device that was paired or synced later, so restoring leaves it alone. Its older texts are in its version history.',
+  ),
+)
 
 export class PastNotes {
   readonly ports: PastPorts
@@ -103,6 +112,7 @@ export class PastNotes {
   /** Asks the other devices if this one lacks the note's history. */
   async read(when: When, id: NoteId): Result<PastNote> {
     let found = await this.#stateOf(when, id)
+    if (found.ok && this.shown(found.value.state)?.arrivedLater) return fail(arrivedLater)
     const isMissing = found.ok && found.value.state.history === 'missing'
     if (isMissing && (await this.ports.fetcher.fetch(id))) found = await this.#stateOf(when, id)
     if (!found.ok) return found
@@ -175,10 +185,11 @@ export class PastNotes {
   }
 
   /** Names the note as it is today, and shows nothing of its text. */
-  #markedRow({ id, history }: NoteState): PastRow | null {
+  #markedRow({ id, history, arrivedLater }: NoteState): PastRow | null {
     const today = this.ports.view.summary(id)
     if (today === null) return null
     const mark = history === 'deleted' ? history : 'missing'
-    return { ...today, history: mark, preview: '', inlineTags: [], fileLinks: [] }
+    const late = arrivedLater && { arrivedLater }
+    return { ...today, history: mark, ...late, preview: '', inlineTags: [], fileLinks: [] }
   }
 }

@@ -6,20 +6,22 @@ import type { Random } from '../../../../src-shared/base/random.ts'
 import { userError } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import type { PastChange, Restored, RestoreScope } from '../../../../src-shared/ipc/past.ts'
-import { planText } from '../../../core/notes/writes/based-edit.ts'
+import type { TextChange } from '../../../../src-shared/merging/undoing.ts'
 import { withMetadataEdits, withTrashRecord } from '../../../core/notes/writes/metadata-edit.ts'
 import { type Edit, offloaded } from '../../../core/notes/writes/planned-edit.ts'
-import { planMerge } from '../../../core/notes/writes/text-edits.ts'
+import { pushRestoration, restoringText } from '../../../core/notes/writes/restoring.ts'
 import type { Writes } from '../../../core/notes/writes/writes.ts'
 import { type ApiError, failWith, noSuchNote, type Result } from '../../../core/requests/errors.ts'
-import { type Document, draftOfDocument } from '../../../logic/edits/document.ts'
-import { revAfter } from '../../../logic/edits/queue.ts'
+import { type Document, draftOfDocument, rewritesOf } from '../../../logic/edits/document.ts'
+import { revAfter, withoutSides } from '../../../logic/edits/queue.ts'
 import type { Offload } from '../../../logic/scheduling/offload.ts'
+import { isEditedByOthers } from '../current-text.ts'
 import { forgotten, notHere } from '../history-view.ts'
 import { oldestShownRev } from '../past-texts.ts'
+import { revertedByMerge } from '../reverted.ts'
 import { type ChangePorts, hasWaitingText, type Plan, planOf, touchedSince } from './changes.ts'
 import { type Content, contentOf, undone, withContent } from './contents.ts'
-import type { PastNotes } from './past-notes.ts'
+import { arrivedLater, type PastNotes } from './past-notes.ts'
 
 /** Older restorations can no longer be undone, because each keeps the texts that it replaced. */
 export const undoableMax = 10
@@ -133,11 +135,10 @@ export class Restorer {
     { change, target, isAlone }: Plan,
     replacesWaiting: boolean,
   ): Promise<Stepped> {
+    if (change.arrivedLater) return fail(arrivedLater)
     if (target === null) return fail(change.kind === 'deleted' ? forgotten : notHere)
     const { text } = target
-    const replace = offloaded(this.#ports.offload, (document) =>
-      planText(document, { body: text ?? '', baseRev: null, isLive: () => false }),
-    )
+    const replace = restoringText(this.#ports.offload, text ?? '')
     const editText: Edit = (document, at) => {
       if (text === undefined || text === document.text) return ok(document)
       return hasWaitingText(document) && !replacesWaiting ? fail(waiting) : replace(document, at)
@@ -146,9 +147,8 @@ export class Restorer {
   }
 
   #undoNote({ id, before, after, rev }: Step): Promise<Stepped> {
-    const merge = offloaded(this.#ports.offload, (document) =>
-      planMerge(document, { base: after.text, body: before.text }, null),
-    )
+    const change = { before: before.text, after: after.text }
+    const merge = offloaded(this.#ports.offload, (document) => ok(planUndo(document, change, rev)))
     const editText: Edit = (document, at) => {
       if (before.text === after.text) return ok(document)
       const isDeleted = document.note !== null && rev < oldestShownRev(document.note, document)
@@ -183,6 +183,23 @@ export class Restorer {
     if (step === null || !step.after.trashed || step.before.trashed) return ok(step)
     const trashed = await writes.editMetadata(id, { kind: 'trash' }, { ms: 0 })
     return trashed.ok ? ok(step) : trashed
+  }
+}
+
+/** `rev` has the text before the change. */
+function planUndo(document: Document, change: TextChange, rev: number) {
+  const { text, client } = document
+  const isShared = isEditedByOthers(document, client, rev)
+  const args: Parameters<typeof revertedByMerge> = [change, text, rewritesOf(document), isShared]
+  const finish = (now: Document, result: ReturnType<typeof revertedByMerge>, at: string) => {
+    const merged = result.hasConflict ? withoutSides(revAfter(now.pending)) : undefined
+    return pushRestoration(now, { changes: result.changes, merged }, at)
+  }
+  return {
+    work: revertedByMerge,
+    args,
+    length: Math.max(text.length, change.before.length),
+    finish,
   }
 }
 

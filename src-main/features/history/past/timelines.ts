@@ -1,8 +1,8 @@
 /** Keeps what the history files say about all notes in memory, and reads again only those of the notes that have changed. */
 import type { Clock } from '../../../../src-shared/base/clock.ts'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
 import { type Slice, sleep, timeSlices } from '../../../../src-shared/base/time-slices.ts'
-import type { Burst, Moment } from '../../../../src-shared/ipc/past.ts'
+import { type Burst, isUnknown, type Moment } from '../../../../src-shared/ipc/past.ts'
 import type { HeldNote } from '../../../../src-shared/notes/evicted-text.ts'
 import { byAge } from '../../../../src-shared/notes/list-order.ts'
 import type { StateMachine } from '../../../core/state/machine.ts'
@@ -10,7 +10,8 @@ import type { HistoryFrame } from '../../../storage/history-files/frames.ts'
 import type { History } from '../../../storage/history-files/history.ts'
 import { lengthOf } from '../../../storage/history-files/waiting-steps.ts'
 import { walkSliceMs } from '../past-texts.ts'
-import { burstsOf, momentOf, positionAt, type Stamps } from './moments.ts'
+import { type Arrivals, broughtUntil, lateNotes } from './late-notes.ts'
+import { burstsOf, momentOf, positionAt } from './moments.ts'
 import { type NoteState, reaches, stateAt, stateOf, stepsIn } from './note-state.ts'
 
 /** History beyond this size, in UTF-16 units, is read from its files again for each new moment. */
@@ -37,7 +38,7 @@ export interface Collection {
   readonly byId: ReadonlyMap<NoteId, NoteState>
 }
 
-interface Timeline extends Stamps {
+interface Timeline extends Arrivals {
   readonly chain: string
   readonly latest: NoteState
   readonly isComplete: boolean
@@ -131,9 +132,11 @@ export class Timelines {
 
   #timelineOf(note: HeldNote, frames: readonly HistoryFrame[]): Timeline {
     const isComplete = isOnlyCreated(note) || reaches(frames, note.index)
-    const stamps = stepsIn(frames).map(({ index, command }) => ({ index, at: command.at }))
+    const steps = stepsIn(frames)
+    const stamps = steps.map(({ index, command: { at, client } }) => ({ index, at, client }))
     // The record dates each device's last command.
-    if (frames.length === 0 || !isComplete) stamps.push(...Object.values(note.seqs))
+    if (frames.length === 0 || !isComplete)
+      stamps.push(...Object.entries(note.seqs).map(([client, last]) => ({ ...last, client })))
     stamps.sort((a, b) => a.index - b.index)
     const length = frames.reduce((sum, frame) => sum + frameLength + lengthOf(frame), 0)
     const isKept = this.#keptLength + length <= keptLengthMax
@@ -146,13 +149,18 @@ export class Timelines {
       isComplete,
       indexes: stamps.map(({ index }) => index),
       times: stamps.map(({ at }) => Date.parse(at)),
+      clients: stamps.map(({ client }) => client),
+      broughtUntil: broughtUntil(note, steps),
       frames: isKept ? frames : null,
       keptLength,
     }
   }
 
   async #collect(all: readonly Timeline[], position: number): Promise<Collection> {
-    const renames = new Set(this.#ports.machine.state.renames.map(({ index }) => index))
+    const { machine, clock } = this.#ports
+    const joinedAt = (device: DeviceId) => machine.state.members.get(device)?.addedAt ?? 0
+    const late = lateNotes(all, position, joinedAt, Date.parse(clock.wall()))
+    const renames = new Set(machine.state.renames.map(({ index }) => index))
     const byId = new Map<NoteId, NoteState>()
     const slice = this.slices()
     for (const { id, latest, isComplete, frames } of all) {
@@ -160,6 +168,8 @@ export class Timelines {
       if (latest.index > position) {
         const isNew = isComplete && frames?.length === 0
         state = isNew ? null : stateAt(frames ?? (await this.frames(id)), latest, position, renames)
+        if (late.has(id) && !isUnknown(state?.history))
+          state = { ...latest, history: 'missing', arrivedLater: true }
         const waiting = slice()
         if (waiting !== null) await waiting
       }

@@ -3,8 +3,10 @@ import { type DeviceId, isPhoneId, type NoteId } from '../../../../src-shared/ba
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import { sha256Hex } from '../../../../src-shared/notes/replicated/sha256.ts'
 import type { NoteDraft } from '../../../logic/edits/draft.ts'
+import { isFromFile } from '../../../logic/edits/file-creation.ts'
 import { authorIn } from '../../../logic/edits/parcels/authors.ts'
 import { resolvedBy } from '../../../logic/edits/resolving.ts'
+import { restorationFields } from '../../../logic/edits/restorations/records.ts'
 import { loadedNote } from '../../../logic/replicated/state.ts'
 import { type Author, authorField } from '../../../storage/history-files/authors.ts'
 import { historyWith } from '../../../storage/history-files/note-history.ts'
@@ -54,7 +56,8 @@ export async function migrateDiverged(
   if (history === null || note === undefined) return 'nothing'
   const versions = historyWith(history, note)
   const descended = commonVersion(local.versions, versions)
-  const common = descended ?? (draft.origin && commonFirstVersion(local.versions, versions))
+  const common =
+    descended ?? (isFromFile(draft) ? commonFirstVersion(local.versions, versions) : null)
   if (common === null) return 'nothing'
   // A whole history is the better witness: a note's share of a rename has no seq of its own.
   const isWhole = history.isComplete && note.historyStart === undefined
@@ -76,7 +79,9 @@ export async function migrateDiverged(
   // The file would have become a new note, had this device known that the other is in the trash.
   if (descended === null && note.trashed && !draft.trashed)
     metadata.push({ kind: 'note.restore', ...target, seq: 0, at: draft.updatedAt })
-  const pending = replaySince(target, local.versions, { note, common }, metadata)
+  // The merge needs the records of both groups' restorations.
+  const withRecords = { ...note, fields: { ...note.fields, ...restorationFields(draft.fields) } }
+  const pending = replaySince(target, local.versions, { note: withRecords, common }, metadata)
   if (pending === null) return 'nothing'
   if (pending.commands.length > 0) await to.documents.enqueue(pending)
   return local.isComplete ? 'all' : 'text'

@@ -4,7 +4,7 @@ import { notebookOfPath } from '../../../../src-shared/notes/file-names.ts'
 import { draftOfDocument } from '../../../logic/edits/document.ts'
 import { applyMetadataEdit, type MetadataEdit } from '../../../logic/edits/metadata-edits.ts'
 import { loadedNote } from '../../../logic/replicated/state.ts'
-import { authorField } from '../../../storage/history-files/authors.ts'
+import { authorField, broughtField } from '../../../storage/history-files/authors.ts'
 import type { MigratedNote, Sides } from './migrate-history.ts'
 import type { NewGroup } from './new-group.ts'
 
@@ -26,7 +26,8 @@ export async function setLacking(
   // Two imports of one file may differ by the top folder of a zip. That is no move.
   const isUnmoved =
     origin !== null && known.origin !== null && fields.notebook === notebookOfPath(origin.path)
-  const isLeft = (field: string) => field === authorField || (field === 'notebook' && isUnmoved)
+  const isLeft = (field: string) =>
+    field === authorField || field === broughtField || (field === 'notebook' && isUnmoved)
   const lacking = Object.entries(fields).filter(
     ([field]) => !isLeft(field) && !Object.hasOwn(known.fields, field),
   )

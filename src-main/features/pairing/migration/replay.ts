@@ -16,7 +16,7 @@ import { openDocument } from '../../../logic/edits/opening.ts'
 import type { PendingNote } from '../../../logic/edits/pending.ts'
 import { mapOver, withCommands } from '../../../logic/edits/queue.ts'
 import { spliceAll } from '../../../logic/edits/text.ts'
-import { authorField, authorValue } from '../../../storage/history-files/authors.ts'
+import { authorField, authorValue, broughtField } from '../../../storage/history-files/authors.ts'
 import { type NoteHistory, textAt } from '../../../storage/history-files/note-history.ts'
 import { type LocalNote, type LocalVersion, textOfVersions } from './local-versions.ts'
 
@@ -96,13 +96,15 @@ export function replayWhole(
   // Overwriting a title unseen gives the conflict record back.
   if (local.lostTitle !== null) rest.push({ kind: 'note.title', ...head, title, before: null })
   const dates: NoteCommand[] = [{ kind: 'note.dates', ...head, at: updatedAt, updatedAt }]
+  const lastAt = local.versions.reduce((last, { at }) => (at > last ? at : last), first.at)
+  const fields = withField(draft.fields, { field: broughtField, value: lastAt })
   const creation: NoteCommand = {
     kind: 'note.create',
     ...head,
     title: local.lostTitle ?? title,
     body: textOfVersions([first]),
     tags: tags.slice(0, tagsMax),
-    fields: withField(draft.fields, { field: authorField, value }),
+    fields: withField(fields, { field: authorField, value }),
     origin: draft.origin && imported && { ...draft.origin, imported },
     createdAt,
     updatedAt,

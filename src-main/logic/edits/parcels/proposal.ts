@@ -16,9 +16,12 @@ import {
   splice,
 } from '../../../../src-shared/notes/replicated/splice.ts'
 import { emptyCommand } from '../empty-command.ts'
+import { isFromFile } from '../file-creation.ts'
 import { between, retain, trimConflictRecord } from '../merge-offline.ts'
 import { withoutSides } from '../queue.ts'
 import { isRemoval, removalFrom } from '../removal.ts'
+import { baseAfter } from '../restorations/common-base.ts'
+import { restorationsIn } from '../restorations/records.ts'
 import { followingRewrites } from '../rewrites/follow.ts'
 import { keyOf, type Parcel, type ParcelList, type Proposal, type RunMerge } from './parcel.ts'
 import { type Unpacked, unpacked } from './parcel-list.ts'
@@ -85,11 +88,11 @@ function lateCreation(note: Note, create: CreateNote): NoteCommand {
     add.length > 0 && { kind: 'note.tags', ...header('tags'), add, remove: [] },
     title !== null &&
       note.title === null && { kind: 'note.title', ...header('title'), title, before: null },
-    note.trashed && create.origin !== null && { kind: 'note.restore', ...header('restore') },
+    note.trashed && isFromFile(create) && { kind: 'note.restore', ...header('restore') },
   ]
   const extra = extras.find((each) => each !== false && !(each.client in note.seqs))
   if (extra) return extra
-  const changes = between(note.body, createdAgain(note.body, note.origin, create))
+  const changes = between(note.body, createdAgain(note.body, note, create))
   const change = changeOf(note, create, changes)
   if (isIdle(changes) || note.body === '') return change
   const whole: Changes = [[0, ...create.body.split('\n')]]
@@ -117,8 +120,10 @@ function mergedChange(
   if (!goesOn && before === note.body) {
     return { parcel, command: { ...changeOf(note, sealed, sealed.changes), ...own }, run: null }
   }
-  const begun = goesOn ? earlier : newRun(note, parcel, before)
-  const { base, theirs } = begun
+  const given = goesOn ? earlier : newRun(note, parcel, before)
+  const { theirs } = given
+  const base = baseAfter(sealed, [given.base, theirs, after], restorationsIn(note.fields))
+  const begun = base === given.base ? given : { ...given, base, origin: null }
   const texts = followingRewrites([base, theirs, after], rewritesAmong(note, list))
   const { text, conflicts } = merge(...texts)
   const hasConflict = conflicts.length > 0
@@ -189,7 +194,7 @@ function widened(receipt: MergedFrom | undefined, { theirsRev }: RunMerge): Merg
 
 /** A record from before the seal may name revisions that pending changes were to get. */
 function ownRecord({ rev }: Note, receipt: MergedFrom): MergedFrom {
-  if (isRemoval(receipt)) return removalFrom(rev)
+  if (isRemoval(receipt)) return removalFrom(rev, receipt.base < rev ? receipt.base : 0)
   const [first, last] = receipt.over
   const holds = receipt.changes !== null && receipt.base < first && first <= last && last <= rev
   return holds ? receipt : withoutSides(rev)

@@ -4,10 +4,12 @@ import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { diff } from '../../../../src-shared/merging/diff.ts'
 import { merge } from '../../../../src-shared/merging/merge.ts'
 import type { CreateNote } from '../../../../src-shared/notes/replicated/command.ts'
-import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
-import type { Note, Origin } from '../../../../src-shared/notes/replicated/note.ts'
+import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
 import { splice } from '../../../../src-shared/notes/replicated/splice.ts'
+import { beganWith, isFromFile, type NoteSource } from '../file-creation.ts'
 import { mapRange } from '../map-range.ts'
+import { baseAfter } from '../restorations/common-base.ts'
+import { type Restoration, restorationOf, restorationsIn } from '../restorations/records.ts'
 import { followingRewrites } from '../rewrites/follow.ts'
 import { type Rewrite, rewritesIn } from '../rewrites/records.ts'
 import { isBareTemplate } from '../template-creation.ts'
@@ -29,12 +31,11 @@ export function rewritesAmong(note: Note | null, { parcels }: ParcelList): reado
 }
 
 /**
- * The text of a note that was created twice. A second text that is only a template, or the same imported file, is dropped. Otherwise
+ * The text of a note that was created twice. A second text that is only a template, or the same file or backup, is dropped. Otherwise
  * there is no merge base, so both are kept.
  */
-export function createdAgain(text: string, origin: Origin | null, create: CreateNote): string {
-  const hash = origin?.imported.text
-  const isSameFile = hash !== undefined && create.origin !== null && hash === textHash(create.body)
+export function createdAgain(text: string, source: NoteSource | null, create: CreateNote): string {
+  const isSameFile = source !== null && isFromFile(create) && beganWith(source, create.body)
   if (isSameFile || isBareTemplate(create)) return text
   return splice(text, union(text, create.body).fromTheirs)
 }
@@ -49,8 +50,9 @@ export function replayed(
   const checkpoints = earlier.filter(({ at, parcel }) => parcels[at] === parcel)
   const rewrites = rewritesAmong(note, list)
   const from = checkpoints.pop()
-  const first = parcels[0]?.command
-  const origin = note === null && first?.kind === 'note.create' ? first.origin : note?.origin
+  const commands = parcels.map(({ command }) => command)
+  const [first] = commands
+  const source = note === null && first?.kind === 'note.create' ? first : note
   const choices = new Set(note?.conflicts.map(({ index }) => index))
   let text = from?.text ?? note?.body ?? ''
   let conflicts = from?.conflicts ?? []
@@ -70,9 +72,11 @@ export function replayed(
     let next = { text, spans: noSpans }
     if (command.kind === 'note.create') {
       const isFirst = note === null && at === 0
-      next = isFirst ? { ...next, text: reached } : createdBeside(text, origin ?? null, command)
+      next = isFirst ? { ...next, text: reached } : createdBeside(text, source, command)
     } else if (choice === undefined || choices.has(choice.receipt)) {
-      const merged = merge(...followingRewrites([before, text, reached], rewrites))
+      const known = restorationsIn(note?.fields, commands.slice(0, end))
+      const base = baseOfRun({ start: before, parcels: rest }, text, known)
+      const merged = merge(...followingRewrites([base, text, reached], rewrites))
       next = { text: merged.text, spans: merged.conflicts.map((each) => each.merged) }
     }
     endsInMerge = before !== text
@@ -83,13 +87,22 @@ export function replayed(
   return { text, checkpoints, conflicts, endsInMerge }
 }
 
+function baseOfRun(run: ParcelList, theirs: string, restorations: readonly Restoration[]): string {
+  let base = run.start
+  for (const [at, { command }] of run.parcels.entries()) {
+    if (restorationOf(command, restorations) === undefined) continue
+    base = baseAfter(command, [base, theirs, textAfterParcels(run, at + 1)], restorations)
+  }
+  return base
+}
+
 /** Two texts without a base are one conflict as a whole. */
 function createdBeside(
   text: string,
-  origin: Origin | null,
+  source: NoteSource | null,
   create: CreateNote,
 ): { readonly text: string; readonly spans: readonly Span[] } {
-  const both = createdAgain(text, origin, create)
+  const both = createdAgain(text, source, create)
   const isConflict = both !== text && text !== ''
   return { text: both, spans: isConflict ? [{ from: 0, to: both.length }] : noSpans }
 }

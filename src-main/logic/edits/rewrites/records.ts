@@ -43,7 +43,7 @@ export function recording(
   device: DeviceId,
   replaced: readonly (readonly [before: string, after: string])[],
 ): FieldSetting {
-  const field = fieldOf(device)
+  const field = deviceField(prefix, device)
   const added = replaced.map(([before, after]) => markOf(before) + markOf(after))
   const earlier = decoded(fields[field] ?? '').map((marks) => marks.join(''))
   return { field, value: [...new Set([...added, ...earlier])].slice(0, rewritesMax).join('') }
@@ -56,15 +56,15 @@ export function stepRecord(step: string): readonly [before: string, after: strin
 
 export function hasStep(fields: FieldMap, device: DeviceId, step: string): boolean {
   const [first, second] = stepRecord(step).map(markOf)
-  return decoded(fields[fieldOf(device)] ?? '').some(
+  return decoded(fields[deviceField(prefix, device)] ?? '').some(
     ([before, after]) => before === first && after === second,
   )
 }
 
-function fieldOf(device: DeviceId): string {
-  // Field names hold letters only.
+/** The name of a field that only this device sets. Field names hold letters only. */
+export function deviceField(start: string, device: DeviceId): string {
   const letters = textHash(device).replace(/\d/g, (digit) => 'ABCDEFGHIJ'.charAt(Number(digit)))
-  return prefix + letters.slice(0, 8)
+  return start + letters.slice(0, 8)
 }
 
 function decoded(value: FieldMap[string]): readonly Rewrite[] {

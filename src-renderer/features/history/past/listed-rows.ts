@@ -5,7 +5,7 @@ import { inListOrder } from '../../../../src-shared/notes/list-order.ts'
 import { isInScope, isListed } from '../../../../src-shared/notes/scope.ts'
 import type { PastRow } from './past-rows.tsx'
 import type { PastFilter } from './past-sidebar.tsx'
-import { changeLabel, markLabels } from './wording.ts'
+import { changeLabel, markLabel } from './wording.ts'
 
 /** `hits` is null without a search. Notes that were added later are listed only among the changed ones. */
 export function listedRows(
@@ -17,9 +17,9 @@ export function listedRows(
   const excerpts = hits && new Map(hits.map(({ id, excerpt }) => [id, excerpt]))
   const rowOf = ({ id, title }: Pick<PastRow, 'id' | 'title'>): PastRow[] => {
     if (excerpts?.has(id) === false) return []
-    const { history, preview = '' } = notes.get(id) ?? {}
+    const { history, arrivedLater, preview = '' } = notes.get(id) ?? {}
     const change = changes.get(id)
-    const label = history ? markLabels[history] : change ? changeLabel(change) : null
+    const label = history ? markLabel(history, arrivedLater) : change ? changeLabel(change) : null
     return [{ id, title, preview: excerpts?.get(id) || preview, label }]
   }
   if (filter.kind === 'changed') return [...changes.values()].flatMap(rowOf)

@@ -17,10 +17,14 @@ export function momentSentence({ time, isBefore }: ChosenMoment): string {
     : t('Your notes as they were on {time}', params)
 }
 
-export const markLabels: Readonly<Record<HistoryMark, string>> = {
+const markLabels: Readonly<Record<HistoryMark, string>> = {
   missing: t('History is not on this device'),
   deleted: t('This version was deleted'),
   partial: t('Title, tags or notebook may be today’s'),
+}
+
+export function markLabel(mark: HistoryMark, arrivedLater = false): string {
+  return arrivedLater ? t('Paired or synced later') : markLabels[mark]
 }
 
 const aspectLabels: Readonly<Record<Aspect, string>> = {
@@ -34,7 +38,7 @@ const aspectLabels: Readonly<Record<Aspect, string>> = {
 }
 
 /** What has happened to the note since the moment. */
-export function changeLabel({ kind, aspects }: PastChange): string {
+export function changeLabel({ kind, aspects, arrivedLater }: PastChange): string {
   switch (kind) {
     case 'edited':
       return t('Changed: {what}', { what: aspectsLabel(aspects) })
@@ -45,12 +49,12 @@ export function changeLabel({ kind, aspects }: PastChange): string {
     case 'recovered':
       return t('Restored from Trash since')
     default:
-      return markLabels[kind]
+      return markLabel(kind, arrivedLater)
   }
 }
 
 /** What restoring does to the note. */
-export function effectLabel({ kind, aspects }: PastChange): string {
+export function effectLabel({ kind, aspects, arrivedLater }: PastChange): string {
   switch (kind) {
     case 'edited':
       return t('Set back: {what}', { what: aspectsLabel(aspects) })
@@ -60,7 +64,7 @@ export function effectLabel({ kind, aspects }: PastChange): string {
     case 'recovered':
       return t('Goes to Trash')
     default:
-      return markLabels[kind]
+      return markLabel(kind, arrivedLater)
   }
 }
 

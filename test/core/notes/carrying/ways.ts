@@ -65,7 +65,9 @@ async function play(cases: readonly Edits[]) {
 export function reviewsOf(note) {
   return note.conflicts.flatMap(({ base, over, rev, changes }) => {
     if (changes === null) return ['a conflict without sides']
-    const [original, theirs, result] = [base, over[1], rev].map((each) => textAt(note, each))
+    const [original, theirs, result] = [base, over[1], rev].map((each) =>
+      each === 0 ? '' : textAt(note, each),
+    )
     const { conflicts } = remerged(original, theirs, changes, result, [])
     if (conflicts.length === 0) return ['a record without a conflict']
     return conflicts.map(({ mine, theirs }) => ({ first: theirs, second: mine }))

@@ -2,7 +2,11 @@
 import { remerged } from '../../../../src-main/features/history/remerge.ts'
 import { MirrorApi } from '../../../../src-main/features/mirror/mirror-api.ts'
 import { draftOf } from '../../../../src-main/logic/edits/draft.ts'
-import { isRemoval, removedPassages } from '../../../../src-main/logic/edits/removal.ts'
+import {
+  isRemoval,
+  removedPassages,
+  returnedPassages,
+} from '../../../../src-main/logic/edits/removal.ts'
 import { fail, ok } from '../../../../src-shared/base/outcome.ts'
 import { renamedField } from '../../../../src-shared/links/note-names.ts'
 import { Desk, FakeLog } from '../../../app/support/desk.ts'
@@ -101,8 +105,12 @@ export class MirroredDesk {
       if (record.changes === null) return ['']
       const before = history[record.over[1]]
       const after = history[record.rev]
+      const disputed = () =>
+        record.base === 0
+          ? removedPassages(before, after)
+          : returnedPassages(history[record.base], before, after)
       const places = isRemoval(record)
-        ? removedPassages(before, after)
+        ? disputed()
         : remerged(history[record.base], before, record.changes, after, []).conflicts
       return places.map(({ mine, theirs }) => `${mine}\n${theirs}`)
     })

@@ -1,0 +1,91 @@
+/** [D7] Text that two devices have both brought back belongs in the base of their merge. Otherwise it would be two additions. */
+import { isDrawing } from '../../../../src-shared/drawings/layout.ts'
+import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
+import { diff } from '../../../../src-shared/merging/diff.ts'
+import {
+  type Counterparts,
+  type Piece,
+  type SharedPlace,
+  sharedPlaces,
+  wordsIn,
+} from '../../../../src-shared/merging/returning.ts'
+import { mapThree } from '../../../../src-shared/merging/three.ts'
+import { isWord, tokensOf } from '../../../../src-shared/merging/tokens.ts'
+import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
+import { insertedBy } from '../../../../src-shared/notes/replicated/splice.ts'
+import type { Texts } from '../rewrites/follow.ts'
+import { concurrentWith, markOf, type Restoration, restorationOf } from './records.ts'
+
+/** The base for merging `command`, which gives the text `ours`, and the edits after it. Only a restoration changes it. */
+export function baseAfter(
+  command: NoteCommand,
+  [base, theirs, ours]: Texts,
+  restorations: readonly Restoration[],
+): string {
+  const own = restorationOf(command, restorations)
+  if (own === undefined || base === theirs) return base
+  const others = concurrentWith(own, restorations)
+  const mark = markOf(ours)
+  // The other restoration may have been undone, or only its record may have arrived.
+  const isSame =
+    others.some((other) => other.mark === mark) && distance(ours, theirs) <= distance(base, theirs)
+  if (isSame) return ours
+  if (isDrawing(ours) || isDrawing(theirs)) return base
+  return withSharedLines([base, theirs, ours], others.length > 0 ? isMostlyShared : hasNothingNew)
+}
+
+function distance(one: string, other: string): number {
+  return diff(one, other)
+    .filter((section) => typeof section !== 'number')
+    .reduce((sum, section) => sum + section[0] + insertedBy(section).length, 0)
+}
+
+function isMostlyShared({ pairs, returning, present }: SharedPlace): boolean {
+  return 2 * pairs.length > Math.min(returning.length, present.length)
+}
+
+function hasNothingNew({ pairs, present }: SharedPlace): boolean {
+  return pairs.length === present.length
+}
+
+/** The base gets no line that a side lacks, so the merge removes nothing more than before. */
+function withSharedLines(
+  [base, theirs, ours]: Texts,
+  isShared: (place: SharedPlace) => boolean,
+): string {
+  const lines = mapThree([base, ours, theirs], linesOf)
+  const edits = sharedPlaces(lines)
+    .filter(isShared)
+    .map(({ at, pairs }) => {
+      const from = lines[0][at - 1]?.to ?? 0
+      const added = pairs.map((pair) => breaksBefore(ours, pair.returning) + commonLine(pair))
+      const insert = at === 0 ? `${added.join('').replace(/^[\r\n]+/, '')}\n` : added.join('')
+      return { from, to: from, insert }
+    })
+  return applyEdits(base, edits)
+}
+
+/** Without blank ones. */
+function linesOf(whole: string): readonly Piece[] {
+  return Array.from(whole.matchAll(/[^\r\n]+/g), ({ 0: text, index: from }) => {
+    return { from, to: from + text.length, text }
+  }).filter(({ text }) => text.trim() !== '')
+}
+
+function breaksBefore(text: string, { from }: Piece): string {
+  let start = from
+  while (start > 0 && text.charAt(start - 1).trim() === '') start--
+  return text.slice(start, from) || '\n'
+}
+
+/** Stands in the base for a word in which the sides differ. Both have then changed it, so the merge lists a conflict. */
+const unknownWord = 'ǂǂǂ'
+
+/** Without a tick, so that the tick of either side stays. */
+function commonLine({ returning: { text }, present }: Counterparts): string {
+  if (text === present.text) return text
+  const other = new Set(wordsIn(present.text))
+  return tokensOf(text.replace('[x]', '[ ]'))
+    .map((token) => (isWord(token) && !other.has(token.text) ? unknownWord : token.text))
+    .join('')
+}
