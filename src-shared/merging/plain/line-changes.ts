@@ -118,7 +118,9 @@ function withoutEqualEnds(base: Lines, side: Lines, gap: LineChange): LineChange
     countWhile((count) => base[by][to - 1 - count] === side[by][otherTo - 1 - count])
   // Only a change that adds or removes lines can be aligned in several ways.
   const alike = to - from === otherTo - otherFrom ? 'texts' : 'keys'
-  const start = Math.min(leading('texts'), shorter - trailing(alike))
+  // Of several blank lines before a change, only the last is in doubt.
+  const blanks = countWhile((count) => base.keys[from + count] === '')
+  const start = Math.min(leading('texts'), Math.max(shorter - trailing(alike), blanks - 1))
   let end = Math.min(trailing('texts'), shorter - leading(alike))
   // Repeated lines belong to the date or heading above them, so they count as unchanged only from the start of a block on.
   while (end > 0 && !/^(?:$|#+ )/.test(base.keys[to - end] as string)) end--

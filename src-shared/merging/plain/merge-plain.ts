@@ -33,8 +33,9 @@ export function mergePlain(versions: Three<Outline>): string | null {
   }
   if ([...old.tables, ...old.bases, ...nested].some(isShared)) return null
   const byList = old.lists.map((list) => editsAt(wholeLines(old.text, list), edits))
-  const groups = [...byList, ...neighboring(old.text, edits)]
-  if (groups.some(addSameLine)) return null
+  if (byList.some((group) => addSameLine(group, Infinity))) return null
+  // Outside a list, additions that begin differently stay whole, whatever lines they share.
+  if (neighboring(old.text, edits).some((group) => addSameLine(group, 1))) return null
   return replaced(old.text, edits).text
 }
 
@@ -99,10 +100,13 @@ function haveBothSides(edits: readonly Edit[]): boolean {
   return edits.some(({ side }) => side === 'committed') && edits.some(({ side }) => side === 'ours')
 }
 
-function addSameLine(edits: readonly Edit[]): boolean {
+/** Whether the other side also adds one of the first `count` lines of an edit. */
+function addSameLine(edits: readonly Edit[], count: number): boolean {
   if (!haveBothSides(edits)) return false
   const addedBy = (side: Side) =>
-    edits.flatMap((edit) => (edit.side === side ? edit.added.map(itemComparisonKey) : []))
-  const committed = new Set(addedBy('committed'))
-  return addedBy('ours').some((key) => committed.has(key))
+    new Set(edits.flatMap((edit) => (edit.side === side ? edit.added.map(itemComparisonKey) : [])))
+  const byOther = { committed: addedBy('ours'), ours: addedBy('committed') }
+  return edits.some(({ side, added }) =>
+    added.slice(0, count).some((line) => byOther[side].has(itemComparisonKey(line))),
+  )
 }

@@ -189,4 +189,18 @@ export const neighbors: readonly Case[] = [
     other: 'oak\n\nyew\n\nash\n',
     is: ['elm\n\nyew\n\nfir\nash\n'],
   },
+  {
+    name: 'sections are added between two blank lines and behind them',
+    base: 'Log\n\n\n## May\n',
+    one: 'Log\n\n\n## June\n\n\n## May\n',
+    other: 'Log\n\n## July\n\n## May\n',
+    is: ['Log\n\n## July\n\n## June\n\n\n## May\n'],
+  },
+  {
+    name: 'sections that share a line replace a paragraph and follow it',
+    base: 'Log\n\nEmpty\n\n## May\n',
+    one: 'Log\n\nEmpty\n\n## June\nRain\n\n## May\n',
+    other: 'Log\n\n## July\nRain\n\n## May\n',
+    is: ['Log\n\n## July\nRain\n\n## June\nRain\n\n## May\n'],
+  },
 ]

@@ -179,3 +179,11 @@ test.each(['Meeting at 10', 'Meeting at 10. Call Ann first.'])(
     })
   },
 )
+
+test('either choice in a conflict of order gives that side’s order and keeps the new line', async () => {
+  const added = '- silver birch\n- oak\n- elm\n- ash\n- copper beech\n- horse chestnut\n'
+  const moved = '- ash\n- silver birch\n- copper beech\n- horse chestnut\n- oak\n'
+  const { mine, theirs } = await outcomes([added.replace('- elm\n', ''), added, moved])
+  expect(mine).toBe(added)
+  expect(theirs).toBe(moved.replace('- copper', '- elm\n- copper'))
+})
