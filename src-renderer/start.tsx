@@ -1,6 +1,7 @@
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
 import { closing } from './editor/hang-mark.ts'
+import { panelDrafts } from './editor/properties/use-property-draft.ts'
 import { keepFocus } from './ui/keep-focus.ts'
 import { followTitle } from './workspace/window-title.ts'
 import '@fontsource-variable/inter/wght.css'
@@ -63,7 +64,7 @@ export async function startWindow(
 
   applyAppearance()
   const services = createServices(bridge)
-  const { notices, sessions, workspace, unconfirmed, editRecovery } = services
+  const { notices, sessions, drafts, workspace, unconfirmed, editRecovery } = services
   const features = [...createFeatures(services), ...shellFeatures(services)]
   const commands = createCommands(
     features.flatMap((feature) => feature.commands ?? []),
@@ -72,9 +73,14 @@ export async function startWindow(
       leftOut: bridge.shell === 'phone' ? notOnPhone : undefined,
       missing: (needs) => missingReason(needs, services),
       isNoteComing: () => isNoteComing(services),
+      commitDrafts: () => drafts.commitAll(),
     },
   )
-  sessions.configure([editorExtensions(nonceOfPage()), features.map(({ editor = [] }) => editor)])
+  sessions.configure([
+    editorExtensions(nonceOfPage()),
+    panelDrafts.of(drafts),
+    features.map(({ editor = [] }) => editor),
+  ])
   workspace.start()
   followAddress(services)
   followTitle(services)
@@ -90,8 +96,15 @@ export async function startWindow(
   resumeWriting(services)
   for (const feature of features) feature.start?.()
 
+  const commitDrafts = (): void => {
+    drafts.commitAll()
+    void drafts.flush()
+  }
+  // A hidden page may be ended without another event. Its user may also come back, so nothing is committed.
+  document.addEventListener('visibilitychange', () => void drafts.flush())
   // A browser does not wait for a flush: store the edits for a reload and make it ask the user. The desktop shell asks by itself.
   addEventListener('beforeunload', (event) => {
+    commitDrafts()
     const isSaved = editRecovery.now()
     const mayLose = bridge.connection.get().kind !== 'elsewhere' && unconfirmed.isAtRisk()
     if (bridge.shell === 'browser' && (mayLose || !isSaved)) event.preventDefault()
@@ -100,7 +113,10 @@ export async function startWindow(
   bridge.connection.subscribe(() => {
     if (bridge.connection.get().kind === 'elsewhere') location.reload()
   })
-  addEventListener('pagehide', () => editRecovery.now())
+  addEventListener('pagehide', () => {
+    commitDrafts()
+    editRecovery.now()
+  })
   bridge.onLeaving(() => {
     // The desktop app quits without a `pagehide`.
     workspace.save()

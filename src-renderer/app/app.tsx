@@ -4,6 +4,7 @@ import { t } from '../../src-shared/i18n/translate.ts'
 import { type Commands, provideCommands, useCommands, withKeys } from '../commands/commands.ts'
 import { keysIn, listenForCommands } from '../commands/keys.ts'
 import { DevicesScreen } from '../features/devices/devices-screen.tsx'
+import { DraftOffer } from '../features/drafts/draft-offer.tsx'
 import { ContextMenu } from '../features/list/context-menu.tsx'
 import { ListPane } from '../features/list/list-pane.tsx'
 import { RenameProgress } from '../features/list/rename-progress.tsx'
@@ -57,7 +58,8 @@ export function App({ services, features, commands }: AppProps) {
   )
 }
 
-function Frame({ bridge, browse, layout, unconfirmed, editRecovery, dialogs }: Services) {
+function Frame(services: Services) {
+  const { bridge, browse, layout, unconfirmed, editRecovery, dialogs } = services
   useMeasuredFace()
   const { draft } = useStore(browse)
   // In the narrow layout, a new draft must bring the editor into view.
@@ -103,6 +105,7 @@ function Frame({ bridge, browse, layout, unconfirmed, editRecovery, dialogs }: S
       <NoticeBar Subject={NoticeNote}>
         <RenameProgress />
         <UndeliveredNotice />
+        <DraftOffer ports={services} />
       </NoticeBar>
       {kind === 'locked' ? <Locked /> : null}
     </>

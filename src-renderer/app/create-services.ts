@@ -4,13 +4,15 @@ import { createBrowseStore, provideBrowse } from '../notes/browse-store.ts'
 import { createNotesStore, provideNoteStore } from '../notes/notes-store.ts'
 import { createOrganize, provideOrganize } from '../notes/organize.ts'
 import { createSelection, provideSelection } from '../notes/selection.ts'
+import { createDrafts } from '../session/drafts/drafts.ts'
 import { preserveUnsentEdits } from '../session/edit-recovery.ts'
 import { createPresence, providePresence } from '../session/presence-store.ts'
 import { createSessions } from '../session/sessions.ts'
 import { editStorageIn } from '../session/stored-edits.ts'
-import { followUnconfirmed, provideUnconfirmed } from '../session/unconfirmed.ts'
+import { followUnconfirmed, nothingUnsent, provideUnconfirmed } from '../session/unconfirmed.ts'
 import { createNotices, provideNotices } from '../ui/announce.ts'
 import { createDialogs, provideDialogs } from '../ui/dialogs.tsx'
+import { provideFieldDrafts } from '../ui/field-draft.ts'
 import type { Provider } from '../ui/service.ts'
 import { createLayout, provideLayout } from '../workspace/layout-store.ts'
 import { createRouter, provideRouter } from '../workspace/router.ts'
@@ -37,8 +39,17 @@ export function createServices(bridge: WindowBridge): Services {
   const router = createRouter(workspace, store, browse)
   const layout = createLayout()
   // A phone ends the app without asking, and its sessionStorage with it.
-  const editStorage = editStorageIn(bridge.shell === 'phone' ? localStorage : sessionStorage)
-  const base = { bridge, status, notices, sessions, additions, store, browse, selection }
+  const backup = bridge.shell === 'phone' ? localStorage : sessionStorage
+  const editStorage = editStorageIn(backup)
+  const drafts = createDrafts({
+    bridge,
+    backup,
+    whenSaved: (note) => {
+      const edited = sessions.unconfirmed().filter(({ id }) => note === null || id === note)
+      return Promise.all(edited.map(nothingUnsent))
+    },
+  })
+  const base = { bridge, status, notices, sessions, drafts, additions, store, browse, selection }
   return {
     ...base,
     workspace,
@@ -62,6 +73,7 @@ export function providersOf(services: Services): readonly Provider[] {
     provideStatus(services.status),
     provideNotices(services.notices),
     provideDialogs(services.dialogs),
+    provideFieldDrafts(services.drafts),
     provideUnconfirmed(services.unconfirmed),
     providePresence(services.presence),
     provideNoteStore(services.store),

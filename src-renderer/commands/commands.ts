@@ -45,12 +45,14 @@ interface CommandPorts {
   missing(needs: NonNullable<CommandEntry['needs']>): string | null
   /** The open note is about to be there for the commands that need it. */
   isNoteComing(): boolean
+  /** Saves what is being typed in a field, so that a command for the open note finds it there. */
+  commitDrafts?(): void
 }
 
 /** Throws unless the tables implement every command exactly once. */
 export function createCommands(
   tables: readonly CommandTable[],
-  { notices, leftOut = new Set(), missing, isNoteComing }: CommandPorts,
+  { notices, leftOut = new Set(), missing, isNoteComing, commitDrafts }: CommandPorts,
 ): Commands {
   const find = (id: CommandId): Command => {
     if (leftOut.has(id)) return { run: () => undefined }
@@ -70,12 +72,16 @@ export function createCommands(
     (neededBy(id) === 'note' || neededBy(id) === 'text') &&
     disabledReason(id) !== null &&
     isNoteComing()
+  const run = (id: CommandId): void => {
+    if (neededBy(id) === 'note' && id !== 'edit.undo' && id !== 'edit.redo') commitDrafts?.()
+    byId[id].run()
+  }
   return {
     has: (id) => !leftOut.has(id),
     run: (id) =>
       runWhen(
         () => !isEarly(id),
-        () => notices.report(disabledReason(id)) && byId[id].run(),
+        () => notices.report(disabledReason(id)) && run(id),
       ),
     isEarly,
     labelOf: (id) => byId[id].label?.() ?? t(labelOf(id)),

@@ -7,6 +7,7 @@ import type { Connection, WindowBridge } from '../bridge/bridge.ts'
 import { createService } from '../ui/service.ts'
 import { createStore, type Readable, when } from '../ui/store.ts'
 import { settledMs } from '../ui/use-settled.ts'
+import type { Drafts } from './drafts/drafts.ts'
 import type { NoteSession } from './session.ts'
 import type { Sessions } from './sessions.ts'
 
@@ -23,16 +24,18 @@ export interface NotSaved {
   readonly label: string
   /** In a sentence. */
   readonly reason: string
+  /** Nothing is overdue: the notes only have drafts in their fields. */
+  readonly isOnlyDrafts?: boolean
 }
 
 export interface UnconfirmedEdits {
-  /** Null: all that was typed up to a second ago is on the disk. */
+  /** Null: all that was typed up to a second ago is on the disk, and no field has a draft. */
   readonly notSaved: Readable<NotSaved | null>
   /** How many steps, edited attachments and other edits the device has not taken. */
   readonly unsent: Readable<number>
   /** Whether closing the page now may lose edits or files. Synchronous, because a closing browser tab cannot wait. */
   isAtRisk(): boolean
-  /** Flushes the edits, waits at most a second, and returns what is still unconfirmed. */
+  /** Commits the fields' drafts, flushes the edits, waits at most a second, and returns what is still unconfirmed. */
   handOver(): Promise<Unconfirmed>
   /** Counts edits outside a note's editor, of an attachment or of cells, among what is unsent and what closing may lose. */
   addFile(file: EditedFile): void
@@ -49,14 +52,24 @@ interface EditedFile {
 interface Ports {
   readonly bridge: Pick<WindowBridge, 'connection'>
   readonly sessions: Pick<Sessions, 'unsent' | 'unconfirmed'>
+  readonly drafts: Pick<Drafts, 'notes' | 'commitAll' | 'flush' | 'unconfirmed'>
   readonly status: Readable<Status | null>
   /** Files that are being added, each with its note. */
   readonly additions: ReadonlyMap<Promise<unknown>, NoteSession>
 }
 
 export function followUnconfirmed(ports: Ports): UnconfirmedEdits {
-  const { bridge, sessions, status, additions } = ports
+  const { bridge, sessions, drafts, status, additions } = ports
   const notSaved = createStore<NotSaved | null>(null)
+  const overdue = createStore<NotSaved | null>(null)
+  const combine = (): void => {
+    const late = overdue.get()
+    const notes = new Set([...(late?.notes ?? []), ...drafts.notes.get()])
+    const next = notes.size === 0 ? null : { ...(late ?? draftReason), notes }
+    if (next === null || !isSame(next, notSaved.get())) notSaved.set(next)
+  }
+  overdue.subscribe(combine)
+  drafts.notes.subscribe(combine)
   const files: EditedFile[] = []
   const unsavedFiles = () => files.filter((file) => file.isUnsaved())
   const unsent = createStore(sessions.unsent.get())
@@ -73,10 +86,9 @@ export function followUnconfirmed(ports: Ports): UnconfirmedEdits {
     const late = sessions.unconfirmed().filter((session) => ageOf(session) >= unsavedMs)
     if (late.length > 0) {
       lateAt = performance.now()
-      const next = { notes: new Set(late.map(({ id }) => id)), ...reason(late) }
-      if (!isSame(next, notSaved.get())) notSaved.set(next)
-    } else if (performance.now() - lateAt >= settledMs) notSaved.set(null)
-    if (sessions.unsent.get() > 0 || notSaved.get() !== null) schedulePoll()
+      overdue.set({ notes: new Set(late.map(({ id }) => id)), ...reason(late) })
+    } else if (performance.now() - lateAt >= settledMs) overdue.set(null)
+    if (sessions.unsent.get() > 0 || overdue.get() !== null) schedulePoll()
   }
   // Every keystroke is briefly unsent, so one timer covers many of them.
   const schedulePoll = (): void => {
@@ -97,19 +109,25 @@ export function followUnconfirmed(ports: Ports): UnconfirmedEdits {
       for (const file of unsavedFiles()) void file.flush()
       if (additions.size > 0 || unsavedFiles().length > 0) return true
       const isCut = bridge.connection.get().kind !== 'open'
+      // The draft of a note that exists is one request, which is on its way.
+      if (drafts.unconfirmed().some(({ note }) => isCut || note === null)) return true
       return sessions.unconfirmed().some((session) => isCut || ageOf(session) >= unsavedMs)
     },
     handOver: async () => {
+      drafts.commitAll()
       for (const session of sessions.unconfirmed()) session.compositionEnded()
       await Promise.race([
         Promise.allSettled([
+          drafts.flush(),
           ...additions.keys(),
           ...unsavedFiles().map((file) => file.flush()),
         ]).then(() => Promise.all(sessions.unconfirmed().map(nothingUnsent))),
         new Promise((resolve) => setTimeout(resolve, unsavedMs)),
       ])
       const left = sessions.unconfirmed()
-      const notes = new Set([...left, ...additions.values(), ...unsavedFiles()]).size
+      const edited = new Set([...left, ...additions.values(), ...unsavedFiles()]).size
+      // A draft that is being saved is usually among them.
+      const notes = Math.max(edited, new Set(drafts.unconfirmed().map(({ note }) => note)).size)
       const isAdding = left.length === 0 && additions.size > 0
       const [problem] = left.length > 0 ? [] : files.flatMap((file) => file.problem() ?? [])
       const cause = isAdding ? t('A file is still being added.') : (problem ?? reason(left).reason)
@@ -129,6 +147,12 @@ export function ageOf({ status }: NoteSession): number {
 }
 
 type Reason = Pick<NotSaved, 'label' | 'reason'>
+
+const draftReason: Omit<NotSaved, 'notes'> = {
+  isOnlyDrafts: true,
+  label: t('Not saved yet'),
+  reason: t('A field has a draft.'),
+}
 
 const diskStateLabels: Readonly<Record<Status['diagnostics']['disk'], string>> = {
   fine: t('Not saved yet: saving is paused'),

@@ -29,10 +29,19 @@ interface FrameProps extends DialogProps {
   readonly children: ReactNode
   /** Keeps the title for screen readers only. */
   readonly bare?: boolean
+  /** Called before `onClose`. */
+  readonly onEscape?: () => void
 }
 
 /** A native modal dialog: it traps the focus, closes on Escape and restores the focus. */
-export function Dialog({ title, placement = 'middle', onClose, children, bare }: FrameProps) {
+export function Dialog({
+  title,
+  placement = 'middle',
+  onClose,
+  onEscape,
+  children,
+  bare,
+}: FrameProps) {
   const box = useRef<HTMLDialogElement>(null)
   const heading = useId()
   useClosedByBack(onClose)
@@ -59,6 +68,9 @@ export function Dialog({ title, placement = 'middle', onClose, children, bare }:
         if (event.target !== event.currentTarget) return
         event.preventDefault()
         onClose()
+      }}
+      onKeyDown={({ key, nativeEvent }) => {
+        if (key === 'Escape' && !nativeEvent.isComposing) onEscape?.()
       }}
       onMouseDown={(event) => {
         if (event.target === event.currentTarget) onClose()

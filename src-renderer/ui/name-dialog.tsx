@@ -1,7 +1,8 @@
-import { type ComponentType, useState } from 'react'
+import type { ComponentType } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { Button } from './button.tsx'
 import { Dialog, DialogActions, type DialogProps, first } from './dialog.tsx'
+import { type DraftTarget, type SaveResult, useFieldDraft } from './field-draft.ts'
 
 import './name-dialog.css'
 
@@ -15,7 +16,10 @@ export interface Naming {
   readonly validate: (name: string) => string | null
   /** What to say if the name is in use, so that confirming merges the two. */
   readonly mergeWarning?: (name: string) => string | null
-  readonly done: (name: string) => void
+  /** Set if the name belongs to one note. Quitting then confirms the dialog; any other name is only kept, and offered. */
+  readonly target?: DraftTarget
+  /** May resolve to the reason why the name was refused. */
+  readonly done: (name: string) => unknown
 }
 
 function cleanPath(typed: string): string {
@@ -33,27 +37,46 @@ export function nameDialog(naming: Naming): ComponentType<DialogProps> {
 }
 
 function NameDialog({ naming, onClose }: DialogProps & { readonly naming: Naming }) {
-  const { title, label, confirmLabel, validate, done } = naming
-  const [typed, setTyped] = useState(naming.name)
-  const name = (naming.clean ?? cleanPath)(typed)
-  const problem = name === '' ? t('Enter a name.') : validate(name)
+  const { title, label, confirmLabel, target, done, clean = cleanPath } = naming
+  const validate = (name: string) => (name === '' ? t('Enter a name.') : naming.validate(name))
+  const save = ({ text }: { readonly text: string }): SaveResult => {
+    const name = clean(text)
+    const error = validate(name)
+    if (error !== null) return error
+    onClose()
+    if (name === naming.name && confirmLabel === 'rename') return null
+    return Promise.resolve(done(name)).then((refusal) =>
+      typeof refusal === 'string' ? refusal : null,
+    )
+  }
+  const draft = useFieldDraft({
+    target: () => target ?? { note: null, field: { kind: 'other', label: title } },
+    original: naming.name,
+    save: target && save,
+  })
+  const cancel = (): void => {
+    draft.discard()
+    onClose()
+  }
+  const typed = draft.input.value
+  const name = clean(typed)
+  const problem = validate(name)
   const warning = problem === null ? (naming.mergeWarning?.(name) ?? null) : null
   const labels = { save: t('Save'), create: t('Create'), rename: t('Rename') }
   return (
-    <Dialog title={title} onClose={onClose}>
+    <Dialog title={title} onClose={cancel}>
       <form
         onSubmit={(event) => {
           event.preventDefault()
           if (problem !== null) return
-          onClose()
-          if (name !== naming.name || confirmLabel !== 'rename') done(name)
+          void (draft.text === null ? save({ text: typed }) : draft.commit(save))
         }}
       >
         <div className="dialog-body">
           <label className="name-field">
             {label}
             <input
-              value={typed}
+              {...draft.input}
               spellCheck={false}
               {...first}
               // Select only the last segment, so that typing keeps the parent notebook.
@@ -63,14 +86,13 @@ function NameDialog({ naming, onClose }: DialogProps & { readonly naming: Naming
                   typed.length,
                 )
               }
-              onChange={(event) => setTyped(event.target.value)}
             />
           </label>
           {typed === '' || problem === null ? null : <p role="alert">{problem}</p>}
           {warning === null ? null : <p role="alert">{warning}</p>}
         </div>
         <DialogActions>
-          <Button onClick={onClose}>{t('Cancel')}</Button>
+          <Button onClick={cancel}>{t('Cancel')}</Button>
           <Button variant="main" type="submit" blocked={problem}>
             {warning === null ? labels[confirmLabel] : t('Merge')}
           </Button>

@@ -4,6 +4,7 @@ import type { BrowseStore } from '../notes/browse-store.ts'
 import type { NotesStore } from '../notes/notes-store.ts'
 import type { Organize } from '../notes/organize.ts'
 import type { NoteSelection } from '../notes/selection.ts'
+import type { Drafts } from '../session/drafts/drafts.ts'
 import type { EditRecovery } from '../session/edit-recovery.ts'
 import type { PresenceStore } from '../session/presence-store.ts'
 import type { NoteSession } from '../session/session.ts'
@@ -29,6 +30,7 @@ export interface Services {
   readonly sessions: Sessions
   /** Files that are being added, each with its note. One resolves when its links are in the text. */
   readonly additions: Map<Promise<unknown>, NoteSession>
+  readonly drafts: Drafts
   readonly unconfirmed: UnconfirmedEdits
   readonly editRecovery: EditRecovery
   readonly presence: PresenceStore

@@ -124,6 +124,8 @@ export interface Events {
   activity: null
   /** What `phones/get` responds with has changed. */
   phones: null
+  /** What `drafts/list` responds with has changed. After erasing, a window drops its own drafts too. */
+  drafts: { readonly isErased: boolean }
   /** Only on a phone. */
   guest: GuestStatus
 }
@@ -143,5 +145,6 @@ export const eventNames = {
   links: true,
   activity: true,
   phones: true,
+  drafts: true,
   guest: true,
 } as const satisfies Record<EventName, true>

@@ -29,6 +29,7 @@ import { openJournal } from '../../src-main/storage/wal/open.ts'
 import { editStorageIn } from '../../src-renderer/session/stored-edits.ts'
 import { loadTabs, saveTabs } from '../../src-renderer/workspace/stored-tabs.ts'
 import { activePage, singleTab } from '../../src-renderer/workspace/tabs.ts'
+import { DraftScene } from '../renderer/session/draft-scene.ts'
 import { servingPhones } from '../support/phones.ts'
 import { pdfOf } from '../support/sample-pdfs.ts'
 import { applied, errorOf, Household, textOf, until, value, wait } from './support/devices.ts'
@@ -355,6 +356,13 @@ const kept: Record<string, (dir: string, name: string, version: number) => Promi
     await house.stop(device)
     expect(planted.isUnchanged()).toBe(true)
   },
+  'drafts/*.json': async (dir, name, version) => {
+    const planted = plant(dir, name, version)
+    const device = await house.start('Laptop', dir)
+    expect(await device.drafts.list()).toEqual([])
+    await house.stop(device)
+    expect(planted.isUnchanged()).toBe(true)
+  },
   'a backup': async (dir, _, version) => {
     const device = await house.start('Laptop', dir)
     const folder = await house.newDir()
@@ -429,6 +437,15 @@ const kept: Record<string, (dir: string, name: string, version: number) => Promi
     vi.stubGlobal('sessionStorage', storageWith({})) // the next start
     expect(activePage(loadTabs())).toEqual({ kind: 'tasks' })
     expect(stored[name]).toBe(planted)
+  },
+  'quire.drafts.*': async (_, name, version) => {
+    const scene = new DraftScene()
+    const keyOf = (each: number) => name.replace('*', `${each}.laptop`)
+    scene.backup.set(keyOf(version), '[{"id":"a","text":"Later"}]')
+    scene.backup.set(keyOf(version - 1), '[{"id":"b","text":"Lunch"}]')
+    scene.openPage()
+    await expect.poll(() => [...scene.backup.keys()]).toEqual([keyOf(version)])
+    expect(scene.texts).toEqual(['Lunch'])
   },
   'quire.words.*': async (_, name, format) => {
     const key = name.replace('*', 'later')

@@ -11,6 +11,7 @@ import type { DeviceSettings } from '../../core/data-dir/device-settings.ts'
 import type { RecoverError } from '../../core/data-dir/recover.ts'
 import { Activity } from '../../features/activity/activity.ts'
 import { BackupApi } from '../../features/backup/backup-api.ts'
+import { StoredDrafts } from '../../features/drafts/stored-drafts.ts'
 import { FileApi } from '../../features/files/file-api.ts'
 import { GuestHost } from '../../features/guests/guest-host.ts'
 import type { GuestTable } from '../../features/guests/guest-table.ts'
@@ -88,6 +89,7 @@ export class Device {
   readonly files: FileApi
   readonly clips: ClipApi
   readonly windows: WindowsApi
+  readonly drafts: StoredDrafts
   readonly pairing: PairingApi
   readonly group: GroupApi
   readonly activity: Activity
@@ -185,6 +187,13 @@ export class Device {
       epoch: newEpoch(random),
       isPresenceOn: () => settings.current.presence,
       turnPresence: (presence) => settings.save({ presence }),
+    })
+    this.drafts = new StoredDrafts({
+      disk,
+      clock,
+      log,
+      member,
+      changed: (event) => this.#events.emit({ name: 'drafts', event }),
     })
     this.#discovery = new DiscoveryState({
       ...ports,
@@ -299,6 +308,7 @@ export class Device {
     this.clips.cancelAll()
     this.guests.disconnectAll()
     await Promise.all([this.backup.backups.close(), this.mirror.close(), this.phones.close()])
+    await this.drafts.close()
     await this.#discovery.close()
     await this.#memberships.close()
     await this.activity.close()
@@ -355,6 +365,7 @@ export class Device {
     this.files.windowClosed(window)
     this.clips.cancel(window)
     this.windows.windowClosed(window)
+    void this.drafts.release(window)
     void this.member().then(({ deletedSearches }) => deletedSearches.end(window))
   }
 
@@ -374,7 +385,10 @@ export class Device {
       notices: caution === null ? [] : [englishOf(caution)],
       removals: () => this.#settings.current.removals,
       events: {
-        notes: (ids) => this.#events.notes(ids),
+        notes: (ids) => {
+          this.#events.notes(ids)
+          this.drafts.check()
+        },
         status: () => this.#onStatusChanged(),
         stepped: (event, windows) => this.#events.emit({ name: 'note', event, windows }),
         applied: (id, rev) => this.#events.emit({ name: 'applied', event: { id, rev } }),
@@ -384,6 +398,7 @@ export class Device {
         },
         snapshot: () => {
           this.activity.restored()
+          this.drafts.check()
           this.phones.logGrew()
         },
         arrivedDirectly: (from, notes) => {
@@ -440,6 +455,7 @@ export class Device {
     if (isErased) {
       this.activity.erase()
       this.phones.erase()
+      this.drafts.erase()
     } else this.activity.record({ kind: now.isAlone() ? 'recovered' : 'joined' })
     this.activity.follow(now)
     this.#startLinks(now)

@@ -1,5 +1,6 @@
 import { newEpoch } from '../../../src-shared/base/ids.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'
+import { StoredDrafts } from '../../features/drafts/stored-drafts.ts'
 import { FileApi } from '../../features/files/file-api.ts'
 import { NotesApi } from '../api/notes-api.ts'
 import { createReports } from '../api/status/status.ts'
@@ -22,13 +23,14 @@ export class GuestDevice implements NotesDevice {
   readonly guest: Guest
   readonly notes: NotesApi
   readonly windows: WindowsApi
+  readonly drafts: StoredDrafts
   readonly files: FileApi
   readonly loss: LossNotice
   readonly #events: DeviceEvents
 
   constructor(
     guest: Guest,
-    { clock, random }: Pick<GuestPorts, 'clock' | 'random'>,
+    { clock, random, disk, log }: Pick<GuestPorts, 'clock' | 'random' | 'disk' | 'log'>,
     events: DeviceEvents,
   ) {
     const member = () => guest.member()
@@ -37,6 +39,13 @@ export class GuestDevice implements NotesDevice {
     this.loss = new LossNotice(() => guest.current.files.loss)
     this.files = new FileApi(member)
     this.notes = new NotesApi({ clock, member, files: this.files, isStarting: () => false })
+    this.drafts = new StoredDrafts({
+      disk,
+      clock,
+      log,
+      member,
+      changed: (event) => events.emit({ name: 'drafts', event }),
+    })
     this.windows = new WindowsApi({
       member,
       current: () => guest.current,

@@ -1,4 +1,5 @@
 import type { Status } from '../../../src-shared/ipc/status.ts'
+import type { StoredDrafts } from '../../features/drafts/stored-drafts.ts'
 import type { FileApi } from '../../features/files/file-api.ts'
 import type { NotesApi } from '../api/notes-api.ts'
 import type { WindowsApi } from '../api/windows-api.ts'
@@ -11,6 +12,7 @@ export interface NotesDevice {
   readonly install: string
   readonly notes: NotesApi
   readonly windows: WindowsApi
+  readonly drafts: StoredDrafts
   readonly files: FileApi
   member(): Promise<Pick<FeatureParts, keyof FeatureParts & keyof Membership>>
   status(): Promise<Status>

@@ -129,6 +129,7 @@ export class Phone {
     this.events.close()
     if (this.#state.kind !== 'paired') return
     await this.#state.pairing.close()
+    await this.#state.device.drafts.close()
     await this.#state.device.guest.close()
   }
 
@@ -201,6 +202,7 @@ export class Phone {
       if (this.device === null) return
       const ids = [...changed]
       this.#badges.changed(ids)
+      this.device.drafts.check()
       this.#changed()
       events.notes(ids)
     }

@@ -71,6 +71,7 @@ export const intentFile: JsonFile<Intent> = {
 export const inboxDir = 'inbox'
 export const activityDir = 'activity'
 export const phonesDir = 'phones'
+export const draftsDir = 'drafts'
 
 /** Other directories that may hold user text, keys or traces of notes. Listed explicitly, because Quire must not delete files that it did not write. */
 const wipedDirs = [
@@ -81,6 +82,7 @@ const wipedDirs = [
   backupKeysDir,
   activityDir,
   phonesDir,
+  draftsDir,
 ] as const
 
 /** Call before opening anything else. Completes an interrupted switch, or discards a join that has no invitation. */

@@ -4,6 +4,7 @@ import { backupOperations } from './tables/backups.ts'
 import { clipOperations } from './tables/clips.ts'
 import { dailyOperations } from './tables/daily.ts'
 import { deviceOperations } from './tables/devices.ts'
+import { draftOperations } from './tables/drafts.ts'
 import { fileOperations } from './tables/files.ts'
 import { historyOperations } from './tables/history.ts'
 import { historySearchOperations } from './tables/history-search.ts'
@@ -22,6 +23,7 @@ import { viewOperations } from './tables/views.ts'
 export const operations = [
   ...noteOperations,
   ...openNoteOperations,
+  ...draftOperations,
   ...propertyOperations,
   ...searchOperations,
   ...linkOperations,

@@ -11,6 +11,7 @@ import type { Log } from '../../consensus/replica/ports.ts'
 import type { Operation, WindowCall } from './operation.ts'
 import { runCall } from './run-call.ts'
 import { dailyOperations } from './tables/daily.ts'
+import { draftOperations } from './tables/drafts.ts'
 import { fileOperations } from './tables/files.ts'
 import { historyOperations } from './tables/history.ts'
 import { linkOperations } from './tables/links.ts'
@@ -30,6 +31,7 @@ const deviceCalls = new Map(
   [
     ...noteOperations,
     ...openNoteOperations,
+    ...draftOperations,
     ...propertyOperations,
     ...searchOperations,
     ...linkOperations,

@@ -3,7 +3,10 @@ import { type KeyboardEvent, useRef, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { addItem, removeItem, setItem } from '../../../src-shared/properties/property-edits.ts'
 import type { Property, Scalar } from '../../../src-shared/properties/property-model.ts'
+import { isWindowBlur } from '../../ui/field-draft.ts'
+import type { EditError } from './panel-actions.ts'
 import type { FieldProps } from './scalar-fields.tsx'
+import { usePropertyDraft } from './use-property-draft.ts'
 import { ValueLink } from './value-link.tsx'
 
 function itemsOf({ value }: Property): readonly Scalar[] {
@@ -18,26 +21,32 @@ export function ListField({ view, property, edit }: FieldProps) {
   const [edited, setEdited] = useState<{ index: number; text: string } | null>(null)
 
   /** The item is sought by its text: another device may have moved it. */
-  const change = (index: number, old: string, text: string): void => {
+  const change = (index: number, old: string, text: string): EditError =>
     edit((all, now) => {
       const item = [itemsOf(now)[index], ...itemsOf(now)].find((each) => each?.text === old)
       if (item === undefined)
         return text === '' ? t('“{name}” was removed.', { name: old }) : addItem(all, now, text)
       return text === '' ? removeItem(all, now, item) : setItem(all, now, item, text)
     })
-  }
-  const add = (field: HTMLInputElement): void => {
-    const text = field.value.trim()
-    if (text !== '' && edit((all, now) => addItem(all, now, text)) === null) field.value = ''
-  }
+  const list = { kind: 'property-items', name: property.name } as const
+  const added = usePropertyDraft(view, { ...list, replaced: [] }, '', (text) =>
+    text === '' ? null : edit((all, now) => addItem(all, now, text)),
+  )
+  const old = edited?.text ?? ''
+  const changed = usePropertyDraft(view, { ...list, replaced: [old] }, old, (text) => {
+    const error = change(edited?.index ?? 0, old, text)
+    if (error === null) setEdited(null)
+    return error
+  })
   const adderKeys = (event: KeyboardEvent<HTMLInputElement>): void => {
     const { key, currentTarget: field, nativeEvent } = event
     const last = items.at(-1)
     if (nativeEvent.isComposing) return
-    if (key === 'Enter' && field.value.trim() !== '') add(field)
+    if (key === 'Enter' && field.value.trim() !== '') void added.commit()
+    else if (key === 'Escape') return added.discard()
     else if (field.value !== '' || last === undefined) return
     else if (key === 'Backspace' && !event.repeat) change(items.length - 1, last.text, '')
-    else if (key === 'ArrowLeft') setEdited({ index: items.length - 1, text: last.text })
+    else if (key === 'ArrowLeft') setEdited(edited ?? { index: items.length - 1, text: last.text })
     else return
     event.preventDefault()
   }
@@ -46,15 +55,15 @@ export function ListField({ view, property, edit }: FieldProps) {
       key="edited"
       className="property-input property-item-input"
       aria-label={t('Item in {property}', { property: property.name })}
-      defaultValue={edited.text}
-      ref={(field) => field?.focus()}
-      onBlur={({ currentTarget: { value } }) => {
-        setEdited(null)
-        if (value !== edited.text) change(edited.index, edited.text, value.trim())
+      {...changed.input}
+      // biome-ignore lint/a11y/noAutofocus: the user has just asked for the field
+      autoFocus
+      onBlur={(event) => {
+        if (!isWindowBlur(event) && changed.commit() === null) setEdited(null)
       }}
       onKeyDown={(event) => {
         if (event.nativeEvent.isComposing || !['Enter', 'Escape'].includes(event.key)) return
-        if (event.key === 'Escape') event.currentTarget.value = edited.text
+        if (event.key === 'Escape') changed.discard()
         event.preventDefault()
         adder.current?.focus()
       }}
@@ -66,11 +75,11 @@ export function ListField({ view, property, edit }: FieldProps) {
       // biome-ignore lint/suspicious/noArrayIndexKey: items may be equal, and hold no state
       key={index}
       className="property-chip"
-      onDoubleClick={() => readOnly || setEdited({ index, text })}
+      onDoubleClick={() => readOnly || setEdited(edited ?? { index, text })}
       onKeyDown={(event) => {
         if (event.key !== 'F2') return
         event.preventDefault() // or the note would be renamed
-        setEdited({ index, text })
+        setEdited(edited ?? { index, text })
       }}
     >
       <ValueLink view={view} text={text} isTag={property.name.toLowerCase() === 'tags'} />
@@ -102,7 +111,8 @@ export function ListField({ view, property, edit }: FieldProps) {
           enterKeyHint="done"
           data-stop
           onKeyDown={adderKeys}
-          onBlur={({ currentTarget }) => add(currentTarget)}
+          {...added.input}
+          onBlur={(event) => isWindowBlur(event) || added.commit()}
         />
       )}
     </>

@@ -14,47 +14,51 @@ import { panelEdit, propertiesField } from './properties-state.ts'
 /** Why an edit was not made; null if it was. */
 export type EditError = string | null
 
+export function validateUniqueName(all: Properties, name: string): EditError {
+  return all.list.some((each) => each.name === name)
+    ? t('A property named “{name}” already exists.', { name })
+    : null
+}
+
+export function validateEdit({ source }: Properties, { from, to, insert }: Edit): EditError {
+  const after = source.slice(0, from) + insert + source.slice(to)
+  if (after.length > frontMatterLengthMax)
+    return t('This note’s properties have reached their size limit.')
+  const isValid = after === '' || readProperties(after)?.problem === null
+  return isValid ? null : t('This can’t be saved as a property.')
+}
+
 /**
- * Makes an edit of the front matter as it is now, not as it was drawn. `make` returns a string to reject it. Keys typed into a value
- * join in the undo history; every other edit is a step of its own.
+ * Makes an edit of the front matter as it is now, not as it was drawn. `make` returns a string to reject it. Each edit is a step
+ * of its own in the undo history.
  */
 export function editProperties(
   view: EditorView,
   make: (all: Properties) => Edit | string,
-  isTyping = false,
 ): EditError {
   const all = view.state.field(propertiesField).properties
   if (all === null || view.state.readOnly) return t('This note can’t be edited right now.')
   const change = make(all)
   if (typeof change === 'string') return change
-  const after = all.source.slice(0, change.from) + change.insert + all.source.slice(change.to)
-  if (after === all.source) return null
-  if (after.length > frontMatterLengthMax)
-    return t('This note’s properties have reached their size limit.')
-  if (after !== '' && readProperties(after)?.problem !== null) {
-    return t('This can’t be saved as a property.')
-  }
-  const annotations = isTyping ? [] : isolateHistory.of('full')
+  if (all.source.slice(change.from, change.to) === change.insert) return null
+  const error = validateEdit(all, change)
+  if (error !== null) return error
+  const annotations = isolateHistory.of('full')
   view.dispatch({ changes: change, userEvent: panelEdit, annotations })
   return null
 }
 
 export type EditProperty = (
   make: (all: Properties, property: Property) => Edit | string,
-  isTyping?: boolean,
 ) => EditError
 
 /** `editProperties` for the property of this name. */
 export function editorOf(view: EditorView, name: string): EditProperty {
-  return (make, isTyping) =>
-    editProperties(
-      view,
-      (all) => {
-        const property = all.list.find((each) => each.name === name)
-        return property === undefined ? t('“{name}” was removed.', { name }) : make(all, property)
-      },
-      isTyping,
-    )
+  return (make) =>
+    editProperties(view, (all) => {
+      const property = all.list.find((each) => each.name === name)
+      return property === undefined ? t('“{name}” was removed.', { name }) : make(all, property)
+    })
 }
 
 /** Moves the focus to the value of the next or previous row; beyond the last into the text, before the first to the title. */

@@ -12,19 +12,19 @@ import { redoWithGroups, undoWithGroups } from '../../session/undo-groups.ts'
 import { matches } from '../../ui/keys.ts'
 import { tryToStore } from '../../ui/storage.ts'
 import { focusTextStart } from '../title/note-head.ts'
-import { type EditError, editorOf, editProperties, focusRow } from './panel-actions.ts'
+import {
+  type EditError,
+  editorOf,
+  editProperties,
+  focusRow,
+  validateUniqueName,
+} from './panel-actions.ts'
 import { foldedKey, type PropertiesState, propertiesField, setPanel } from './properties-state.ts'
 import { NameField, PropertyRow } from './property-row.tsx'
 
 interface PanelProps {
   readonly view: EditorView
   readonly state: PropertiesState
-}
-
-function validateUniqueName(all: Properties, name: string): string | null {
-  return all.list.some((each) => each.name === name)
-    ? t('A property named “{name}” already exists.', { name })
-    : null
 }
 
 export function PropertiesPanel({ view, state: { properties, isFolded, isAdding } }: PanelProps) {
@@ -140,9 +140,8 @@ function panelKeys(view: EditorView, event: KeyboardEvent): void {
   const { key, target, nativeEvent } = event
   if (event.defaultPrevented || nativeEvent.isComposing || !(target instanceof Element)) return
   const step = key === 'ArrowDown' ? 1 : key === 'ArrowUp' ? -1 : null
-  // Names and list items have their own undo until they are written.
-  const isDraft = target instanceof HTMLInputElement && target.type === 'text'
-  const isWritten = !isDraft || target.value === target.defaultValue
+  // A field has its own undo until it is written.
+  const isWritten = !target.hasAttribute('data-draft')
   if (matches('CmdOrCtrl+Z', event) && isWritten) undoWithGroups(view)
   else if (matches('CmdOrCtrl+Shift+Z', event) && isWritten) redoWithGroups(view)
   else if (key === 'Escape') focusTextStart(view)

@@ -28,7 +28,7 @@ export const setPanel = StateEffect.define<Partial<Omit<PropertiesState, 'proper
 /** The panel opens the way it was last left, in any note. */
 export const foldedKey = 'quire.properties.folded'
 
-/** The user event of the panel's edits. As a kind of typing, they join in the undo history. */
+/** The user event of the panel's edits. */
 export const panelEdit = 'input.type.property'
 
 function read(doc: Text): Properties | null {

@@ -1,9 +1,12 @@
 import { type EditorView, WidgetType } from '@codemirror/view'
 import { flushSync } from 'react-dom'
 import { createRoot, type Root } from 'react-dom/client'
+import { assert } from '../../../src-shared/base/assert.ts'
+import { provideFieldDrafts } from '../../ui/field-draft.ts'
 import { element } from '../preview/widgets.ts'
 import { PropertiesPanel } from './properties-panel.tsx'
 import type { PropertiesState } from './properties-state.ts'
+import { panelDrafts } from './use-property-draft.ts'
 
 /** In CSS pixels, as in properties.css. */
 const rowHeight = 32
@@ -37,7 +40,9 @@ export class PropertiesWidget extends WidgetType {
 
   /** Deferred until the editor's update is over, and still before the next key or frame. */
   override updateDOM(dom: HTMLElement, view: EditorView): boolean {
-    const panel = <PropertiesPanel view={view} state={this.#state} />
+    const [drafts] = view.state.facet(panelDrafts)
+    assert(drafts !== undefined, 'an editor with properties has the drafts')
+    const panel = provideFieldDrafts(drafts)(<PropertiesPanel view={view} state={this.#state} />)
     queueMicrotask(() => flushSync(() => mounted.get(dom)?.root.render(panel)))
     return true
   }

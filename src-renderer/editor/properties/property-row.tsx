@@ -19,6 +19,7 @@ import {
   type PropertyType,
   typeOf,
 } from '../../../src-shared/properties/property-model.ts'
+import { isWindowBlur } from '../../ui/field-draft.ts'
 import { showMenu } from '../../ui/show-menu.tsx'
 import { focusTextStart } from '../title/note-head.ts'
 import { ListField } from './list-field.tsx'
@@ -26,6 +27,7 @@ import { type EditError, type EditProperty, editorOf } from './panel-actions.ts'
 import { setPanel } from './properties-state.ts'
 import { CheckboxField, DateField, type FieldProps, TextField } from './scalar-fields.tsx'
 import { SuggestingBox, suggestingIn } from './suggestions.tsx'
+import { usePropertyDraft } from './use-property-draft.ts'
 import { isLink } from './value-link.tsx'
 
 interface TypeEntry {
@@ -64,9 +66,9 @@ export function PropertyRow({ view, property, rename, report }: PropertyRowProps
   const [typingIn, setTypingIn] = useState<PropertyType | null>(null)
   const written = value.kind === 'empty' ? (emptyType ?? typeOf(property)) : typeOf(property)
   const type = value.kind === 'scalar' && typingIn !== 'list' ? (typingIn ?? written) : written
-  const edit: EditProperty = (make, isTyping) => {
+  const edit: EditProperty = (make) => {
     setEmptyType(type)
-    return report(editorOf(view, name)(make, isTyping))
+    return report(editorOf(view, name)(make))
   }
   const showSource = (): void => {
     view.dispatch({ selection: { anchor: valueSpan.to }, effects: setPanel.of({ isSource: true }) })
@@ -135,7 +137,7 @@ export function PropertyRow({ view, property, rename, report }: PropertyRowProps
             {outdented(view.state.sliceDoc(property.colon, valueSpan.to))}
           </button>
         ) : (
-          <Field view={view} property={property} type={type} edit={edit} />
+          <Field view={view} property={property} type={type} edit={edit} report={report} />
         )}
       </SuggestingBox>
     </div>
@@ -157,17 +159,18 @@ interface NameFieldProps {
 
 /** A property's name is written only when editing ends, because a half-typed name may be that of another property. */
 export function NameField({ view, name, isReadOnly, onDone }: NameFieldProps) {
-  const finish = (field: HTMLInputElement): EditError => {
-    const typed = field.value.trim()
-    return name !== '' && (typed === name || typed === '') ? null : onDone(typed)
-  }
+  const save = (typed: string): EditError =>
+    name !== '' && (typed === name || typed === '') ? null : onDone(typed)
+  const draft = usePropertyDraft(view, { kind: 'property-name', name }, name, save)
+  // The row of a new property closes if it has no name.
+  const finish = (): void => void (draft.current() === undefined ? save(name) : draft.commit())
   const keys = (event: KeyboardEvent<HTMLInputElement>): void => {
     const { key, currentTarget: field } = event
     if (event.nativeEvent.isComposing) return
-    if (key === 'Escape') field.value = name
+    if (key === 'Escape') draft.discard()
     if (key !== 'Enter' && (key !== 'Tab' || event.shiftKey || name !== '')) return
     event.preventDefault()
-    if (name === '') finish(field)
+    if (name === '') finish()
     else field.closest('.property')?.querySelector<HTMLElement>('[data-stop]')?.focus()
   }
   return (
@@ -178,14 +181,12 @@ export function NameField({ view, name, isReadOnly, onDone }: NameFieldProps) {
           name === '' ? t('Name of the new property') : t('Name of {property}', { property: name })
         }
         placeholder={t('Name')}
-        defaultValue={name}
+        {...draft.input}
         dir="auto"
         spellCheck={false}
         readOnly={isReadOnly}
         onKeyDown={keys}
-        onBlur={({ currentTarget: field }) => {
-          if (finish(field) !== null || field.value.trim() === '') field.value = name
-        }}
+        onBlur={(event) => isWindowBlur(event) || finish()}
       />
     </SuggestingBox>
   )

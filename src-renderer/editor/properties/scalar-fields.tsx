@@ -1,8 +1,8 @@
-/** The fields for single values. Each key goes to the note at once; a field holds no text that the note lacks. */
+/** The fields for single values. A typed value goes to the note when the field is left, so that `1` never stands for `15`. */
 
 import type { EditorView } from '@codemirror/view'
 import { Pencil } from 'lucide-react'
-import { useLayoutEffect, useRef, useState } from 'react'
+import { useEffectEvent, useLayoutEffect, useRef, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import {
   isNumeral,
@@ -15,9 +15,11 @@ import {
   type PropertyType,
   typeOf,
 } from '../../../src-shared/properties/property-model.ts'
+import { isWindowBlur } from '../../ui/field-draft.ts'
 import { calendarDate, clockTime } from '../../ui/time.ts'
 import { editedNumber, isAmbiguousNumber, withPoint } from '../../ui/typed-number.ts'
-import type { EditProperty } from './panel-actions.ts'
+import type { EditError, EditProperty } from './panel-actions.ts'
+import { usePropertyDraft, withBothChanges } from './use-property-draft.ts'
 import { isLink, ValueLink } from './value-link.tsx'
 
 export interface FieldProps {
@@ -25,6 +27,8 @@ export interface FieldProps {
   readonly property: Property
   readonly type: PropertyType
   readonly edit: EditProperty
+  /** Shows a message below the panel. */
+  readonly report: (message: string) => void
 }
 
 function textOf({ value }: Property): string {
@@ -56,25 +60,63 @@ function isMistypedNumber(text: string): boolean {
   return isGrouped && (isAmbiguousNumber(text) || !isNumeral(text))
 }
 
-export function TextField({ view, property, type: usual, edit }: FieldProps) {
+/** Refuses if another device has made a list or a map of the value meanwhile. */
+function writeScalar(edit: EditProperty, text: string, style: Style): EditError {
+  return edit((all, now) =>
+    now.value.kind === 'scalar' || now.value.kind === 'empty'
+      ? setText(all, now, text, style)
+      : t('“{property}” has changed since, so it was kept.', { property: now.name }),
+  )
+}
+
+export function TextField({ view, property, type: usual, edit, report }: FieldProps) {
   const text = textOf(property)
   const [isCorrecting, setCorrecting] = useState(false)
   const type = isCorrecting ? 'number' : usual
   const isNumber = type === 'number' && typeOf(property) === 'number'
   const field = useRef<HTMLTextAreaElement>(null)
-  /** As it was when the field got the focus, so that quotes which a half-typed text needs do not stay. */
-  const style = useRef<Style>('plain')
-  const isComposing = useRef(false)
+  const [isComposing, setComposing] = useState(false)
   const [isEditing, setEditing] = useState(false)
+  const { name } = property
+  const shown = isNumber ? editedNumber(text) : text
+  /** The value that the draft was typed on. */
+  const base = useRef(shown)
+  const write = (typed: string): EditError => {
+    const style = isMistypedNumber(text) ? 'loose' : styleOf(property)
+    // As a number, `01234` would lose its zero, and `1.200` might be another than was meant.
+    const staysText = /^0\d+$/.test(typed) || isAmbiguousNumber(typed)
+    const how = staysText && style === 'loose' ? 'plain' : style
+    const error = writeScalar(edit, writtenFor(typed, type), how)
+    if (error === null && base.current !== shown) {
+      report(
+        t('“{property}” was changed to “{text}” meanwhile. Your edit has replaced that.', {
+          property: name,
+          text: shown,
+        }),
+      )
+    }
+    return error
+  }
+  const draft = usePropertyDraft(
+    view,
+    { kind: 'property-value', name, type: type === 'number' || text === '' ? 'number' : 'text' },
+    shown,
+    write,
+  )
+  const follow = useEffectEvent((value: string, typed: string | null): void => {
+    if (field.current === null || (typed !== null && value === base.current)) return
+    const next = typed === null ? value : withBothChanges(base.current, value, typed)
+    if (next === null) return
+    base.current = value
+    showText(field.current, next)
+    if (typed !== null) draft.type(next)
+  })
   useLayoutEffect(() => {
-    const { current } = field
-    const isAsTyped = isEditing && writtenFor(current?.value ?? '', type) === text
-    if (current !== null && !isComposing.current && !isAsTyped)
-      showText(current, isNumber ? editedNumber(text) : text)
-    if (isEditing) current?.focus()
-  }, [text, type, isNumber, isEditing])
+    if (!isComposing) follow(shown, draft.text)
+    if (isEditing) field.current?.focus()
+  }, [shown, draft.text, isComposing, isEditing])
   const { readOnly } = view.state
-  if (!isEditing && isLink(text)) {
+  if (!isEditing && draft.text === null && isLink(text)) {
     return (
       <>
         <ValueLink view={view} text={text} />
@@ -92,12 +134,6 @@ export function TextField({ view, property, type: usual, edit }: FieldProps) {
       </>
     )
   }
-  const write = (typed: string): void => {
-    // As a number, `01234` would lose its zero, and `1.200` might be another than was meant.
-    const staysText = /^0\d+$/.test(typed.trim()) || isAmbiguousNumber(typed.trim())
-    const how = staysText && style.current === 'loose' ? 'plain' : style.current
-    edit((all, now) => setText(all, now, writtenFor(typed, type), how), true)
-  }
   return (
     <textarea
       ref={field}
@@ -111,21 +147,22 @@ export function TextField({ view, property, type: usual, edit }: FieldProps) {
       readOnly={readOnly}
       data-stop
       onFocus={() => {
-        style.current = isMistypedNumber(text) ? 'loose' : styleOf(property)
         setCorrecting(isMistypedNumber(text))
         setEditing(true)
       }}
-      onBlur={() => {
+      data-draft={draft.input['data-draft']}
+      onKeyDown={({ key, nativeEvent }) => {
+        if (key === 'Escape' && !nativeEvent.isComposing) draft.discard()
+      }}
+      onBlur={(event) => {
+        if (isWindowBlur(event)) return
+        void draft.commit()
         setEditing(false)
         setCorrecting(false)
       }}
-      onCompositionStart={() => {
-        isComposing.current = true
-      }}
-      onCompositionEnd={() => {
-        isComposing.current = false
-      }}
-      onInput={({ currentTarget }) => write(currentTarget.value)}
+      onCompositionStart={() => setComposing(true)}
+      onCompositionEnd={() => setComposing(false)}
+      onInput={draft.input.onInput}
     />
   )
 }
@@ -133,12 +170,24 @@ export function TextField({ view, property, type: usual, edit }: FieldProps) {
 export function DateField({ view, property, type, edit }: FieldProps) {
   const text = textOf(property)
   const field = useRef<HTMLInputElement>(null)
+  const target = { kind: 'property-value', name: property.name, type: 'text' } as const
+  const draft = usePropertyDraft(view, target, text, (typed) =>
+    // The field makes 0024 of a year that is half typed.
+    typed.startsWith('00')
+      ? t('The date is incomplete.')
+      : writeScalar(edit, typed, styleOf(property)),
+  )
+  const { value } = draft.input
   useLayoutEffect(() => {
-    if (field.current !== null && field.current.value !== text) field.current.value = text
-  }, [text])
-  const write = ({ value, validity }: HTMLInputElement): void => {
-    // A date that is half typed is not written, and does not clear the old one.
-    if (!validity.badInput) edit((all, now) => setText(all, now, value, styleOf(now)), true)
+    if (field.current !== null && field.current.value !== value) field.current.value = value
+  }, [value])
+  /** A day that is picked from the calendar is complete, unlike one that is being typed. */
+  const isTyping = useRef(false)
+  const change = ({ value, validity }: HTMLInputElement): void => {
+    // A date with an empty part has no value, and does not clear the old one.
+    if (validity.badInput) return
+    draft.type(value)
+    if (!isTyping.current) void draft.commit()
   }
   // The browser's field follows the system's language, in which 09/12 may be another day. It is shown only for editing.
   const local = type === 'date' ? `${text}T00:00` : text
@@ -153,9 +202,18 @@ export function DateField({ view, property, type, edit }: FieldProps) {
         aria-label={property.name}
         readOnly={view.state.readOnly}
         data-stop
-        onInput={({ currentTarget }) => write(currentTarget)}
-        onBlur={({ currentTarget }) => {
-          currentTarget.value = text
+        onPointerDown={() => {
+          isTyping.current = false
+        }}
+        onKeyDown={({ key }) => {
+          isTyping.current = true
+          if (key === 'Escape') draft.discard()
+        }}
+        onInput={({ currentTarget }) => change(currentTarget)}
+        onBlur={(event) => {
+          if (isWindowBlur(event)) return
+          event.currentTarget.value = value
+          void draft.commit()
         }}
       />
       {written === '' ? null : (

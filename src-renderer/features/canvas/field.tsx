@@ -1,7 +1,9 @@
-import { type KeyboardEvent, useEffect, useRef } from 'react'
+import { type KeyboardEvent, useEffect, useId, useRef } from 'react'
 import { textOf } from '../../../src-shared/canvas/canvas.ts'
 import { setting } from '../../../src-shared/canvas/edits.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { useFieldDrafts } from '../../ui/field-draft.ts'
+import { when } from '../../ui/store.ts'
 import { gridStep, only, type Part } from './board.ts'
 import { useOpenCanvas } from './board-context.ts'
 import { LinkSuggestions } from './link-suggestions.tsx'
@@ -14,9 +16,12 @@ interface FieldProps extends Part {
   readonly name: 'text' | 'label'
 }
 
-/** Edits a card's Markdown, or a label. Each key goes into the draft, so that closing the window loses none. */
+/** Edits a card's Markdown, or a label. Each key goes into the file's draft. That is saved only after a pause, so the field's draft keeps the text until then. */
 export function Field({ of, id, name }: FieldProps) {
   const { board } = useOpenCanvas()
+  const drafts = useFieldDrafts()
+  const key = useId()
+  const label = name === 'text' ? t('Card text') : t('Label')
   const field = useRef<HTMLTextAreaElement>(null)
   useEffect(() => {
     const area = field.current
@@ -36,6 +41,14 @@ export function Field({ of, id, name }: FieldProps) {
       const value = name === 'label' && area.value === '' ? undefined : area.value
       const fields = { [name]: value, ...(isGrowing && grown(area)) }
       if (!board.change(setting(only({ of, id }), fields), area)) follow()
+      const isFirst = !drafts.get().has(key)
+      drafts.type(key, { note: null, field: { kind: 'other', label } }, area.value)
+      if (isFirst)
+        when(
+          board.draft,
+          () => !board.draft.get().isUnsaved,
+          () => drafts.discard(key),
+        )
     }
     follow()
     // A card that is too small for its text already was made so on purpose.
@@ -49,7 +62,7 @@ export function Field({ of, id, name }: FieldProps) {
       unsubscribe()
       release()
     }
-  }, [board, of, id, name])
+  }, [board, of, id, name, drafts, key, label])
   const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>): void => {
     const isDone = event.key === 'Enter' && (name === 'label' || event.ctrlKey || event.metaKey)
     if (event.nativeEvent.isComposing || (event.key !== 'Escape' && !isDone)) return
@@ -67,7 +80,7 @@ export function Field({ of, id, name }: FieldProps) {
       <textarea
         ref={field}
         className={`canvas-field is-${name} nodrag nopan nowheel`}
-        aria-label={name === 'text' ? t('Card text') : t('Label')}
+        aria-label={label}
         dir="auto"
         rows={1}
         onKeyDown={onKeyDown}

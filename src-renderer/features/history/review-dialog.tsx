@@ -1,10 +1,12 @@
 import { useId, useMemo, useState } from 'react'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Calls } from '../../../src-shared/ipc/calls.ts'
 import type { ConflictChoice, Review, ReviewConflict } from '../../../src-shared/ipc/history.ts'
 import { useNameOf, useReadOnlyReason } from '../../bridge/status.ts'
 import { Button, classes } from '../../ui/button.tsx'
 import { Dialog, DialogActions, type DialogProps, first } from '../../ui/dialog.tsx'
+import { type SaveResult, useFieldDraft } from '../../ui/field-draft.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { exactTime, useNow } from '../../ui/time.ts'
 import { chosenText } from './resolved-text.ts'
@@ -16,18 +18,19 @@ import './review.css'
 export type ResolvedAs = Calls['notes/resolve']['params']['as']
 
 export interface ReviewDialogProps extends DialogProps {
+  readonly note: NoteId
   readonly review: Review
   /** The conflict that the user asked for, which gets the focus; null: none in particular. */
   readonly place: number | null
   /** Number of pending reviews, including this one. */
   readonly left: number
-  readonly onChoose: (as: ResolvedAs, choices?: readonly ConflictChoice[]) => void
+  readonly onChoose: (as: ResolvedAs, choices?: readonly ConflictChoice[]) => SaveResult
   readonly onEdit: () => void
 }
 
 /** Shows what each device wrote in each conflict, and the merged text. The user chooses for each conflict or for all. */
 export function ReviewDialog(props: ReviewDialogProps) {
-  const { review, place, left, onChoose, onEdit, onClose } = props
+  const { note, review, place, left, onEdit, onClose } = props
   const blocked = useReadOnlyReason()
   const now = useNow()
   const labels = labelsOf(review, useNameOf(), now)
@@ -41,9 +44,29 @@ export function ReviewDialog(props: ReviewDialogProps) {
   // The main button stands for the side that is in use.
   const mainSide = isMixed ? null : inUse
   const keepCurrent = ((inUse && labels[inUse]) ?? labels.current).action
-  const choose = (at: number, choice: ConflictChoice) => setChoices(choices.with(at, choice))
+  // Only a button resolves the conflict. If the dialog ends in any other way than Escape, the typed texts are offered.
+  const draft = useFieldDraft({
+    target: () => ({ note, field: { kind: 'other', label: t('Review conflict') } }),
+  })
+  const choose = (at: number, choice: ConflictChoice): void => {
+    const next = choices.with(at, choice)
+    setChoices(next)
+    const typed = next.flatMap((each, index) =>
+      typeof each === 'object' && each.text !== conflicts?.[index]?.now ? each.text : [],
+    )
+    draft.type(typed.join('\n\n'))
+  }
+  const onChoose: ReviewDialogProps['onChoose'] = (...choice) => {
+    const resolve = () => props.onChoose(...choice)
+    return draft.text === null ? resolve() : draft.commit(resolve)
+  }
   return (
-    <Dialog title={t('Review conflict')} placement="wide" onClose={onClose}>
+    <Dialog
+      title={t('Review conflict')}
+      placement="wide"
+      onEscape={draft.discard}
+      onClose={onClose}
+    >
       <div className="dialog-body review">
         <p title={exactTime(review.at)}>
           {labels.summary}{' '}

@@ -3,7 +3,7 @@ import { flushSync } from 'react-dom'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import type { ConflictChoice } from '../../../src-shared/ipc/history.ts'
-import { errorMessageOf, useBridge } from '../../bridge/bridge.ts'
+import { type ErrorMessage, errorMessageOf, useBridge } from '../../bridge/bridge.ts'
 import { useNameOf, useReadOnlyReason } from '../../bridge/status.ts'
 import { type NoticeAction, useNotices } from '../../ui/announce.ts'
 import { Button } from '../../ui/button.tsx'
@@ -106,7 +106,10 @@ function PendingReviews({ note }: { readonly note: NoteSummary }) {
     return after && takeBack(sessions, session, before, after)
   }
   /** Without `choices`, which has a choice for each conflict, `as` applies to all. */
-  const resolve = async (as: ResolvedAs, choices?: readonly ConflictChoice[]): Promise<void> => {
+  const resolve = async (
+    as: ResolvedAs,
+    choices?: readonly ConflictChoice[],
+  ): Promise<ErrorMessage> => {
     const request = { id: note.id, review: review.id, as, ...(choices && { places: choices }) }
     const undo = undoOf(as, choices)
     if (reviews.length === 1 || opened === null) {
@@ -121,6 +124,7 @@ function PendingReviews({ note }: { readonly note: NoteSummary }) {
       [note.id],
     )
     setEdited(null)
+    return failure
   }
   return (
     <>
@@ -148,7 +152,8 @@ function PendingReviews({ note }: { readonly note: NoteSummary }) {
           left={reviews.length}
           onClose={close}
           key={review.id}
-          onChoose={(as, choices) => void resolve(as, choices)}
+          note={note.id}
+          onChoose={resolve}
           onEdit={editByHand}
         />
       ) : null}

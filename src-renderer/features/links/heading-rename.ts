@@ -5,7 +5,6 @@ import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { paragraphLengthMax } from '../../../src-shared/ipc/links.ts'
 import { type HeadingName, namedHeadingsOf } from '../../../src-shared/links/heading-names.ts'
-import { errorMessage } from '../../bridge/bridge.ts'
 import { offerItems } from '../../bridge/context-items.ts'
 import { announceRename } from '../../notes/rename-notice.ts'
 import { noteOf } from '../../session/note-of.ts'
@@ -14,12 +13,17 @@ import type { Services } from '../../workspace/services.ts'
 import { sent } from './note-links.ts'
 
 export function headingRename({ bridge, dialogs, notices, sessions, workspace }: Services) {
-  const rename = async (id: NoteId, heading: HeadingName, words: string): Promise<void> => {
+  const rename = async (
+    id: NoteId,
+    heading: HeadingName,
+    words: string,
+  ): Promise<string | null> => {
     await sent(sessions, id)
     const renamed = await bridge.call('links/rename-heading', { id, heading, words })
     if (renamed.ok)
       announceRename(bridge, notices, id, t('Renamed the heading.'), renamed.value, [id])
     else notices.notify(errorText(renamed.error), null, [id])
+    return renamed.ok ? null : errorText(renamed.error)
   }
   /** Asks for the new name of the heading whose section has the position. */
   const ask = ({ state }: EditorView, at = state.selection.main.head): void => {
@@ -40,8 +44,8 @@ export function headingRename({ bridge, dialogs, notices, sessions, workspace }:
         length > paragraphLengthMax
           ? t('Use {max, number} characters or fewer.', { max: paragraphLengthMax })
           : null,
-      done: (words) =>
-        void rename(id, heading, words).catch((error) => notices.notify(errorMessage(error))),
+      target: { note: id, field: { kind: 'other', label: t('Heading') } },
+      done: (words) => rename(id, heading, words),
     })
     dialogs.open(dialog)
   }

@@ -1,6 +1,7 @@
-import { useEffect, useEffectEvent, useRef, useState } from 'react'
+import { useEffect, useRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { titleLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
+import { isWindowBlur, useFieldDraft } from '../../ui/field-draft.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { usePane, useWorkspace } from '../../workspace/workspace.ts'
@@ -14,7 +15,6 @@ export function DrawingHeading({ session, note, isWritable }: NoteHeadingProps) 
   const { request } = usePane()
   const isRequested = useStore(request) === 'note.title'
   const field = useRef<HTMLInputElement>(null)
-  const [typed, setTyped] = useState<string | null>(null)
   const title = useStore(session.title) ?? note?.title ?? ''
   useEffect(() => {
     if (!isRequested) return
@@ -22,14 +22,11 @@ export function DrawingHeading({ session, note, isWritable }: NoteHeadingProps) 
     field.current?.focus()
     field.current?.select()
   }, [isRequested, request])
-  const save = async (): Promise<void> => {
-    setTyped(null)
-    if (typed === null || typed.trim() === title) return
-    if (await rename(session, title, typed.trim())) setTyped((since) => since ?? typed)
-  }
-  // A removed field gets no blur.
-  const saveAtEnd = useEffectEvent(save)
-  useEffect(() => () => void saveAtEnd(), [])
+  const draft = useFieldDraft({
+    target: () => ({ note: session.id, field: { kind: 'title', line: null } }),
+    original: escapeBidi(title),
+    save: ({ text }) => (text.trim() === title ? null : rename(session, title, text.trim())),
+  })
   return (
     <div className="drawing-heading">
       <input
@@ -38,14 +35,13 @@ export function DrawingHeading({ session, note, isWritable }: NoteHeadingProps) 
         aria-label={t('Title')}
         dir="auto"
         placeholder={t('Untitled')}
-        value={typed ?? escapeBidi(title)}
+        {...draft.input}
         maxLength={titleLengthMax}
         readOnly={!isWritable || note === undefined}
-        onChange={(event) => setTyped(event.target.value)}
-        onBlur={() => void save()}
+        onBlur={(event) => isWindowBlur(event) || draft.commit()}
         onKeyDown={({ key, nativeEvent }) => {
           if (nativeEvent.isComposing) return
-          if (key === 'Escape') setTyped(null)
+          if (key === 'Escape') draft.discard()
           if (key === 'Escape' || key === 'Enter') workspace.focus()
         }}
       />

@@ -5,6 +5,7 @@ import { markFound } from '../../editor/found-marks.ts'
 import { useBrowse } from '../../notes/browse-store.ts'
 import { usePresence } from '../../session/presence-store.ts'
 import type { NoteSession } from '../../session/session.ts'
+import { useFieldDrafts } from '../../ui/field-draft.ts'
 import { useSelected } from '../../ui/store.ts'
 import { usePane } from '../../workspace/workspace.ts'
 import '../../editor/editor.css'
@@ -22,6 +23,7 @@ interface NoteEditorProps {
 
 export function NoteEditor({ session, isWritable }: NoteEditorProps) {
   const browse = useBrowse()
+  const drafts = useFieldDrafts()
   const presence = usePresence()
   const { editor } = usePane()
   const phase = useSelected(session.status, (status) => status.phase)
@@ -29,8 +31,13 @@ export function NoteEditor({ session, isWritable }: NoteEditorProps) {
   const isHere = phase === 'open' || phase === 'gone'
   useEffect(() => {
     if (!isHere || host.current === null) return
-    return showEditor(session, presence, host.current, editor.set)
-  }, [session, isHere, editor, presence])
+    const hide = showEditor(session, presence, host.current, editor.set)
+    return () => {
+      // The fields of the properties panel write through the editor.
+      drafts.commitAll(session.id)
+      hide()
+    }
+  }, [drafts, session, isHere, editor, presence])
   useEffect(() => {
     const view = isHere ? editor.get() : null
     if (view !== null) setWritable(view, isWritable && phase !== 'gone')

@@ -10,12 +10,15 @@ import {
   useState,
 } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { tagIn } from '../../../src-shared/ipc/drafts.ts'
 import { tagLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { hasName, isSameName } from '../../../src-shared/notes/scope.ts'
 import { propertyTagsOf } from '../../../src-shared/notes/tags-property.ts'
+import type { ErrorMessage } from '../../bridge/bridge.ts'
 import type { NoteHead } from '../../editor/title/note-head.ts'
 import { sidebarCountsOf } from '../../notes/browse.ts'
 import { classes } from '../../ui/button.tsx'
+import { isWindowBlur, type SaveResult, useFieldDraft } from '../../ui/field-draft.ts'
 import { createStore, useSelected, useStore } from '../../ui/store.ts'
 import type { NoteFieldProps } from './note-icon.tsx'
 import './tags-field.css'
@@ -50,8 +53,10 @@ export function TagsField({
   const [isAll, setAll] = useState(false)
   const list = useRef<HTMLUListElement>(null)
   const { fitting, spare } = useFitting(list, tags)
-  const edit = async (add: readonly string[], remove: readonly string[]): Promise<void> => {
-    notices.report(await store.edit({ id: note.id, tags: { add, remove } }), [note.id])
+  const edit = async (add: readonly string[], remove: readonly string[]): Promise<ErrorMessage> => {
+    const error = await store.edit({ id: note.id, tags: { add, remove } })
+    notices.report(error, [note.id])
+    return error
   }
   useEffect(() => {
     if (!isRequested) return
@@ -101,10 +106,8 @@ export function TagsField({
       )}
       {!isWritable ? null : isAdding ? (
         <TagInput
-          existing={note.tags}
-          onAdd={(tag) => {
-            if (!note.tags.some((other) => isSameName(other, tag))) void edit([tag], [])
-          }}
+          note={note}
+          onAdd={(tag) => (hasName(note.tags, tag) ? null : edit([tag], []))}
           onEnd={(isByKey) => {
             setAdding(false)
             if (isByKey) router.focusText()
@@ -164,25 +167,25 @@ function useFitting(
   return found
 }
 
-interface TagInputProps {
-  readonly existing: readonly string[]
-  readonly onAdd: (tag: string) => void
+interface TagInputProps extends Pick<NoteFieldProps, 'note'> {
+  readonly onAdd: (tag: string) => SaveResult
   /** `isByKey` is false after a click, when the clicked element keeps the focus. */
   readonly onEnd: (isByKey: boolean) => void
 }
 
 /** Enter or a comma adds the tag and starts the next one. Escape, or Enter in the empty input, closes it. */
-function TagInput({ existing, onAdd, onEnd }: TagInputProps) {
+function TagInput({ note, onAdd, onEnd }: TagInputProps) {
   const counts = useSelected(useNoteStore(), ({ byId }) => sidebarCountsOf(byId))
-  const [typed, setTyped] = useState('')
   const known = useId()
   const isEnded = useRef(false)
-  const add = (): void => {
-    const name = typed.trim().replace(/^#+/, '').trim()
-    const known = counts.tags.find(({ tag }) => isSameName(tag, name))
-    if (name !== '') onAdd(known?.tag ?? name)
-    setTyped('')
-  }
+  const draft = useFieldDraft({
+    target: () => ({ note: note.id, field: { kind: 'tag' } }),
+    save: ({ text }) => {
+      const name = tagIn(text)
+      const known = counts.tags.find(({ tag }) => isSameName(tag, name))
+      return name === '' ? null : onAdd(known?.tag ?? name)
+    },
+  })
   const end = (isByKey: boolean): void => {
     isEnded.current = true
     onEnd(isByKey)
@@ -190,8 +193,9 @@ function TagInput({ existing, onAdd, onEnd }: TagInputProps) {
   const keys = (event: KeyboardEvent): void => {
     if (event.nativeEvent.isComposing || !['Enter', ',', 'Escape'].includes(event.key)) return
     event.preventDefault()
-    if (event.key !== 'Escape') add()
-    if (event.key === 'Escape' || (event.key === 'Enter' && typed.trim() === '')) end(true)
+    if (event.key === 'Escape') draft.discard()
+    else void draft.commit()
+    if (event.key === 'Escape' || (event.key === 'Enter' && !draft.text?.trim())) end(true)
   }
   return (
     <>
@@ -202,21 +206,20 @@ function TagInput({ existing, onAdd, onEnd }: TagInputProps) {
         list={known}
         enterKeyHint="done"
         autoCapitalize="none"
-        value={typed}
+        {...draft.input}
         maxLength={tagLengthMax}
         // biome-ignore lint/a11y/noAutofocus: the person has just asked for this field.
         autoFocus
-        onChange={(event) => setTyped(event.target.value)}
-        onBlur={() => {
-          if (isEnded.current) return
-          add()
+        onBlur={(event) => {
+          if (isEnded.current || isWindowBlur(event)) return
+          void draft.commit()
           end(false)
         }}
         onKeyDown={keys}
       />
       <datalist id={known}>
         {counts.tags
-          .filter(({ tag }) => !existing.includes(tag) && escapeBidi(tag) === tag)
+          .filter(({ tag }) => !note.tags.includes(tag) && escapeBidi(tag) === tag)
           .map(({ tag }) => (
             <option key={tag} value={tag} />
           ))}

@@ -1,14 +1,8 @@
 import type { EditorView } from '@codemirror/view'
-import {
-  type KeyboardEvent,
-  useEffect,
-  useEffectEvent,
-  useLayoutEffect,
-  useRef,
-  useState,
-} from 'react'
+import { type KeyboardEvent, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import type { Span } from '../../../src-shared/markdown/span.ts'
 import { titleLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { derivedTitle, onOneLine } from '../../../src-shared/notes/title.ts'
 import {
@@ -21,6 +15,7 @@ import { titleDisplayOf, titleLineWords } from '../../editor/title/title-display
 import { useNoteStore } from '../../notes/notes-store.ts'
 import type { NoteSession } from '../../session/session.ts'
 import { classes } from '../../ui/button.tsx'
+import { isWindowBlur, type SaveResult, useFieldDraft } from '../../ui/field-draft.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { useSelected, useStore } from '../../ui/store.ts'
 import { usePane } from '../../workspace/workspace.ts'
@@ -51,13 +46,10 @@ export function TitleField({ session, note: listed, isWritable, view, head }: Ti
   const { request } = usePane()
   const isRequested = useStore(request) === 'note.title'
   const field = useRef<HTMLTextAreaElement>(null)
-  /** Escape moves the focus before the field is drawn again. */
-  const isCanceled = useRef(false)
   const isClicked = useRef(false)
   const isReading = useIsReading()
   /** The Rename command works in the reading view too. */
   const [isRenaming, setRenaming] = useState(false)
-  const [typed, setTyped] = useState<string | null>(null)
   const [isFocused, setFocused] = useState(false)
   const waiting = useStore(session.title)
   // Until the list arrives, only the rows of the previous run have a title.
@@ -94,28 +86,35 @@ export function TitleField({ session, note: listed, isWritable, view, head }: Ti
     field.current?.select()
   }, [isRequested, request, isReading, view])
 
-  const save = async (): Promise<void> => {
+  /** The words in the text that the field stands in for. */
+  const lineWords = (): Span | null => {
+    const display = titleDisplayOf(session.state)
+    if (display.kind === 'instead') return display.words
+    return isRenaming ? titleLineWords(session.state) : null
+  }
+  const save = (requested: string): SaveResult => {
+    if (requested === title || (isDerived && requested === '')) return null
+    const words = lineWords()
+    if (words === null) return rename(session, note?.title ?? '', requested)
+    const changes = { ...words, insert: onOneLine(requested) }
+    session.change((state) => state.update({ changes, userEvent: 'input.replace' }))
+    return null
+  }
+  const draft = useFieldDraft({
+    target: () => {
+      const words = lineWords()
+      const line = words && session.state.sliceDoc(words.from, words.to)
+      return { note: session.id, shownIn: session.id, field: { kind: 'title', line } }
+    },
+    original: title,
+    save: ({ text }) => save(text.trim()),
+  })
+  const finish = (): void => {
+    void draft.commit()
     setFocused(false)
     setRenaming(false)
     isClicked.current = false
-    setTyped(null)
-    const requested = isCanceled.current ? title : (typed ?? title).trim()
-    isCanceled.current = false
-    if (requested === title || (isDerived && requested === '')) return
-    const display = titleDisplayOf(session.state)
-    const line = isRenaming ? titleLineWords(session.state) : null
-    const words = display.kind === 'instead' ? display.words : line
-    if (words !== null) {
-      const changes = { ...words, insert: onOneLine(requested) }
-      session.change((state) => state.update({ changes, userEvent: 'input.replace' }))
-      return
-    }
-    const isRejected = await rename(session, note?.title ?? '', requested)
-    if (isRejected) setTyped((since) => since ?? requested) // so that the user can shorten it or retry
   }
-  // A shortcut can open another note while the field has the focus, and a removed field gets no blur.
-  const saveIfFocused = useEffectEvent(() => isFocused && void save())
-  useEffect(() => () => void saveIfFocused(), [])
   const leave = (): void => {
     // Saving may move the start of the text.
     field.current?.blur()
@@ -129,14 +128,14 @@ export function TitleField({ session, note: listed, isWritable, view, head }: Ti
       event.preventDefault()
       leave()
     } else if (event.key === 'Escape') {
-      isCanceled.current = true
+      draft.discard()
       view.focus()
     }
   }
-  const isSpare = shown === null && !isFocused && typed === null
+  const isSpare = shown === null && !isFocused && draft.text === null
   const placeholder = escapeBidi(cached ?? (isEditable ? t('Add a title') : t('Untitled')))
   // While it is edited it holds the marks themselves, or the signs would be saved in their place.
-  const value = typed ?? (isFocused ? title : escapeBidi(title))
+  const value = draft.text ?? (isFocused ? title : escapeBidi(title))
   return (
     <div className={classes('title-box', isSpare && 'is-spare')} data-text={value || placeholder}>
       <textarea
@@ -150,16 +149,16 @@ export function TitleField({ session, note: listed, isWritable, view, head }: Ti
         value={value}
         maxLength={titleLengthMax}
         readOnly={!isEditable}
-        onChange={(event) => setTyped(event.target.value.replace(/[\r\n]+/g, ' '))}
+        onChange={(event) => draft.type(event.target.value.replace(/[\r\n]+/g, ' '))}
         onMouseDown={() => {
           isClicked.current = true
         }}
         onFocus={({ target }) => {
           setFocused(true)
           // Typing replaces a derived title that was reached by keyboard.
-          if (isDerived && isEditable && !isClicked.current) target.select()
+          if (isDerived && isEditable && !isFocused && !isClicked.current) target.select()
         }}
-        onBlur={() => void save()}
+        onBlur={(event) => isWindowBlur(event) || finish()}
         onKeyDown={keys}
       />
     </div>

@@ -1,15 +1,15 @@
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { errorMessage, useBridge } from '../../bridge/bridge.ts'
+import { type ErrorMessage, errorMessage, useBridge } from '../../bridge/bridge.ts'
 import { announceRename } from '../../notes/rename-notice.ts'
 import type { NoteSession } from '../../session/session.ts'
 import { useNotices } from '../../ui/announce.ts'
 
-/** The function renames a note and says how it went. It resolves to true if the device has rejected the title. */
+/** The function renames a note and says how it went. It resolves to the reason if the device has rejected the title. */
 export function useRename() {
   const bridge = useBridge()
   const notices = useNotices()
-  return async (session: NoteSession, before: string, title: string): Promise<boolean> => {
+  return async (session: NoteSession, before: string, title: string): Promise<ErrorMessage> => {
     try {
       const error = await session.retitle(title, (renamed) => {
         // A note's first title is no news, unless it changed links.
@@ -24,10 +24,10 @@ export function useRename() {
         )
       })
       if (error !== null) notices.notify(errorText(error))
-      return error !== null
+      return error && errorText(error)
     } catch (error) {
       notices.notify(errorMessage(error))
-      return false
+      return null // the session keeps the title, and tries again
     }
   }
 }

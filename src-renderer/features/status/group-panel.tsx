@@ -24,9 +24,11 @@ const showsDevices = createStoredFlag('quire.shows-devices')
 export function GroupPanel() {
   const status = useStatus()
   const isLost = useStore(useBridge().connection).kind === 'lost'
-  const unsaved = useStore(useUnconfirmed().notSaved)
+  const notSaved = useStore(useUnconfirmed().notSaved)
   const isOpen = useStore(showsDevices)
   const { state, sentence } = useSummary(status, isLost) ?? checking
+  // A draft may wait for days, and must not hide trouble.
+  const unsaved = state === 'trouble' && notSaved?.isOnlyDrafts ? null : notSaved
   // Never delayed, in either direction: the badges show the same store at once.
   const text =
     unsaved === null ? sentence : t('Not saved yet. {reason}', { reason: unsaved.reason })

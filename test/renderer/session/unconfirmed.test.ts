@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { followUnconfirmed, unsavedMs } from '../../../src-renderer/session/unconfirmed.ts'
 import { createStore } from '../../../src-renderer/ui/store.ts'
+import { DraftScene } from './draft-scene.ts'
 import { Authority, openView } from './session-scene.ts'
 
 test('handing over reports a file that is still being added after a second', async () => {
@@ -10,6 +11,7 @@ test('handing over reports a file that is still being added after a second', asy
   const left = followUnconfirmed({
     bridge: { connection: createStore({ kind: 'open', visit: 1 } as const) },
     sessions: { unsent: createStore(0), unconfirmed: () => [] },
+    drafts: new DraftScene().openPage(),
     status: createStore(null),
     additions: new Map([[new Promise(() => {}), session]]),
   }).handOver()

@@ -9,6 +9,7 @@ import { createStore } from '../../../src-renderer/ui/store.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import { setProperty } from '../../../src-shared/properties/set-property.ts'
+import { DraftScene } from '../session/draft-scene.ts'
 
 const id = 'dune' as NoteId
 const key = cellKey(id, 'status')
@@ -26,10 +27,11 @@ function setUp() {
   const note = { text: front('Planned'), cutsNext: false }
   const notices = createNotices()
   const connection = createStore<{ kind: 'open' | 'lost' }>({ kind: 'open' })
+  const drafts = new DraftScene().openPage()
   const writes = createCellWrites({
     notices,
     connection,
-    nameOf: (asked) => (asked === id ? 'Dune' : 'another note'),
+    drafts,
     send: async (_, name, change) => {
       if (note.cutsNext) {
         note.cutsNext = false
@@ -43,7 +45,7 @@ function setUp() {
       return ok(set.value.undo)
     },
   })
-  return { note, notices, writes, connection }
+  return { note, notices, writes, connection, drafts }
 }
 
 test('an edit shows until the rows have it, and Undo reverts it', async () => {
@@ -87,16 +89,16 @@ test('Undo keeps a value that was set since', async () => {
 })
 
 test('a write that fails keeps its text and its reason, and can be tried again', async () => {
-  const { note, notices, writes } = setUp()
+  const { note, notices, writes, drafts } = setUp()
   note.text = front('{a: 1}')
   await writes.write(typed('Reading'))
   expect(writes.get().get(key)).toMatchObject({ draft: { text: 'Reading' }, error: 'nested' })
-  expect(writes.isUnsaved()).toBe(true)
-  expect(writes.problem()).toBe('Couldn’t save “Reading” in “Dune”. nested')
+  expect(drafts.offered.get()).toMatchObject([{ note: id, text: 'Reading', error: 'nested' }])
   note.text = front('Planned')
   notices.get()?.action?.run()
   await expect.poll(() => writes.get().size).toBe(0)
   expect(note.text).toBe(front('Reading'))
+  expect(drafts.offered.get()).toEqual([])
 })
 
 test('edits count as unsaved without a connection, and are sent in order when it is back', async () => {

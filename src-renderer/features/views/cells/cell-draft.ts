@@ -6,6 +6,7 @@
 
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
+import type { DraftField } from '../../../../src-shared/ipc/drafts.ts'
 import type { Cell, ValueType, ViewColumn } from '../../../../src-shared/ipc/views.ts'
 import type { PropertyChange } from '../../../../src-shared/properties/property-change.ts'
 import { isNumeral } from '../../../../src-shared/properties/property-edits.ts'
@@ -62,6 +63,21 @@ export function draftOf(cell: Cell, column: Pick<ViewColumn, 'type'>): Draft | n
 export function itemsOf({ items, text }: Draft): readonly string[] {
   const last = text.trim()
   return last === '' || items.includes(last) ? items : [...items, last]
+}
+
+/** As the window's drafts keep it. `seen`: the cell's items when the edit began. */
+export function storedForm(
+  name: string,
+  draft: Draft,
+  seen: readonly string[] = [],
+): { readonly field: DraftField; readonly text: string } {
+  if (draft.type === 'list') {
+    const replaced = seen.filter(Boolean)
+    return { field: { kind: 'property-items', name, replaced }, text: itemsOf(draft).join('\n') }
+  }
+  const scalar = draft.type === 'number' ? 'number' : 'text'
+  const type = draft.type === 'datetime' ? 'local-time' : scalar
+  return { field: { kind: 'property-value', name, type }, text: draft.text }
 }
 
 export function numberError(text: string): string {

@@ -7,6 +7,7 @@ import {
   type ClipboardEvent,
   type KeyboardEvent,
   useEffect,
+  useEffectEvent,
   useLayoutEffect,
   useMemo,
   useRef,
@@ -51,6 +52,8 @@ export interface Editing {
   anchor(): Element | null
   /** Keeps the view's rows in place, until the returned function is called. */
   hold(): () => void
+  /** Keeps what is typed so far. `leave` ends the edit when the window or the note is left. */
+  type(draft: Draft, shownIn: NoteId | null | undefined, leave: () => void): void
   save(draft: Draft): Refusal | null
   cancel(): void
   /** Fills this cell and its neighbors. Absent: it has none. */
@@ -129,12 +132,23 @@ export function CellEditor({ editing }: { readonly editing: Editing }) {
       release()
     }
   }, [editing, session])
-  useEffect(() => {
+  const keep = (): void => {
     const leave = (): void => void (latest.current(true) && editing.close(null))
-    // Before the window asks what is unsaved.
-    addEventListener('beforeunload', leave, { capture: true })
-    return () => removeEventListener('beforeunload', leave, { capture: true })
-  }, [editing])
+    if (!isOver.current && incomplete() === null) editing.type(draft(), session.get()?.id, leave)
+  }
+  const keepItems = useEffectEvent(keep)
+  useEffect(() => {
+    if (items !== editing.draft.items) keepItems()
+  }, [items, editing])
+  useEffect(
+    () =>
+      bridge.subscribe('notes', ({ gone }) => {
+        if (!gone.includes(id)) return
+        isOver.current = true
+        editing.close(0)
+      }),
+    [bridge, id, editing],
+  )
 
   const keys = (event: KeyboardEvent): void => {
     const { key, shiftKey, nativeEvent } = event
@@ -201,6 +215,7 @@ export function CellEditor({ editing }: { readonly editing: Editing }) {
       onInput={() => {
         refused.current = null
         setError(null)
+        keep()
       }}
       onMouseDown={(event) =>
         (event.target as Element).matches('input, textarea') || event.preventDefault()

@@ -7,8 +7,9 @@ import type { Cell } from '../../../../src-shared/ipc/views.ts'
 import type { PropertyChange } from '../../../../src-shared/properties/property-change.ts'
 import type { Connection } from '../../../bridge/bridge.ts'
 import { type Notices, undoAction } from '../../../ui/announce.ts'
+import type { FieldDrafts, SaveResult } from '../../../ui/field-draft.ts'
 import { createStore, type Readable, when } from '../../../ui/store.ts'
-import type { CellChange, Draft } from './cell-draft.ts'
+import { type CellChange, type Draft, storedForm } from './cell-draft.ts'
 import { cellText } from './cell-text.ts'
 
 export interface Write extends CellChange {
@@ -38,25 +39,22 @@ export function cellKey(id: string, property: string): string {
   return `${id} ${property}`
 }
 
-function noteIn(key: string): NoteId {
-  return key.slice(0, key.indexOf(' ')) as NoteId
-}
+/** What was typed into a cell. */
+type Typed = Pick<Write, 'id' | 'property' | 'draft' | 'seen'>
 
 export interface CellWrites extends Readable<UnsavedCells> {
   /** The writes are one step for Undo. Resolves when the rows show the changes, or they have failed. */
   write(...writes: readonly Write[]): Promise<void>
   /** Keeps a text in its cell that was refused before it was sent. */
-  keep(key: string, refused: Unsaved & { readonly error: string }): void
-  /** Forgets the text of a write that has failed. Returns whether there was one. */
+  keep(typed: Typed, refused: Unsaved & { readonly error: string }): void
+  /** Forgets what was typed into the cell. Returns whether that had been refused. */
   discard(key: string): boolean
   /** Makes the edit again that was undone last. */
   redo(): Promise<void>
   /** Refreshes a view after each write, until the returned function is called. */
   addView(refresh: () => Promise<void>): () => void
-  /** Whether a write is under way, waits for the connection, or has failed and kept its text. */
+  /** Whether a write is under way, or waits for the connection. */
   isUnsaved(): boolean
-  /** Quotes a text that could not be saved, with its note and the reason; its row may have left every view. Null: there is none. */
-  problem(): string | null
   /** Resolves when the device has answered all writes so far. */
   flush(): Promise<void>
 }
@@ -67,7 +65,8 @@ type Response = Outcome<PropertyChange | null, string>
 export interface CellWritesPorts {
   readonly notices: Pick<Notices, 'notify'>
   readonly connection: Readable<Pick<Connection, 'kind'>>
-  nameOf(id: NoteId): string
+  /** They hold each typed text by `cellKey`, until it is saved or discarded. */
+  readonly drafts: FieldDrafts
   /** Null: the connection was lost. */
   send(id: NoteId, name: string, change: PropertyChange): Promise<Response | null>
 }
@@ -127,7 +126,7 @@ function failedText({ draft, shown, property }: Write, reason: string): string {
 }
 
 export function createCellWrites(ports: CellWritesPorts): CellWrites {
-  const { notices, connection, nameOf, send } = ports
+  const { notices, connection, drafts, send } = ports
   const store = createStore<UnsavedCells>(new Map())
   const put = (key: string, unsaved: Unsaved | null): void => {
     const next = new Map(store.get())
@@ -135,6 +134,18 @@ export function createCellWrites(ports: CellWritesPorts): CellWrites {
     else next.set(key, unsaved)
     store.set(next)
   }
+  const commit = ({ id, property, draft, seen }: Typed, result: SaveResult): SaveResult => {
+    if (draft === null) return result
+    const key = cellKey(id, property)
+    const { field, text } = storedForm(property, draft, seen)
+    // A pasted text has no draft yet.
+    if (drafts.get().get(key)?.text !== text) drafts.type(key, { note: id, field }, text)
+    return drafts.commit(key, () => result)
+  }
+  // A refused text leaves its cell with its draft, which may be saved or discarded elsewhere.
+  drafts.subscribe(() => {
+    for (const [key, { error }] of store.get()) if (error && !drafts.get().has(key)) put(key, null)
+  })
   const views = new Set<() => Promise<void>>()
   const refresh = () => Promise.all([...views].map((each) => each()))
 
@@ -206,7 +217,12 @@ export function createCellWrites(ports: CellWritesPorts): CellWrites {
         const mine: Unsaved = { shown, draft, error: null }
         const settle = (next: Unsaved | null) => store.get().get(key) === mine && put(key, next)
         put(key, mine)
-        const sent = await inTurn(id, property, change)
+        const sending = inTurn(id, property, change)
+        await commit(
+          edit,
+          sending.then((sent) => (sent.ok ? null : sent.error)),
+        )
+        const sent = await sending
         if (!sent.ok) settle(draft === null ? null : { shown, draft, error: sent.error })
         return { edit, sent, settle }
       }),
@@ -226,17 +242,6 @@ export function createCellWrites(ports: CellWritesPorts): CellWrites {
     if (failed.length < edits.length) await refresh()
     for (const { settle } of answers) settle(null)
   }
-  const problem = (): string | null => {
-    for (const [key, { shown, error }] of store.get()) {
-      if (!error) continue
-      return t('Couldn’t save “{text}” in “{name}”. {reason}', {
-        text: quoted(cellText(shown)),
-        name: nameOf(noteIn(key)),
-        reason: error,
-      })
-    }
-    return null
-  }
   return {
     get: store.get,
     subscribe: (listener) => {
@@ -249,7 +254,10 @@ export function createCellWrites(ports: CellWritesPorts): CellWrites {
       if (edits.length > 0) undone = []
       return write(edits)
     },
-    keep: put,
+    keep: (typed, refused) => {
+      void commit(typed, refused.error)
+      put(cellKey(typed.id, typed.property), refused)
+    },
     redo: async () => {
       const edit = undone.at(-1)
       undone = undone.slice(0, -1)
@@ -258,15 +266,14 @@ export function createCellWrites(ports: CellWritesPorts): CellWrites {
     },
     discard: (key) => {
       const hasFailed = Boolean(store.get().get(key)?.error)
-      if (hasFailed) put(key, null)
+      drafts.discard(key)
       return hasFailed
     },
     addView: (view) => {
       views.add(view)
       return () => void views.delete(view)
     },
-    isUnsaved: () => unanswered.get() > 0 || problem() !== null,
-    problem,
+    isUnsaved: () => unanswered.get() > 0,
     flush: async () => void (await queue),
   }
 }

@@ -2,10 +2,11 @@ import { flushSync } from 'react-dom'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { Cell, ViewColumn, ViewRow } from '../../../../src-shared/ipc/views.ts'
 import { useNotices } from '../../../ui/announce.ts'
+import { useFieldDrafts } from '../../../ui/field-draft.ts'
 import { useStore } from '../../../ui/store.ts'
 import { openEditor } from '../overlays.tsx'
 import type { View } from '../use-view.ts'
-import { changeOf, type Draft, draftOf, pastedDraft } from './cell-draft.ts'
+import { changeOf, type Draft, draftOf, pastedDraft, storedForm } from './cell-draft.ts'
 import { CellEditor, type Editing, type Leaving, type Refusal } from './cell-editor.tsx'
 import { rowKey } from './cell-text.ts'
 import {
@@ -52,6 +53,7 @@ let editors = 0
 
 export function useCellEditing({ hold }: View, writes: CellWrites): CellEditing {
   const notices = useNotices()
+  const drafts = useFieldDrafts()
   const unsaved = useStore(writes)
 
   const editable: CellEditing['editable'] = (row, column, stored) => {
@@ -71,7 +73,7 @@ export function useCellEditing({ hold }: View, writes: CellWrites): CellEditing 
         const insist = mayInsist ? () => void save(draft, send, true) : null
         return { reason: made.error, insist, draft }
       }
-      writes.discard(key)
+      if (made.value === null || draft.type === 'checkbox') writes.discard(key)
       const done = t('Changed “{property}” in “{name}”.', { property, name: row.name })
       const seen = [...before.items, typeof cell === 'number' ? String(cell) : before.text]
       const typed = draft.type === 'checkbox' ? { draft: null } : { draft, seen }
@@ -79,12 +81,14 @@ export function useCellEditing({ hold }: View, writes: CellWrites): CellEditing 
       return null
     }
     const report = ({ reason, insist, draft }: Refusal): void => {
-      if (draft === null)
+      if (draft === null) {
+        void drafts.commit(key, () => reason)
         return notices.notify(t('Couldn’t change “{property}”. {reason}', { property, reason }))
+      }
       const text = draft.text.trim()
       // A field for dates would not show the text.
       const kept = draft.type === 'number' ? draft : { ...draft, type: 'text' as const }
-      writes.keep(key, { shown: text, draft: kept, error: reason })
+      writes.keep({ id, property, draft }, { shown: text, draft: kept, error: reason })
       // The user may have corrected or dropped it since.
       const run = () => writes.get().get(key)?.draft === kept && insist?.()
       notices.notify(
@@ -118,6 +122,10 @@ export function useCellEditing({ hold }: View, writes: CellWrites): CellEditing 
           noteName: row.name,
           draft: isReplacing && isText ? { ...kept, text: '' } : kept,
           error: waiting?.error ?? null,
+          type: (draft, shownIn, leave) => {
+            const { field, text } = storedForm(property, draft, before.items)
+            drafts.type(key, { note: id, shownIn, field }, text, leave)
+          },
           cancel: () => writes.discard(key),
           close: (leaving) => {
             if (openEditor.get() === editor) openEditor.set(null)

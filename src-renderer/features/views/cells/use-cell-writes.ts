@@ -6,10 +6,9 @@ import {
   useBridge,
   type WindowBridge,
 } from '../../../bridge/bridge.ts'
-import { type NotesStore, useNoteStore } from '../../../notes/notes-store.ts'
 import { type UnconfirmedEdits, useUnconfirmed } from '../../../session/unconfirmed.ts'
 import { type Notices, useNotices } from '../../../ui/announce.ts'
-import { displayTitle } from '../../../workspace/open-button.tsx'
+import { type FieldDrafts, useFieldDrafts } from '../../../ui/field-draft.ts'
 import type { View } from '../use-view.ts'
 import { type CellWrites, createCellWrites } from './cell-writes.ts'
 
@@ -20,27 +19,27 @@ function writesOf(
   bridge: WindowBridge,
   notices: Notices,
   unconfirmed: UnconfirmedEdits,
-  notes: NotesStore,
+  drafts: FieldDrafts,
 ) {
   const known = byWindow.get(bridge)
   if (known !== undefined) return known
   const writes = createCellWrites({
     notices,
     connection: bridge.connection,
-    nameOf: (id) => displayTitle(notes.get().byId.get(id)?.title ?? ''),
+    drafts,
     send: async (id, name, change) => {
       const sent = await bridge.call('notes/set-property', { id, name, change }).catch(fail)
       if (sent.ok) return ok(sent.value.unchanged ? null : sent.value.change)
       return sent.error instanceof LostConnection ? null : fail(errorMessage(sent.error))
     },
   })
-  unconfirmed.addFile(writes)
+  unconfirmed.addFile({ ...writes, problem: () => null })
   byWindow.set(bridge, writes)
   return writes
 }
 
 export function useCellWrites({ refresh }: View): CellWrites {
-  const writes = writesOf(useBridge(), useNotices(), useUnconfirmed(), useNoteStore())
+  const writes = writesOf(useBridge(), useNotices(), useUnconfirmed(), useFieldDrafts())
   useEffect(() => writes.addView(refresh), [writes, refresh])
   return writes
 }

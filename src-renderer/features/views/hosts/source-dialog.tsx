@@ -4,6 +4,7 @@ import { baseLengthMax } from '../../../../src-shared/ipc/views.ts'
 import { invalidLine, readData } from '../../../../src-shared/views/editing/yaml-data.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Dialog, DialogActions, type DialogProps, first } from '../../../ui/dialog.tsx'
+import { useFieldDraft } from '../../../ui/field-draft.ts'
 import { useSelected } from '../../../ui/store.ts'
 import type { FileDraft } from '../../../workspace/text-files/file-draft.ts'
 
@@ -27,7 +28,11 @@ export function SourceDialog({ name, draft, line, onClose }: SourceDialogProps) 
   const field = useRef<HTMLTextAreaElement>(null)
   /** The file that the text started from. */
   const [start, setStart] = useState<{ readonly text: string; readonly hash: string } | null>(null)
-  const [typed, setTyped] = useState<string | null>(null)
+  const source = useFieldDraft({
+    target: () => ({ note: null, field: { kind: 'other', label: name } }),
+    original: start?.text ?? '',
+  })
+  const typed = source.text
   const [hasTried, setTried] = useState(false)
   const error = useSelected(draft, (state) => state.error)
   useEffect(() => {
@@ -45,18 +50,22 @@ export function SourceDialog({ name, draft, line, onClose }: SourceDialogProps) 
   const isTooLarge = text.length > baseLengthMax
   const isInvalid = !isTooLarge && readData(text) === null
   const faultLine = isInvalid ? invalidLine(text) : null
+  const close = (): void => {
+    source.discard()
+    onClose()
+  }
   const save = async (): Promise<void> => {
     // A text area gives its line ends as LF.
     const lines = start.text.includes('\r\n') ? text.replace(/\r?\n/g, '\r\n') : text
     if (typed !== null) draft.write(lines, start.hash)
     await draft.flush()
-    if (draft.get().error === null) onClose()
+    if (draft.get().error === null) close()
     else setTried(true)
   }
   const failure = hasTried ? error : null
   const cancel = (): void => {
     if (failure !== null) draft.discard()
-    onClose()
+    close()
   }
   const status = (): string | null => {
     if (isTooLarge) return t('This base is too large.')
@@ -79,7 +88,7 @@ export function SourceDialog({ name, draft, line, onClose }: SourceDialogProps) 
           spellCheck={false}
           wrap="off"
           value={text}
-          onChange={({ target }) => setTyped(target.value)}
+          onChange={({ target }) => source.type(target.value)}
         />
         <p role="status">
           {status()}

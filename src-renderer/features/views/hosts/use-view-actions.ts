@@ -1,5 +1,4 @@
 import { useMemo, useRef } from 'react'
-import { errorText } from '../../../../src-shared/i18n/fields.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { frontMatterOf } from '../../../../src-shared/markdown/front-matter.ts'
 import { setProperty } from '../../../../src-shared/properties/set-property.ts'
@@ -18,7 +17,7 @@ import {
 } from '../../../../src-shared/views/editing/view-changes.ts'
 import { isSameData } from '../../../../src-shared/views/editing/yaml-data.ts'
 import { shortened } from '../../../../src-shared/views/faults.ts'
-import { errorMessage, useBridge } from '../../../bridge/bridge.ts'
+import { errorMessage, errorMessageOf, useBridge } from '../../../bridge/bridge.ts'
 import { useNoteStore } from '../../../notes/notes-store.ts'
 import { undoOfAdding } from '../../../notes/undo-edits.ts'
 import { undoAction, useNotices } from '../../../ui/announce.ts'
@@ -90,17 +89,21 @@ export function useViewActions(view: View, index: number, writer: BaseWriter | n
       if (body !== '') workspace.editors.session.get()?.prefill(body, anchor)
       return true
     }
-    const add: ViewActions['addNote'] = async (group, title) => {
+    const describeCard: ViewActions['describeCard'] = async (group) => {
       const draft = await draftIn(group)
-      if (draft === null) return false
+      if (draft === null) throw new Error(t('This view can’t be changed here.'))
+      const { body, anchor, notebook } = draft
       // The cursor needs a line below the title when the note opens.
-      const rest = draft.body.slice(draft.anchor) || '\n'
-      const body = draft.body.slice(0, draft.anchor) + title + rest
-      const created = await bridge.call('notes/create', { body, notebook: draft.notebook })
-      if (!created.ok) return notices.report(errorText(created.error))
-      const undo = undoAction(await undoOfAdding(store, [created.value.id]))
+      const after = body.slice(anchor) || '\n'
+      return { kind: 'card', before: body.slice(0, anchor), after, notebook }
+    }
+    const addCard: ViewActions['addCard'] = async (title, { before, after, notebook }, id) => {
+      const body = before + title + after
+      const error = await errorMessageOf(bridge.call('notes/create', { id, body, notebook }))
+      if (!notices.report(error)) return error
+      const undo = undoAction(await undoOfAdding(store, [id]))
       notices.notify(t('Added “{name}”.', { name: shortened(title) }), undo)
-      return true
+      return null
     }
     return {
       changeBase,
@@ -124,8 +127,8 @@ export function useViewActions(view: View, index: number, writer: BaseWriter | n
       groupBy: (id) => changeView(setGroup(id === null ? null : { id, direction: 'ASC' })),
       orderGroups: (values) => changeView(setGroupOrder(values)),
       summarize: (id, name) => changeView(setSummary(id, name)),
-      addNote: (group, title) =>
-        add(group, title).catch((error: unknown) => notices.report(errorMessage(error))),
+      describeCard,
+      addCard,
       newNote: (group) => {
         if (isCreating) return // a double click makes one note
         isCreating = true

@@ -1,50 +1,73 @@
 import { Plus } from 'lucide-react'
 import { type ComponentProps, useEffect, useRef, useState } from 'react'
+import type { DraftField } from '../../../../src-shared/ipc/drafts.ts'
 import { Button, classes } from '../../../ui/button.tsx'
+import { isWindowBlur, type SaveResult, useFieldDraft } from '../../../ui/field-draft.ts'
+import { useWorkspace } from '../../../workspace/workspace.ts'
 
-interface AdderProps extends Omit<ComponentProps<typeof Button>, 'onClick'> {
+interface AdderProps<Field> extends Omit<ComponentProps<typeof Button>, 'onClick'> {
   readonly fieldLabel: string
-  /** False if it failed. The text then returns to the field. */
-  readonly add: (text: string) => boolean | Promise<boolean>
+  /** Requested at the first key, so that a closing page can add the text without waiting for a response. */
+  readonly describe: () => Promise<Field>
+  /** If it fails, the text returns to the field. */
+  readonly add: (text: string, field: Field, id: string) => SaveResult
   /** How many there are. The field stays in sight as they push it away. */
   readonly count: number
 }
 
 /** A button that turns into a field for the name of a new lane or card. The field stays for the next one. */
-export function Adder({ fieldLabel, add, count, className, children, ...button }: AdderProps) {
-  const [text, setText] = useState<string | null>(null)
+export function Adder<Field extends DraftField>(props: AdderProps<Field>) {
+  const { fieldLabel, describe, add, count, className, children, ...button } = props
+  const { session } = useWorkspace().editors
+  const [isAdding, setAdding] = useState(false)
   const box = useRef<HTMLDivElement>(null)
-  const isOpen = text !== null
+  const described = useRef<Field | null>(null)
+  const draft = useFieldDraft({
+    target: () => ({
+      note: session.get()?.id ?? null,
+      field: described.current ?? { kind: 'other', label: fieldLabel },
+    }),
+    save: async ({ text, id }) =>
+      text.trim() === '' ? null : add(text.trim(), described.current ?? (await describe()), id),
+  })
+  const type = async (text: string): Promise<void> => {
+    const isFirst = draft.current() === undefined
+    if (isFirst) described.current = null
+    draft.type(text)
+    if (!isFirst) return
+    // After a failure, saving requests it again.
+    described.current = await describe().catch(() => null)
+    const typed = draft.current()
+    if (typed?.error === null) draft.type(typed.text)
+  }
+  const isOpen = isAdding || draft.text !== null
   useEffect(() => {
     if (isOpen && count > 0) box.current?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
   }, [isOpen, count])
-  const submit = async (): Promise<void> => {
-    const typed = text?.trim() ?? ''
-    if (typed !== '' && !(await add(typed))) setText((next) => (next ? `${typed} ${next}` : typed))
-  }
   return (
     <div ref={box} className={classes('adder', className)}>
-      {text === null ? null : (
+      {!isOpen ? null : (
         <input
           // biome-ignore lint/a11y/noAutofocus: the user has just asked for the field
-          autoFocus
+          autoFocus={isAdding}
           aria-label={fieldLabel}
           placeholder={fieldLabel}
           dir="auto"
-          value={text}
-          onChange={({ target }) => setText(target.value)}
-          onBlur={({ relatedTarget }) => {
-            if (!document.hasFocus()) return
-            if (!box.current?.contains(relatedTarget)) void submit()
-            setText(null)
+          value={draft.input.value}
+          onChange={({ target }) => void type(target.value)}
+          onFocus={() => setAdding(true)}
+          onBlur={(event) => {
+            if (isWindowBlur(event)) return
+            void draft.commit()
+            setAdding(false)
           }}
           onKeyDown={(event) => {
             if (event.nativeEvent.isComposing) return
-            if (event.key === 'Escape') box.current?.querySelector('button')?.focus()
-            else if (event.key !== 'Enter') return
+            if (event.key === 'Enter') void draft.commit()
+            else if (event.key !== 'Escape') return
             else {
-              void submit()
-              setText('')
+              draft.discard()
+              box.current?.querySelector('button')?.focus()
             }
             event.preventDefault()
             event.stopPropagation()
@@ -55,7 +78,7 @@ export function Adder({ fieldLabel, add, count, className, children, ...button }
         variant="quiet"
         {...button}
         tabIndex={isOpen ? -1 : button.tabIndex}
-        onClick={() => setText('')}
+        onClick={() => setAdding(true)}
       >
         <Plus size={14} aria-hidden />
         {children}

@@ -14,6 +14,8 @@ import type { LayoutProps } from './layout-props.ts'
 import type { BoardModel, BoardPosition } from './use-board.ts'
 import { useWindow } from './use-window.ts'
 
+const readOnly = t('This view can’t be changed here.')
+
 interface BoardLaneProps extends LayoutProps {
   readonly board: BoardModel
   readonly at: number
@@ -118,10 +120,11 @@ export function BoardLane(props: BoardLaneProps) {
         fieldLabel={t('Title of the new card')}
         count={cards.length}
         aria-label={t('New note in “{group}”', { group: name })}
-        blocked={actions === null ? t('This view can’t be changed here.') : null}
+        blocked={actions === null ? readOnly : null}
         tabIndex={cursor === cards.length ? 0 : -1}
         onFocus={() => board.moveCursor({ lane: at, card: cards.length })}
-        add={(title) => actions?.addNote(lane, title) ?? false}
+        describe={() => actions?.describeCard(lane) ?? Promise.reject(new Error(readOnly))}
+        add={(title, card, id) => actions?.addCard(title, card, id) ?? readOnly}
       >
         {t('New')}
       </Adder>

@@ -32,6 +32,10 @@ export function useCardInput(view: View, month: Month, calendar: CalendarModel) 
       clean: (text) => text.trim(),
       validate: (text) =>
         isDate(text) && isInCalendar(text) ? null : t('Enter a date such as 2024-01-15.'),
+      target: {
+        note: row.target?.kind === 'note' ? row.target.id : null,
+        field: { kind: 'other', label: t('Move to a day') },
+      },
       done: (to) => moveAndFollow(row, to),
     })
     openRowDialog.set(<Dialog onClose={() => openRowDialog.set(null)} />)

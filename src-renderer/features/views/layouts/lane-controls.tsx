@@ -81,7 +81,12 @@ export function LaneAdder({ board }: { readonly board: BoardModel }) {
       className="lane-adder"
       fieldLabel={t('Column name')}
       count={board.lanes.length}
-      add={(value) => notices.report(board.addLane(value))}
+      describe={async () => ({ kind: 'other', label: t('Column name') }) as const}
+      add={(value) => {
+        const error = board.addLane(value)
+        notices.report(error)
+        return error
+      }}
     >
       {t('Add column')}
     </Adder>

@@ -27,24 +27,28 @@ export function useNoteItems({ dismiss }: View): (row: ViewRow) => MenuItem[] {
   const router = useRouter()
   const commands = useCommands()
 
-  const rename = async (id: NoteId, name: string): Promise<void> => {
+  const rename = async (id: NoteId, name: string): Promise<string | null> => {
     const renamed = await bridge
       .call('links/rename', { id, name })
       .then((response) => (response.ok ? response : fail(errorText(response.error))))
       .catch((error) => fail(errorMessage(error)))
-    if (!renamed.ok)
-      return notices.notify(renamed.error, { label: t('Try again'), run: () => askName(id, name) })
+    if (!renamed.ok) {
+      notices.notify(renamed.error)
+      return renamed.error
+    }
     announceRename(bridge, notices, id, t('Renamed to “{title}”.', { title: name }), renamed.value)
+    return null
   }
-  const askName = (id: NoteId, typed?: string): void => {
+  const askName = (id: NoteId): void => {
     const Dialog = nameDialog({
       title: t('Rename this note'),
       label: t('Title'),
-      name: typed ?? store.get().byId.get(id)?.title ?? '',
-      confirmLabel: typed === undefined ? 'rename' : 'save',
+      name: store.get().byId.get(id)?.title ?? '',
+      confirmLabel: 'rename',
+      target: { note: id, field: { kind: 'title', line: null } },
       clean: (text) => text.trim(),
       validate: () => null,
-      done: (name) => void rename(id, name),
+      done: (name) => rename(id, name),
     })
     openRowDialog.set(<Dialog onClose={close} />)
   }

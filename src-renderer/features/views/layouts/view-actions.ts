@@ -1,3 +1,5 @@
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { CardField } from '../../../../src-shared/ipc/drafts.ts'
 import type { ViewGroup } from '../../../../src-shared/ipc/views.ts'
 import type { PropertyValue } from '../../../../src-shared/properties/property-change.ts'
 
@@ -17,6 +19,8 @@ export interface ViewActions {
   summarize(columnId: string, name: string | null): void
   /** The group need not have rows. */
   newNote(group?: Pick<ViewGroup, 'value' | 'written'>): void
-  /** Like `newNote`, but the note is made at once and not opened. False if it failed, which the user is told. */
-  addNote(group: Pick<ViewGroup, 'value' | 'written'>, title: string): Promise<boolean>
+  /** What a note needs around its title to be shown in this group. */
+  describeCard(group: Pick<ViewGroup, 'value' | 'written'>): Promise<CardField>
+  /** Like `newNote`, but the note is made at once and not opened. Resolves to the reason if that failed, which the user is told. */
+  addCard(title: string, card: CardField, id: NoteId): Promise<string | null>
 }

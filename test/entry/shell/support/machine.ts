@@ -159,14 +159,20 @@ export class Machine {
       .map(Number)
   }
 
-  /** Waits for every exit before it removes the home folder, which Chromium writes to until its end. */
-  async close(): Promise<void> {
+  /** `kill -9` for all of its processes at once, so that none can flush anything. */
+  async killAll(): Promise<void> {
+    this.processes().forEach(kill)
     await Promise.all(this.apps.map((app) => app.end('SIGKILL')))
     await until('all processes to end', () => {
       const left = this.processes()
       left.forEach(kill)
       return left.length === 0
     })
+  }
+
+  /** Waits for every exit before it removes the home folder, which Chromium writes to until its end. */
+  async close(): Promise<void> {
+    await this.killAll()
     await this.display.close()
     rmSync(this.home, { recursive: true, force: true })
   }

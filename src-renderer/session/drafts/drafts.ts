@@ -1,0 +1,139 @@
+/** The drafts of a window's fields, from the first key until their notes have them. README.md has the invariants. */
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { Draft } from '../../../src-shared/ipc/drafts.ts'
+import { errorMessage } from '../../bridge/bridge.ts'
+import type { DraftTarget, FieldDrafts } from '../../ui/field-draft.ts'
+import { createStore, type Readable } from '../../ui/store.ts'
+import { randomHex } from '../sessions.ts'
+import { createDraftStorage, type DraftBridge } from './draft-storage.ts'
+
+export interface Drafts extends FieldDrafts {
+  /** Those that were refused here, and those whose field or window is gone. */
+  readonly offered: Readable<readonly Draft[]>
+  /** The notes that have a draft in any window. Null stands for a new note. */
+  readonly notes: Readable<ReadonlySet<NoteId | null>>
+  /** Changes the text of an offered draft. */
+  revise(draft: Draft): void
+  remove(id: string): void
+  /** Those that are being saved, or are not stored yet. */
+  unconfirmed(): readonly Draft[]
+  /** Stores all drafts now. Resolves when that, and each save, has succeeded or failed. */
+  flush(): Promise<void>
+}
+
+interface Entry extends Pick<DraftTarget, 'shownIn'> {
+  readonly draft: Draft
+  readonly state: 'typing' | 'saving' | 'offered'
+  /** Of the field that shows it. */
+  readonly key: string | null
+  readonly leave?: (() => void) | undefined
+}
+
+interface Ports {
+  readonly bridge: DraftBridge
+  readonly backup: Storage
+  /** Resolves when the device durably has this window's edits of the note; for null, of all notes. */
+  whenSaved(note: NoteId | null): Promise<unknown>
+}
+
+export function createDrafts({ bridge, backup, whenSaved }: Ports): Drafts {
+  const storage = createDraftStorage(bridge, backup)
+  /** This page's drafts, by id. */
+  const entries = new Map<string, Entry>()
+  const saves = new Set<Promise<unknown>>()
+  const shown = createStore<ReadonlyMap<string, Draft>>(new Map())
+  const offered = createStore<readonly Draft[]>([])
+  const notes = createStore<ReadonlySet<NoteId | null>>(new Set())
+
+  const emit = (): void => {
+    const own = [...entries.values()]
+    const others = storage.others.get().filter(({ id }) => !entries.has(id))
+    const offers = [
+      ...own.flatMap(({ state, draft }) => (state === 'offered' ? draft : [])),
+      ...others.filter(({ isHeld }) => !isHeld),
+    ]
+    // In an order that revising one does not change.
+    offered.set(offers.sort((a, b) => a.id.localeCompare(b.id)))
+    notes.set(new Set([...own.flatMap(notesOf), ...others.flatMap(({ note }) => note ?? [])]))
+    shown.set(new Map(own.flatMap(({ key, draft }) => (key === null ? [] : [[key, draft]]))))
+  }
+  const entryOf = (key: string): Entry | undefined => entries.get(shown.get().get(key)?.id ?? '')
+  const put = (entry: Entry): void => {
+    if (entries.get(entry.draft.id)?.draft !== entry.draft) storage.put(entry.draft)
+    entries.set(entry.draft.id, entry)
+    emit()
+  }
+  const remove = (id: string): void => {
+    entries.delete(id)
+    storage.remove(id)
+    emit()
+  }
+  const removeWhere = (isGone: (draft: Draft) => boolean): void => {
+    for (const { draft } of entries.values()) if (isGone(draft)) remove(draft.id)
+  }
+  const commit: Drafts['commit'] = (key, save) => {
+    const entry = entryOf(key)
+    if (entry === undefined) return null
+    const { draft, shownIn } = entry
+    const finish = async (error: string | null): Promise<void> => {
+      if (error === null) await whenSaved(draft.note)
+      // Its note may have been deleted meanwhile.
+      if (!entries.has(draft.id)) return
+      if (error === null) return remove(draft.id)
+      const free = entryOf(key) === undefined ? key : null
+      put({ draft: { ...draft, error }, state: 'offered', key: free })
+    }
+    put({ draft, shownIn, state: 'saving', key: null })
+    const started = save(draft)
+    const result = started instanceof Promise ? started.catch(errorMessage) : started
+    const saving = result instanceof Promise ? result.then(finish) : finish(result)
+    saves.add(saving)
+    void saving.finally(() => saves.delete(saving))
+    return result
+  }
+
+  storage.others.subscribe(emit)
+  bridge.subscribe('notes', ({ gone }) =>
+    removeWhere(({ note }) => note !== null && gone.includes(note)),
+  )
+  bridge.subscribe('drafts', ({ isErased }) => removeWhere(() => isErased))
+  return {
+    get: shown.get,
+    subscribe: shown.subscribe,
+    offered,
+    notes,
+    commit,
+    remove,
+    type: (key, { note, field, shownIn }, text, leave) => {
+      const id = entryOf(key)?.draft.id ?? randomHex(16)
+      put({ draft: { id, note, field, text, error: null }, state: 'typing', key, shownIn, leave })
+    },
+    discard: (key) => {
+      const entry = entryOf(key)
+      if (entry !== undefined) remove(entry.draft.id)
+    },
+    close: (key) => {
+      entryOf(key)?.leave?.()
+      const left = entryOf(key)
+      if (left !== undefined) put({ draft: left.draft, state: 'offered', key: null })
+    },
+    commitAll: (note) => {
+      for (const entry of [...entries.values()]) {
+        if (note === undefined || entry.shownIn === note) entry.leave?.()
+      }
+    },
+    revise: (draft) => put({ draft, state: 'offered', key: null }),
+    unconfirmed: () =>
+      [...entries.values()].flatMap(({ state, draft }) =>
+        state === 'saving' || !storage.isStored(draft.id) ? draft : [],
+      ),
+    flush: async () => {
+      await Promise.all([storage.flush(), ...saves])
+      await storage.flush()
+    },
+  }
+}
+
+function notesOf({ draft: { note }, shownIn }: Entry): (NoteId | null)[] {
+  return [note ?? undefined, shownIn].filter((id) => id !== undefined)
+}

@@ -1,0 +1,94 @@
+/** How a field keeps what is typed into it. The drafts themselves are in ../session/drafts/. */
+import { type FocusEvent, type SyntheticEvent, useEffect, useId, useRef } from 'react'
+import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { Draft } from '../../src-shared/ipc/drafts.ts'
+import { createService } from './service.ts'
+import { type Readable, useSelected } from './store.ts'
+
+export interface DraftTarget extends Pick<Draft, 'note' | 'field'> {
+  /** The note on whose page the field is. Null: a new note that has no id yet. */
+  readonly shownIn?: NoteId | null | undefined
+}
+
+/** Why a draft was refused, for the user. Null: it was saved. */
+export type SaveResult = string | null | Promise<string | null>
+
+/** The draft that each field shows, by a key that the field chooses. */
+export interface FieldDrafts extends Readable<ReadonlyMap<string, Draft>> {
+  /** `leave` commits it as losing the focus does. Without one, it is only kept. */
+  type(key: string, target: DraftTarget, text: string, leave?: () => void): void
+  /** The field is free at once. The draft stays stored until it is saved; a refused one is offered, and returns to a free field. */
+  commit(key: string, save: (draft: Draft) => SaveResult): SaveResult
+  discard(key: string): void
+  /** The field is gone: commits its draft, or else offers it. */
+  close(key: string): void
+  /** Commits what is being typed on this note's page; by default, anywhere. */
+  commitAll(note?: NoteId | null): void
+}
+
+export const [useFieldDrafts, provideFieldDrafts] = createService<FieldDrafts>()
+
+interface FieldOptions {
+  target(): DraftTarget
+  /** What the field shows while it has no draft. */
+  readonly original?: string
+  /** Absent: only a button of its dialog saves it, which passes `commit` the way. */
+  readonly save?: ((draft: Draft) => SaveResult) | undefined
+}
+
+type InputHandler = (event: SyntheticEvent<{ readonly value: string }>) => void
+
+export interface FieldDraft {
+  /** Null: nothing is typed. */
+  readonly text: string | null
+  /** For an `input` or a `textarea`. */
+  readonly input: {
+    readonly value: string
+    readonly 'data-draft': '' | undefined
+    readonly onChange: InputHandler
+    readonly onInput: InputHandler
+  }
+  /** Unlike `text`, it does not wait for a render. */
+  current(): Draft | undefined
+  type(text: string): void
+  commit(save?: (draft: Draft) => SaveResult): SaveResult
+  discard(): void
+}
+
+/** The field calls `commit` on Enter and on blur, and `discard` on Escape. Quitting, closing and removing the field commit by themselves. */
+export function useFieldDraft(options: FieldOptions): FieldDraft {
+  const drafts = useFieldDrafts()
+  const key = useId()
+  const text = useSelected(drafts, (all) => all.get(key)?.text ?? null)
+  const latest = useRef(options)
+  latest.current = options
+  // A removed field gets no blur.
+  useEffect(() => () => drafts.close(key), [drafts, key])
+  const commit: FieldDraft['commit'] = (save = latest.current.save) =>
+    save === undefined ? null : drafts.commit(key, save)
+  const type = (typed: string): void => {
+    const { target, original = '', save } = latest.current
+    if (typed === original) drafts.discard(key)
+    else drafts.type(key, target(), typed, save && (() => void commit()))
+  }
+  const onInput: InputHandler = ({ currentTarget }) => type(currentTarget.value)
+  return {
+    text,
+    input: {
+      value: text ?? options.original ?? '',
+      'data-draft': text === null ? undefined : '',
+      onChange: onInput,
+      // React reports no change for a value that a script has set, such as a chosen suggestion.
+      onInput,
+    },
+    current: () => drafts.get().get(key),
+    type,
+    commit,
+    discard: () => drafts.discard(key),
+  }
+}
+
+/** Another window or program has the focus, perhaps to copy something from. The edit goes on. */
+export function isWindowBlur({ target }: FocusEvent): boolean {
+  return document.activeElement === target
+}
