@@ -131,6 +131,7 @@ test('text in a conflict’s review is offered when a stray click closes it, and
   page,
   device,
 }) => {
+  await device.addDevice('Desktop')
   await addLateConflict(device)
   await page.goto(device.open)
   const edit = async (text: string): Promise<void> => {
