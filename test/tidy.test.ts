@@ -428,6 +428,7 @@ const rules: Readonly<Record<string, Rule>> = {
   'src-main/features/export': deviceModule('export', 'yazl'),
   'src-main/features/tasks': deviceModule('tasks'),
   'src-main/features/activity': deviceModule('activity'),
+  'src-main/features/drafts': deviceModule('drafts'),
   'src-main/features/links': deviceModule('links'),
   'src-main/features/import/apply': deviceModule('import'),
   'src-main/features/import/reader': deviceModule('import'),
