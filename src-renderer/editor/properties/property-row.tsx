@@ -19,7 +19,7 @@ import {
   type PropertyType,
   typeOf,
 } from '../../../src-shared/properties/property-model.ts'
-import { isWindowBlur } from '../../ui/field-draft.ts'
+import { isWindowBlur } from '../../session/drafts/field-draft.ts'
 import { showMenu } from '../../ui/show-menu.tsx'
 import { focusTextStart } from '../title/note-head.ts'
 import { ListField } from './list-field.tsx'

@@ -15,7 +15,7 @@ import {
   type PropertyType,
   typeOf,
 } from '../../../src-shared/properties/property-model.ts'
-import { isWindowBlur } from '../../ui/field-draft.ts'
+import { isWindowBlur } from '../../session/drafts/field-draft.ts'
 import { calendarDate, clockTime } from '../../ui/time.ts'
 import { editedNumber, isAmbiguousNumber, withPoint } from '../../ui/typed-number.ts'
 import type { EditError, EditProperty } from './panel-actions.ts'

@@ -1,8 +1,12 @@
 import { Facet } from '@codemirror/state'
 import type { EditorView } from '@codemirror/view'
 import type { DraftField } from '../../../src-shared/ipc/drafts.ts'
+import {
+  type FieldDraft,
+  type FieldDrafts,
+  useFieldDraft,
+} from '../../session/drafts/field-draft.ts'
 import { noteOf } from '../../session/note-of.ts'
-import { type FieldDraft, type FieldDrafts, useFieldDraft } from '../../ui/field-draft.ts'
 import type { EditError } from './panel-actions.ts'
 
 /** The panel has a React root of its own, which the window's services do not reach. */

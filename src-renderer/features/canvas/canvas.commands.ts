@@ -1,8 +1,8 @@
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { attempt } from '../../bridge/bridge.ts'
 import type { CommandTable } from '../../commands/commands.ts'
+import { nameDialog } from '../../notes/name-dialog.tsx'
 import { titleProblem } from '../../notes/name-problems.ts'
-import { nameDialog } from '../../ui/name-dialog.tsx'
 import type { Services } from '../../workspace/services.ts'
 
 export function commands({ bridge, dialogs, layout, notices, router }: Services): CommandTable {

@@ -7,7 +7,7 @@ import type { CommandTable } from '../../commands/commands.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions, type DialogProps, first } from '../../ui/dialog.tsx'
 import type { Services } from '../../workspace/services.ts'
-import '../../ui/name-dialog.css'
+import '../../notes/name-dialog.css'
 import './clip.css'
 
 export function commands(services: Services): CommandTable {

@@ -1,8 +1,8 @@
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { isInlineTag } from '../../../src-shared/links/inline-tags.ts'
 import type { CommandTable } from '../../commands/commands.ts'
+import { nameDialog } from '../../notes/name-dialog.tsx'
 import { notebookProblem, tagProblem } from '../../notes/name-problems.ts'
-import { nameDialog } from '../../ui/name-dialog.tsx'
 import type { Services } from '../../workspace/services.ts'
 import { isPinned, togglePin } from './sidebar-pins.ts'
 

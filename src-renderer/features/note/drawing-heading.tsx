@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { titleLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
-import { isWindowBlur, useFieldDraft } from '../../ui/field-draft.ts'
+import { isWindowBlur, useFieldDraft } from '../../session/drafts/field-draft.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { usePane, useWorkspace } from '../../workspace/workspace.ts'

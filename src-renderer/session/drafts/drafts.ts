@@ -2,10 +2,10 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { Draft } from '../../../src-shared/ipc/drafts.ts'
 import { errorMessage } from '../../bridge/bridge.ts'
-import type { DraftTarget, FieldDrafts } from '../../ui/field-draft.ts'
 import { createStore, type Readable } from '../../ui/store.ts'
 import { randomHex } from '../sessions.ts'
 import { createDraftStorage, type DraftBridge } from './draft-storage.ts'
+import type { DraftTarget, FieldDrafts } from './field-draft.ts'
 
 export interface Drafts extends FieldDrafts {
   /** Those that were refused here, and those whose field or window is gone. */

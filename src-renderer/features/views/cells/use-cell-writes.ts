@@ -6,9 +6,9 @@ import {
   useBridge,
   type WindowBridge,
 } from '../../../bridge/bridge.ts'
+import { type FieldDrafts, useFieldDrafts } from '../../../session/drafts/field-draft.ts'
 import { type UnconfirmedEdits, useUnconfirmed } from '../../../session/unconfirmed.ts'
 import { type Notices, useNotices } from '../../../ui/announce.ts'
-import { type FieldDrafts, useFieldDrafts } from '../../../ui/field-draft.ts'
 import type { View } from '../use-view.ts'
 import { type CellWrites, createCellWrites } from './cell-writes.ts'
 

@@ -1,8 +1,12 @@
 import { Plus } from 'lucide-react'
 import { type ComponentProps, useEffect, useRef, useState } from 'react'
 import type { DraftField } from '../../../../src-shared/ipc/drafts.ts'
+import {
+  isWindowBlur,
+  type SaveResult,
+  useFieldDraft,
+} from '../../../session/drafts/field-draft.ts'
 import { Button, classes } from '../../../ui/button.tsx'
-import { isWindowBlur, type SaveResult, useFieldDraft } from '../../../ui/field-draft.ts'
 import { useWorkspace } from '../../../workspace/workspace.ts'
 
 interface AdderProps<Field> extends Omit<ComponentProps<typeof Button>, 'onClick'> {

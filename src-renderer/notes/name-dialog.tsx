@@ -1,8 +1,8 @@
 import type { ComponentType } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
-import { Button } from './button.tsx'
-import { Dialog, DialogActions, type DialogProps, first } from './dialog.tsx'
-import { type DraftTarget, type SaveResult, useFieldDraft } from './field-draft.ts'
+import { type DraftTarget, type SaveResult, useFieldDraft } from '../session/drafts/field-draft.ts'
+import { Button } from '../ui/button.tsx'
+import { Dialog, DialogActions, type DialogProps, first } from '../ui/dialog.tsx'
 
 import './name-dialog.css'
 

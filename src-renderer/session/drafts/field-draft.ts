@@ -1,9 +1,9 @@
-/** How a field keeps what is typed into it. The drafts themselves are in ../session/drafts/. */
+/** How a field keeps what is typed into it. */
 import { type FocusEvent, type SyntheticEvent, useEffect, useId, useRef } from 'react'
-import type { NoteId } from '../../src-shared/base/ids.ts'
-import type { Draft } from '../../src-shared/ipc/drafts.ts'
-import { createService } from './service.ts'
-import { type Readable, useSelected } from './store.ts'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { Draft } from '../../../src-shared/ipc/drafts.ts'
+import { createService } from '../../ui/service.ts'
+import { type Readable, useSelected } from '../../ui/store.ts'
 
 export interface DraftTarget extends Pick<Draft, 'note' | 'field'> {
   /** The note on whose page the field is. Null: a new note that has no id yet. */
