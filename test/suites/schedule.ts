@@ -1,16 +1,17 @@
 /** Divides the files of a run by their expected durations. Those are committed, so that every machine computes the same shards. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { isBrowserTest } from './files.ts'
+import { isBrowserTest, suiteOf } from './files.ts'
 
 export const durationsFile = join(import.meta.dirname, 'durations.json')
 const durations: Record<string, number> = JSON.parse(readFileSync(durationsFile, 'utf8'))
 
 /** For files that durations.json does not list: they are new, or short. */
-const defaultSeconds = { vitest: 0.5, browser: 20 }
+const defaultSeconds = { quick: 0.5, slow: 10 }
 
 export function expectedSeconds(file: string): number {
-  return durations[file] ?? defaultSeconds[isBrowserTest(file) ? 'browser' : 'vitest']
+  durations[file] ??= defaultSeconds[suiteOf(file) ?? 'quick']
+  return durations[file]
 }
 
 function sortLongestFirst(files: readonly string[]): string[] {
