@@ -47,7 +47,9 @@ test('a large file arrives on all, though the leader is killed on the way, and o
   const leader = await leaderOf(group.devices)
   const others = group.devices.filter((each) => each !== leader)
   const [from] = others as [HeadlessDevice]
-  const bytes = film(200)
+  // A dozen ranges, and several syncs of the partial file.
+  const bytes = film(50)
+  const hash = hashOf(bytes)
   const put = await request(from, 'PUT', '/v1/files/films/sea%20side.bin', { body: bytes as never })
   expect(put.status).toBe(201)
   expect(await put.json()).toMatchObject({ path: 'films/sea side.bin', size: bytes.length })
@@ -56,7 +58,7 @@ test('a large file arrives on all, though the leader is killed on the way, and o
     until(`${device.name} to have it`, async () => {
       const response = await request(device, 'GET', '/v1/files/films/sea%20side.bin')
       if (!response.ok) return false
-      return hashOf(new Uint8Array(await response.arrayBuffer())) === hashOf(bytes)
+      return hashOf(new Uint8Array(await response.arrayBuffer())) === hash
     })
   await Promise.all(others.map(arrived))
   await leader.start()

@@ -8,16 +8,20 @@ import { longMerge } from '../bench/editing/long-merge.ts'
 import { longNote } from '../bench/editing/long-note.ts'
 import { type DeviceHost, here, startGroup, until } from '../support/headless-device.ts'
 
+// The benchmarks ask for the status all the time, which costs more than the work that is tested here.
+const pollMs = 200
+const runUnmeasured = (_devices: unknown, step: () => Promise<void>) => step().then(() => 0)
+
 test('a long note that both changed in every line is merged in a thread of its own', {
   timeout: 600_000,
 }, async () => {
-  const { logs } = await longMerge(100_000)
+  const { logs } = await longMerge(100_000, pollMs)
   expect(logs).toContain('advance ran in a thread')
   expect(logs).not.toContain('the worker thread failed')
 })
 
 test('a long note is compared, merged, encoded, applied and stored in a thread', async () => {
-  const { logs } = await longNote(700_000)
+  const { logs } = await longNote(700_000, here, runUnmeasured)
   const works = [
     'rebased',
     'rebasedFile',

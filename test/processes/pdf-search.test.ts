@@ -19,18 +19,15 @@ interface Found {
   pendingFiles: number
 }
 
-const readable = [
-  'chromium',
-  'ghostscript',
-  'reportlab-chinese',
-  'chromium-1000',
-  'ghostscript-1000',
-] as const
+const readable = ['chromium', 'ghostscript', 'reportlab-chinese'] as const
 let group: Group
 afterAll(() => group?.close())
 
-async function attach(name: string, bytes = samplePdf(name as SamplePdf)): Promise<void> {
-  const device = group.device(0)
+async function attach(
+  name: string,
+  bytes = samplePdf(name as SamplePdf),
+  device = group.device(0),
+): Promise<void> {
   await device.call('PUT', `/v1/files/${name}.pdf`, undefined, { body: bytes as never })
   await device.call('POST', '/v1/notes', { body: `${name}\n![[${name}.pdf]]` })
 }
@@ -68,8 +65,6 @@ test.each([0, 1])('device %i finds the right page of each PDF', async (at) => {
     responsibility: onPage(2),
     '"three months"': onPage(3),
     每月五日: { chromium: 4, 'reportlab-chinese': 2 },
-    zeppelin: { 'chromium-1000': 777, 'ghostscript-1000': 777 },
-    '"entry 1000 of"': { 'chromium-1000': 1000, 'ghostscript-1000': 1000 },
     marmot: { bomb: 1 },
   }
   for (const [query, pages] of Object.entries(expected))
@@ -77,6 +72,19 @@ test.each([0, 1])('device %i finds the right page of each PDF', async (at) => {
   expect((await search(device, '房租')).notes[0]?.files[0]?.excerpt).toBe(
     '租赁合同规定每月五日之前支付房租。',
   )
+})
+
+test('the right page is found in PDFs of 1,000 pages', async ({ onTestFinished }) => {
+  // In the group, each of the three would read them.
+  const alone = await startGroup(['Laptop'])
+  onTestFinished(alone.close)
+  const device = alone.device(0)
+  for (const name of ['chromium-1000', 'ghostscript-1000'] as const)
+    await attach(name, samplePdf(name), device)
+  await until('both notes', async () => (await search(device, 'ghostscript')).notes.length > 0)
+  const onPage = (page: number) => ({ 'chromium-1000': page, 'ghostscript-1000': page })
+  expect(pagesOf(await search(device, 'zeppelin'))).toEqual(onPage(777))
+  expect(pagesOf(await search(device, '"entry 1000 of"'))).toEqual(onPage(1000))
 })
 
 test('the list of files says which PDFs are not searchable, and why', async () => {

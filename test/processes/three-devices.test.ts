@@ -64,7 +64,11 @@ function unzipped(bytes: Buffer): Promise<Map<string, Buffer>> {
   })
 }
 
-const documents = markdownUnder(root)
+/** test/features/export/zip-round-trip.test.ts imports and exports all of them. */
+const documentsMax = 250
+const allDocuments = [...markdownUnder(root)]
+const stride = Math.max(1, Math.floor(allDocuments.length / documentsMax))
+const documents = new Map(allDocuments.filter((_, at) => at % stride === 0).slice(0, documentsMax))
 const bom = Buffer.from('\uFEFF# With a mark\r\nfirst\rsecond\nthird', 'utf8')
 const noText = Buffer.from([0x23, 0x20, 0xff, 0xfe, 0x41])
 

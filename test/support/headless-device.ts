@@ -221,7 +221,8 @@ export async function pair(member: HeadlessDevice, joiner: HeadlessDevice): Prom
 
 /** A long wait is polled less often, because each request costs both processes time. */
 const pollMsMin = 20
-const pollMsMax = 60
+/** Benchmarks measure with these waits. */
+const pollMsMax = process.env.VITEST ? 200 : 60
 
 /** Polls, because other processes send no notification. */
 export async function until(

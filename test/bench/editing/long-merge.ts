@@ -10,7 +10,7 @@ export interface LongMerge {
 }
 
 /** Two devices change every line of a long note while they are apart, and are asked small questions while it is merged. */
-export async function longMerge(bytesRequested: number): Promise<LongMerge> {
+export async function longMerge(bytesRequested: number, pollMs = 5): Promise<LongMerge> {
   const line = (at: number) => `Line ${at} tells what somebody wrote down on one of the days.`
   const lines = Array.from({ length: Math.ceil(bytesRequested / line(10_000).length) }, (_, at) =>
     line(at),
@@ -33,7 +33,9 @@ export async function longMerge(bytesRequested: number): Promise<LongMerge> {
     await laptop.call('GET', '/v1/status') // The first call waits for the log, not for a merge.
 
     const started = performance.now()
-    const waits = (await Promise.all([laptop, desktop].map(waitsUntilCommitted))).flat()
+    const waits = (
+      await Promise.all([laptop, desktop].map((device) => waitsUntilCommitted(device, pollMs)))
+    ).flat()
     const mergedMs = Math.round(performance.now() - started)
     const merged = lines.map((each) => `Note: ${each} So Ann said.`).join('\n')
     for (const device of [laptop, desktop]) {
@@ -48,13 +50,13 @@ export async function longMerge(bytesRequested: number): Promise<LongMerge> {
   }
 }
 
-async function waitsUntilCommitted(device: HeadlessDevice): Promise<number[]> {
+async function waitsUntilCommitted(device: HeadlessDevice, pollMs: number): Promise<number[]> {
   const waits: number[] = []
   for (;;) {
     const requestedAt = performance.now()
     const { body } = await device.call<{ notes: { rev: number }[] }>('GET', '/v1/notes?limit=1')
     waits.push(performance.now() - requestedAt)
     if (body.notes[0]?.rev === 3) return waits
-    await new Promise((resume) => setTimeout(resume, 5))
+    await new Promise((resume) => setTimeout(resume, pollMs))
   }
 }

@@ -19,8 +19,12 @@ export interface LongNote {
   readonly logs: string
 }
 
-/** A long note is created on one of two devices, edited, rewritten, merged and imported, while both are asked for their status. */
-export async function longNote(bytes: number, host?: DeviceHost): Promise<LongNote> {
+/** A long note is created on one of two devices, edited, rewritten, merged and imported, while `measure` asks both for their status. */
+export async function longNote(
+  bytes: number,
+  host?: DeviceHost,
+  measure = longestWait,
+): Promise<LongNote> {
   const { devices, device, close } = await startGroup(['Laptop', 'Desktop'], host)
   const id = '1'.repeat(32)
   const path = `/v1/notes/${id}`
@@ -66,7 +70,7 @@ export async function longNote(bytes: number, host?: DeviceHost): Promise<LongNo
   }
   try {
     const waits: Record<string, number> = {}
-    for (const [name, step] of Object.entries(steps)) waits[name] = await longestWait(devices, step)
+    for (const [name, step] of Object.entries(steps)) waits[name] = await measure(devices, step)
     for (const each of devices) {
       const { body } = await each.call<{ body: string }>('GET', path)
       if (body.body !== last) throw new Error(`it reads otherwise on ${each.name}`)
