@@ -14,12 +14,10 @@ export default class VitestReporter implements Reporter {
 
   onTestModuleEnd(module: TestModule): void {
     const failures = [module, ...module.children.allSuites()].flatMap((suite) =>
-      suite
-        .errors()
-        .map(({ message }) => ({
-          title: suite.type === 'suite' ? suite.fullName : '',
-          message: String(message),
-        })),
+      suite.errors().map(({ message }) => ({
+        title: suite.type === 'suite' ? suite.fullName : '',
+        message: String(message),
+      })),
     )
     const hasSetUpFailed = failures.length > 0
     const skips: string[] = []
