@@ -91,6 +91,8 @@ test('whatever is typed is saved once, discarded by the user, or stored and mark
 
 test('a typed value takes in a change of other words, and never mixes two changes of one', () => {
   expect(withBothChanges('7', '8', '75')).toBeNull()
+  expect(withBothChanges('5', '5.5', '-5')).toBeNull()
+  expect(withBothChanges('to do', 'to buy', '')).toBeNull()
   const word = fc.constantFrom('7', '15', 'milk')
   fc.assert(
     fc.property(fc.array(word, { minLength: 1 }), fc.nat(), fc.nat(), (words, one, other) => {
