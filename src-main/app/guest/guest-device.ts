@@ -12,6 +12,7 @@ import { appVersion } from '../version.ts'
 import type { Guest } from './guest.ts'
 import type { GuestMembership } from './guest-membership.ts'
 import type { GuestPorts } from './guest-storage.ts'
+import { HostRenames } from './host-renames.ts'
 import type { NotesDevice } from './notes-device.ts'
 
 /** An origin has one phone's storage, so a page never meets another install. */
@@ -26,6 +27,7 @@ export class GuestDevice implements NotesDevice {
   readonly drafts: StoredDrafts
   readonly files: FileApi
   readonly loss: LossNotice
+  readonly hostRenames: HostRenames
   readonly #events: DeviceEvents
 
   constructor(
@@ -37,6 +39,7 @@ export class GuestDevice implements NotesDevice {
     this.guest = guest
     this.#events = events
     this.loss = new LossNotice(() => guest.current.files.loss)
+    this.hostRenames = new HostRenames(guest, () => events.status())
     this.files = new FileApi(member)
     this.notes = new NotesApi({ clock, member, files: this.files, isStarting: () => false })
     this.drafts = new StoredDrafts({
@@ -77,7 +80,7 @@ export class GuestDevice implements NotesDevice {
       outdatedMembers: { has: () => false },
       comparison: { last: null },
     })
-    return reports.status({
+    const status = reports.status({
       name: '',
       version: appVersion,
       peerAddress: '',
@@ -87,6 +90,7 @@ export class GuestDevice implements NotesDevice {
       loss: this.loss.visible,
       isUnreachable: () => false,
     })
+    return { ...status, renamesStamp: this.hostRenames.stamp }
   }
 
   /** An attachment's bytes. Waits for them while they arrive from the host; null if they do not. */

@@ -1,4 +1,5 @@
 import type { Status } from '../../../src-shared/ipc/status.ts'
+import type { RenameFeed } from '../../core/notes/renaming/rename-feed.ts'
 import type { StoredDrafts } from '../../features/drafts/stored-drafts.ts'
 import type { FileApi } from '../../features/files/file-api.ts'
 import type { NotesApi } from '../api/notes-api.ts'
@@ -14,6 +15,8 @@ export interface NotesDevice {
   readonly windows: WindowsApi
   readonly drafts: StoredDrafts
   readonly files: FileApi
+  /** Only a guest has it. */
+  readonly hostRenames?: { readonly feed: RenameFeed }
   member(): Promise<Pick<FeatureParts, keyof FeatureParts & keyof Membership>>
   status(): Promise<Status>
   dismiss(notice: NoticeName): void

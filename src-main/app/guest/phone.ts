@@ -220,7 +220,10 @@ export class Phone {
         stepped: (event, windows) => events.emit({ name: 'note', event, windows }),
         applied: (id, rev) => events.emit({ name: 'applied', event: { id, rev } }),
         files: () => events.files(),
-        caughtUp: () => void this.#save({ hasSynced: true }),
+        caughtUp: () => {
+          void this.#save({ hasSynced: true })
+          void this.device?.hostRenames.fetch()
+        },
         replaced: (before, now) => {
           void this.#follow(now)
           notes([...before.machine.state.notes.keys(), ...now.machine.state.notes.keys()])

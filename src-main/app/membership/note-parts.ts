@@ -13,6 +13,7 @@ import { ProposalGate } from '../../core/notes/documents/proposal-gate.ts'
 import { Proposer } from '../../core/notes/documents/proposer.ts'
 import { BulkRenames } from '../../core/notes/renaming/bulk-renames.ts'
 import { memberProgress } from '../../core/notes/renaming/member-progress.ts'
+import { serveUnlogged } from '../../core/notes/renaming/rename-feed.ts'
 import { Writes, type WritesPorts } from '../../core/notes/writes/writes.ts'
 import { StateSaver } from '../../core/state/state-saver.ts'
 import { TextEviction } from '../../core/state/text-eviction.ts'
@@ -163,6 +164,7 @@ export function createNoteParts(
     propose: (entry) => void replica.propose(entry),
     released: () => proposer.proposeHeld(),
   })
+  serveUnlogged(peers, () => (renames.log.isOpen ? renames.unlogged : null))
   const keptNotes: KeptNotes = new KeptNotes({ disk, log, isClosed }, () => events.status())
   /** All notes with their pending edits, to be read one at a time. */
   const source: NoteSource = {

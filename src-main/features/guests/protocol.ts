@@ -1,10 +1,11 @@
-/** The requests between a guest and its host. All but the greeting are those that members send each other. */
+/** The requests between a guest and its host. All but the greeting are those that members answer to each other. */
 import { z } from 'zod'
 import { offerRequest as filesOfferRequest } from '../../core/attachments/carried/exchange.ts'
 import { chunkRequest } from '../../core/attachments/fetcher.ts'
 import { lackingRequest } from '../../core/attachments/holders.ts'
 import { logRequest, snapshotRequest } from '../../core/cluster/catch-up/log-server.ts'
 import { offerRequest, putRequest } from '../../core/notes/carrying/parcel-sender.ts'
+import { unloggedRequest } from '../../core/notes/renaming/rename-feed.ts'
 import { clusterIdSchema, deviceIdSchema } from '../../network/identity/schemas.ts'
 import type { PeerError } from '../../network/transport/member-messages.ts'
 
@@ -35,6 +36,7 @@ export const readingRequests: ReadonlySet<string> = new Set([
   snapshotRequest,
   lackingRequest,
   'history/read',
+  unloggedRequest,
 ])
 
 /** What both sides answer, while the guest follows the host's present group. */

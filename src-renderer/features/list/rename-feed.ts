@@ -29,6 +29,11 @@ export function followRenames({ bridge, status, store, browse, organize }: Ports
   /** `own` is left to the action that made it. */
   const catchUp = async (own?: NameChange): Promise<void> => {
     const { device, renames } = await bridge.call('names/renames', null)
+    // A phone has no list until it reaches its host. Meanwhile it shows the names of its last run.
+    if (device === null) {
+      shownIds = storedArray(localStorage, key)
+      return
+    }
     const skipped = renames.findLast(
       ({ what, from, to }) => what === own?.what && from === own.from && to === own.to,
     )

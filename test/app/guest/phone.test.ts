@@ -1,8 +1,9 @@
 /** A phone's engine with a real host, over TLS on loopback. */
 
 import { Readable } from 'node:stream'
-import { afterEach, expect, test } from 'vitest'
+import { afterEach, expect, onTestFinished, test } from 'vitest'
 import type { DialPorts } from '../../../src-main/features/guests/host-socket.ts'
+import { readingRequests } from '../../../src-main/features/guests/protocol.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { adding, namesIn, pluginFile, shape, stroke } from '../../shared/drawings/scenes.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
@@ -78,6 +79,38 @@ test('what a phone draws without a network merges with its host’s strokes', as
   await restart('online')
   await until('the merge', async () => ![null, body].includes(await textOf(host, id)))
   expect(namesIn(await textOf(host, id))).toEqual(['box', 'host', 'phone'])
+})
+
+test('a phone lists the renames of its only computer, and never passes off a partial list as that one', async () => {
+  const { host, phone, restart } = await paired()
+  const { links } = await host.member()
+  const feedWith = (each: TestPhone, count: number) =>
+    until(`a list of ${count} renames`, async () => {
+      const feed = await each.call('names/renames', null)
+      return feed.device !== null && feed.renames.length === count && feed
+    })
+  const notebook = { what: 'notebook', from: 'Work', to: 'Work/Old' } as const
+  const tag = { what: 'tag', from: 'trip', to: 'travel' } as const
+  applied(await host.notes.create({ body: 'Plan', notebook: 'Work', tags: ['trip'] }, wait))
+  const { device } = await feedWith(phone, 0)
+  value(await links.allRenames.rename(notebook, wait))
+  const [first] = (await feedWith(phone, 1)).renames
+  expect(first).toEqual({ ...notebook, id: expect.any(String) })
+  await until('the window is told', () => phone.heard('status')?.renamesStamp?.includes(first.id))
+
+  const offline = await restart('offline')
+  value(await links.allRenames.rename(tag, wait))
+  expect(await offline.call('names/renames', null)).toEqual({ device: null, renames: [] })
+  expect(await feedWith(await restart('online'), 2)).toMatchObject({
+    device,
+    renames: [first, tag],
+  })
+
+  // The host refuses the request, as 0.5.0 does.
+  const allowed = readingRequests as Set<string>
+  allowed.delete('renames/read')
+  onTestFinished(() => void allowed.add('renames/read'))
+  expect((await feedWith(await restart('online'), 0)).device).not.toBe(device)
 })
 
 test('without a network a phone writes, organizes and searches, and its host gets all of it later', async () => {

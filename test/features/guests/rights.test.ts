@@ -32,6 +32,7 @@ const listed = [
   'log/snapshot',
   'parcels/offer',
   'parcels/put',
+  'renames/read',
 ]
 const built = [
   'phone.html',

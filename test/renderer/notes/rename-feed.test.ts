@@ -89,6 +89,20 @@ test('a window follows what was renamed while it was closed, but not before its 
   expect(saved()).toMatchObject(search('Spring'))
 })
 
+test('a phone that starts without its host’s list later follows only what it has missed', async () => {
+  const { feed, rename, open, saved, closeAll } = start()
+  await open()
+  await rename('notebook', 'Work', 'Work/Old')
+  closeAll()
+  const known = { ...feed }
+  Object.assign(feed, { device: null, renames: [] })
+  const { shown } = await open()
+  Object.assign(feed, known)
+  await rename('tag', 'trip', 'trip/old')
+  for (const each of [saved(), shown()])
+    expect(each).toMatchObject(search('Work/Old/Q1', 'trip/old'))
+})
+
 test.each([
   ['Work', 'Firm', 'Firm/Q1'],
   ['Work/Q1', 'Work/Q2', 'Job/Q2'],

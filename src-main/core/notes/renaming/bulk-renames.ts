@@ -17,6 +17,7 @@ import { resendMs } from '../documents/proposer.ts'
 import { doesNotFit } from '../writes/metadata-edit.ts'
 import { LateArrivals, type LateArrivalsPorts } from './late-arrivals.ts'
 import { LateTexts } from './late-texts.ts'
+import type { KnownRename } from './rename-feed.ts'
 import { jobOf, notStored, type RenameEntry, renameJobsMax, tooManyRenames } from './rename-job.ts'
 import { RenameLog, type RenameLogPorts } from './rename-log.ts'
 
@@ -70,12 +71,17 @@ export class BulkRenames {
   }
 
   /** The latest renames of all devices, in the order in which they take effect. Those of format 1 are known only if made here. */
-  get recent(): readonly (NameChange & { readonly id: string })[] {
+  get recent(): readonly KnownRename[] {
     const { renames } = this.#ports.state()
-    const own = (...stages: RenameEntry['stage'][]) =>
-      this.log.entries.filter(({ stage }) => stages.includes(stage))
-    const waiting = own('waiting').filter((job) => !renames.some(({ id }) => id === job.id))
-    return [...own('watching', 'moved'), ...renames, ...waiting]
+    const waiting = this.log.entries.filter(
+      (job) => job.stage === 'waiting' && !renames.some(({ id }) => id === job.id),
+    )
+    return [...this.unlogged, ...renames, ...waiting]
+  }
+
+  /** The latest renames that this device has carried out in format 1, oldest first. */
+  get unlogged(): readonly KnownRename[] {
+    return this.log.entries.filter(({ stage }) => stage === 'watching' || stage === 'moved')
   }
 
   /** Changes whenever `recent` gains a rename. */

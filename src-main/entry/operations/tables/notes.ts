@@ -29,6 +29,7 @@ import {
   notebookLengthMax,
 } from '../../../../src-shared/notes/replicated/limits.ts'
 import { listLimitDefault, listLimitMax } from '../../../core/notes/reading/note-list.ts'
+import { knownRenameOf } from '../../../core/notes/renaming/rename-feed.ts'
 import type { EditNote } from '../../../core/notes/writes/write-requests.ts'
 import { guest, nothing, route } from '../operation.ts'
 import { flag, integer, note, noteWrite, oneOf, text, wait } from '../parameters.ts'
@@ -211,10 +212,8 @@ export const noteOperations = [
   // The latest of those renames, from any device, oldest first.
   guest.call('names/renames', nothing, async (_request, device) => {
     const { selfId, renames } = await device.member()
-    return {
-      device: selfId,
-      renames: renames.recent.map(({ id, what, from, to }) => ({ id, what, from, to })),
-    }
+    const feed = device.hostRenames?.feed ?? { device: selfId, renames: renames.recent }
+    return { device: feed.device, renames: feed.renames.map(knownRenameOf) }
   }),
   // Takes a rename back in the views that have followed it.
   guest.write('names/restore-in-views', nameChange, async (change, device) => {
