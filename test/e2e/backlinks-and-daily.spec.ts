@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test'
-import { AxeBuilder } from './support/axe.ts'
+import { expectAccessibleInBothThemes } from './support/axe.ts'
 import { test } from './support/page-errors.ts'
 import { type Device, Devices } from './support/real-members.ts'
 
@@ -34,14 +34,6 @@ async function pick(page: Page, keys: string | null, typed: string): Promise<voi
   if (keys !== null) await page.keyboard.press(keys)
   await page.getByRole('combobox').fill(typed)
   await page.keyboard.press('Enter')
-}
-
-async function expectAccessible(page: Page): Promise<void> {
-  for (const colorScheme of ['dark', 'light'] as const) {
-    await page.emulateMedia({ colorScheme })
-    await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme)
-    expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([])
-  }
 }
 
 let walk: string
@@ -81,7 +73,7 @@ test('an alias opens its note, whose backlinks show their sentences, and a menti
   await expect(page.locator('.backlink-sentence')).toHaveText(['Boil the Quince slowly.'])
   await button(page, 'Unlinked mentions').click()
   await expect(button(page, 'We passed a quince by the wall.')).toBeVisible()
-  await expectAccessible(page)
+  await expectAccessibleInBothThemes(page)
   await button(page, 'Link the mention in Walk').click()
   await expect(button(page, '2 backlinks')).toBeVisible()
   await expect
@@ -106,7 +98,7 @@ test('the graph opens a clicked note, follows new links, and is also a list', as
   await expect(page.getByText('1 note, 0 links')).toBeVisible()
   await expect(canvas).toHaveAttribute('aria-busy', 'false')
   await expect(canvas).toBeFocused()
-  await expectAccessible(page)
+  await expectAccessibleInBothThemes(page)
   // The only node is in the middle, until a key moves it.
   const { width, height } = await canvas.boundingBox()
   await page.keyboard.press('ArrowLeft')
@@ -123,7 +115,7 @@ test('the graph opens a clicked note, follows new links, and is also a list', as
   await page.getByLabel('Filter the graph').fill('jam')
   await expect(page.locator('.graph-note')).toHaveText(['Jam'])
   await button(page, '3 links for Jam').press('Enter')
-  await expectAccessible(page)
+  await expectAccessibleInBothThemes(page)
   await page
     .getByRole('list', { name: 'Jam: Linked from' })
     .getByRole('button', { name: 'Quince' })
@@ -180,7 +172,7 @@ test('tasks are grouped, ticked in place by keys and clicks, and open at their l
   await expect.poll(() => bodyOf(id)).toContain('- [x] Paint')
   await expect(box('Paint')).toBeChecked()
   await expect(box('Paint')).toBeFocused()
-  await expectAccessible(page)
+  await expectAccessibleInBothThemes(page)
   await page.keyboard.press('Space')
   await expect(page.getByText('3 open tasks')).toBeVisible()
 

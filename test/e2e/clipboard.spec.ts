@@ -1,6 +1,9 @@
 import { expect, type Page } from '@playwright/test'
+import { shareWindow } from './support/device-fixture.ts'
 import { wordKey } from './support/keys.ts'
 import { press, test } from './support/open-note.ts'
+
+shareWindow()
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] })
 

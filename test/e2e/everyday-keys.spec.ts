@@ -1,6 +1,9 @@
 /** Lists, marks, brackets and the find bar, with real keys. */
 import { expect } from '@playwright/test'
+import { shareWindow } from './support/device-fixture.ts'
 import { svgPicture, test } from './support/editor-page.ts'
+
+shareWindow()
 
 const fence = '```'
 

@@ -26,13 +26,14 @@ function keyboard(page: Page): Hands {
   const into = async (target: Locator): Promise<void> => {
     await target.waitFor()
     for (let keys = 0; keys < keysMax; keys++) {
-      if (await target.evaluate((element) => element === document.activeElement)) return
-      const isInText = await page.evaluate(
-        () => document.activeElement?.closest('.cm-content') !== null,
-      )
+      const { isThere, isInText, isInMenu } = await target.evaluate((element) => ({
+        isThere: element === document.activeElement,
+        isInText: document.activeElement?.closest('.cm-content') !== null,
+        isInMenu: document.activeElement?.role === 'menuitem',
+      }))
+      if (isThere) return
       // Tab belongs to the text; after Escape it leaves it.
       if (isInText) await page.keyboard.press('Escape')
-      const isInMenu = await page.evaluate(() => document.activeElement?.role === 'menuitem')
       await page.keyboard.press(isInMenu ? 'ArrowDown' : 'Tab')
     }
     throw new Error(`no key leads to ${target}`)

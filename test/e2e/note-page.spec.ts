@@ -2,8 +2,11 @@
 import { expect, type Page } from '@playwright/test'
 import { value } from '../app/support/devices.ts'
 import { reveal } from './state-actions.ts'
+import { ownWindow, shareWindow } from './support/device-fixture.ts'
 import { svgPicture, test } from './support/editor-page.ts'
 import { runCommand } from './support/open-note.ts'
+
+shareWindow()
 
 const title = (page: Page) => page.getByRole('textbox', { name: 'Title', exact: true })
 const menuItem = (page: Page, name: string) => page.getByRole('menuitem', { name })
@@ -227,27 +230,28 @@ test('Backspace in a link offers the notes again', async ({ editor, page, device
   await expect.poll(editor.saved).toBe('See [[Plum tart]]')
 })
 
-test('a note has one large title, and a heading is renamed with its links in one step', async ({
-  page,
-  device,
-}) => {
-  const body = '# Our garden\n\n## Tools\nA spade, see [[#Tools]]'
-  const home = await device.add({ body: 'Home\n![[garden#Tools]]', age: 5 })
-  const garden = await device.add({ title: 'garden', body })
-  const sizeOf = (selector: string) =>
-    page.locator(selector).evaluate((each) => Number.parseFloat(getComputedStyle(each).fontSize))
-  await page.goto(device.open)
-  await expect(page.getByRole('textbox', { name: 'Title' })).toHaveValue('garden')
-  expect(await sizeOf('.title-field')).toBeLessThan(await sizeOf('.md-h2'))
+test(
+  'a note has one large title, and a heading is renamed with its links in one step',
+  ownWindow,
+  async ({ page, device }) => {
+    const body = '# Our garden\n\n## Tools\nA spade, see [[#Tools]]'
+    const home = await device.add({ body: 'Home\n![[garden#Tools]]', age: 5 })
+    const garden = await device.add({ title: 'garden', body })
+    const sizeOf = (selector: string) =>
+      page.locator(selector).evaluate((each) => Number.parseFloat(getComputedStyle(each).fontSize))
+    await page.goto(device.open)
+    await expect(page.getByRole('textbox', { name: 'Title' })).toHaveValue('garden')
+    expect(await sizeOf('.title-field')).toBeLessThan(await sizeOf('.md-h2'))
 
-  await page.locator('.md-h2').click()
-  await runCommand(page, 'Rename this heading')
-  await expect(page.getByRole('textbox', { name: 'Heading' })).toHaveValue('Tools')
-  await page.keyboard.type('The shed\n')
-  await expect(page.locator('.notice')).toContainText('Updated links in 2 notes.')
-  await expect(page.locator('.md-h2')).toContainText('The shed')
-  await expect.poll(() => device.text(home)).toBe('Home\n![[garden#The shed]]')
-  await page.locator('.notice').getByRole('button', { name: 'Undo' }).click()
-  await expect.poll(() => device.text(garden)).toBe(body)
-  await expect.poll(() => device.text(home)).toBe('Home\n![[garden#Tools]]')
-})
+    await page.locator('.md-h2').click()
+    await runCommand(page, 'Rename this heading')
+    await expect(page.getByRole('textbox', { name: 'Heading' })).toHaveValue('Tools')
+    await page.keyboard.type('The shed\n')
+    await expect(page.locator('.notice')).toContainText('Updated links in 2 notes.')
+    await expect(page.locator('.md-h2')).toContainText('The shed')
+    await expect.poll(() => device.text(home)).toBe('Home\n![[garden#The shed]]')
+    await page.locator('.notice').getByRole('button', { name: 'Undo' }).click()
+    await expect.poll(() => device.text(garden)).toBe(body)
+    await expect.poll(() => device.text(home)).toBe('Home\n![[garden#Tools]]')
+  },
+)

@@ -26,8 +26,13 @@ export default defineConfig({
     timezoneId: 'Europe/Berlin',
     launchOptions: {
       executablePath: findTestBrowser(),
-      // The headless shell otherwise rounds each letter to whole pixels, unlike the full browser.
-      args: ['--no-sandbox', '--font-render-hinting=none'],
+      args: [
+        '--no-sandbox',
+        // The headless shell otherwise rounds each letter to whole pixels, unlike the full browser.
+        '--font-render-hinting=none',
+        // Compiled code is kept for the next test. A page lives too briefly to repay early optimizing or collecting.
+        '--js-flags=--no-flush-bytecode --invocation-count-for-maglev=3000 --invocation-count-for-turbofan=30000 --min-semi-space-size=32',
+      ],
     },
   },
 })

@@ -1,6 +1,9 @@
 /** Mistakes that other editors with a live preview have made. */
 import { expect, type Page } from '@playwright/test'
+import { shareWindow } from './support/device-fixture.ts'
 import { svgPicture, test } from './support/editor-page.ts'
+
+shareWindow()
 
 const fence = '```'
 const selected = (page: Page) => page.evaluate(() => getSelection()?.toString())

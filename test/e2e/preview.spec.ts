@@ -2,8 +2,11 @@
 import { expect } from '@playwright/test'
 import { formulaLengthMax } from '../../src-renderer/editor/preview/render-math.ts'
 import { AxeBuilder } from './support/axe.ts'
+import { ownWindow, shareWindow } from './support/device-fixture.ts'
 import { svgPicture, test } from './support/editor-page.ts'
 import { everyConstruct } from './support/sample-notes.ts'
+
+shareWindow()
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] })
 
@@ -195,37 +198,38 @@ test('a picture is selected by the arrow keys and shows its source on Enter; oth
   await expect.poll(editor.saved).toBe(body.replace('![Big|300](big one.svg)', ''))
 })
 
-test('formulas and diagrams load on first use, and show source and preview under the cursor', async ({
-  editor,
-  page,
-}) => {
-  const loaded: string[] = []
-  page.on('request', (request) => loaded.push(request.url()))
-  await editor.open('It costs $5 or $6.\n\n')
-  expect(loaded.filter((address) => /katex|mermaid|diagram|purify/i.test(address))).toEqual([])
-  await editor.enter('End')
-  await page.keyboard.insertText(
-    `Sum $\\vec{a}+b$ here\n\n$$\nx^2\n$$\n\n${fence}mermaid\npie\n"Rye": 1\n${fence}\n\nEnd`,
-  )
-  await expect(page.locator('.katex')).toHaveCount(2)
-  await editor.expectLine('costs', 'It costs $5 or $6.')
-  await expect(editor.content).not.toContainText('$$')
-  const diagram = page.getByRole('img', { name: /^Diagram/ })
-  await expect
-    .poll(() => diagram.evaluate((picture: HTMLImageElement) => picture.naturalWidth))
-    .toBeGreaterThan(50)
-  await page.locator('.md-formula').first().click()
-  await expect(editor.line('Sum')).toContainText('$\\vec{a}+b$')
-  await expect(page.locator('.md-preview .katex')).toBeVisible()
-  await page.locator('.md-formula.md-block').click()
-  await page.keyboard.type('+y')
-  await expect.poll(editor.saved).toContain('$$\nx^2+y\n$$')
-  await expect(page.locator('.md-preview annotation')).toHaveText('x^2+y')
-  await diagram.click()
-  await page.keyboard.type(' title Flour')
-  await expect.poll(editor.saved).toContain('pie title Flour\n')
-  await expect(diagram).toHaveAttribute('src', /Flour/)
-})
+test(
+  'formulas and diagrams load on first use, and show source and preview under the cursor',
+  ownWindow,
+  async ({ editor, page }) => {
+    const loaded: string[] = []
+    page.on('request', (request) => loaded.push(request.url()))
+    await editor.open('It costs $5 or $6.\n\n')
+    expect(loaded.filter((address) => /katex|mermaid|diagram|purify/i.test(address))).toEqual([])
+    await editor.enter('End')
+    await page.keyboard.insertText(
+      `Sum $\\vec{a}+b$ here\n\n$$\nx^2\n$$\n\n${fence}mermaid\npie\n"Rye": 1\n${fence}\n\nEnd`,
+    )
+    await expect(page.locator('.katex')).toHaveCount(2)
+    await editor.expectLine('costs', 'It costs $5 or $6.')
+    await expect(editor.content).not.toContainText('$$')
+    const diagram = page.getByRole('img', { name: /^Diagram/ })
+    await expect
+      .poll(() => diagram.evaluate((picture: HTMLImageElement) => picture.naturalWidth))
+      .toBeGreaterThan(50)
+    await page.locator('.md-formula').first().click()
+    await expect(editor.line('Sum')).toContainText('$\\vec{a}+b$')
+    await expect(page.locator('.md-preview .katex')).toBeVisible()
+    await page.locator('.md-formula.md-block').click()
+    await page.keyboard.type('+y')
+    await expect.poll(editor.saved).toContain('$$\nx^2+y\n$$')
+    await expect(page.locator('.md-preview annotation')).toHaveText('x^2+y')
+    await diagram.click()
+    await page.keyboard.type(' title Flour')
+    await expect.poll(editor.saved).toContain('pie title Flour\n')
+    await expect(diagram).toHaveAttribute('src', /Flour/)
+  },
+)
 
 test('formulas below the screen are drawn without scrolling, and a wide one scrolls sideways', async ({
   editor,

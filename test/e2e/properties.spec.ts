@@ -1,5 +1,8 @@
 import { expect, type Page } from '@playwright/test'
+import { ownWindow, shareWindow } from './support/device-fixture.ts'
 import { expectAccessible, press, test } from './support/open-note.ts'
+
+shareWindow()
 
 const film = `---
 # from the archive
@@ -119,29 +122,29 @@ test('invalid YAML stays as source until it is fixed and the cursor leaves it', 
   await note.becomes('---\nby: hand\n---\nText')
 })
 
-test('chips, sidebar and search show own and property tags as one set, and each tag once', async ({
-  page,
-  device,
-}, info) => {
-  const id = await device.add({ body: '---\ntags: [home, Garden]\n---\nRoof', tags: ['urgent'] })
-  await device.add({ body: 'Soup', tags: ['food'], age: 1 })
-  await page.goto(device.open)
-  const sidebar = page.getByRole('navigation', { name: 'Notes' })
-  await expect(page.locator('.properties')).toContainText(/home.*Garden.*urgent/)
-  await expect(page.locator('.tag-name')).toHaveCount(0)
-  await page.getByRole('button', { name: /^Properties/ }).click()
-  await expect(page.getByRole('button', { name: /^Remove tag / })).toHaveCount(3)
-  for (const name of [/^home/, /^Garden/, /^urgent/])
-    await expect(sidebar.getByRole('button', { name })).toHaveCount(1)
-  await page.getByRole('searchbox').fill('tag:garden')
-  await expect(page.getByRole('option')).toHaveText([/Roof/])
-  await page.screenshot({ path: info.outputPath('tags.png') })
-  await page.getByRole('button', { name: 'Remove tag home' }).click()
-  await expect.poll(() => device.text(id)).toBe('---\ntags: [Garden, urgent]\n---\nRoof')
-  await expect(sidebar.getByRole('button', { name: /^home/ })).toHaveCount(0)
-})
+test(
+  'chips, sidebar and search show own and property tags as one set, and each tag once',
+  ownWindow,
+  async ({ page, device }) => {
+    const id = await device.add({ body: '---\ntags: [home, Garden]\n---\nRoof', tags: ['urgent'] })
+    await device.add({ body: 'Soup', tags: ['food'], age: 1 })
+    await page.goto(device.open)
+    const sidebar = page.getByRole('navigation', { name: 'Notes' })
+    await expect(page.locator('.properties')).toContainText(/home.*Garden.*urgent/)
+    await expect(page.locator('.tag-name')).toHaveCount(0)
+    await page.getByRole('button', { name: /^Properties/ }).click()
+    await expect(page.getByRole('button', { name: /^Remove tag / })).toHaveCount(3)
+    for (const name of [/^home/, /^Garden/, /^urgent/])
+      await expect(sidebar.getByRole('button', { name })).toHaveCount(1)
+    await page.getByRole('searchbox').fill('tag:garden')
+    await expect(page.getByRole('option')).toHaveText([/Roof/])
+    await page.getByRole('button', { name: 'Remove tag home' }).click()
+    await expect.poll(() => device.text(id)).toBe('---\ntags: [Garden, urgent]\n---\nRoof')
+    await expect(sidebar.getByRole('button', { name: /^home/ })).toHaveCount(0)
+  },
+)
 
-test('names and values that other notes use are suggested', async ({ page, device }) => {
+test('names and values that other notes use are suggested', ownWindow, async ({ page, device }) => {
   await device.add({ body: '---\nRating: 7\nstatus: Published, twice\n---\nOld', age: 1 })
   const id = await device.add({ body: 'New' })
   await page.goto(device.open)
@@ -157,13 +160,17 @@ test('names and values that other notes use are suggested', async ({ page, devic
   await expect.poll(() => device.text(id)).toMatch(/^---\nstatus: "?Published, twice"?\n---\nNew$/)
 })
 
-test('the slash menu says why a note with TOML gets no property', async ({ page, device }) => {
-  const body = '+++\ntitle = "Roof"\n+++\n\n'
-  const id = await device.add({ body })
-  await page.goto(device.open)
-  await page.locator('.cm-content').press('ControlOrMeta+End')
-  await page.keyboard.type('/prop')
-  await page.getByRole('option', { name: 'Property', exact: true }).click()
-  await expect(page.locator('.notice')).toContainText('front matter is TOML')
-  await expect.poll(() => device.text(id)).toBe(body)
-})
+test(
+  'the slash menu says why a note with TOML gets no property',
+  ownWindow,
+  async ({ page, device }) => {
+    const body = '+++\ntitle = "Roof"\n+++\n\n'
+    const id = await device.add({ body })
+    await page.goto(device.open)
+    await page.locator('.cm-content').press('ControlOrMeta+End')
+    await page.keyboard.type('/prop')
+    await page.getByRole('option', { name: 'Property', exact: true }).click()
+    await expect(page.locator('.notice')).toContainText('front matter is TOML')
+    await expect.poll(() => device.text(id)).toBe(body)
+  },
+)

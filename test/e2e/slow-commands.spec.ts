@@ -2,13 +2,13 @@
  * Runs every command of the table on a slow device, and types at once. What is typed early must arrive intact where keys go once
  * loading has finished, and no other note may change. `SEED=7` tries other delays, `COMMAND=note.new` one command.
  */
-import { type Browser, expect, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { type CommandId, commands, entryOf } from '../../src-shared/ipc/commands.ts'
+import { test } from './support/device-fixture.ts'
 import { press } from './support/open-note.ts'
-import { test } from './support/page-errors.ts'
 import { addTextConflict } from './support/sample-history.ts'
 import { seed, slowDown } from './support/slow-device.ts'
-import { TestDevice } from './support/test-device.ts'
+import type { TestDevice } from './support/test-device.ts'
 
 /** No note has any of these letters. The first are typed at once, the next while things arrive, and the last when all is there. */
 const parts = { early: 'QZJ', during: 'XQJZ', late: 'ZZ' }
@@ -218,34 +218,12 @@ async function tryCommand(page: Page, device: TestDevice, id: CommandId): Promis
 /** Where the palette does not show the table's label. */
 const labels: { readonly [Id in CommandId]?: string } = { 'note.archive': 'Archive' }
 
-/** Null: all is well. */
-async function problemOf(browser: Browser, id: CommandId): Promise<string | null> {
-  const device = await TestDevice.start()
-  const page = await browser.newPage()
-  page.setDefaultTimeout(120_000)
-  try {
-    await tryCommand(page, device, id)
-    return null
-  } catch (error) {
-    return `${id}: ${error instanceof Error ? error.message : error}`
-  } finally {
-    await page.close()
-    await device.close()
-  }
-}
-
-/** The cases mostly wait, so several run at once. */
-const casesAtOnce = 6
-
 const tried = commands
   .map(({ id }) => id)
   .filter((id) => !notMoving.some((pattern) => pattern.test(id)))
   .filter((id) => process.env.COMMAND?.split(',').includes(id) ?? true)
 
-for (let from = 0; from < tried.length; from += casesAtOnce) {
-  const ids = tried.slice(from, from + casesAtOnce)
-  test(`keys typed at once follow ${ids.join(', ')} (seed ${seed})`, async ({ browser }) => {
-    const problems = await Promise.all(ids.map((id) => problemOf(browser, id)))
-    expect(problems.filter((problem) => problem !== null).join('\n\n')).toBe('')
-  })
+for (const id of tried) {
+  test(`keys typed at once follow ${id} (seed ${seed})`, ({ page, device }) =>
+    tryCommand(page, device, id))
 }

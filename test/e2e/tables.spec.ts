@@ -1,8 +1,11 @@
 import { expect, type Page } from '@playwright/test'
 import { startGroup } from '../support/headless-device.ts'
 import { command } from './state-actions.ts'
+import { ownWindow, shareWindow } from './support/device-fixture.ts'
 import { wordKey } from './support/keys.ts'
 import { expectAccessible, press, test } from './support/open-note.ts'
+
+shareWindow()
 
 const cell = (page: Page, text: string) => page.locator('.grid-cell', { hasText: text })
 const lines = (...all: string[]) => all.join('\n')
@@ -258,7 +261,7 @@ test('a word is composed in an empty cell while another device types in the tabl
   await note.becomes(fruit.replace('12', '日本').replace('Pear', '+++Pear'))
 })
 
-test('two devices type in one table at once and lose nothing', async ({ browser }) => {
+test('two devices type in one table at once and lose nothing', ownWindow, async ({ browser }) => {
   const group = await startGroup(['Laptop', 'Desktop'])
   try {
     const { body } = await group.devices[0]!.call<{ id: string }>('POST', '/v1/notes', {

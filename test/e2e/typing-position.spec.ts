@@ -1,6 +1,9 @@
 /** Where typed text goes: over a long selection, after Rename, and in today's note. */
 import { expect } from '@playwright/test'
+import { ownWindow, shareWindow } from './support/device-fixture.ts'
 import { press, test } from './support/open-note.ts'
+
+shareWindow()
 
 const properties = '---\nauthor: Ann\n---\n'
 const long = Array.from({ length: 150 }, (_, n) => `Paragraph ${n} of a *long* note.`).join('\n\n')
@@ -94,19 +97,23 @@ test('Rename edits the first line of a note that takes its title from it', async
   await note.becomes('# [Pea](https://example.org) Soups\n\nServes 2')
 })
 
-test('typing in today’s note starts below the template’s embed', async ({ page, device }) => {
-  const template = '## Notes\n\n![[Daily.base]]'
-  await device.add({ title: 'Daily', notebook: 'Templates', body: template })
-  await page.goto(device.open)
-  await expect(page.locator('.cm-content')).toBeVisible()
-  await press(page, 'ControlOrMeta+Shift+d')
-  await expect(page.getByLabel('Title', { exact: true })).toHaveValue(/^\d{4}-/)
-  await expect(page.locator('.cm-content')).toBeFocused()
-  const id = /note=([^&]+)/.exec(page.url())?.[1] ?? ''
-  expect(await device.text(id)).toBe(template)
-  await page.keyboard.type('Long day. Yes')
-  await expect.poll(() => device.text(id)).toBe(`${template}\nLong day. Yes`)
-})
+test(
+  'typing in today’s note starts below the template’s embed',
+  ownWindow,
+  async ({ page, device }) => {
+    const template = '## Notes\n\n![[Daily.base]]'
+    await device.add({ title: 'Daily', notebook: 'Templates', body: template })
+    await page.goto(device.open)
+    await expect(page.locator('.cm-content')).toBeVisible()
+    await press(page, 'ControlOrMeta+Shift+d')
+    await expect(page.getByLabel('Title', { exact: true })).toHaveValue(/^\d{4}-/)
+    await expect(page.locator('.cm-content')).toBeFocused()
+    const id = /note=([^&]+)/.exec(page.url())?.[1] ?? ''
+    expect(await device.text(id)).toBe(template)
+    await page.keyboard.type('Long day. Yes')
+    await expect.poll(() => device.text(id)).toBe(`${template}\nLong day. Yes`)
+  },
+)
 
 test('the fold arrow is not drawn over a heading’s marks', async ({ page, note }) => {
   await page.setViewportSize({ width: 1280, height: 800 })

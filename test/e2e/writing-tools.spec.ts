@@ -1,6 +1,9 @@
 import { expect } from '@playwright/test'
+import { ownWindow, shareWindow } from './support/device-fixture.ts'
 import { wordKey } from './support/keys.ts'
 import { expectAccessible, press, runCommand, test } from './support/open-note.ts'
+
+shareWindow()
 
 const plan =
   '# Plan\n\n## Spring\n\nSow **beans**\n\n- Beds\n  - north\n\n### Tools\n\nSpade\n\n## Autumn\n\nHarvest'
@@ -189,30 +192,34 @@ test('the toolbar over a selection formats it', async ({ page, note }) => {
   await expect(tool('Bold')).toHaveCount(0)
 })
 
-test('Vim keys load when they are chosen, and work in tables too', async ({ page, note }) => {
-  const loaded: string[] = []
-  page.on('request', (request) => loaded.push(request.url()))
-  const table = '| a | b |\n| - | - |\n| c | d |\n| e | f |'
-  await note.open(`one two\nthree\n\n${table}`)
-  expect(loaded.filter((url) => /vim|to-markdown|paper/.test(url))).toEqual([])
-  const useVim = async (isOn: boolean) => {
-    await page.getByRole('button', { name: 'Settings' }).click()
-    await page.getByRole('tab', { name: 'Editor' }).click()
-    await page.getByLabel('Vim key bindings').setChecked(isOn)
+test(
+  'Vim keys load when they are chosen, and work in tables too',
+  ownWindow,
+  async ({ page, note }) => {
+    const loaded: string[] = []
+    page.on('request', (request) => loaded.push(request.url()))
+    const table = '| a | b |\n| - | - |\n| c | d |\n| e | f |'
+    await note.open(`one two\nthree\n\n${table}`)
+    expect(loaded.filter((url) => /vim|to-markdown|paper/.test(url))).toEqual([])
+    const useVim = async (isOn: boolean) => {
+      await page.getByRole('button', { name: 'Settings' }).click()
+      await page.getByRole('tab', { name: 'Editor' }).click()
+      await page.getByLabel('Vim key bindings').setChecked(isOn)
+      await press(page, 'Escape')
+      await page.locator('.cm-content').focus()
+    }
+    await useVim(true)
+    await expect(page.getByText('--NORMAL--')).toBeVisible()
+    await page.keyboard.type('dwjddu')
+    await page.keyboard.type('ggA!')
     await press(page, 'Escape')
-    await page.locator('.cm-content').focus()
-  }
-  await useVim(true)
-  await expect(page.getByText('--NORMAL--')).toBeVisible()
-  await page.keyboard.type('dwjddu')
-  await page.keyboard.type('ggA!')
-  await press(page, 'Escape')
-  await page.keyboard.type('jjjj$0ix')
-  await press(page, 'Escape')
-  await page.keyboard.type('jdd')
-  await note.becomes('two!\nthree\n\n| a | b |\n| - | - |\n| xc | d |')
-  await page.reload()
-  await expect(page.getByText('--NORMAL--')).toBeVisible()
-  await useVim(false)
-  await expect(page.getByText('--NORMAL--')).toHaveCount(0)
-})
+    await page.keyboard.type('jjjj$0ix')
+    await press(page, 'Escape')
+    await page.keyboard.type('jdd')
+    await note.becomes('two!\nthree\n\n| a | b |\n| - | - |\n| xc | d |')
+    await page.reload()
+    await expect(page.getByText('--NORMAL--')).toBeVisible()
+    await useVim(false)
+    await expect(page.getByText('--NORMAL--')).toHaveCount(0)
+  },
+)

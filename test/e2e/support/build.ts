@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process'
-import { cpSync, rmSync } from 'node:fs'
+import { cpSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
@@ -14,6 +14,20 @@ export function buildWindow(): void {
   execFileSync(process.execPath, script, { cwd: root, stdio: 'inherit' })
   rmSync(windowUnderTest, { recursive: true, force: true })
   cpSync(join(root, 'dist/renderer'), windowUnderTest, { recursive: true })
+}
+
+/** Whether the address is of a script or a style sheet that is not part of the window's start. */
+export function loadsLate(path: string): boolean {
+  if (!/^\/assets\/.*\.(?:js|css)$/.test(path)) return false
+  return !readFileSync(join(windowUnderTest, 'index.html'), 'utf8').includes(path)
+}
+
+/** The built program that reads imports. From the source, it would be compiled at each start. */
+export function builtImportReader(): string {
+  const folder = join(root, 'dist/headless')
+  const name = readdirSync(folder).find((each) => /^import-reader-.*\.cjs$/.test(each))
+  if (name === undefined) throw new Error('Build first: npm run build')
+  return join(folder, name)
 }
 
 // biome-ignore lint/style/noDefaultExport: Playwright's global set-up is a default export.

@@ -1,6 +1,7 @@
 /** An editor on a real device, for tests of how text is drawn. Every test also checks that the console stayed clean. */
 import { expect, type Locator, type Page } from '@playwright/test'
 import { test as base } from './device-fixture.ts'
+import { showNote } from './shared-window.ts'
 import type { TestDevice } from './test-device.ts'
 
 export function svgPicture(width: number, height: number): string {
@@ -22,7 +23,7 @@ export class EditorPage {
   async open(body: string, files: Readonly<Record<string, string>> = {}): Promise<void> {
     this.id = await this.device.add({ title: 'Sample', body })
     for (const [path, content] of Object.entries(files)) await this.device.attach(path, content)
-    await this.page.goto(this.device.open)
+    await showNote(this.page, this.device, this.id)
     await expect(this.content).toBeVisible()
     await this.page.evaluate(() => document.fonts.ready)
   }

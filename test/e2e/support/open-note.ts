@@ -1,6 +1,7 @@
 import { expect, type Page } from '@playwright/test'
-import { AxeBuilder } from './axe.ts'
+import { expectAccessibleInBothThemes } from './axe.ts'
 import { test as base } from './device-fixture.ts'
+import { showNote } from './shared-window.ts'
 
 export interface OpenNote {
   /** Shows a new note with this text, and focuses the editor. */
@@ -21,12 +22,8 @@ export const test = base.extend<{ note: OpenNote }>({
     await use({
       text,
       open: async (body) => {
-        const isFirst = id === ''
-        const before = isFirst ? null : await page.locator('.cm-content').elementHandle()
         id = await device.add({ body })
-        if (isFirst) await page.goto(device.open)
-        else await page.evaluate((hash) => location.assign(hash), `#note=${id}`)
-        await before?.waitForElementState('hidden')
+        await showNote(page, device, id)
         await page.locator('.cm-content[contenteditable="true"]').focus()
       },
       becomes: (expected) => expect.poll(text).toBe(expected),
@@ -52,10 +49,5 @@ export async function runCommand(page: Page, label: string): Promise<void> {
 
 /** Runs axe on the note's pane in light and dark. */
 export async function expectAccessible(page: Page): Promise<void> {
-  for (const colorScheme of ['dark', 'light'] as const) {
-    await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
-    await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme)
-    const { violations } = await new AxeBuilder({ page }).include('[data-pane="main"]').analyze()
-    expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([])
-  }
+  await expectAccessibleInBothThemes(page, '[data-pane="main"]')
 }

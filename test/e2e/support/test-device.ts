@@ -3,6 +3,8 @@ import { ChangeSet, Text } from '@codemirror/state'
 import type { Device } from '../../../src-main/app/device/open-device.ts'
 import { handlers } from '../../../src-main/entry/operations/window-handlers.ts'
 import { type ApiServer, startServer } from '../../../src-main/entry/serve/server.ts'
+import type { ReaderOptions } from '../../../src-main/features/import/reader/reader-process.ts'
+import { startNodeProcess } from '../../../src-main/features/import/reader/start-process.ts'
 import { noOffload } from '../../../src-main/logic/scheduling/offload.ts'
 import { systemClock } from '../../../src-main/storage/host/system-clock.ts'
 import type { Clock } from '../../../src-shared/base/clock.ts'
@@ -10,7 +12,7 @@ import type { CallName } from '../../../src-shared/ipc/calls.ts'
 import type { NewNote, NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { applied, Household, until, value, wait } from '../../app/support/devices.ts'
 import { notesOn } from '../../app/support/operations.ts'
-import { windowUnderTest } from './build.ts'
+import { builtImportReader, windowUnderTest } from './build.ts'
 import { WindowProxy } from './window-proxy.ts'
 
 export interface SampleNote extends NewNote {
@@ -23,6 +25,10 @@ export const minutesAgo = (minutes: number) => new Date(Date.now() - minutes * 6
 
 /** Notes that are created at once. */
 const batchMax = 250
+
+const importing: ReaderOptions = {
+  start: (_source, args, events) => startNodeProcess(builtImportReader(), args, events),
+}
 
 /** A real device with a data directory of its own. It runs in the test's process, where it starts much faster than a program. */
 export class TestDevice {
@@ -47,6 +53,7 @@ export class TestDevice {
   }
   #skippedMs = 0
   #isRunning = false
+  #hasAttached = false
   #dataDir = ''
   #server!: ApiServer
 
@@ -155,6 +162,13 @@ export class TestDevice {
     ]
   }
 
+  /** Whether deleting its notes makes it like a new device, as far as an editor can tell. */
+  async hasOnlyNotes(): Promise<boolean> {
+    if (!this.#isRunning || this.#group.length > 1 || !this.proxy.isTransparent) return false
+    const hasFiles = this.#hasAttached || this.proxy.requests('files/add').length > 0
+    return !hasFiles && (await this.notes()).every(({ trashed }) => !trashed)
+  }
+
   /** By id, or by position in `notes()`. */
   readonly note = async (which: string | number = 0): Promise<NoteSummary | undefined> => {
     const notes = await this.notes()
@@ -181,6 +195,7 @@ export class TestDevice {
 
   /** Adds an attachment under this path. One at a time: a window's next upload replaces its last. */
   async attach(path: string, content: string | Buffer): Promise<void> {
+    this.#hasAttached = true
     const chunk = { from: 0, bytes: Buffer.from(content).toString('base64'), isLast: true }
     value(
       await handlers(this.api)['files/attach']({ run: path, source: '', path, ...chunk }, 'test'),
@@ -207,7 +222,7 @@ export class TestDevice {
       const listener = await import('../../../src-main/entry/serve/phones/phone-listener.ts')
       return listener.startPhoneListener({ assets: this.phoneAssets }, request)
     }
-    const options = { clock: this.#clock, offload: noOffload, startPhoneListener }
+    const options = { clock: this.#clock, offload: noOffload, importing, startPhoneListener }
     const device = await this.#household.start(this.name, this.#dataDir, options)
     this.api = device
     this.#isRunning = true

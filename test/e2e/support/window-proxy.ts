@@ -8,6 +8,7 @@ import type { CallName, Calls } from '../../../src-shared/ipc/calls.ts'
 import type { Events } from '../../../src-shared/ipc/contract.ts'
 import type { PairingState } from '../../../src-shared/ipc/devices.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'
+import { loadsLate } from './build.ts'
 
 type Response<N extends CallName> = Calls[N]['result'] | undefined
 type Responses = {
@@ -18,6 +19,9 @@ type Responses = {
 export type Delivery = (deliver: () => void) => void
 
 const atOnce: Delivery = (deliver) => deliver()
+
+/** Taken again whenever it is free, because the browser keeps compiled code by its address. */
+let usualPort: number | undefined
 
 /** A response that never arrives. */
 export const never = () => new Promise<never>(() => {})
@@ -50,6 +54,8 @@ export class WindowProxy {
     this.#server.on('request', (request, response) => {
       const { method, headers, url: path } = request
       const onward = forward(target().url, { method, headers, path }, (reply) => {
+        // Each test fetches such code again, so that it can be delayed or cut off.
+        if (loadsLate(path ?? '')) reply.headers['cache-control'] = 'no-store'
         response.writeHead(reply.statusCode ?? 502, reply.headers)
         this.delivery.files(() => reply.pipe(response))
       })
@@ -62,8 +68,18 @@ export class WindowProxy {
 
   /** Resolves with the proxy's origin. */
   async listen(): Promise<string> {
-    await once(this.#server.listen(0, '127.0.0.1'), 'listening')
-    return `http://127.0.0.1:${(this.#server.address() as AddressInfo).port}`
+    const listenOn = (port: number) => once(this.#server.listen(port, '127.0.0.1'), 'listening')
+    await listenOn(usualPort ?? 0).catch(() => listenOn(0))
+    const { port } = this.#server.address() as AddressInfo
+    usualPort ??= port
+    return `http://127.0.0.1:${port}`
+  }
+
+  /** Whether it passes everything on, unchanged and at once. */
+  get isTransparent(): boolean {
+    const overrides = Object.keys({ ...this.responses, ...this.#status, ...this.#pairing })
+    const isSlow = Object.values(this.delivery).some((each) => each !== atOnce)
+    return !this.#isCut && !isSlow && overrides.length === 0
   }
 
   /** The parameters of each such call that the pages have made, in order. */
