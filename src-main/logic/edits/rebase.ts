@@ -1,10 +1,17 @@
 /** Turns an edit that was made outside the editor into a change of the displayed text. Slow for long texts, so any thread may run it. */
 
+import { firstWhere } from '../../../src-shared/base/collections.ts'
+import type { Edit } from '../../../src-shared/markdown/edits.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
 import type { MergedFrom } from '../../../src-shared/notes/replicated/command.ts'
 import { importChangesLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
-import { type Changes, splice, weightOf } from '../../../src-shared/notes/replicated/splice.ts'
+import {
+  type Changes,
+  insertedBy,
+  splice,
+  weightOf,
+} from '../../../src-shared/notes/replicated/splice.ts'
 import { mapBoth } from './mapping.ts'
 import { trimConflictRecord } from './merge-offline.ts'
 import { followingRewrites, type Texts } from './rewrites/follow.ts'
@@ -48,14 +55,36 @@ export function rebased(screen: string, edit: string | Changes, since: SinceBase
   }
   const changes = changesOf(base)
   const mapped = () => ({ changes: mapBoth(base, composeAll(since.changes), changes).foreign })
-  if (kind !== 'apart' && rewrites.length === 0) return mapped()
+  // A whole text is not typing. Mapped by characters, its word in a removed sentence would join the next sentence.
+  const isMerged =
+    kind === 'apart' ||
+    (kind === 'live' && typeof edit === 'string' && writesInRemoved(changes, diff(base, screen)))
+  if (!isMerged && rewrites.length === 0) return mapped()
   const given: Texts = [base, screen, splice(base, changes)]
   const texts = followingRewrites(given, rewrites)
-  if (kind !== 'apart')
-    return texts === given ? mapped() : { changes: diff(screen, mappedText(texts)) }
+  if (!isMerged) return texts === given ? mapped() : { changes: diff(screen, mappedText(texts)) }
   const { text, conflicts } = merge(...texts)
   const merged = conflicts.length > 0 ? trimConflictRecord({ ...revs, changes }) : undefined
   return { changes: diff(screen, text), merged }
+}
+
+/** Whether `changes` writes within a longer passage that `other` removes. */
+function writesInRemoved(changes: Changes, other: Changes): boolean {
+  const removed = editsOf(other)
+  return editsOf(changes).some(({ from, to, insert }) => {
+    const around = removed[firstWhere(removed, (each) => each.to > from)]
+    if (insert === '' || around === undefined || around.from >= to) return false
+    return around.from < from || around.to > to
+  })
+}
+
+function editsOf(changes: Changes): readonly Edit[] {
+  let to = 0
+  return changes.flatMap((section) => {
+    const from = to
+    to += typeof section === 'number' ? section : section[0]
+    return typeof section === 'number' ? [] : { from, to, insert: insertedBy(section) }
+  })
 }
 
 function mappedText([base, screen, edited]: Texts): string {
