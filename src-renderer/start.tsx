@@ -25,6 +25,7 @@ import { createCommands } from './commands/commands.ts'
 import { notOnPhone } from './commands/phone-commands.ts'
 import { editorExtensions } from './editor/editor-setup.ts'
 import { applyAppearance } from './features/settings/appearance.ts'
+import { finishTitleLine } from './features/links/title-line.ts'
 import type { PhoneStart } from './phone/boot.tsx'
 import { shortenParseSlices } from './session/parse-slices.ts'
 import { loadDeferred } from './ui/deferred.tsx'
@@ -117,10 +118,12 @@ export async function startWindow(
     commitDrafts()
     editRecovery.now()
   })
-  bridge.onLeaving(() => {
+  bridge.onLeaving(async () => {
     // The desktop app quits without a `pagehide`.
     workspace.save()
-    return unconfirmed.handOver().finally(closing)
+    const left = await unconfirmed.handOver().finally(closing)
+    if (left === null) await finishTitleLine(services)
+    return left
   })
 
   const container = document.getElementById('page')

@@ -251,7 +251,11 @@ export class DesktopApp {
     if (shouldAskToKeepRunning(state))
       await this.#preferences.turn('keepsRunning', choice !== 'quit')
     if (choice === 'quit') void this.#leave({ isConfirmed: true })
-    if (choice === 'minimise') window.minimize()
+    // To the user this closes the window, so its drafts are saved.
+    if (choice === 'minimise') {
+      window.minimize()
+      await this.#flushing.of([window])
+    }
     return choice === 'hide'
   }
 }

@@ -2,8 +2,10 @@ import type { EditorState, Extension } from '@codemirror/state'
 import { ViewPlugin, type ViewUpdate } from '@codemirror/view'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { derivedTitle, startBehindTitle } from '../../../src-shared/notes/title.ts'
+import { attempt } from '../../bridge/bridge.ts'
 import { noteOf } from '../../session/note-of.ts'
 import { isUndoGroup } from '../../session/undo-groups.ts'
+import type { Services } from '../../workspace/services.ts'
 
 /** A title is derived from this much of a text at most, front matter included. */
 const headLengthMax = 48_000
@@ -45,6 +47,19 @@ export function titleLine(left: (id: NoteId, isPartOfStep: boolean) => void): Ex
       destroy: leave,
     }
   })
+}
+
+/** A quit waits this long for the links. A rename that is stored by then resumes at the next start; else the former name serves them. */
+const finishMsMax = 2_000
+
+/** Lets links follow a first line that the cursor has not left when the window closes. */
+export async function finishTitleLine({ bridge, workspace }: Services): Promise<void> {
+  const id = workspace.editors.session.get()?.id ?? null
+  if (id === null) return
+  await Promise.race([
+    attempt(bridge.call('links/title-left', { id })),
+    new Promise((resolve) => setTimeout(resolve, finishMsMax)),
+  ])
 }
 
 interface TitleLine {

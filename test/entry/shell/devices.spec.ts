@@ -55,9 +55,12 @@ test('closing the last window with unsynced edits can be canceled, and the windo
   await inEditor(page, 'only on this device')
 
   // No tray shows the way back here: the window stays where it can be seen.
+  await page.locator('.tag-add').click()
+  await page.keyboard.type('later')
   await shell.closeWindow()
   await shell.answer('Minimize and keep running')
   await expect.poll(() => display.property(window, 'WM_STATE')).toContain('Iconic')
+  await expect.poll(() => call(page, 'notes/list')).toMatchObject([{ tags: ['later'] }])
   await shell.run(({ app }) => app.quit())
   await shell.answer('Quit')
   expect(await shell.app.ended).toBe(0)

@@ -70,6 +70,18 @@ test('a quit saves what is typed in every field', async ({ machine }) => {
   await expectSaved((await start(machine)).notes, cases)
 })
 
+test('links follow a first line that is being typed at a quit', async ({ machine }) => {
+  const { shell, main, notes } = await start(machine)
+  await notes.add({ title: 'Plans', body: 'See [[Garden]].' })
+  const id = await notes.add({ body: 'Garden\n\nRoses' })
+  await main.evaluate((hash) => location.assign(hash), `#note=${id}`)
+  await main.locator('.cm-line', { hasText: 'Garden' }).and(main.locator('.title-line')).click()
+  await main.keyboard.type(' shed')
+  expect(await shell.quit()).toBe(0)
+  const next = await start(machine)
+  await expect.poll(async () => (await next.notes.all()).join()).toContain('[[Garden shed]]')
+})
+
 test('closing the window saves what is typed in every field', async ({ machine }) => {
   const running = await start(machine)
   const cases = await addCases(running.notes, fields)
