@@ -31,6 +31,13 @@ for (const way of ['click', 'tap']) {
   })
 }
 
+test('a click behind a heading types before its closing hashes', async ({ page, note }) => {
+  await note.open('Plans\n\n## Roof ##\n\nTiles')
+  await page.mouse.click(...(await blankSpaceOf(page, '.cm-line', 'Roof')))
+  await page.keyboard.type('s')
+  await note.becomes('Plans\n\n## Roofs ##\n\nTiles')
+})
+
 test('Enter and arrow keys keep a link whole, and a click on a bold word’s end continues it', async ({
   page,
   note,

@@ -45,7 +45,10 @@ function hashed(node: SyntaxNode, draw: InlineDraw): void {
     return
   }
   draw.hide(open.from, Math.min(open.to + gap, close?.from ?? line.to))
-  if (close !== undefined) draw.hide(close.from, close.to)
+  if (close === undefined) return
+  // With the space before them, so that a click behind the line leaves that space in place.
+  const wordsEnd = open.to + Math.max(gap, draw.text(open.to, close.from).trimEnd().length)
+  draw.hide(wordsEnd, close.to)
 }
 
 function underlined(node: SyntaxNode, draw: InlineDraw): void {
