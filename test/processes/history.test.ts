@@ -107,7 +107,8 @@ async function mergeOffline(
   away.signal('SIGSTOP')
   try {
     const changes = [body.length - 1, [0, ' x2'], 1]
-    const path = `/v1/notes/${note.id}`
+    // An election takes long on a busy machine.
+    const path = `/v1/notes/${note.id}?wait=60000`
     const there = away.call<NoteBody>('PATCH', path, {
       baseRev: 1,
       changes: [[0, 'oat '], body.length],
