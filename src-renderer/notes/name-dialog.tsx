@@ -51,6 +51,7 @@ function NameDialog({ naming, onClose }: DialogProps & { readonly naming: Naming
   }
   const draft = useFieldDraft({
     target: () => target ?? { note: null, field: { kind: 'other', label: title } },
+    key: target && JSON.stringify([target, naming.name]),
     original: naming.name,
     save: target && save,
   })

@@ -101,7 +101,7 @@ export function ListField({ view, property, edit }: FieldProps) {
   return (
     <>
       {edited === null ? chips : chips.toSpliced(edited.index, 1, editor ?? <span />)}
-      {readOnly ? null : (
+      {readOnly && added.text === null ? null : (
         <input
           ref={adder}
           className="property-input property-adder"

@@ -1,13 +1,13 @@
 import type { EditorView } from '@codemirror/view'
 import { ChevronRight, Plus, TextAlignStart } from 'lucide-react'
-import { type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react'
+import { type KeyboardEvent, useLayoutEffect, useReducer, useRef, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import {
   addProperty,
   removeProperty,
   renameProperty,
 } from '../../../src-shared/properties/property-edits.ts'
-import type { Properties } from '../../../src-shared/properties/property-model.ts'
+import type { Properties, Property } from '../../../src-shared/properties/property-model.ts'
 import { redoWithGroups, undoWithGroups } from '../../session/undo-groups.ts'
 import { matches } from '../../ui/keys.ts'
 import { tryToStore } from '../../ui/storage.ts'
@@ -27,9 +27,32 @@ interface PanelProps {
   readonly state: PropertiesState
 }
 
+/**
+ * Keeps the row whose value is being typed as it was drawn, if another device has removed its property or changed its form. Otherwise
+ * the next keys would go to whatever got the focus.
+ */
+function withTypedRow(
+  list: readonly Property[],
+  drawn: readonly Property[],
+  panel: HTMLElement | null,
+): readonly Property[] {
+  const field = document.activeElement
+  if (!field?.matches('[data-draft]:not(.property-name)') || !panel?.contains(field)) return list
+  const name = field.closest<HTMLElement>('.property')?.dataset.name
+  const typed = drawn.find((each) => each.name === name)
+  const form = list.find((each) => each.name === name)?.value.kind
+  const ownForm = field instanceof HTMLTextAreaElement ? 'scalar' : 'list'
+  if (typed === undefined || form === typed.value.kind || form === ownForm || form === 'empty')
+    return list
+  return list.filter((each) => each.name !== name).toSpliced(drawn.indexOf(typed), 0, typed)
+}
+
 export function PropertiesPanel({ view, state: { properties, isFolded, isAdding } }: PanelProps) {
   const list = properties?.list ?? []
   const panel = useRef<HTMLElement>(null)
+  const rows = useRef(list)
+  rows.current = withTypedRow(list, rows.current, panel.current)
+  const [, redraw] = useReducer((count: number) => count + 1, 0)
   const [problem, setProblem] = useState<EditError>(null)
   /** React's key of each renamed row, so that the row keeps the focus. */
   const [rowKeys] = useState(() => new Map<string, string>())
@@ -82,6 +105,7 @@ export function PropertiesPanel({ view, state: { properties, isFolded, isAdding 
       className="properties"
       aria-label={t('Properties')}
       onKeyDown={(event) => panelKeys(view, event)}
+      onBlur={() => rows.current !== list && redraw()}
     >
       <button
         type="button"
@@ -94,7 +118,7 @@ export function PropertiesPanel({ view, state: { properties, isFolded, isAdding 
         {t('Properties')}
         {isFolded ? <span className="properties-count">{list.length}</span> : null}
       </button>
-      {(isFolded ? [] : list).map((property) => (
+      {(isFolded ? [] : rows.current).map((property) => (
         <PropertyRow
           key={rowKeys.get(property.name) ?? property.name}
           view={view}

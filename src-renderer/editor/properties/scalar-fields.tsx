@@ -144,7 +144,7 @@ export function TextField({ view, property, type: usual, edit, report }: FieldPr
       rows={1}
       dir="auto"
       spellCheck={isEditing && type === 'text'}
-      readOnly={readOnly}
+      readOnly={readOnly && draft.text === null}
       data-stop
       onFocus={() => {
         setCorrecting(isMistypedNumber(text))

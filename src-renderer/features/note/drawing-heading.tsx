@@ -37,7 +37,7 @@ export function DrawingHeading({ session, note, isWritable }: NoteHeadingProps) 
         placeholder={t('Untitled')}
         {...draft.input}
         maxLength={titleLengthMax}
-        readOnly={!isWritable || note === undefined}
+        readOnly={(!isWritable || note === undefined) && draft.text === null}
         onBlur={(event) => isWindowBlur(event) || draft.commit()}
         onKeyDown={({ key, nativeEvent }) => {
           if (nativeEvent.isComposing) return

@@ -60,9 +60,9 @@ export function TagsField({
   }
   useEffect(() => {
     if (!isRequested) return
-    setAdding(true)
+    setAdding(!note.trashed)
     request.set(null)
-  }, [isRequested, request])
+  }, [isRequested, request, note.trashed])
   return (
     <div
       className={classes('tags', isAll && 'is-all')}
@@ -104,7 +104,7 @@ export function TagsField({
           {isAll ? t('Less') : `+${tags.length - fitting}`}
         </button>
       )}
-      {!isWritable ? null : isAdding ? (
+      {isAdding && (isWritable || note.trashed) ? (
         <TagInput
           note={note}
           onAdd={(tag) => (hasName(note.tags, tag) ? null : edit([tag], []))}
@@ -113,7 +113,7 @@ export function TagsField({
             if (isByKey) router.focusText()
           }}
         />
-      ) : (
+      ) : !isWritable ? null : (
         <button type="button" className="tag-add" onClick={() => setAdding(true)}>
           <Plus size={12} aria-hidden /> {t('Tag')}
         </button>

@@ -148,7 +148,8 @@ export function TitleField({ session, note: listed, isWritable, view, head }: Ti
         placeholder={placeholder}
         value={value}
         maxLength={titleLengthMax}
-        readOnly={!isEditable}
+        // Another device may move the note to Trash in the middle of a word.
+        readOnly={!isEditable && draft.text === null}
         onChange={(event) => draft.type(event.target.value.replace(/[\r\n]+/g, ' '))}
         onMouseDown={() => {
           isClicked.current = true

@@ -30,6 +30,8 @@ export const [useFieldDrafts, provideFieldDrafts] = createService<FieldDrafts>()
 
 interface FieldOptions {
   target(): DraftTarget
+  /** A later field with the same key shows a refused draft again. */
+  readonly key?: string | undefined
   /** What the field shows while it has no draft. */
   readonly original?: string
   /** Absent: only a button of its dialog saves it, which passes `commit` the way. */
@@ -58,7 +60,8 @@ export interface FieldDraft {
 /** The field calls `commit` on Enter and on blur, and `discard` on Escape. Quitting, closing and removing the field commit by themselves. */
 export function useFieldDraft(options: FieldOptions): FieldDraft {
   const drafts = useFieldDrafts()
-  const key = useId()
+  const ownKey = useId()
+  const key = options.key ?? ownKey
   const text = useSelected(drafts, (all) => all.get(key)?.text ?? null)
   const latest = useRef(options)
   latest.current = options

@@ -2,6 +2,7 @@
 import { expect, type Page } from '@playwright/test'
 import { AxeBuilder } from '../support/axe.ts'
 import { test } from '../support/device-fixture.ts'
+import { runCommand } from '../support/open-note.ts'
 import { addLateConflict } from '../support/sample-history.ts'
 import { fields } from './fields.ts'
 import {
@@ -179,4 +180,67 @@ test('a new card’s title survives dragging another card', async ({ page, devic
   await page.getByRole('article', { name: 'Fix the sink.' }).dragTo(done)
   await expect(done.getByRole('article')).toHaveCount(2)
   await expectSaved(notes, [card])
+})
+
+for (const [what, line] of [
+  ['made a list', 'status: [a, b]'],
+  ['renamed', 'state: open'],
+]) {
+  test(`typing goes on in a property that is ${what} elsewhere, and the whole value is offered`, async ({
+    page,
+    device,
+  }) => {
+    const id = await device.add({ title: 'Roof', body: '---\nstatus: open\nprice: 7\n---\n' })
+    await page.goto(device.open)
+    await field(page, 'status').fill('half')
+    await device.changeElsewhere(id, 4, 25, `${line}\nprice: 8`)
+    await expect(field(page, 'price')).toHaveValue('8')
+    await page.keyboard.type(' done\n')
+    await expect(offerIn(page)).toContainText('Unsaved draft: “half done”')
+    await expect(page.locator('[data-draft]')).toHaveCount(0)
+    expect(await device.text(id)).toBe(`---\n${line}\nprice: 8\n---\n`)
+  })
+}
+
+test('typing goes on in a title, a tag and a property whose note is trashed elsewhere', async ({
+  page,
+  device,
+}) => {
+  const body = '---\nstatus:\n---\n'
+  const ids = await device.addAll(['A', 'B', 'C'].map((title) => ({ title, body })))
+  await page.goto(device.open)
+  const typeAroundTrashing = async (at: number, focus: () => Promise<void>): Promise<void> => {
+    await showNote(page, ids[at], 'ABC'[at])
+    await focus()
+    await page.keyboard.type('gar')
+    await device.trash(ids[at])
+    await expect(page.locator('.properties-add')).toHaveCount(0)
+    await page.keyboard.type('den\n')
+  }
+  await typeAroundTrashing(0, () => field(page, 'Title').selectText())
+  await expect.poll(async () => (await device.note(ids[0]))?.title).toBe('garden')
+  await typeAroundTrashing(1, () => page.locator('.tag-add').click())
+  await expect.poll(async () => (await device.note(ids[1]))?.tags).toEqual(['garden'])
+  await typeAroundTrashing(2, () => field(page, 'status').click())
+  await expect(offerIn(page)).toContainText('Unsaved draft: “garden”')
+})
+
+test('a refused heading returns to its dialog, and correcting it there ends the offer', async ({
+  page,
+  device,
+}) => {
+  const id = await device.add({ title: 'Code', body: '## C\n\n## Go\n\n[[#Go]]' })
+  await page.goto(device.open)
+  const rename = async (shown: string, words: string): Promise<void> => {
+    await page.locator('.md-heading').first().click()
+    await runCommand(page, 'Rename this heading')
+    await expect(field(page, 'Heading')).toHaveValue(shown)
+    await field(page, 'Heading').fill(words)
+    await page.keyboard.press('Enter')
+  }
+  await rename('C', 'Go')
+  await expect(offerIn(page)).toContainText('“Go”')
+  await rename('Go', 'Zig')
+  await expect.poll(() => device.text(id)).toContain('## Zig')
+  await expect(offerIn(page)).toHaveCount(0)
 })
