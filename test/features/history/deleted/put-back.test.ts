@@ -24,6 +24,7 @@ async function restored(texts: Parameters<typeof historyOfTexts>[0], query: stri
   }
   let document = { ...createDocument(opening, created).value, ...note.document }
   document.note.seqs = {}
+  document.note.fields = {}
   document.pending.sentCount = 0
   const changeAmended = async (_id, edit) => {
     const edited = edit(document, created.at)
