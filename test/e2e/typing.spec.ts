@@ -179,6 +179,8 @@ test('concurrent typing of emoji and composed words at one position splits no ch
   }
   await Promise.all([typeSigns(here), compose(there)])
   const all = [...families, '日本'].join('').length + 'Signs:'.length
+  // The half-composed にほ has the same length.
+  await expect.poll(() => linesOn(here)).toContain('日本')
   await expect.poll(async () => (await linesOn(here)).length).toBe(all)
   const committed = await linesOn(here)
   expect(committed).toContain('日本')

@@ -1,12 +1,12 @@
 /** Real processes that are killed during pairing. A device's progress is read from its files. */
 import { once } from 'node:events'
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { existsSync, mkdtempSync, readFileSync, rmSync, watch } from 'node:fs'
 import { connect } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setImmediate as turn } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest'
 import {
   HeadlessDevice,
   leaderOf,
@@ -90,19 +90,27 @@ async function areOne(all: readonly HeadlessDevice[], voters: number): Promise<v
   })
 }
 
-for (const [step, isThere] of [
-  ['it has the invitation', isInvited],
-  ['the group has heard from it', isConfirmed],
-  [
-    'one membership takes the other’s place',
-    ({ dataDir }) => existsSync(join(dataDir, 'switch.json')),
-  ],
-] satisfies [string, (device: HeadlessDevice) => boolean][]) {
+/** Whether the switch has begun. On a busy machine its file can come and go between two looks. */
+function watchSwitch({ dataDir }: HeadlessDevice): () => boolean {
+  let hasBegun = false
+  const watcher = watch(dataDir, (_event, name) => {
+    hasBegun ||= name === 'switch.json'
+  })
+  onTestFinished(() => watcher.close())
+  return () => hasBegun || existsSync(join(dataDir, 'switch.json'))
+}
+
+for (const [step, watchStep] of [
+  ['it has the invitation', (device) => () => isInvited(device)],
+  ['the group has heard from it', (device) => () => isConfirmed(device)],
+  ['one membership takes the other’s place', watchSwitch],
+] satisfies [string, (device: HeadlessDevice) => () => boolean][]) {
   test(`a joiner killed when ${step} costs the group no majority, and continues after a restart`, async () => {
     const [member, joiner] = (await started('Laptop', 'NAS')) as [HeadlessDevice, HeadlessDevice]
     await write(joiner, 'brought along')
+    const isThere = watchStep(joiner)
     const { answer } = await add(member, joiner)
-    await seen(step, () => isThere(joiner))
+    await seen(step, isThere)
     await joiner.end('SIGKILL')
     await write(member, 'written meanwhile')
     expect((await statusOf(member)).cluster.leaderId).toBe(member.deviceId)
