@@ -12,7 +12,7 @@ import {
   remedyFor,
 } from './results.ts'
 import type { ProgramRun } from './run-folder.ts'
-import { shareWorkers } from './workers.ts'
+import { shareWorkers, takesTurns } from './workers.ts'
 
 type Step = () => Promise<boolean>
 
@@ -94,7 +94,7 @@ class Steps {
   }
 }
 
-/** Runs Vitest and Playwright side by side. */
+/** Runs Vitest and Playwright side by side, if the machine has the cores for it. */
 async function runTests(files: readonly string[], steps: Steps, ports: SuitePorts): Promise<void> {
   const vitestFiles = files.filter((file) => !isBrowserTest(file))
   const browserFiles = files.filter(isBrowserTest)
@@ -115,7 +115,9 @@ async function runTests(files: readonly string[], steps: Steps, ports: SuitePort
         ports.playwright(browserFiles, workers.browser, browser.path),
       )
   }
-  await Promise.all([runVitest(), runPlaywright()])
+  const vitestRun = runVitest()
+  if (takesTurns(browserFiles.length)) await vitestRun
+  await Promise.all([vitestRun, runPlaywright()])
 }
 
 /** The file is not loaded, so it counts as one test. */

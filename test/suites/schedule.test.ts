@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { filterByNames, isBrowserTest, testFiles } from './files.ts'
 import { expectedSeconds, filesOfShard, parseShard, splitLongFromShort } from './schedule.ts'
-import { shareWorkers } from './workers.ts'
+import { shareWorkers, takesTurns } from './workers.ts'
 
 const files = testFiles()
 
@@ -40,11 +40,11 @@ test('the longer browser files come first, and none is left out', () => {
 })
 
 test.each([
-  [700, 100, 2, { vitest: 3, browser: 2 }],
+  [700, 100, 2, { vitest: 4, browser: 3 }],
   [500, 1, 2, { vitest: 4, browser: 1 }],
   [500, 0, 2, { vitest: 4, browser: 0 }],
   [0, 1, 2, { vitest: 0, browser: 3 }],
-  [700, 100, 1, { vitest: 3, browser: 1 }],
+  [700, 100, 1, { vitest: 3, browser: 2 }],
   [700, 100, 8, { vitest: 6, browser: 5 }],
 ])(
   '%i files of Vitest and %i of Playwright on %i cores get %o workers',
@@ -52,6 +52,10 @@ test.each([
     expect(shareWorkers(vitest, browser, cores)).toEqual(workers)
   },
 )
+
+test('the programs take turns only with several browser files on two cores', () => {
+  expect([takesTurns(2, 2), takesTurns(1, 2), takesTurns(2, 3)]).toEqual([true, false, false])
+})
 
 test('names select files by a part of their path, and a name that fits none is an error', () => {
   const among = ['test/a/list.test.ts', 'test/b/list.spec.ts', 'test/b/tabs.spec.ts']
