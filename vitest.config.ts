@@ -58,7 +58,7 @@ function defineFiles(name: string, include: string[], exclude: string[] = []) {
       testTimeout: 300_000,
       hookTimeout: 300_000,
       expect: { poll: { timeout: 60_000 } },
-      setupFiles: ['test/support/seed.ts'],
+      setupFiles: ['test/support/seed.ts', 'test/support/optimizer.ts'],
       pool: 'forks',
       experimental,
     },

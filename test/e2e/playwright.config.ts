@@ -3,13 +3,21 @@ import { isBrowserTest } from '../suites/files.ts'
 import { filesOfRun } from '../suites/run-folder.ts'
 import { splitLongFromShort } from '../suites/schedule.ts'
 import { workersFor } from '../suites/workers.ts'
+import '../support/optimizer.ts'
 import { findTestBrowser } from './support/chromium.ts'
+import { compiledName, compileTests } from './support/compile-tests.ts'
+
+const files = filesOfRun().filter(isBrowserTest)
+const compiledFolder = await compileTests(files)
 
 export default defineConfig({
   testDir: '..',
+  // Playwright does not compile these again.
+  build: { external: ['**/.data/browser-tests/**'] },
   // Playwright runs projects in this order, and the files of each by name.
-  projects: splitLongFromShort(filesOfRun().filter(isBrowserTest)).map((testMatch) => ({
-    testMatch,
+  projects: splitLongFromShort(files).map((half) => ({
+    testDir: compiledFolder,
+    testMatch: half.map(compiledName),
   })),
   outputDir: '../../test-results',
   globalSetup: './support/build.ts',

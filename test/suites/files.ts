@@ -32,14 +32,15 @@ export function filesOf(suite: Suite | 'all'): string[] {
   return testFiles().filter((file) => suite === 'all' || suiteOf(file) === suite)
 }
 
-/** The files whose path contains one of the names, or matches it as a regular expression. Throws for a name that fits none. */
+/** The files whose path contains one of the names, or matches it as a regular expression. */
 export function filterByNames(files: readonly string[], names: readonly string[]): string[] {
-  const matches = names.flatMap((name) => {
-    const found = files.filter(
-      (file) => resolve(file).startsWith(resolve(name)) || new RegExp(name, 'i').test(file),
-    )
-    if (found.length === 0) throw new Error(`No test file of this suite has “${name}” in its path.`)
-    return found
-  })
-  return files.filter((file) => names.length === 0 || matches.includes(file))
+  const fits = (file: string, name: string) =>
+    resolve(file).startsWith(resolve(name)) || new RegExp(name, 'i').test(file)
+  return files.filter((file) => names.length === 0 || names.some((name) => fits(file, name)))
+}
+
+/** Only Vitest and Playwright can tell an option's value from a name, or find the test on a line: they then get all arguments. */
+export function splitArguments(args: readonly string[]): { names: string[]; passedOn: string[] } {
+  const hasOptions = args.some((arg) => /^-|:\d+$/.test(arg))
+  return hasOptions ? { names: [], passedOn: [...args] } : { names: [...args], passedOn: [] }
 }

@@ -1,15 +1,14 @@
 /** `npm test`, `npm run test:slow`, `npm run test:all` and `npm run test:failed`. */
-import { join } from 'node:path'
 import { reportSkips } from '../support/expected-skips.ts'
 import { obtainBrowser } from './browser.ts'
-import { filesOf, filterByNames, testFiles } from './files.ts'
+import { filesOf, filterByNames, splitArguments, testFiles } from './files.ts'
 import { filterFailed, saveResults } from './last-results.ts'
 import {
   npmScript,
   playwrightReporters,
   playwrightTest,
-  root,
   run,
+  testEnv,
   vitest,
   vitestReporters,
 } from './programs.ts'
@@ -17,7 +16,14 @@ import { runFiles } from './run-folder.ts'
 import { runSuite } from './run-suite.ts'
 import { filesOfShard, parseShard } from './schedule.ts'
 
-function planRun([suite, ...names]: readonly string[]): { files: string[]; needsCheck: boolean } {
+const [suite, ...args] = process.argv.slice(2)
+const { names, passedOn } = splitArguments(args)
+const isFiltered = passedOn.length > 0
+// Either program may have no file that fits.
+const vitestArgs = isFiltered ? [...passedOn, '--passWithNoTests'] : []
+const playwrightArgs = isFiltered ? [...passedOn, '--pass-with-no-tests'] : []
+
+function planRun(): { files: string[]; needsCheck: boolean } {
   if (suite === 'failed') {
     const files = filterFailed(filterByNames(testFiles(), names))
     if (files.length === 0) console.info('No test file failed in its last run.')
@@ -27,6 +33,9 @@ function planRun([suite, ...names]: readonly string[]): { files: string[]; needs
     throw new Error(`There is no suite ${suite}.`)
   const shard = parseShard(process.env.QUIRE_SHARD)
   const all = filterByNames(filesOf(suite), names)
+  for (const name of names)
+    if (filterByNames(all, [name]).length === 0)
+      console.warn(`No test file of this suite has “${name}” in its path.`)
   const files = filesOfShard(all, shard)
   if (shard.count > 1)
     console.info(`Shard ${shard.index}/${shard.count}: ${files.length} of ${all.length} files`)
@@ -36,16 +45,10 @@ function planRun([suite, ...names]: readonly string[]): { files: string[]; needs
 
 let plan: ReturnType<typeof planRun>
 try {
-  plan = planRun(process.argv.slice(2))
+  plan = planRun()
 } catch (error) {
   console.error((error as Error).message)
   process.exit(2)
-}
-
-const env = {
-  QUIRE_KEEP_DIST: join(root, 'dist'),
-  // Node reads these certificates at every start, and the tests start many programs that reach no other machine.
-  NODE_EXTRA_CA_CERTS: undefined,
 }
 
 const isGreen = await runSuite(plan.files, {
@@ -53,19 +56,32 @@ const isGreen = await runSuite(plan.files, {
   build: () => run(npmScript('build')),
   vitest: (files, workers) =>
     runFiles(
-      [...vitest, ...vitestReporters, '--allowOnly=false', `--maxWorkers=${workers}`],
+      [
+        ...vitest,
+        ...vitestReporters,
+        '--allowOnly=false',
+        `--maxWorkers=${workers}`,
+        ...vitestArgs,
+      ],
       files,
-      env,
+      testEnv,
     ),
   obtainBrowser,
   playwright: (files, workers, browser) =>
     runFiles(
-      [...playwrightTest, ...playwrightReporters, '--forbid-only', `--workers=${workers}`],
+      [
+        ...playwrightTest,
+        ...playwrightReporters,
+        '--forbid-only',
+        `--workers=${workers}`,
+        ...playwrightArgs,
+      ],
       files,
-      { ...env, QUIRE_CHROMIUM: browser },
+      { ...testEnv, QUIRE_CHROMIUM: browser },
     ),
   reportSkips,
   saveResults,
+  isFiltered,
   env: process.env,
   print: console.info,
 })

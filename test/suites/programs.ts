@@ -8,6 +8,13 @@ export const vitest = ['node_modules/vitest/vitest.mjs', 'run']
 export const playwright = ['node_modules/@playwright/test/cli.js']
 export const playwrightTest = [...playwright, 'test', '--config', 'test/e2e/playwright.config.ts']
 
+/** For a run of tests that follows a build. */
+export const testEnv = {
+  QUIRE_KEEP_DIST: resolve(root, 'dist'),
+  // Node reads these certificates at every start, and the tests start many programs that reach no other machine.
+  NODE_EXTRA_CA_CERTS: undefined,
+}
+
 export function npmScript(name: string): string[] {
   const npm = process.env.npm_execpath
   if (npm === undefined) throw new Error('Start the tests with npm.')

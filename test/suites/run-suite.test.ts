@@ -48,6 +48,11 @@ test('a green run ends with the number of tests and the totals', async () => {
   expect(output).toMatch(/\n4 tests in 2 files, \d+ s in all\n4 passed, 0 failed, 0 skipped$/)
 })
 
+test('options may make a program leave files out', async () => {
+  const { isGreen, lastLine } = await runWith({ isFiltered: true, vitest: reporting() })
+  expect([isGreen, lastLine]).toEqual([true, '2 passed, 0 failed, 0 skipped'])
+})
+
 test.each<[string, Partial<SuitePorts>, number, string[]]>([
   ['the check fails', { check: async () => false }, 4, []],
   ['the build fails', { build: async () => false }, 0, []],

@@ -25,6 +25,8 @@ export interface SuitePorts {
   /** Prints the skips. False if they fail the run. */
   reportSkips(skips: readonly { title: string; reason: string }[]): boolean
   saveResults(results: readonly FileResult[]): void
+  /** Whether the programs were given arguments by which they may leave files out. */
+  readonly isFiltered?: boolean
   readonly env: NodeJS.ProcessEnv
   print(line: string): void
 }
@@ -99,9 +101,12 @@ async function runTests(files: readonly string[], steps: Steps, ports: SuitePort
   const vitestFiles = files.filter((file) => !isBrowserTest(file))
   const browserFiles = files.filter(isBrowserTest)
   const workers = shareWorkers(vitestFiles.length, browserFiles.length)
+  const required = (among: readonly string[]) => (ports.isFiltered ? [] : among)
   const runVitest = async (): Promise<void> => {
     if (vitestFiles.length === 0) return
-    await steps.run('Vitest', vitestFiles, () => ports.vitest(vitestFiles, workers.vitest))
+    await steps.run('Vitest', required(vitestFiles), () =>
+      ports.vitest(vitestFiles, workers.vitest),
+    )
   }
   const runPlaywright = async (): Promise<void> => {
     if (browserFiles.length === 0) return
@@ -111,7 +116,7 @@ async function runTests(files: readonly string[], steps: Steps, ports: SuitePort
         ...browserFiles.map((file) => resultWithoutBrowser(file, browser.reason, ports.env)),
       )
     else
-      await steps.run('browser', browserFiles, () =>
+      await steps.run('browser', required(browserFiles), () =>
         ports.playwright(browserFiles, workers.browser, browser.path),
       )
   }

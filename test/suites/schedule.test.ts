@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { filterByNames, isBrowserTest, testFiles } from './files.ts'
+import { filterByNames, isBrowserTest, splitArguments, testFiles } from './files.ts'
 import { expectedSeconds, filesOfShard, parseShard, splitLongFromShort } from './schedule.ts'
 import { shareWorkers, takesTurns } from './workers.ts'
 
@@ -57,11 +57,17 @@ test('the programs take turns only with several browser files on two cores', () 
   expect([takesTurns(2, 2), takesTurns(1, 2), takesTurns(2, 3)]).toEqual([true, false, false])
 })
 
-test('names select files by a part of their path, and a name that fits none is an error', () => {
+test('names select files by a part of their path', () => {
   const among = ['test/a/list.test.ts', 'test/b/list.spec.ts', 'test/b/tabs.spec.ts']
   expect(filterByNames(among, [])).toEqual(among)
   expect(filterByNames(among, ['List', 'a/list'])).toEqual(among.slice(0, 2))
   expect(filterByNames(among, ['./test/b'])).toEqual(among.slice(1))
   expect(filterByNames(among, ['b/(list|tabs)'])).toEqual(among.slice(1))
-  expect(() => filterByNames(among, ['list', 'tbas'])).toThrow('“tbas”')
+  expect(filterByNames(among, ['tbas'])).toEqual([])
+})
+
+test('with an option or a line number, Vitest and Playwright get all arguments', () => {
+  expect(splitArguments(['list', 'tabs'])).toEqual({ names: ['list', 'tabs'], passedOn: [] })
+  for (const args of [['list', '--shard', '1/2'], ['list.spec.ts:12']])
+    expect(splitArguments(args)).toEqual({ names: [], passedOn: args })
 })

@@ -6,7 +6,8 @@ import { availableParallelism } from 'node:os'
 import { parseArgs } from 'node:util'
 import { Worker } from 'node:worker_threads'
 import { isBrowserTest, testFiles } from './files.ts'
-import { playwrightTest, run, vitest } from './programs.ts'
+import { playwrightTest, testEnv, vitest } from './programs.ts'
+import { runFiles } from './run-folder.ts'
 
 function exitWith(message: string): never {
   console.error(`${message}\nUsage: npm run test:stress -- [--times N] [--busy N] NAME…`)
@@ -16,6 +17,10 @@ function exitWith(message: string): never {
 function count(option: string, text: string): number {
   if (!/^[1-9]\d*$/.test(text)) exitWith(`--${option} needs a number from 1 on, not “${text}”.`)
   return Number(text)
+}
+
+async function passes(program: readonly string[], files: readonly string[]): Promise<boolean> {
+  return files.length === 0 || (await runFiles(program, files, testEnv)).hasSucceeded
 }
 
 const { values, positionals: names } = parseArgs({
@@ -41,9 +46,8 @@ for (let thread = 0; thread < busy; thread++) new Worker('for (;;);', { eval: tr
 let failed = 0
 for (let round = 1; round <= times; round++) {
   console.info(`Round ${round} of ${times}: ${files.length} files, ${busy} busy threads`)
-  const hasVitestPassed = vitestFiles.length === 0 || (await run([...vitest, ...vitestFiles]))
-  const hasBrowserPassed =
-    browserFiles.length === 0 || (await run([...playwrightTest, ...browserFiles]))
+  const hasVitestPassed = await passes(vitest, vitestFiles)
+  const hasBrowserPassed = await passes(playwrightTest, browserFiles)
   if (!hasVitestPassed || !hasBrowserPassed) failed++
 }
 console.info(`rounds: ${times}, failed: ${failed}`)

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process'
-import { cpSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { cpSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
@@ -20,14 +20,6 @@ export function buildWindow(): void {
 export function loadsLate(path: string): boolean {
   if (!/^\/assets\/.*\.(?:js|css)$/.test(path)) return false
   return !readFileSync(join(windowUnderTest, 'index.html'), 'utf8').includes(path)
-}
-
-/** The built program that reads imports. From the source, it would be compiled at each start. */
-export function builtImportReader(): string {
-  const folder = join(root, 'dist/headless')
-  const name = readdirSync(folder).find((each) => /^import-reader-.*\.cjs$/.test(each))
-  if (name === undefined) throw new Error('Build first: npm run build')
-  return join(folder, name)
 }
 
 // biome-ignore lint/style/noDefaultExport: Playwright's global set-up is a default export.
