@@ -51,7 +51,8 @@ export function Picker({ title, placeholder, choices, nothing, isLoading, onClos
     keyOf: ({ key }) => key,
     edited: active ?? (isReordered ? settled.current.find(isFree)?.key : null) ?? null,
   })
-  settled.current = isLoading ? [] : visible
+  // What is still loading may change the ranking of matches, but not the order of an unfiltered list.
+  settled.current = isLoading && typed !== '' ? [] : visible
   // Until the user moves, the first choice that can be taken is selected; -1: there is none.
   const at = visible.findIndex(active === null ? isFree : ({ key }) => key === active)
   const activeRow = useScrollIntoView<HTMLDivElement>(at)

@@ -3,6 +3,7 @@ import { expect, type Locator, type Page } from '@playwright/test'
 import { press, test } from './support/open-note.ts'
 import { library, shelf } from './support/sample-views.ts'
 import { slowDown } from './support/slow-device.ts'
+import { never } from './support/window-proxy.ts'
 
 const notes = ['Garden', 'Harbor', 'Island', 'Jungle'].map((title, at) => ({
   body: `${title}\n\nA place.`,
@@ -70,24 +71,27 @@ test('a resting pointer selects nothing in a menu', async ({ page, device, note 
   await expect(page.getByRole('menuitem', { name: 'Move to Trash' })).toBeFocused()
 })
 
-test('the switcher’s selection stays on its note while others are edited', async ({
-  page,
-  device,
-  note,
-}) => {
-  const [, , island, jungle] = await device.addAll(notes)
-  await note.open('Start')
-  await press(page, 'ControlOrMeta+p')
-  await expect(option(page, 'Jungle')).toBeVisible()
-  await device.changeElsewhere(island, 6, 6, 's')
-  await expect(option(page, 'Islands')).toBeVisible()
-  await expect(selected(page)).toContainText('Start')
-  await press(page, 'ArrowDown')
-  await device.changeElsewhere(jungle, 6, 6, 's')
-  await expect(option(page, 'Jungles')).toBeVisible()
-  await press(page, 'Enter')
-  await expect(text(page)).toContainText('Garden')
-})
+for (const aliases of ['on time', 'late']) {
+  test(`the switcher’s selection stays on its note while others are edited, with aliases ${aliases}`, async ({
+    page,
+    device,
+    note,
+  }) => {
+    const [, , island, jungle] = await device.addAll(notes)
+    if (aliases === 'late') device.proxy.responses['links/aliases'] = never
+    await note.open('Start')
+    await press(page, 'ControlOrMeta+p')
+    await expect(option(page, 'Jungle')).toBeVisible()
+    await device.changeElsewhere(island, 6, 6, 's')
+    await expect(option(page, 'Islands')).toBeVisible()
+    await expect(selected(page)).toContainText('Start')
+    await press(page, 'ArrowDown')
+    await device.changeElsewhere(jungle, 6, 6, 's')
+    await expect(option(page, 'Jungles')).toBeVisible()
+    await press(page, 'Enter')
+    await expect(text(page)).toContainText('Garden')
+  })
+}
 
 test('Enter waits for results that are late', async ({ page, device, note }) => {
   await device.addAll([
